@@ -1,8 +1,7 @@
-import { replicateAfterTransfers } from '../../src/features/links/handlers/follow-up.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import { northToSouth, readSites } from '../../test/features/links/support/two-sites.ts';
 import { buildTemplate } from '../../test/features/replication/support/small-world.ts';
-import { createTestEnvironment, silentLogger } from '../../test/support/environment/environment.ts';
+import { createTestEnvironment } from '../../test/support/environment/environment.ts';
 
 const gibibyte = 1024 ** 3;
 
@@ -91,7 +90,11 @@ export async function measure(policy: unknown): Promise<Measurement> {
     intervals: {},
     policy,
     links: [northToSouth({ endpoints })],
-    observe: ({ replicator }) => replicateAfterTransfers(replicator, silentLogger),
+    // A server's stages do the same.
+    observe: ({ replicator }) =>
+      replicator.events.on('step', ({ phase, remoteClusterId }) => {
+        if (phase === 'DONE' && remoteClusterId !== null) void replicator.recordDelivery(remoteClusterId);
+      }),
   });
   try {
     const server = environment.boot();

@@ -3,13 +3,7 @@ import type { BuildService, Downloader } from '../features/builds/index.ts';
 import { createClassService, type ClassService } from '../features/classes/index.ts';
 import { createDoctor, createExpiryMonitor, type Doctor } from '../features/doctor/index.ts';
 import { createListingService, type ListingService } from '../features/families/index.ts';
-import {
-  diagnoseLinks,
-  linkRulesSchema,
-  replicateAfterTransfers,
-  type Link,
-  type LinkService,
-} from '../features/links/index.ts';
+import { diagnoseLinks, linkRulesSchema, type Link, type LinkService } from '../features/links/index.ts';
 import { replicationPolicySchema } from '../features/placements/index.ts';
 import { listOverrideWarnings, type Replicator } from '../features/replication/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
@@ -88,7 +82,6 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   if (replicator) {
     replicator.events.on('template', onTemplate);
     healthLog.listen(replicator.events);
-    replicateAfterTransfers(replicator, logger);
     stages.attach(replicator);
     stages.follow(replicator.events);
   }

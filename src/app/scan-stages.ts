@@ -7,7 +7,7 @@ import { refreshLinkBlockers, type LinkContext, type LinksOptions } from '../fea
 import {
   readClusterEvaluation,
   recordNamesakes,
-  recordRoomAfterRollbacks,
+  recordFreeSpaceAfterRollbacks,
   type ClusterEvaluation,
 } from '../features/placements/index.ts';
 import { recordRecovery } from '../features/removals/index.ts';
@@ -207,14 +207,14 @@ async function plan(
   if (!needsConfirmation(draft, options.request)) {
     await updateDatabase(unconfirmed);
     const first = await computeFinalPlan(options, { observation: unconfirmed, policy });
-    if (!hasWork(first)) return { observation: unconfirmed, policy, plan: first };
+    if (!hasWork(first.plan)) return { observation: unconfirmed, policy, ...first };
     // Unlike the draft, this plan saw the updated rows and found work, which must be confirmed like any other.
     // For example, recording a new version of a family can retire the old one, whose replicas are then removed.
   }
   const observation = await confirm(options, unconfirmed, draft);
   await updateDatabase(observation);
   const sources = await addCopyFacts(options, { observation, policy });
-  return { observation, policy, plan: await computeFinalPlan(options, sources) };
+  return { observation, policy, ...(await computeFinalPlan(options, sources)) };
 }
 
 function createScanListeners(options: ScanStageOptions): ScanListener[] {
@@ -227,7 +227,7 @@ function createScanListeners(options: ScanStageOptions): ScanListener[] {
     (scan) => reconcileUntrackedGuests(scan, now(), random),
     syncScannedMachines,
     recordNamesakes,
-    recordRoomAfterRollbacks,
+    recordFreeSpaceAfterRollbacks,
     createRevokedCloneTracker({ clock }),
     createReadinessMonitor({
       readPolicy: (clusterId) => readPolicy(options, clusterId),

@@ -1,9 +1,5 @@
 /** The order of the work that follows a scan, a run or a change of settings, in the server and in commands. */
-import {
-  createAliasFollower,
-  createFamilyReconciler,
-  createTagReconciler,
-} from '../features/families/index.ts';
+import { createFamilyReconciler, createTagReconciler } from '../features/families/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import {
   createProblemTracker,
@@ -33,7 +29,7 @@ export interface Stages {
   afterChange(): Promise<void>;
   /** Adds the stages that act through the replicator: runs and names. Until then, only the database changes. */
   attach(replicator: Replicator): void;
-  /** Reconciles after each scan and run, and when this process takes over a cluster. */
+  /** Reconciles after each scan and run, and when this process takes over a cluster. Also records each transfer. */
   follow(events: JobEvents): void;
   /** Resolves when versions and channels are up to date. */
   settled(): Promise<void>;
@@ -64,7 +60,7 @@ export function createStages(context: StageContext): Stages {
     // 1. Versions and channels follow the inventory.
     await families.run();
     if (last === 'families') return;
-    // 2. Outstanding work gets a run, or is marked as on its way. Names depend on that.
+    // 2. Outstanding work gets a run, or is marked as planned. Names depend on that.
     if (last === 'problems' || role === 'server') await attached?.runs.run();
     // 3. Names and tags in Proxmox follow the channels. A slow cluster must not delay the last stage.
     if (last === 'names') return attached?.names.flush();
@@ -87,13 +83,17 @@ export function createStages(context: StageContext): Stages {
     attach: (replicator) => {
       attached = {
         replicator,
-        runs: createStage('runs', createRunStarter(context, replicator)),
+        runs: createStage('runs', replicator.startOutstandingWork),
         names: createTagReconciler({ ...context, replicator }, attempt('names')),
       };
     },
     follow: (events) => {
       events.on('scan', () => void reconcile(role === 'server' ? 'problems' : 'families'));
       events.on('assigned', afterWork);
+      events.on('step', ({ phase, remoteClusterId }) => {
+        if (phase !== 'DONE' || remoteClusterId === null) return;
+        void attempt('runs')(async () => attached?.replicator.recordDelivery(remoteClusterId));
+      });
       events.on('run', ({ status }) => {
         if (status === 'FINISHED') afterWork();
       });
@@ -113,11 +113,6 @@ export function createStages(context: StageContext): Stages {
       await attached?.names.stop();
     },
   };
-}
-
-function createRunStarter(context: StageContext, replicator: Replicator): () => Promise<void> {
-  const followAliases = createAliasFollower(context, replicator);
-  return () => followAliases().then(replicator.startOutstandingWork);
 }
 
 /** Runs a stage and stores its result, so that status reports a lasting failure in any process. Rethrows its error. */

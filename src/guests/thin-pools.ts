@@ -184,7 +184,7 @@ export class PoolWatch {
       bytes,
       bandwidthLimit,
     };
-    const usages = await this.#check(write, { reservePercent: await this.#readReservePercent(write) });
+    const usages = await this.#checkBeforeWrite(write);
     // Twice the size leaves room for a concurrent copy.
     const mayFill = usages.some(({ data }) => data.size - data.used < 2 * (bytes ?? Infinity));
     const checkBy = mayFill ? this.#context.clock.now() + noSpaceTimeoutMs : undefined;
@@ -299,6 +299,18 @@ export class PoolWatch {
         other.pools.some((pool) => write.pools.some(({ storage }) => storage === pool.storage));
       return isSamePool ? [other] : [];
     });
+  }
+
+  /** A reading may be `cacheMs` old, so someone may just have freed the space. A second reading must confirm a shortage. */
+  async #checkBeforeWrite(write: DiskWrite): Promise<ThinPoolUsage[]> {
+    const load = { reservePercent: await this.#readReservePercent(write) };
+    try {
+      return await this.#check(write, load);
+    } catch (error) {
+      if (!(error instanceof StepFailure && error.code === 'STORAGE_FULL')) throw error;
+      await this.#context.clock.sleep(cacheMs, this.#context.signal);
+      return this.#check(write, load);
+    }
   }
 
   async #check(

@@ -7,8 +7,6 @@ export interface Limiter {
   run<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result>;
   /** Number of running tasks. */
   readonly running: number;
-  /** Returns whether a further task would have to wait. */
-  isFull(): boolean;
 }
 
 /** Creates a limiter that runs up to `limit` tasks concurrently (at least 1). */
@@ -18,7 +16,6 @@ export function createLimiter(limit: number): Limiter {
     get running() {
       return queue.pending;
     },
-    isFull: () => queue.pending >= queue.concurrency,
     async run(task, signal) {
       signal?.throwIfAborted();
       // p-queue frees a running task's slot on abort, so forward the abort only while the task is queued.
@@ -35,9 +32,8 @@ export function createLimiter(limit: number): Limiter {
 }
 
 /** Starts each task of `limiter` only once `next` has started its queued tasks, so that results cannot pile up there. */
-export function withBackpressure(limiter: Limiter, next: Limiter): Pick<Limiter, 'run' | 'isFull'> {
+export function withBackpressure(limiter: Limiter, next: Limiter): Pick<Limiter, 'run'> {
   return {
-    isFull: () => limiter.isFull(),
     run: (task, signal) => limiter.run(() => next.run(async () => undefined, signal).then(task), signal),
   };
 }
@@ -113,7 +109,7 @@ export async function withDeadline<Result>(
 }
 
 /** Runs one pass of a background loop. It may handle the pass's error, so that the loop continues. */
-export type Attempt = (work: () => Promise<void>) => Promise<void>;
+export type PassRunner = (work: () => Promise<void>) => Promise<void>;
 
 /**
  * Runs `work` one call at a time. Any calls of `run` in the meantime share a single further call. `run` resolves when

@@ -177,12 +177,12 @@ test('a replica whose update fails is withdrawn, and waits for its retry even af
   expect(listUsers(cluster)).toEqual(['alice', 'alice', 'alice']);
 });
 
-test('an update that has to wait for a long run is a warning', async () => {
+test('an update that waits for a long run is no warning, and the replicas keep their names', async () => {
   const cluster = await openFollowedCluster();
   await cluster.startLongRun();
   await edit(cluster);
   await cluster.wait(2 * minute);
-  expect(await cluster.readWarnings()).toEqual(['DRIFTED']);
+  expect([await cluster.readWarnings(), cluster.listNodes()]).toEqual([[], nodes]);
 });
 
 test('a modified replica is withdrawn at once', async () => {
@@ -208,7 +208,7 @@ test('edits every 25 seconds start no clone of that template, and hold no other 
   );
 });
 
-test('a request does not wait for a new template to settle', async () => {
+test('a request does not wait for the quiet minute', async () => {
   const cluster = await openFollowedCluster();
   await cluster.change({ do: 'add-guest', guest: buildTemplate(added) });
   const before = cluster.clock.now();
@@ -309,7 +309,7 @@ test('an edit that needs new replicas is followed without a warning or a missing
   expect([cluster.countClones(), await hasNoLookup(cluster)]).toEqual([2, false]);
 });
 
-test('a new version of a family with an alias settles like any other template', async () => {
+test('a new version of a family with an alias waits for its quiet minute like any other template', async () => {
   const versions = { originals: { names: [added.name] }, version: { from: 'CREATED' } };
   const families = [{ name: 'os', ...versions, aliases: { latest: 'os' } }];
   // With no other node to wait for, `latest` moves at once.

@@ -3,7 +3,7 @@ import { createStages } from '../../src/app/stages.ts';
 import { recordConfiguredLinks } from '../../src/features/links/index.ts';
 import { listProblems, recordStageSuccess } from '../../src/features/status/index.ts';
 import { LeaseLostError } from '../../src/jobs/index.ts';
-import { openSites } from '../features/links/support/two-sites.ts';
+import { northToSouth, openSites } from '../features/links/support/two-sites.ts';
 import { buildWorld } from '../features/replication/support/small-world.ts';
 import {
   createTestEnvironment,
@@ -38,7 +38,9 @@ async function serve(environment: TestEnvironment) {
   };
   await scan();
   const countRuns = (clusterId = 'lab') =>
-    store.prisma.replicationRun.count({ where: { clusterId, trigger: 'TIMER', startedAt: { not: null } } });
+    store.prisma.replicationRun.count({
+      where: { clusterId, trigger: { not: 'BOOT' }, startedAt: { not: null } },
+    });
   const countCopies = (kind: 'REPLICA' | 'TRANSFER' = 'REPLICA') =>
     store.prisma.replicationStep.count({ where: { kind, phase: 'DONE', targetNode: { not: 'pve3' } } });
   return { replicator, scan, countRuns, countCopies };
@@ -88,7 +90,9 @@ test.each([
   await environment.drive(replicator.setPolicy({ clusterId: 'lab', policy }));
   await setMaintenance(environment, false);
   await scan();
-  expect(await environment.store.prisma.replicationRun.count({ where: { trigger: 'TIMER' } })).toBe(0);
+  expect(await environment.store.prisma.replicationRun.count({ where: { trigger: { not: 'BOOT' } } })).toBe(
+    0,
+  );
 });
 
 test('the run for a cleared blocker waits for the end of quiet hours', async () => {
@@ -109,7 +113,8 @@ test('the run for a cleared blocker waits for the end of quiet hours', async () 
 
 test('a transfer starts after the scan that finds its blocker gone', async () => {
   const environment = await openSites({ intervals });
-  await recordConfiguredLinks(environment.store.prisma, [], [{ from: 'north', to: 'south', rules: {} }]);
+  const rules = { bridge: northToSouth().bridge };
+  await recordConfiguredLinks(environment.store.prisma, [], [{ from: 'north', to: 'south', rules }]);
   const block = async (maintenance: boolean) => {
     for (const node of ['south1', 'south2'])
       await environment.simulator.control({ do: 'set-node', cluster: 'south', node, maintenance });

@@ -46,6 +46,10 @@ export const runKindLabels: Readonly<Record<RunRow['kind'], string>> = {
 
 export const triggerLabels: Readonly<Record<RunRow['trigger'], string>> = {
   BOOT: 'Server startup',
+  CHANGE: 'Change',
+  RETRY: 'Retry',
+  INTERVAL: 'Interval',
+  SCHEDULE: 'Schedule',
   TIMER: 'Timer',
   MUTATION: 'API request',
   COMMAND: 'CLI command',

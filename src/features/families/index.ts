@@ -6,7 +6,7 @@
  * with channels and policies, and `handlers/` connects retention and revocation to replication runs.
  */
 
-export { createAliasFollower, readTemplateNames } from './alias-demands.ts';
+export { readTemplateNames } from './template-names.ts';
 export { assessFailures, readBuildFailures } from './build-failures.ts';
 export {
   confirmBuilds,

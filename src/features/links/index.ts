@@ -8,7 +8,6 @@
  */
 
 export { createLinkContext, type LinkContext, type LinksOptions } from './context.ts';
-export { replicateAfterTransfers } from './handlers/follow-up.ts';
 export { planTransferSteps } from './handlers/run-steps.ts';
 export { createRemoteCopyAccess, createTransferStepHandler } from './handlers/transfer.ts';
 export { linkRulesSchema, type Link } from './link.ts';

@@ -43,7 +43,7 @@ export interface LinkPlanOptions {
   /** The state of the target cluster, if a scan has just read it. */
   target?: ClusterObservation;
   request?: PlanRequest;
-  unsettled?: LinkPlanInput['unsettled'];
+  postponed?: LinkPlanInput['postponed'];
   signal?: AbortSignal;
 }
 
@@ -131,7 +131,7 @@ async function loadPlanInput(
     retired: unwanted.retired,
     revoked: unwanted.revoked,
     request,
-    unsettled: options.unsettled,
+    postponed: options.postponed,
   };
 }
 

@@ -13,6 +13,8 @@ export interface ScheduleSlot {
 
 /** Temporary reasons for a blocked transfer, which usually end when a backup or reboot finishes. */
 const transientReasons: ReadonlySet<LinkCode> = new Set([
+  // An automatic run gives this reason to a transfer that it postpones.
+  'NOT_REQUESTED',
   'SOURCE_LOCKED',
   'SOURCE_UNAVAILABLE',
   'NODE_OFFLINE',

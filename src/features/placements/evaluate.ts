@@ -239,7 +239,7 @@ function evaluateOriginals(
   const failureMap = Map.groupBy(failures, ({ sourceVmid }) => sourceVmid);
   const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
   const blockerMap = new Map(copyBlockers.map((item) => [`${item.templateId} ${item.node}`, item]));
-  const due = new Set(cluster.dueWork.map(formatWorkKey));
+  const due = new Map(cluster.dueWork.map((work) => [formatWorkKey(work), work]));
   const context = createRequirementContext(cluster, facts.replicas);
   const described = rows.map((stored) => {
     const release = releases.get(stored.versionId ?? 0);
@@ -286,7 +286,7 @@ function evaluateOriginals(
           ({ targetNode, remoteClusterId }) => targetNode === node.name && !remoteClusterId,
         ),
         failure: findFailure(ownFailures, { kind: 'REPLICA', sourceVmid: row.vmid, node: node.name }),
-        isDue: due.has(formatWorkKey({ vmid: row.vmid, node: node.name })),
+        due: due.get(formatWorkKey({ vmid: row.vmid, node: node.name })),
         blocker: blockerMap.get(`${row.id} ${node.name}`),
       }),
     );

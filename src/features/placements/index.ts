@@ -19,7 +19,8 @@
  *   version counts as empty until someone promotes a version, so its alias stays where it is.
  * - `abandoned.ts`: what a removed family built counts as retired, but is deleted only on request.
  * - `retries.ts`: failed work waits longer each time, up to a day, unless its inputs change.
- * - `due-work.ts`: a copy that is about to be updated keeps its name, and work on its way is no warning.
+ * - `due-work.ts`: work that will start by itself is planned. If it is on its way, it is no warning, and the copy that it
+ *   updates keeps its name.
  * - `blockers.ts`: a stored blocker is ignored once its basis differs. The next scan refreshes it.
  *
  * Invariants:
@@ -42,7 +43,7 @@ export {
 } from './aliases.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
-export { formatWorkKey, recordDueWork, type WorkTarget } from './due-work.ts';
+export { formatWorkKey, recordDueWork, type DueWork, type WorkTarget } from './due-work.ts';
 export {
   listExpectingNodes,
   type ClusterEvaluation,
@@ -131,12 +132,12 @@ export {
   formatBasis,
   formatTime,
   hasBasisChanged,
-  listRooms,
+  listFreeSpace,
   parseBasis,
   type FailedAttempt,
   type PlanBasis,
   type RetryDecision,
 } from './retries.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
-export { recordRoomAfterRollbacks } from './steps.ts';
+export { recordFreeSpaceAfterRollbacks } from './steps.ts';
 export { channelName, type DisputedChannel } from './unconfirmed.ts';

@@ -12,9 +12,10 @@ import {
 } from '../../inventory/cloneable.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Blocker } from './blockers.ts';
+import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
-import { describeFailure, type FailedAttempt } from './retries.ts';
+import { describeFailure, formatTime, type FailedAttempt } from './retries.ts';
 import type { ClusterSnapshot, SnapshotLink, SnapshotNode, SnapshotTemplate } from './snapshot.ts';
 import type { SnapshotStep } from './steps.ts';
 
@@ -56,6 +57,8 @@ export interface Placement extends Explained {
   readonly templateId: number | null;
   /** Database ID of the latest copy step. Null unless that step is pending, running or failed. */
   readonly stepId: number | null;
+  /** When the server will start the copy or update by itself, in epoch milliseconds. Null once a run has the step. */
+  readonly startsAt: number | null;
 }
 
 /** The state of a replica that a node does not have, either to clone the template or to hold a further alias. */
@@ -101,8 +104,8 @@ export interface PlacementFacts {
   readonly step?: Pick<SnapshotStep, 'id' | 'phase' | 'vmid' | 'errorCode' | 'errorMessage' | 'errorCause'>;
   /** Set if that step has failed. */
   readonly failure?: FailedAttempt;
-  /** Whether a server is about to start a run for this placement. */
-  readonly isDue?: boolean;
+  /** Set if the server will start a run for this placement by itself. */
+  readonly due?: Pick<DueWork, 'startsAt' | 'isDeferred'>;
   readonly blocker?: Pick<Blocker, 'kind' | 'code' | 'message' | 'cause'>;
 }
 
@@ -118,7 +121,9 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const hasTemplate = isOwn || current.length > 0;
   const isShort = !hasTemplate || (!exclusion && current.length < requirement.replicas);
   const lack = isShort ? describeLack(facts, unusable) : undefined;
-  const { status, reasonCode, reason } = !hasTemplate && lack ? lack : describePresence(node, guest);
+  const due = lack && findDueWork(lack, facts);
+  const { status, reasonCode, reason } =
+    !hasTemplate && lack ? (due ? describePlanned(due) : lack) : describePresence(node, guest);
   const isServedByOriginal = isOwn || (exclusion?.code === 'SHARED_STORAGE' && facts.isShared);
   const usable = [...current, ...(isServedByOriginal ? [original] : [])].filter(
     (row) => !findCloneRefusal({ ...row, isRevoked: false }),
@@ -139,7 +144,8 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     original: isOwn,
     vmid: guest?.vmid ?? step?.vmid ?? null,
     templateId: guest?.id ?? null,
-    stepId: step?.phase === 'FAILED' && settledStatuses.has(status) ? null : (step?.id ?? null),
+    stepId: step?.phase === 'FAILED' && completeStatuses.has(status) ? null : (step?.id ?? null),
+    startsAt: due?.startsAt ?? null,
     nodeState: node.state,
     integrity: guest?.integrity,
     isUsable,
@@ -147,13 +153,26 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     exclusion,
     servedBy: requirement.servedBy,
     lack,
-    isOnItsWay: lack !== undefined && isUnderWay(lack, facts),
+    isOnItsWay:
+      lack?.status === 'WAITING' || lack?.status === 'IN_PROGRESS' || (due !== undefined && !due.isDeferred),
   };
 }
 
-/** An obstacle or a failure that has appeared since the work became due takes precedence. */
-function isUnderWay({ status, isBlocked }: Lack, { isDue = false }: PlacementFacts): boolean {
-  return status === 'WAITING' || status === 'IN_PROGRESS' || (isDue && !isBlocked);
+/**
+ * Returns the run that is planned for a missing or outdated replica. A step, an obstacle or a failure that has appeared
+ * since then takes precedence. So does an outdated replica that must wait for long, because it is withdrawn meanwhile.
+ */
+function findDueWork({ status, isBlocked }: Lack, { due }: PlacementFacts): PlacementFacts['due'] {
+  const isWaiting = status === 'MISSING' || (status === 'OUTDATED' && !due?.isDeferred);
+  return isWaiting && !isBlocked ? due : undefined;
+}
+
+function describePlanned({ startsAt }: NonNullable<PlacementFacts['due']>): Explained {
+  const when = startsAt === undefined ? 'soon' : `at about ${formatTime(startsAt)}`;
+  return explain('WAITING', {
+    code: 'PLANNED',
+    message: `The copy starts by itself ${when}, or after the run ahead of it`,
+  });
 }
 
 /** Returns whether a node is known to lack a replica that it should have. */
@@ -176,7 +195,7 @@ export function findObstacle({ lack, isUsable, integrity, original }: NodePlacem
 }
 
 /** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
-const settledStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
+const completeStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
 
 const differentFromOriginal: ReadonlySet<Integrity> = new Set(['DRIFTED', 'MODIFIED', 'DISK_MISSING']);
 
@@ -276,7 +295,14 @@ export function listPlacements({
   originals,
   orphans,
 }: PlacedCluster): Map<number, readonly Placement[]> {
-  const unset = { original: false, cloneable: false, required: false, stepId: null, ...explain('ORPHANED') };
+  const unset = {
+    original: false,
+    cloneable: false,
+    required: false,
+    stepId: null,
+    startsAt: null,
+    ...explain('ORPHANED'),
+  };
   return new Map([
     ...originals.map(({ id, placements }) => [id, placements] as const),
     ...orphans.map(({ id, vmid, node, integrity }) => {

@@ -6,16 +6,17 @@ import { computeBackoff } from '../../lib/backoff.ts';
 import { isWaitingUntil } from '../../lib/clock.ts';
 import { parseJson } from '../../lib/json.ts';
 
-const roomSchema = z.object({
+const freeSpaceSchema = z.object({
   clusterId: z.string(),
   node: z.string(),
   storage: z.string(),
-  /** The free space in bytes: at planning time, until `settleRooms` has seen the storage after a rollback. */
+  /** The free space in bytes. It is measured when the attempt is planned, and again after a rollback. */
   bytes: z.number(),
+  /** Whether `bytes` has been measured after the rollback. */
   isSettled: z.boolean().optional(),
 });
 
-export type Room = z.output<typeof roomSchema>;
+export type FreeSpace = z.output<typeof freeSpaceSchema>;
 
 /** What an attempt was planned from, stored as JSON with its step. An input that is unknown is omitted. */
 const basisSchema = z.object({
@@ -29,8 +30,8 @@ const basisSchema = z.object({
   rights: z.string().optional(),
   /** A hash of the copy method and its parameters. */
   method: z.string().optional(),
-  /** The storages that the attempt uses. */
-  rooms: z.array(roomSchema).optional(),
+  /** The free space of each storage that the attempt uses. */
+  rooms: z.array(freeSpaceSchema).optional(),
   /** How many attempts in a row had failed before this one. The count thus needs no older steps. */
   failures: z.int().optional(),
 });
@@ -96,8 +97,10 @@ export function computeRetryDelay(failures: number): number {
 
 /** Returns when the wait after a failure ends, in epoch milliseconds. Schedules and quiet hours may add to it. */
 export function findRetryTime({ code, failedAt, basis }: FailedAttempt): number {
-  // Each attempt at a full pool endangers the other guests in it.
-  return failedAt + (code === 'STORAGE_FULL' ? backoff.maxMs : computeRetryDelay(countFailures(basis)));
+  const failures = countFailures(basis);
+  // A storage may have been full only briefly. But each attempt at one that stays full endangers its other guests.
+  const staysFull = code === 'STORAGE_FULL' && failures > 1;
+  return failedAt + (staysFull ? backoff.maxMs : computeRetryDelay(failures));
 }
 
 /** Returns whether the wait after a failure still lasts at `now`. */
@@ -138,7 +141,9 @@ export function decideRetry(
   if (failure === undefined) return { isLifted: false, basis };
   if (hasBasisChanged(failure.basis, basis)) return { isLifted: true, basis };
   const isLifted = isCauseGone(failure, { basis, clusters });
-  const decision = { isLifted, basis: { ...basis, failures: countFailures(failure.basis) } };
+  // An attempt that someone has forced does not lengthen the backoff.
+  const failures = isForced ? failure.basis.failures : countFailures(failure.basis);
+  const decision = { isLifted, basis: { ...basis, failures } };
   if (isLifted || isForced || !isAwaitingRetry(failure, now)) return decision;
   const message = `${describeFailure(failure)}. Unless something changes or --retry is passed, it is not tried again before ${formatTime(findRetryTime(failure))}`;
   return { ...decision, wait: { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } };
@@ -151,7 +156,7 @@ function isCauseGone(
 ): boolean {
   const { code, cause, cloneSourceNode } = failure;
   const [own] = clusters;
-  if (code === 'STORAGE_FULL') return hasMoreRoom(failure, basis);
+  if (code === 'STORAGE_FULL') return hasMoreFreeSpace(failure, basis);
   if (own === undefined) return false;
   if (cause?.type === 'lock')
     return clusters.every(({ guests }) => !guests.some(({ vmid, lock }) => vmid === cause.vmid && lock));
@@ -162,21 +167,22 @@ function isCauseGone(
 const significantBytes = 2 ** 30;
 
 /** Compares the storage that was full or, if Proxmox did not name it, each of the attempt's storages. */
-function hasMoreRoom({ basis: { rooms = [] }, cause }: FailedAttempt, current: PlanBasis): boolean {
-  const wasFull = ({ storage, node }: Room) =>
+function hasMoreFreeSpace(failure: FailedAttempt, current: PlanBasis): boolean {
+  const { basis, cause } = failure;
+  const wasFull = ({ storage, node }: FreeSpace) =>
     cause?.type !== 'storage' || (cause.storage === storage && (cause.node ?? node) === node);
-  return rooms.filter(wasFull).some((before) => {
-    const now = current.rooms?.find((room) => isSameStorage(room, before));
+  return (basis.rooms ?? []).filter(wasFull).some((before) => {
+    const now = current.rooms?.find((space) => isSameStorage(space, before));
     return now !== undefined && now.bytes - before.bytes >= significantBytes;
   });
 }
 
-function isSameStorage(a: Room, b: Room): boolean {
+function isSameStorage(a: FreeSpace, b: FreeSpace): boolean {
   return a.clusterId === b.clusterId && a.node === b.node && a.storage === b.storage;
 }
 
 /** Lists the free space of those of a cluster's storages that report it. */
-export function listRooms(clusterId: string, storages: readonly ObservedStorage[]): Room[] {
+export function listFreeSpace(clusterId: string, storages: readonly ObservedStorage[]): FreeSpace[] {
   return storages.flatMap(({ node, name: storage, active, available: bytes }) =>
     active && bytes !== undefined ? { clusterId, node, storage, bytes } : [],
   );
@@ -186,15 +192,19 @@ export function listRooms(clusterId: string, storages: readonly ObservedStorage[
 export const usageDelayMs = 45_000;
 
 /**
- * Records the room that a rollback has left, once for each storage. Room beyond that at planning time was not made by
- * the rollback, so it is left to count as a gain.
+ * Replaces the free space at planning time with the free space after a rollback, once for each storage. Space that the
+ * rollback has freed must not count as a gain, or the same copy would fill the storage again. A rollback cannot free
+ * more than the storage had before the copy, so the smaller figure is kept.
  *
- * @param seen - Must have been read at least `usageDelayMs` after the rollback.
+ * @param measured - Must have been read at least `usageDelayMs` after the rollback.
  */
-export function settleRooms(rooms: readonly Room[], seen: readonly Room[]): Room[] {
-  return rooms.map((room) => {
-    const current = room.isSettled ? undefined : seen.find((other) => isSameStorage(other, room));
-    return current ? { ...room, bytes: Math.min(room.bytes, current.bytes), isSettled: true } : room;
+export function measureAfterRollback(
+  planned: readonly FreeSpace[],
+  measured: readonly FreeSpace[],
+): FreeSpace[] {
+  return planned.map((space) => {
+    const current = space.isSettled ? undefined : measured.find((other) => isSameStorage(other, space));
+    return current ? { ...space, bytes: Math.min(space.bytes, current.bytes), isSettled: true } : space;
   });
 }
 

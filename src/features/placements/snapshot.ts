@@ -18,7 +18,7 @@ import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
-import { parseDueWork, type WorkTarget } from './due-work.ts';
+import { parseDueWork, type DueWork } from './due-work.ts';
 import { namesakesSchema, type Namesake } from './namesakes.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
 import { readOpenSteps, type OpenSteps } from './steps.ts';
@@ -120,7 +120,7 @@ export interface ClusterSnapshot extends OpenSteps, Availability {
   /** The VMIDs of the originals that were ever copied within their own node, which only an alias requires. */
   readonly copiedInPlace: ReadonlySet<number>;
   readonly isReplicating: boolean;
-  readonly dueWork: readonly WorkTarget[];
+  readonly dueWork: readonly DueWork[];
   readonly blockers: readonly PlanBlocker[];
   /** The guests that are not templates and had the name of an alias in the last scan. */
   readonly namesakes: readonly Namesake[];
@@ -226,7 +226,9 @@ async function describeLinks(prisma: Database, links: readonly LinkState[]): Pro
       ...rules,
       paused: paused || pausedAt !== null,
       canResume: !paused && editedRules === null,
-      dueVmids: dueWork.get(fromId)?.flatMap(({ vmid, linkTo }) => (linkTo === toId ? vmid : [])),
+      dueVmids: dueWork
+        .get(fromId)
+        ?.flatMap(({ vmid, linkTo, isDeferred }) => (linkTo === toId && !isDeferred ? vmid : [])),
     };
   });
 }

@@ -9,9 +9,9 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import {
   formatBasis,
-  listRooms,
+  listFreeSpace,
   parseBasis,
-  settleRooms,
+  measureAfterRollback,
   usageDelayMs,
   type FailedAttempt,
 } from './retries.ts';
@@ -123,8 +123,8 @@ function toFailedAttempt(step: ReplicationStep): FailedAttempt {
   };
 }
 
-/** Records how much room a scanned cluster's storages have after the rollbacks of copies that ran out of space. */
-export async function recordRoomAfterRollbacks({
+/** Records how much free space a scanned cluster's storages have after the rollbacks of copies that ran out of space. */
+export async function recordFreeSpaceAfterRollbacks({
   store,
   observation: { clusterId, at, storages },
 }: {
@@ -141,12 +141,12 @@ export async function recordRoomAfterRollbacks({
     },
     select: { id: true, basis: true },
   });
-  const seen = listRooms(clusterId, storages);
+  const seen = listFreeSpace(clusterId, storages);
   for (const step of steps) {
     const { rooms = [], ...rest } = parseBasis(step.basis);
-    const settled = settleRooms(rooms, seen);
-    if (isDeepStrictEqual(settled, rooms)) continue;
-    const data = { basis: formatBasis({ ...rest, rooms: settled }) };
+    const updated = measureAfterRollback(rooms, seen);
+    if (isDeepStrictEqual(updated, rooms)) continue;
+    const data = { basis: formatBasis({ ...rest, rooms: updated }) };
     await store.transaction(({ replicationStep }) => replicationStep.updateMany({ where: step, data }));
   }
 }

@@ -8,7 +8,6 @@ export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listLastingWarnings } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
-export { readReplicatingClusters } from './outstanding-work.ts';
 export { digestPrivileges } from './plan/basis.ts';
 export {
   buildClusterModel,
@@ -17,7 +16,7 @@ export {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './plan/cluster-model.ts';
-export { findSourceBlocker, isRequested, unsettledReason } from './plan/placement-rules.ts';
+export { findSourceBlocker, isRequested, postponedReason } from './plan/placement-rules.ts';
 export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
@@ -46,7 +45,7 @@ export {
   type ScanOptions,
   type ScanStages,
 } from './runtime.ts';
-export { queueReplication, requestUnlessScheduled } from './requests.ts';
+export { recordDelivery } from './automatic-runs.ts';
 export { readClusterKey, readFailures, readVersionFacts } from './plan-input.ts';
 export { announce, getGuardedStore, isReached, observe, observeAndProve, prove, record } from './scan.ts';
 export {

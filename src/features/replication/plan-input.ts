@@ -7,7 +7,7 @@ import type { PlanInput, PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 
 /** The planning inputs that do not come from the database. */
-export interface PlanSources extends Pick<PlanInput, 'observation' | 'policy' | 'facts' | 'unsettled'> {
+export interface PlanSources extends Pick<PlanInput, 'observation' | 'policy' | 'facts' | 'postponed'> {
   /** Whether to plan work as if it had never failed. */
   ignoreFailures?: boolean;
 }

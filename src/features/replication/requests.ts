@@ -16,7 +16,7 @@ import type { Database } from '../../store/database.ts';
 import { coversCluster } from './findings.ts';
 import type { PlacementKey, PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
-import type { ReplicationRequest, Replicator } from './types.ts';
+import type { ReplicationRequest } from './types.ts';
 
 /** Queues a replication run for the requested cluster, or for every cluster. See `Replicator.request`. */
 export async function requestReplication(
@@ -45,20 +45,9 @@ export async function requestReplication(
   return runs;
 }
 
-/** Requests an automatic run unless the cluster's policy defines a schedule. */
-export async function requestUnlessScheduled(
-  { readPolicies, request }: Pick<Replicator, 'readPolicies' | 'request'>,
-  clusterId: string,
-): Promise<void> {
-  const effective = (await readPolicies([clusterId])).get(clusterId);
-  if (effective?.policy.schedule === undefined) await request({ clusterId, trigger: 'TIMER' });
-}
-
 interface ClusterRequest {
   clusterId: string;
   request: ReplicationRequest;
-  /** See `storedRequestSchema`. */
-  settledOnly?: true;
 }
 
 /** Queues a replication run for one cluster and wakes its worker. */
@@ -75,7 +64,7 @@ export async function queueReplication(engine: JobRuntime, request: ClusterReque
 async function joinOrQueue(
   { clock }: JobRuntime,
   database: Database,
-  { clusterId, request, settledOnly }: ClusterRequest,
+  { clusterId, request }: ClusterRequest,
 ): Promise<RunRow> {
   const { vmids, nodes, places, trigger, retry = false } = request;
   const queued = await database.replicationRun.findFirst({
@@ -84,7 +73,7 @@ async function joinOrQueue(
     orderBy: { id: 'desc' },
   });
   const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
-  const scope = { vmids, nodes, places, asked: isManual, retry, settledOnly };
+  const scope = { vmids, nodes, places, asked: isManual, retry };
   const planned = queued === null ? undefined : storedRequestSchema.parse(JSON.parse(queued.request));
   const merged = planned?.asked === isManual ? mergeScopes(planned, scope) : undefined;
   if (queued !== null && merged !== undefined) {
@@ -92,11 +81,11 @@ async function joinOrQueue(
       ...merged,
       asked: isManual,
       retry: retry || planned?.retry,
-      settledOnly: settledOnly && planned?.settledOnly,
     });
     // Another server may have started or extended the run since it was read.
     const asRead = { id: queued.id, startedAt: null, cancelRequestedAt: null, request: queued.request };
-    const data = { request: joined };
+    // The startup run postpones nothing, even if it joins an automatic run that was queued before the restart.
+    const data = { request: joined, trigger: trigger === 'BOOT' ? trigger : queued.trigger };
     const { count } = await database.replicationRun.updateMany({ where: asRead, data });
     if (count === 1) return { ...queued, ...data };
   }
@@ -129,8 +118,6 @@ export const storedRequestSchema = z.object({
   asked: z.boolean().default(false),
   /** Whether to skip the wait after a failure. */
   retry: z.boolean().default(false),
-  /** Set if only outstanding work has started the run. It then clones no original that has just changed. */
-  settledOnly: z.literal(true).optional(),
 });
 
 /**

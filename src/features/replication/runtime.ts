@@ -12,6 +12,7 @@ import {
   type Lease,
   type PlanFailure,
   type RunContext,
+  type RunRow,
   type StepPhase,
 } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
@@ -19,8 +20,8 @@ import { createLimiter, withBackpressure, type Limiter } from '../../lib/concurr
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
-import type { TrackedWork } from './plan/outstanding.ts';
+import type { DueWork, FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
+import type { TrackedWork } from './plan/run-start.ts';
 import type {
   DeferralCode,
   PendingOriginalRemoval,
@@ -76,7 +77,7 @@ export interface ReplicationRuntime extends JobRuntime {
   policies: ReadonlyMap<string, unknown>;
   intervals: Required<ReplicationIntervals>;
   runAtStart: boolean;
-  scanLimiter: Pick<Limiter, 'run' | 'isFull'>;
+  scanLimiter: Pick<Limiter, 'run'>;
   recordLimiter: Limiter;
   withEarlyStop: EarlyStop;
   /** By cluster ID. */
@@ -87,8 +88,12 @@ export interface ReplicationRuntime extends JobRuntime {
 
 /** A cluster's outstanding work, as this server has seen it change. */
 export interface WorkMemory {
-  readonly lock: Limiter;
+  readonly mutex: Limiter;
   tracked: readonly TrackedWork[];
+  /** The work that is stored as planned. */
+  dueWork: readonly DueWork[];
+  /** See `StartConditions`. */
+  hasDelivery: boolean;
 }
 
 export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
@@ -123,7 +128,10 @@ export function createReplicationRuntime(
     recordLimiter,
     withEarlyStop: createEarlyStop(options.allowEarlyStop),
     workMemories: new Map(
-      [...runtime.clusters.keys()].map((id) => [id, { lock: createLimiter(1), tracked: [] }]),
+      [...runtime.clusters.keys()].map((id) => [
+        id,
+        { mutex: createLimiter(1), tracked: [], dueWork: [], hasDelivery: false },
+      ]),
     ),
     ...dependencies,
   };
@@ -140,7 +148,7 @@ export interface PlannerContext {
   /** The templates and nodes that a manually requested run is limited to. */
   request?: PlanRequest;
   /** See `PlanInput`. */
-  unsettled?: ReadonlySet<string>;
+  postponed?: ReadonlySet<string>;
   signal?: AbortSignal;
 }
 
@@ -176,14 +184,14 @@ export interface ScanOptions {
   lease?: Pick<Lease, 'guard'>;
   /** Whether a run will execute the plan. Other plans must not change anything in Proxmox. */
   isRun?: boolean;
-  /** Whether the plan leaves out the copies whose original or gap has just changed. */
-  settledOnly?: boolean;
+  /** The trigger of that run. An automatic run postpones the work that is not ready. */
+  trigger?: RunRow['trigger'];
   /** Limits concurrent scans. Defaults to the engine's limiter. */
   limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
 }
 
-export interface ClusterPlan {
+export interface ClusterPlan extends Pick<PlannerContext, 'postponed'> {
   observation: ClusterObservation;
   policy: ReplicationPolicy;
   plan: Plan;

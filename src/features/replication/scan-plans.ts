@@ -12,11 +12,12 @@ import { confirmObservation } from '../../inventory/scan/confirmation.ts';
 import { assumeSmallestSizes, countGuests, readSizes } from '../../inventory/storage-sizes.ts';
 import type { EngineCluster } from '../../jobs/index.ts';
 import { savePlanBlockers, type ClusterEvaluation, type NodePlacement } from '../placements/index.ts';
+import { postponeUnreadyWork } from './automatic-runs.ts';
 import { coversCluster, listLiftedFailures, listPlanBlockers, toRemovalBlocker } from './findings.ts';
-import { readUnsettledWork } from './outstanding-work.ts';
 import { readPlanInput, type PlanSources } from './plan-input.ts';
 import { planReplication } from './plan/planner.ts';
 import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
+import { automaticTriggers } from './plan/run-start.ts';
 import type { Plan, PlanRequest } from './plan/types.ts';
 import { partitionPlannedRemovals } from './removals.ts';
 import type { ClusterPlan, GateDecision, ScanOptions } from './runtime.ts';
@@ -38,12 +39,16 @@ export async function computeDraft(
  * Plans a recorded scan and stores the pending removals. Stores nothing if the cluster is blocked, or if the caller has
  * passed any `options.policy`, as a dry run does to try one out.
  */
-export async function computeFinalPlan(options: ScanOptions, sources: PlanSources): Promise<Plan> {
-  const { engine, cluster, settledOnly } = options;
-  const unsettled = settledOnly ? await readUnsettledWork(engine, cluster.id) : undefined;
-  const { plan, gate } = await computePlan(options, { ...sources, unsettled });
+export async function computeFinalPlan(
+  options: ScanOptions,
+  sources: PlanSources,
+): Promise<Pick<ClusterPlan, 'plan' | 'postponed'>> {
+  const { engine, cluster } = options;
+  const isAutomatic = automaticTriggers.some((trigger) => trigger === options.trigger);
+  const postponed = isAutomatic ? await postponeUnreadyWork(engine, cluster.id) : undefined;
+  const { plan, gate } = await computePlan(options, { ...sources, postponed });
   if (gate !== undefined && options.policy === undefined) await gate.save(getGuardedStore(options));
-  return plan;
+  return { plan, postponed };
 }
 
 /** Removals that the removal gate holds back, for example until they are approved, are deferred and are not work. */

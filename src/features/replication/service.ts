@@ -17,8 +17,8 @@ import {
 } from '../../jobs/index.ts';
 import { getDefaultClusterLimit } from '../placements/index.ts';
 import { adoptTemplate, restoreTemplate } from './adoption.ts';
+import { createWorkStarter, recordDelivery } from './automatic-runs.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
-import { createWorkStarter } from './outstanding-work.ts';
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
 import { removeReplicas } from './removal-requests.ts';
@@ -47,6 +47,7 @@ export function createReplicator(runtime: ReplicationRuntime, parts: ReplicatorP
     scan: (clusterId) => scanClusters(engine, clusterId),
     request: (request) => requestReplication(engine, request),
     startOutstandingWork: createWorkStarter(engine),
+    recordDelivery: (clusterId) => recordDelivery(engine, clusterId),
     plan: (request) => previewPlan(engine, request),
     cancel: (runId) => cancelRun(engine, runId),
     retry: (runId, trigger) => retryRun(engine, runId, trigger),

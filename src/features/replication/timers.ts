@@ -1,19 +1,10 @@
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { clusterLeaseName, LeaseLostError, type EngineCluster } from '../../jobs/index.ts';
-import { isInFuture } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
-import {
-  findNextRunTime,
-  findNextScanTime,
-  findQuietEnd,
-  findRetryTime,
-  inQuietHours,
-  type ReplicationPolicy,
-} from '../placements/index.ts';
-import { readPolicies, readPolicy } from './effective-policy.ts';
-import { startOutstandingWork } from './outstanding-work.ts';
-import { readFailures } from './plan-input.ts';
-import { queueReplication } from './requests.ts';
+import { findNextScanTime, findQuietEnd } from '../placements/index.ts';
+import { readRunHistory, startDueRun } from './automatic-runs.ts';
+import { readPolicies } from './effective-policy.ts';
+import { findPeriodicRunTime } from './plan/run-start.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { Schedule } from './types.ts';
 
@@ -27,28 +18,15 @@ export async function runTimers(
   cluster: EngineCluster,
   signal: AbortSignal,
 ): Promise<number> {
-  const [row, policy] = await Promise.all([
-    engine.store.prisma.cluster.findUnique({ where: { id: cluster.id }, select: timerColumns }),
-    readPolicy(engine, cluster.id),
-  ]);
-  const nextRunAt = (await readNextRunTime(engine, cluster.id, policy)) ?? Infinity;
-  const scanAt = (row && findNextClusterScan(engine, row)) ?? Infinity;
-  const now = engine.clock.now();
-  // During quiet hours, an overdue run is postponed one minute at a time.
-  const isPostponed = nextRunAt <= now && inQuietHours(policy, now);
-  const runAt = isPostponed ? Math.floor(now / minute) * minute + minute : nextRunAt;
-  if (runAt <= now && ((await readLastRun(engine.store, cluster.id))?.status ?? 'FINISHED') === 'FINISHED') {
-    await queueReplication(engine, { clusterId: cluster.id, request: { trigger: 'TIMER' } });
-  } else if (scanAt <= now) await scanIfAssigned(engine, cluster, signal);
-  return Math.min(runAt, scanAt, await startOutstandingWork(engine, cluster.id));
-}
-
-function readLastRun({ prisma }: ReplicationRuntime['store'], clusterId: string) {
-  return prisma.replicationRun.findFirst({
-    where: { clusterId, kind: 'REPLICATION' },
-    orderBy: { id: 'desc' },
-    select: { status: true, createdAt: true },
+  const row = await engine.store.prisma.cluster.findUnique({
+    where: { id: cluster.id },
+    select: timerColumns,
   });
+  const scanAt = (row && findNextClusterScan(engine, row)) ?? Infinity;
+  const { trigger, changesAt } = await startDueRun(engine, cluster.id);
+  // A run begins with a scan of its own.
+  if (trigger === undefined && scanAt <= engine.clock.now()) await scanIfAssigned(engine, cluster, signal);
+  return Math.min(scanAt, changesAt);
 }
 
 /**
@@ -80,13 +58,11 @@ export async function scanIfAssigned(
   }
 }
 
-const minute = 60_000;
-
 type TimedCluster = Pick<Cluster, keyof typeof timerColumns>;
 
 const timerColumns = { id: true, paused: true, lastScanAt: true, lastErrorAt: true } as const;
 
-/** Returns the scan and run intervals, and when the next scan and run are due on any of the clusters. */
+/** Returns the scan and run intervals, and when the next periodic scan and run are due on any of the clusters. */
 export async function readSchedule(
   engine: ReplicationRuntime,
   clusterIds: readonly string[],
@@ -126,44 +102,10 @@ async function findNextRuns(
   const now = engine.clock.now();
   return Promise.all(
     [...policies].map(async ([id, { policy }]) => {
-      const next = await readNextRunTime(engine, id, policy);
-      return next === undefined ? undefined : findQuietEnd(policy, Math.max(now, next));
+      const next = findPeriodicRunTime({ ...(await readRunHistory(engine, id)), policy });
+      return policy.paused || next === Infinity ? undefined : findQuietEnd(policy, Math.max(now, next));
     }),
   );
-}
-
-/**
- * Returns when the next run is due, which may be in the past. Ignores delays caused by quiet hours, other
- * runs or an unreachable cluster.
- */
-async function readNextRunTime(
-  { store, clock, intervals, startedAt }: ReplicationRuntime,
-  clusterId: string,
-  policy: ReplicationPolicy,
-): Promise<number | undefined> {
-  if (policy.paused || (policy.schedule === undefined && intervals.runMs === 0)) return undefined;
-  const last = await readLastRun(store, clusterId);
-  const now = clock.now();
-  const lastStartedAt = last?.createdAt.getTime() ?? startedAt;
-  const regular = findNextRunTime(policy, { lastStartedAt, now, intervalMs: intervals.runMs });
-  if (policy.schedule !== undefined) return regular;
-  return findEarliest([regular, await readNextRetryTime({ store, clock }, clusterId)]);
-}
-
-/** Returns the earliest end of a wait after a failure that no automatic run has followed, so each starts one run at most. */
-async function readNextRetryTime(
-  { store, clock }: Pick<ReplicationRuntime, 'store' | 'clock'>,
-  clusterId: string,
-): Promise<number | undefined> {
-  const failures = await readFailures({ store, clock }, clusterId);
-  const times = failures.filter(({ failedAt }) => !isInFuture(failedAt, clock.now())).map(findRetryTime);
-  if (times.length === 0) return undefined;
-  const last = await store.prisma.replicationRun.findFirst({
-    where: { clusterId, kind: 'REPLICATION', trigger: { notIn: ['MUTATION', 'COMMAND'] } },
-    orderBy: { id: 'desc' },
-    select: { createdAt: true },
-  });
-  return findEarliest(times.filter((time) => time > (last?.createdAt.getTime() ?? 0)));
 }
 
 function findEarliest(times: readonly (number | undefined)[]): number | undefined {

@@ -184,6 +184,8 @@ export interface Replicator {
   request(request: ReplicationRequest): Promise<RunRow[]>;
   /** Queues a run in each of this server's clusters that has a copy, update or transfer to make now. */
   startOutstandingWork(): Promise<void>;
+  /** Records that a link has delivered or updated a template in a cluster, which makes a run due there. */
+  recordDelivery(clusterId: string): Promise<void>;
   /**
    * Returns the plan for a replication request without executing the plan.
    *

@@ -1,6 +1,6 @@
 /**
  * Polls each cluster and scans it when it has changed. The watch only decides when to scan. It stores and logs nothing,
- * and the timers find whatever it misses.
+ * and the periodic scan finds whatever it misses.
  */
 import { detectChange } from '../../inventory/scan/watch.ts';
 import type { EngineCluster } from '../../jobs/index.ts';
@@ -11,22 +11,34 @@ import { scanIfAssigned } from './timers.ts';
 
 const pollsPerScanInterval = 20;
 
-/** The watch may start this many scans in a row. After that, it earns one with every few polls. */
-const maxBurst = 4;
-const pollsPerScan = 4;
+/**
+ * The cost of a poll grows with the rows of the resource list. All of a server's polls together fetch at most this many
+ * rows per second, so one cluster with 7,500 guests is polled every 15 seconds, and ten of them every 150 seconds.
+ */
+const maxRowsPerSecond = 500;
 
-/** Returns the number of scans that the watch may start at its next poll, given what the last one left. */
-function refillScanBudget(budget: number): number {
-  return Math.min(maxBurst, budget + 1 / pollsPerScan);
-}
+/** A token bucket limits the scans that the watch starts: bursts of four, refilled at one scan per four polls. */
+const bucketSize = 4;
+const tokensPerPoll = 1 / 4;
 
 /**
- * Returns the time until the next poll, in milliseconds.
+ * Returns the time until the next poll, in milliseconds. The time is at most `scanMs`, the scan interval.
  *
- * @param failures - The number of polls in a row that have failed.
+ * @param load.failures - The number of consecutive polls that have failed. Each doubles the time.
+ * @param load.rows - The total length of the resource lists of the clusters that this server watches.
  */
-export function computePollDelay(scanMs: number, failures: number): number {
-  return computeBackoff(failures + 1, { firstMs: scanMs / pollsPerScanInterval, maxMs: scanMs });
+export function computePollDelay(
+  scanMs: number,
+  { failures, rows }: { failures: number; rows: number },
+): number {
+  const firstMs = Math.max(scanMs / pollsPerScanInterval, (rows / maxRowsPerSecond) * 1000);
+  return computeBackoff(failures + 1, { firstMs, maxMs: scanMs });
+}
+
+function countWatchedRows({ clusters }: ReplicationRuntime): number {
+  return [...clusters.values()]
+    .filter((cluster) => cluster.isAssigned())
+    .reduce((sum, { cache }) => sum + (cache.lastScan?.rows ?? 0), 0);
 }
 
 /** Watches a cluster whenever it is assigned to this server, until `signal` aborts. Does nothing without a scan timer. */
@@ -38,24 +50,23 @@ export async function watchCluster(
   const { clock, intervals } = engine;
   if (intervals.scanMs === 0) return;
   const { client, cache } = cluster;
-  let budget = maxBurst;
+  let tokens = bucketSize;
   let failures = 0;
   for (let turn = 0; !signal.aborted; turn += 1) {
-    await sleepUnlessAborted(clock, computePollDelay(intervals.scanMs, failures), signal);
-    budget = refillScanBudget(budget);
+    const delayMs = computePollDelay(intervals.scanMs, { failures, rows: countWatchedRows(engine) });
+    await sleepUnlessAborted(clock, delayMs, signal);
+    tokens = Math.min(bucketSize, tokens + tokensPerPoll);
     if (signal.aborted || !cluster.isAssigned() || cache.activeScans > 0) continue;
-    // A scan that the watch started would only wait, and polling takes CPU time from the scans that are due.
-    if (engine.scanLimiter.isFull()) continue;
     try {
-      if ((await detectChange(client, { cache, turn, signal })) && budget >= 1) {
-        budget -= 1;
+      if ((await detectChange(client, { cache, turn, signal })) && tokens >= 1) {
+        tokens -= 1;
         await scanIfAssigned(engine, cluster, signal);
         // The scan may have made an image check due.
         cluster.wakeSignal.notify();
       }
       failures = 0;
     } catch {
-      // The next timed scan meets the same error, and reports it.
+      // The next periodic scan gets the same error, and reports it.
       failures += 1;
     }
   }

@@ -193,7 +193,7 @@ function findFailures({ id, originals, updating }: ClusterEvaluation, version: V
           const isAvailable = nodeState === 'ONLINE' && lack?.reasonCode !== 'NODE_IN_MAINTENANCE';
           if (cloneable || !required || !isAvailable || isOnItsWay || status === 'UNKNOWN') return [];
           if (updating.has(templateId ?? 0)) return [];
-          if (status === 'MISSING' && index.replicating?.has(id)) return [];
+          if (lack?.status === 'MISSING' && index.replicating?.has(id)) return [];
           return {
             node,
             named: [original.vmid, vmid].flatMap((other) => index.listProblems(id, other, node)),

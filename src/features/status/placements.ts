@@ -116,13 +116,15 @@ function describeCopy(
   const { vmid, name, assignedName, node: sourceNode } = original;
   const { node, nodeState, lack, isUsable, exclusion } = placement;
   const failure = findCopyFailure(original, placement);
-  const problem = failure?.kind === 'UPDATE' ? updateProblem : lack && statusProblems[lack.status];
+  // A missing replica that the server will copy by itself is planned, although no run has a step for it yet.
+  const isPlanned = lack?.status === 'MISSING' && placement.status === 'WAITING';
+  const status = isPlanned ? 'WAITING' : lack?.status;
+  const problem = failure?.kind === 'UPDATE' ? updateProblem : status && statusProblems[status];
   if (!lack || !problem || nodeState !== 'ONLINE') return undefined;
   // A replica that differs from its original is reported as an integrity problem, which does not mention failures.
   if (lack.unusable?.state === 'PRESENT' && !failure) return undefined;
   // A further replica that is on its way is reported with the alias that waits for it.
   if (isUsable && problem.kind === 'PENDING') return undefined;
-  const { status } = lack;
   const { reasonCode, reason, cause } = problem.kind === 'PENDING' ? noReason : explainLack(lack, failure);
   const code = reasonCode ?? `REPLICA_${status}`;
   const grant = listGrantCommands(code, clusterId);
@@ -130,7 +132,7 @@ function describeCopy(
   // Under ON_DEMAND, a run that names no template would copy all of them.
   const run = `template-hub replicate run --cluster ${clusterId}${retry ? ' --retry' : ''} --vmid ${vmid}`;
   const input = { clusterId, retry, vmids: [vmid] };
-  const message = `${getProxmoxName({ name, assignedName })} (${vmid}): ${reason ?? problem.message}`;
+  const message = `${getProxmoxName({ name, assignedName })} (${vmid}): ${reason ?? (isPlanned ? placement.reason : problem.message)}`;
   // A run neither speeds up a copy that is under way, nor makes one that the policy or its version rules out.
   const isRuledOut = code !== 'ON_DEMAND' && isDerivable({ code, message });
   const helps = status !== 'WAITING' && status !== 'IN_PROGRESS' && !isRuledOut;
@@ -148,8 +150,9 @@ function describeCopy(
       remedy: helps ? { commands: [...grant, run], action: { label, mutation: 'replicate', input } } : null,
     },
   );
-  if (!failure)
-    return status === 'OUTDATED' && placement.isOnItsWay ? { ...described, ...onItsWay } : described;
+  if (!failure && status === 'OUTDATED' && placement.isOnItsWay)
+    return { ...described, ...onItsWay, message: addSentence(message, placement.reason ?? undefined) };
+  if (!failure) return described;
   if (exclusion && failure.kind === 'REPLICA')
     return { ...described, message: addSentence(message, 'It is tried again only on request') };
   return { ...described, retry: planNextAttempt(failure, policy) };

@@ -4,7 +4,6 @@ import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Store } from '../../store/store.ts';
 import { readEvaluation } from '../placements/index.ts';
-import { readReplicatingClusters } from '../replication/index.ts';
 import { aliasTopic } from './aliases.ts';
 import { buildTopic } from './builds.ts';
 import { attributeToCauses, groupProblems, omitFutileRuns } from './causes.ts';
@@ -86,6 +85,20 @@ export async function listProblems(
   ]);
   const causes = attributeToCauses(omitFutileRuns(omitDriftInUse(addRetries(all, clusters, clock.now()))));
   return addStates(store, groupProblems(causes.sort(compareProblems)), clock.now());
+}
+
+/** Returns the IDs of the clusters that are not paused and have a queued or running replication run. */
+async function readReplicatingClusters({ prisma }: Store, clusterIds: string[]): Promise<Set<string>> {
+  const runs = await prisma.replicationRun.findMany({
+    where: {
+      clusterId: { in: clusterIds },
+      kind: 'REPLICATION',
+      status: { in: ['QUEUED', 'RUNNING'] },
+      cluster: { paused: false },
+    },
+    select: { clusterId: true },
+  });
+  return new Set(runs.map(({ clusterId }) => clusterId));
 }
 
 async function addStates({ prisma }: Store, problems: readonly Problem[], now: number): Promise<Problem[]> {

@@ -253,7 +253,14 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
   const { prisma } = store;
   const orphans = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: 'ORPHANED', ...whereReplica },
-    select: { ...guestColumns, sourceVmid: true, buildId: true, builtAt: true, integrity: true },
+    select: {
+      ...guestColumns,
+      sourceVmid: true,
+      sourceGeneration: true,
+      buildId: true,
+      builtAt: true,
+      integrity: true,
+    },
     orderBy: { vmid: 'asc' },
   });
   if (orphans.length === 0) return [];
@@ -315,6 +322,11 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
       ? undefined
       : (suggestForLostBuild(first.buildId, evaluation, cleanup) ?? removal ?? choice);
     const nodes = [...new Set(replicas.flatMap(({ node }) => node ?? []))];
+    // A replica without a generation has no marker, so no run removes it.
+    const isPendingRemoval =
+      evaluation.clusters.find(({ id }) => id === first.clusterId)?.policy.orphans === 'remove' &&
+      !isReleased &&
+      replicas.every(({ sourceGeneration }) => sourceGeneration !== null);
     return createProblem(
       { ...first, nodes },
       {
@@ -325,6 +337,11 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
         subject,
         message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}${suggestion ? `. ${suggestion.advice}` : advice}`,
         ...suggestion,
+        ...(isPendingRemoval && {
+          severity: 'INFO',
+          message: `${original} no longer exists, so a later run removes ${replicas.map(formatGuest).join(', ')} (orphans: remove)`,
+          remedy: null,
+        }),
       },
     );
   });

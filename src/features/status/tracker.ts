@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import type { Problem } from '../../domain/problem.ts';
 import { isWaitingUntil, type Clock } from '../../lib/clock.ts';
-import { createWakeSignal, type Attempt } from '../../lib/concurrency.ts';
+import { createWakeSignal, type PassRunner } from '../../lib/concurrency.ts';
 import { scanTimeColumns } from '../../store/clusters.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
@@ -36,7 +36,7 @@ interface TrackerOptions {
 /** Calls `trackProblems` after each trigger and whenever a delay ends. While no data changes, a trigger costs only a few queries. */
 export function createProblemTracker(
   { store, clock, settled }: TrackerOptions,
-  attempt: Attempt = (work) => work(),
+  attempt: PassRunner = (work) => work(),
 ) {
   const wakeSignal = createWakeSignal(clock);
   const tables = [...store.tables.values()].flatMap(({ model, name }) =>

@@ -86,7 +86,12 @@ export const RunTrigger = defineEnum<stored.RunTrigger>('RunTrigger', {
   description: 'The event that started a run.',
   values: {
     BOOT: 'Server startup.',
-    TIMER: 'The run was started automatically by the replication interval or cron schedule.',
+    CHANGE:
+      'A template was created, edited, built or transferred, a replica was lost, or an alias was moved.',
+    RETRY: 'The wait after a failed copy, update or transfer ended.',
+    INTERVAL: 'The replication interval passed without another automatic run.',
+    SCHEDULE: 'The schedule of the replication policy.',
+    TIMER: 'The periodic check of a cloud image. Up to version 0.6.0, also every automatic replication run.',
     MUTATION: 'A GraphQL mutation.',
     COMMAND: 'A CLI command.',
   },

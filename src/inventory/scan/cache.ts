@@ -11,6 +11,8 @@ export type ListedGuest = Pick<
 
 /** What a scan has seen, as far as `detectChange` compares it. */
 export interface ScanSummary {
+  /** The length of the resource list, which determines the cost of a poll. */
+  readonly rows: number;
   /** See `fingerprintResources`. */
   resources: string;
   /** The VMIDs of all templates. The list shows a deletion at once, but a new template only after some seconds. */

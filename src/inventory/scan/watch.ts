@@ -1,7 +1,7 @@
-/** Tells cheaply whether a cluster has changed since its last scan, in a way that concerns templates. */
+/** Detects, with two requests, whether a cluster's templates, nodes or storages have changed since its last scan. */
 import { digest } from '../../lib/digest.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { listClusterResources, type ClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
+import { listTemplateResources, type ClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { isIncompleteName } from '../lineage/incomplete-name.ts';
@@ -20,18 +20,24 @@ export function fingerprintResources({ guests, nodes, storages }: ClusterResourc
   ]);
 }
 
-/** Keeps what `detectChange` compares with. */
+/** Summarizes a scan for the comparison in `detectChange`. */
 export function summarizeScan(resources: ClusterResources, { templates }: ClusterObservation): ScanSummary {
   const originals = templates.flatMap(({ kind, node, vmid, isRead, details }) => {
     const isOriginal = (details?.marker?.kind ?? 'original') === 'original';
     return isRead && details && isOriginal ? { kind, node, vmid, digest: details.digest } : [];
   });
-  return { resources: fingerprintResources(resources), vmids: templates.map(({ vmid }) => vmid), originals };
+  const rows = resources.guests.length + resources.nodes.length + resources.storages.length;
+  return {
+    resources: fingerprintResources(resources),
+    rows,
+    vmids: templates.map(({ vmid }) => vmid),
+    originals,
+  };
 }
 
 /**
- * Returns whether a cluster differs from its last scan, or has no successful one. Fetches the resource list and, because
- * that shows few edits, one original's configuration.
+ * Returns whether a cluster differs from its last scan, or has had no successful scan. Fetches the resource list. Most
+ * edits do not show in that list, so each call also fetches the configuration of one original.
  *
  * @param options.turn - Selects the original. Consecutive numbers select each in turn.
  * @throws {ProxmoxError} If the list cannot be fetched.
@@ -40,7 +46,7 @@ export async function detectChange(
   client: ProxmoxClient,
   { cache, turn, signal }: { cache: TemplateCache; turn: number; signal?: AbortSignal },
 ): Promise<boolean> {
-  const resources = await listClusterResources(client, { signal });
+  const resources = await listTemplateResources(client, { vmids: new Set(cache.lastScan?.vmids), signal });
   const last = cache.lastScan;
   if (last === undefined) return true;
   const listed = new Set(resources.guests.map(({ vmid }) => vmid));
@@ -52,7 +58,7 @@ export async function detectChange(
   const config = await ignoreProxmoxError(getGuestConfig(client, original, { signal }));
   if (config === undefined || config.digest === original.digest) return isListChanged;
   cache.guests.expire([original.vmid]);
-  // The difference must outlast a wait for the scan, during which other originals have their turn.
+  // The scan may be delayed, and the next call reads another original. Without a summary, that call reports a change too.
   cache.lastScan = undefined;
   return true;
 }

@@ -113,6 +113,28 @@ export function listClusterResources(
   return client.call(get('/cluster/resources', resourcesResponse, { parameters: { type }, ...options }));
 }
 
+/**
+ * Lists the nodes, the storages and the templates. Most rows of a large cluster are regular guests, which are dropped
+ * without being validated.
+ *
+ * @param options.vmids - Further guests to include, whatever they are listed as.
+ */
+export function listTemplateResources(
+  client: ProxmoxClient,
+  { vmids, ...options }: CallOptions & { vmids: ReadonlySet<number> },
+): Promise<ClusterResources> {
+  const isNeeded = (found: unknown) => {
+    if (typeof found !== 'object' || found === null || !('vmid' in found)) return true;
+    // `template` is 0 or 1, as a number or a string.
+    return vmids.has(Number(found.vmid)) || ('template' in found && Number(found.template) !== 0);
+  };
+  const response = z.preprocess(
+    (rows) => (Array.isArray(rows) ? rows.filter(isNeeded) : rows),
+    resourcesResponse,
+  );
+  return client.call(get('/cluster/resources', response, options));
+}
+
 function toGuest(found: Row): GuestResource[] {
   const { type, vmid, node, status = 'unknown', name, template, tags, lock, pool } = found;
   if ((type !== 'qemu' && type !== 'lxc') || vmid === undefined || node === undefined) return [];

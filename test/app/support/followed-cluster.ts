@@ -101,8 +101,10 @@ export async function openFollowedCluster({ environment = {}, replication, famil
       .toSorted((a, b) => a.node.localeCompare(b.node));
   };
   const readRuns = async () => {
-    const shape = z.object({ nodes: z.array(z.object({ id: z.string(), status: z.string() })) });
-    return (await query('{ result: replicationRuns { nodes { id status } } }', shape)).nodes;
+    const shape = z.object({
+      nodes: z.array(z.object({ id: z.string(), status: z.string(), trigger: z.string() })),
+    });
+    return (await query('{ result: replicationRuns { nodes { id status trigger } } }', shape)).nodes;
   };
   const cluster = {
     clock,

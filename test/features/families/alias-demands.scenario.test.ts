@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { createAliasFollower } from '../../../src/features/families/alias-demands.ts';
 import { lookUpTemplate } from '../../../src/features/families/lookup.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
@@ -17,16 +16,13 @@ test.each(['local-lvm', 'local-zfs'] as const)(
   async (storage) => {
     const environment = await createTestEnvironment({
       world: buildWorld({ storage, nodes: 2, local: 3, shared: 0, bytes: 2 ** 20 }),
+      intervals: { pollMs: 60_000, leaseMs: 240_000, runMs: 24 * 3_600_000 },
     });
     onTestFinished(() => environment.close());
     const { store, clock } = environment;
     const server = environment.boot();
     await environment.settle(server);
-    const follow = createAliasFollower(
-      { store, clock, clients: new Map([['lab', undefined]]) },
-      server.replicator,
-    );
-    const service = createFamilyService(environment, follow);
+    const service = createFamilyService(environment, server.replicator.startOutstandingWork);
     const request = { family: 'template', channel: 'stable', actor: 'admin', isAdmin: true };
     /** Makes a change, and lists the originals that then have a replica on their own node. */
     const apply = async (change: Promise<unknown>) => {

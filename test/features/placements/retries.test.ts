@@ -3,7 +3,7 @@ import {
   decideRetry,
   findRetryTime,
   parseBasis,
-  settleRooms,
+  measureAfterRollback,
   type FailedAttempt,
 } from '../../../src/features/placements/retries.ts';
 import { failedAttempt } from '../../support/failed-attempt.ts';
@@ -35,10 +35,11 @@ test('a changed input skips the wait and restarts the count, but an unknown one 
   expect(decideRetry(third, { basis: { template: 'a' }, now: 0 }).wait).toBeDefined();
 });
 
-test('a request skips the wait, and its attempt is counted', () => {
-  expect(decideRetry(failure, { basis, now: 0, isForced: true })).toEqual({
+test('a request skips the wait, and does not lengthen the next one', () => {
+  const third = failedAttempt({ basis: { ...basis, failures: 2 } });
+  expect(decideRetry(third, { basis, now: 0, isForced: true })).toEqual({
     isLifted: false,
-    basis: { ...basis, failures: 1 },
+    basis: third.basis,
   });
 });
 
@@ -63,12 +64,18 @@ describe('a copy that ran out of space', () => {
     { clusterId: 'lab', node: 'pve2', storage: 'thin', bytes: target * gibibyte },
   ];
   const cause = { type: 'storage', storage: 'thin', node: 'pve2' } as const;
-  const full = (settled = settleRooms(rooms(100, 300), rooms(100, 20))) =>
-    failedAttempt({ code: 'STORAGE_FULL', cause, basis: { rooms: settled } });
+  const full = (settled = measureAfterRollback(rooms(100, 300), rooms(100, 20))) =>
+    failedAttempt({ code: 'STORAGE_FULL', cause, basis: { rooms: settled, failures: 1 } });
   const waits = (past: FailedAttempt, now: number, current: ReturnType<typeof rooms>) =>
     decideRetry(past, { basis: { rooms: current }, now }).wait !== undefined;
 
-  test('waits a day', () => {
+  test('is tried again like any other the first time, because the storage may have been full only briefly', () => {
+    const first = { ...full(), basis: { rooms: rooms(100, 300) } };
+    expect(waits(first, 5 * minute - 1, rooms(100, 300))).toBe(true);
+    expect(waits(first, 5 * minute, rooms(100, 300))).toBe(false);
+  });
+
+  test('waits a day the second time', () => {
     expect(waits(full(), day - 1, rooms(100, 20.5))).toBe(true);
     expect(waits(full(), day, rooms(100, 20))).toBe(false);
   });
@@ -84,7 +91,7 @@ describe('a copy that ran out of space', () => {
   });
 
   test('measures that room only once', () => {
-    const settled = settleRooms(rooms(100, 300), rooms(100, 20));
-    expect(settleRooms(settled, rooms(90, 5))).toEqual(settled);
+    const settled = measureAfterRollback(rooms(100, 300), rooms(100, 20));
+    expect(measureAfterRollback(settled, rooms(90, 5))).toEqual(settled);
   });
 });

@@ -64,7 +64,7 @@ test('an idle server starts runs according to a newly saved schedule', async () 
     skip: before,
     orderBy: { id: 'asc' },
   });
-  expect(runs[0]).toMatchObject({ trigger: 'TIMER' });
+  expect(runs[0]).toMatchObject({ trigger: 'SCHEDULE' });
 });
 
 test('a dry run of a policy change reports that a manually paused cluster stays paused', async () => {

@@ -6,9 +6,9 @@ import { buildWorld } from './support/small-world.ts';
 
 const minute = 60_000;
 
-const smallWorld = buildWorld({ nodes: 1, local: 2, shared: 0 });
+const world = buildWorld({ nodes: 1, local: 2, shared: 0 });
 
-async function open(world = smallWorld) {
+async function open() {
   const log = vi.fn<() => void>();
   const environment = await createTestEnvironment({
     world,
@@ -86,26 +86,16 @@ test('the watch backs off while the list cannot be fetched', async () => {
   expect(takePaths()).toHaveLength(4);
 });
 
-test('the watch pauses while scans take up every slot', async () => {
-  const slowIds = Array.from({ length: 8 }, (_, index) => `slow${index}`);
-  const slow = slowIds.flatMap((id) => smallWorld.clusters.map((cluster) => ({ ...cluster, id, name: id })));
-  const lab = await open({ clusters: [...smallWorld.clusters, ...slow] });
-  const { replicator, takePaths } = await lab.start();
-  await lab.wait(20_000);
-  const fault = { kind: 'slow-answers', ms: 18_000, method: 'GET', path: '/config' } as const;
-  for (const cluster of slowIds) await lab.simulator.control({ do: 'fault-on', cluster, fault });
-  const scans = Promise.all(slowIds.map((id) => replicator.scan(id)));
-  await lab.wait(2000);
-  takePaths();
-  await lab.wait(15_000);
-  expect(takePaths()).toEqual([]);
-  await lab.drive(scans);
-  takePaths();
-  await lab.wait(15_000);
-  expect(takePaths().filter((path) => path === '/cluster/resources')).toHaveLength(9);
+test('the wait between polls doubles with each failure, up to the scan interval', () => {
+  const seconds = [0, 1, 2, 5, 50].map(
+    (failures) => computePollDelay(5 * minute, { failures, rows: 100 }) / 1000,
+  );
+  expect(seconds).toEqual([15, 30, 60, 300, 300]);
 });
 
-test('the wait between polls doubles with each failure, up to the scan interval', () => {
-  const seconds = [0, 1, 2, 5, 50].map((failures) => computePollDelay(5 * minute, failures) / 1000);
-  expect(seconds).toEqual([15, 30, 60, 300, 300]);
+test('a server with many large clusters polls each of them less often', () => {
+  const seconds = [7500, 75_000, 500_000].map(
+    (rows) => computePollDelay(5 * minute, { failures: 0, rows }) / 1000,
+  );
+  expect(seconds).toEqual([15, 150, 300]);
 });

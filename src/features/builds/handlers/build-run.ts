@@ -25,7 +25,7 @@ import {
   readFamilies,
   type ImageSource,
 } from '../../families/index.ts';
-import { queueReplication, readPolicy } from '../../replication/index.ts';
+import { recordDelivery } from '../../replication/index.ts';
 import { checkSource, type BuildContext, type SourceCheck } from '../check.ts';
 import { nameTemplate, nameVersion } from '../plan/decision.ts';
 import { parseBuildRequest } from '../requests.ts';
@@ -40,9 +40,7 @@ export function createBuildRunHandler(context: BuildContext, retry: RunHandler['
     followUp: async (_runContext, { clusterId, id: runId }) => {
       const isBuilt =
         (await engine.store.prisma.imageBuild.count({ where: { runId, state: 'SUCCEEDED' } })) > 0;
-      // A policy with a schedule copies only at the scheduled times.
-      if (isBuilt && (await readPolicy(engine, clusterId)).schedule === undefined)
-        await queueReplication(engine, { clusterId, request: { trigger: 'TIMER' } });
+      if (isBuilt) await recordDelivery(engine, clusterId);
       return 0;
     },
     retry,

@@ -1,5 +1,5 @@
 import { isRevoked } from '../../../inventory/revocations.ts';
-import { createLimiter, createWakeSignal, type Attempt, type Limiter } from '../../../lib/concurrency.ts';
+import { createLimiter, createWakeSignal, type PassRunner, type Limiter } from '../../../lib/concurrency.ts';
 import { readDatabaseId } from '../../../store/database-id.ts';
 import type { Store } from '../../../store/store.ts';
 import { readEvaluation, type ClusterEvaluation } from '../../placements/index.ts';
@@ -48,7 +48,7 @@ const leaseRetryMs = 5000;
  */
 export function createTagReconciler(
   options: TagReconcilerOptions,
-  attempt: Attempt = (work) => work(),
+  attempt: PassRunner = (work) => work(),
 ): TagReconciler {
   const stopping = new AbortController();
   const { signal } = stopping;

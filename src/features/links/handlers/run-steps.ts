@@ -100,7 +100,7 @@ async function planStepsForLink(
   link: Link,
   { planner, leftovers, names }: LinkRunInput,
 ): Promise<PlannerResult> {
-  const { observation, request, unsettled, signal, random, store } = planner;
+  const { observation, request, postponed, signal, random, store } = planner;
   const slot = request === undefined ? await findDueSlot(context, link) : undefined;
   const isDue = !link.paused && (request !== undefined || slot !== undefined);
   try {
@@ -108,7 +108,7 @@ async function planStepsForLink(
     const { plan, target, input } = await loadLinkPlan(context, link, {
       observation,
       request,
-      unsettled,
+      postponed,
       signal,
     });
     logPlan(context, plan);

@@ -18,7 +18,7 @@ import {
   isRequested,
   listRepairWarnings,
   needsRepair,
-  unsettledReason,
+  postponedReason,
   type ClusterModel,
   type PlanTemplate,
 } from '../../replication/index.ts';
@@ -130,8 +130,8 @@ function planNewCopy(
     });
   const draft = planTransfer(original, context);
   if ('reason' in draft) return block(draft.reason);
-  if (input.unsettled?.has(formatWorkKey({ vmid: sourceVmid, linkTo: input.link.to })))
-    return { line: { ...base, ...existing, status: 'EXCLUDED', reason: unsettledReason } };
+  if (input.postponed?.has(formatWorkKey({ vmid: sourceVmid, linkTo: input.link.to })))
+    return { line: { ...base, ...existing, status: 'EXCLUDED', reason: postponedReason } };
   const { step, warnings } = draft;
   context.taken.add(step.vmid);
   const { vmid, node, bytes } = step;

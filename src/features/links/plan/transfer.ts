@@ -21,7 +21,7 @@ import {
   computeInitialTags,
   decideRetry,
   findFailure,
-  listRooms,
+  listFreeSpace,
   type PlanBasis,
   type RetryDecision,
   type ReplicationPolicy,
@@ -191,9 +191,9 @@ function toPlannedTransfer(
       rights: digest(privileges),
       method: digest([storage, bridge, endpoints]),
       rooms: [
-        ...listRooms(link.from, [...new Set([...copy.disks.map((disk) => disk.storage), ...via])]),
+        ...listFreeSpace(link.from, [...new Set([...copy.disks.map((disk) => disk.storage), ...via])]),
         // The destination varies with the free space too.
-        ...listRooms(
+        ...listFreeSpace(
           link.to,
           target.observation.storages.filter((item) => targetNames.includes(item.name)),
         ),

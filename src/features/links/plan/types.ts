@@ -37,7 +37,7 @@ export interface EndpointFacts {
 
 export interface LinkPlanInput extends Pick<
   PlanInput,
-  'failures' | 'retired' | 'revoked' | 'request' | 'unsettled'
+  'failures' | 'retired' | 'revoked' | 'request' | 'postponed'
 > {
   link: Link;
   source: LinkSide & { facts: ClusterFacts };

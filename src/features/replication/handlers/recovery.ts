@@ -238,10 +238,10 @@ function findDemand(step: StepRow, { steps, placements }: Plan): 'PLANNED' | 'EX
     ({ sourceVmid, node }) => sourceVmid === step.sourceVmid && node === step.targetNode,
   );
   if (placement === undefined) return 'EXCLUDED';
-  const settled = placement.status === 'PRESENT' || placement.status === 'EXCLUDED';
+  const isUnneeded = placement.status === 'PRESENT' || placement.status === 'EXCLUDED';
   // A rollback does not wait for the next attempt, because its guest may take the very space that the attempt needs.
   const isHeldBack = placement.reason !== undefined && placement.reason.code !== 'NOT_REQUESTED';
-  return settled || (isHeldBack && readCloneState(step).verdict !== undefined) ? 'EXCLUDED' : 'UNKNOWN';
+  return isUnneeded || (isHeldBack && readCloneState(step).verdict !== undefined) ? 'EXCLUDED' : 'UNKNOWN';
 }
 
 const doneColumns = { phase: 'DONE', errorCode: null, errorMessage: null, errorDetail: null } as const;

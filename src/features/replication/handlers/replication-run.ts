@@ -27,7 +27,6 @@ import {
   type FoundBlocker,
 } from '../../placements/index.ts';
 import { coversCluster, listLiftedFailures, listPlanBlockers, toRemovalBlocker } from '../findings.ts';
-import { readUnsettledWork } from '../outstanding-work.ts';
 import { isRequested } from '../plan/placement-rules.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
 import { partitionPlannedRemovals } from '../removals.ts';
@@ -67,52 +66,66 @@ export function createReplicationRunHandler(engine: ReplicationRuntime): RunHand
  */
 async function planRun(context: ReplicationRunContext, run: RunRow): Promise<PlanFailure | undefined> {
   const scan = await loadRunPlan(context, run);
-  const { blocker } = scan.plan;
-  if (blocker?.code === 'NO_GUESTS_VISIBLE')
-    return { ...blocker, final: scan.observation.failure?.code === blocker.code };
-  if (!scan.observation.reachable || blocker?.code === 'NO_QUORUM') {
-    const failure = scan.observation.failure ?? blocker;
-    return {
-      code: failure?.code ?? 'UNREACHABLE',
-      message: failure?.message ?? 'The cluster is unreachable.',
-    };
-  }
-  if (blocker !== undefined) {
-    await context.journal.transaction((database) =>
-      savePlanBlockers(database, run.clusterId, listPlanBlockers(scan.plan), isRequestedCopy(run)),
-    );
+  const outage = findOutage(scan);
+  if (outage !== undefined) return outage;
+  if (scan.plan.blocker !== undefined) {
+    await saveBlockersOnly(context, run, scan.plan);
     return undefined;
   }
-  const { engine, cluster, lease, signal } = context;
-  const client = guardClient(cluster.client, lease);
-  await signProvenMarkers({ ...engine, client, cache: cluster.cache, signal }, scan.observation);
-  const leftovers = await findLeftoverSteps(context);
-  const request = readManualRequest(run);
-  const offline = listOfflineNodes(scan.observation);
-  const reopened = leftovers.map((leftover) =>
-    reopenStep(leftover, {
-      runId: run.id,
-      plan: scan.plan,
-      request,
-      offline,
-      storages: scan.observation.storages,
-    }),
-  );
-  const drafted = await buildStepSpecs(context, scan, reopened);
+  await signMarkers(context, scan.observation);
+  const reopened = await reopenLeftoverSteps(context, run, scan);
+  const copies = await buildStepSpecs(context, scan, reopened);
   const contributions = [
     await planRemovalSteps(context, scan.plan.removals),
-    ...(await runPlanners(context, scan.observation, run)),
+    ...(await runPlanners(context, run, scan)),
   ];
-  const specs = [...drafted, ...contributions.flatMap((part) => part.steps)];
-  await writePlannedRun(context, run, {
-    plan: scan.plan,
-    reopened,
-    specs,
-    contributions,
-    isComplete: coversCluster(request),
-  });
+  const specs = [...copies, ...contributions.flatMap((part) => part.steps)];
+  const request = readManualRequest(run);
+  const isComplete = coversCluster(request);
+  await writePlannedRun(context, run, { plan: scan.plan, reopened, specs, contributions, isComplete });
   logPlan(context, run, { scan, specs });
   return findFailedRead(scan.observation, request) ?? contributions.find(({ failure }) => failure)?.failure;
+}
+
+/** Returns why a cluster cannot be planned: it is unreachable, has no quorum or shows no guests. */
+function findOutage({ observation, plan: { blocker } }: ClusterPlan): PlanFailure | undefined {
+  if (blocker?.code === 'NO_GUESTS_VISIBLE')
+    return { ...blocker, final: observation.failure?.code === blocker.code };
+  if (observation.reachable && blocker?.code !== 'NO_QUORUM') return undefined;
+  const failure = observation.failure ?? blocker;
+  return { code: failure?.code ?? 'UNREACHABLE', message: failure?.message ?? 'The cluster is unreachable.' };
+}
+
+/** Stores why the requested copies are blocked, for a paused cluster whose run gets no steps. */
+function saveBlockersOnly({ journal }: ReplicationRunContext, run: RunRow, plan: Plan): Promise<void> {
+  return journal.transaction((database) =>
+    savePlanBlockers(database, run.clusterId, listPlanBlockers(plan), isRequestedCopy(run)),
+  );
+}
+
+/** Signs the lineage markers that only the database proves, so that they remain valid if the database is lost. */
+async function signMarkers(
+  { engine, cluster, lease, signal }: ReplicationRunContext,
+  observation: ClusterObservation,
+): Promise<void> {
+  const client = guardClient(cluster.client, lease);
+  await signProvenMarkers({ ...engine, client, cache: cluster.cache, signal }, observation);
+}
+
+/** Decides whether this run resumes, rolls back or releases each guest that an earlier run has left. */
+async function reopenLeftoverSteps(
+  context: ReplicationRunContext,
+  run: RunRow,
+  { plan, observation }: ClusterPlan,
+): Promise<Reopening[]> {
+  const facts = {
+    runId: run.id,
+    plan,
+    request: readManualRequest(run),
+    offline: listOfflineNodes(observation),
+    storages: observation.storages,
+  };
+  return (await findLeftoverSteps(context)).map((leftover) => reopenStep(leftover, facts));
 }
 
 /** Returns the failure of a requested template or online node that the scan could not read. */
@@ -265,7 +278,7 @@ function loadRunPlan(
     engine,
     cluster,
     request: readManualRequest(run),
-    settledOnly: parseRequest(run).settledOnly,
+    trigger: run.trigger,
     lease,
     signal,
     isRun: true,
@@ -274,12 +287,8 @@ function loadRunPlan(
 
 /** Returns the templates and nodes requested for a manual run, or undefined for an automatic run. */
 function readManualRequest(run: RunRow): PlanRequest | undefined {
-  const { asked: isManual, ...request } = parseRequest(run);
+  const { asked: isManual, ...request } = storedRequestSchema.parse(JSON.parse(run.request));
   return isManual ? request : undefined;
-}
-
-function parseRequest({ request }: RunRow) {
-  return storedRequestSchema.parse(JSON.parse(request));
 }
 
 async function buildStepSpecs(
@@ -312,15 +321,14 @@ async function buildStepSpecs(
 /** Collects the steps that other features add to the run. */
 async function runPlanners(
   { engine, cluster, lease, signal }: ReplicationRunContext,
-  observation: ClusterObservation,
   run: RunRow,
+  { observation, postponed }: ClusterPlan,
 ): Promise<PlannerResult[]> {
   const { random, planning } = engine;
   const { id: clusterId, client } = cluster;
   const store = guardStore(engine.store, lease);
   const request = readManualRequest(run);
-  const unsettled = parseRequest(run).settledOnly && (await readUnsettledWork(engine, clusterId));
-  const plannerContext = { store, random, client, clusterId, observation, request, unsettled, signal };
+  const plannerContext = { store, random, client, clusterId, observation, request, postponed, signal };
   return Promise.all(planning.planners.map((plan) => plan(plannerContext)));
 }
 
@@ -361,10 +369,10 @@ async function writePlannedRun(
     await database.replicationStep.deleteMany({ where: { token: { in: tokens } } });
     for (const data of chunk(rows)) await database.replicationStep.createMany({ data });
     await recount(database, run.id);
-    const postponed = plan.placements.filter(({ reason }) => reason !== undefined);
+    const skipped = plan.placements.filter(({ reason }) => reason !== undefined);
     const found = [
       ...listPlanBlockers(plan),
-      ...listLiftedFailures({ placements: postponed }),
+      ...listLiftedFailures({ placements: skipped }),
       ...contributions.flatMap((part) => part.findings ?? []),
     ];
     await savePlanBlockers(database, clusterId, found, isComplete ? () => true : isRequestedCopy(run));

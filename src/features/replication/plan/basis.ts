@@ -5,7 +5,7 @@ import type { ObservedStorage } from '../../../inventory/observation.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { digest } from '../../../lib/digest.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
-import { listRooms, type PlanBasis, type ReplicationPolicy } from '../../placements/index.ts';
+import { listFreeSpace, type PlanBasis, type ReplicationPolicy } from '../../placements/index.ts';
 import type { ObservedPlanTemplate } from './cluster-model.ts';
 import type { PlannedStep } from './types.ts';
 
@@ -40,7 +40,7 @@ export function computeBasis({
     storages: digestStorages(nodeStorages),
     rights: facts?.permissions && digestPrivileges(facts.permissions, [source.vmid, cloneSourceVmid]),
     method: digest([method, clone, migrate, prepare, cloneSourceVmid, cloneSourceNode, storageKeys]),
-    rooms: listRooms(clusterId, used),
+    rooms: listFreeSpace(clusterId, used),
   };
 }
 

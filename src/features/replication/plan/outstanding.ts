@@ -1,9 +1,7 @@
-/** Lists the work that a cluster has yet to do, and decides when it starts a run. Everything here is pure. */
-import { computeBackoff } from '../../../lib/backoff.ts';
-import { isInFuture } from '../../../lib/clock.ts';
+/** Lists the copies, updates and transfers that a cluster needs. `run-start.ts` decides when they start a run. */
 import {
   findFailure,
-  formatWorkKey,
+  findRetryTime,
   isAwaitingRetry,
   listLinkGaps,
   type Blocker,
@@ -19,12 +17,16 @@ import { needsRepair, permitsUpdate } from './drift.ts';
 /** A copy, update or transfer that is needed. */
 export interface OutstandingWork {
   readonly target: WorkTarget;
-  /** Changes whenever the original or the gap does. */
+  /** Changes whenever the original is edited or moved, another unusable copy is in the way, or an alias moves. */
   readonly fingerprint: string;
   /** Whether only the settings of an existing copy differ. */
   readonly isUpdate: boolean;
-  /** False if it is blocked, is being done, or has failed and its wait still lasts. */
+  /** Whether someone may still be editing the original, so that it must not be cloned just after a change. */
+  readonly needsDebounce: boolean;
+  /** False if the work is blocked or is being done. */
   readonly isPossible: boolean;
+  /** Set if the last attempt has failed: the end of its backoff in epoch milliseconds, which may be in the past. */
+  readonly retryAt?: number;
 }
 
 /**
@@ -38,16 +40,13 @@ export function listOutstandingWork(
   { pausedIds, now }: { pausedIds: readonly string[]; now: number },
 ): OutstandingWork[] {
   const links = evaluation.links.filter(({ fromId }) => fromId === cluster.id);
+  const context = { cluster, built: evaluation.built, families: evaluation.families, now };
   return [
     ...cluster.originals.flatMap((original) =>
-      original.placements.flatMap((placement) => describeCopy({ cluster, now }, original, placement) ?? []),
+      original.placements.flatMap((placement) => describeCopy(context, original, placement) ?? []),
     ),
     ...links.flatMap((link) =>
-      listTransfers(
-        { cluster, now },
-        { ...link, paused: link.paused || pausedIds.includes(link.toId) },
-        evaluation,
-      ),
+      listTransfers(context, { ...link, paused: link.paused || pausedIds.includes(link.toId) }, evaluation),
     ),
   ];
 }
@@ -56,32 +55,56 @@ function fingerprintWork({ id, node, generation, configDigest }: EvaluatedOrigin
   return JSON.stringify([id, node, generation, configDigest, copy?.id]);
 }
 
+/** Tells one move of a channel from the next, so that a rollback does not count as work that keeps coming back. */
+function fingerprintChannels({ versionId }: EvaluatedOriginal, families: Evaluation['families']): string {
+  return JSON.stringify(
+    families.flatMap(({ channels }) => channels.filter((channel) => channel.versionId === versionId)),
+  );
+}
+
 /**
- * Returns whether some work is blocked, or must wait after a failure.
+ * Says whether some work is possible, and from when it may be tried again.
  *
- * @param findings - What the last plan has found about the work. One that is PENDING has lifted the failure.
+ * @param findings - What the last plan has found about the work. PENDING means that the cause of the failure is gone.
  * @param now - In epoch milliseconds.
  */
-export function isHeldBack(
+export function assessWork(
   findings: readonly Pick<Blocker, 'kind'>[],
   failure: FailedAttempt | undefined,
   now: number,
-): boolean {
+): Pick<OutstandingWork, 'isPossible' | 'retryAt'> {
   const kinds = new Set(findings.map(({ kind }) => kind));
-  if (kinds.has('BLOCKED')) return true;
-  if (kinds.has('PENDING')) return false;
-  return failure ? isAwaitingRetry(failure, now) : kinds.has('FAILED');
+  const isLifted = kinds.has('PENDING');
+  if (kinds.has('BLOCKED')) return { isPossible: false };
+  if (failure === undefined) return { isPossible: isLifted || !kinds.has('FAILED') };
+  const retryAt = findRetryTime(failure);
+  return {
+    isPossible: true,
+    retryAt: isLifted || (retryAt > now && !isAwaitingRetry(failure, now)) ? 0 : retryAt,
+  };
 }
 
-interface WorkContext {
+interface WorkContext extends Pick<Evaluation, 'built' | 'families'> {
   readonly cluster: ClusterEvaluation;
   readonly now: number;
 }
 
+/** Returns whether Template Hub has built or transferred an original itself. Nobody is still working on such a template. */
+function isOwnTemplate({ sourceClusterId, buildId }: EvaluatedOriginal, built: Evaluation['built']): boolean {
+  return sourceClusterId !== null || built.has(buildId ?? '');
+}
+
+/** An edit would have made the replicas outdated, so a current replica shows that the original has not been edited. */
+function hasCurrentReplica({ placements }: EvaluatedOriginal): boolean {
+  return placements.some(
+    ({ original, isUsable, integrity }) => !original && isUsable && integrity === 'VERIFIED',
+  );
+}
+
 function describeCopy(
-  { cluster: { isAvailable, blockers }, now }: WorkContext,
+  { cluster: { isAvailable, blockers }, built, families, now }: WorkContext,
   original: EvaluatedOriginal,
-  { node, nodeState, lack, exclusion }: NodePlacement,
+  { node, nodeState, lack, exclusion, isUsable }: NodePlacement,
 ): OutstandingWork | undefined {
   if (lack === undefined) return undefined;
   const { vmid, failures } = original;
@@ -97,29 +120,35 @@ function describeCopy(
   const findings = blockers.filter(
     (item) => item.subject === 'replicas' && item.vmid === vmid && item.node === node,
   );
+  const { isPossible, retryAt } = assessWork(findings, failure, now);
+  // If the node can already clone the template, the copy is for an alias that has moved.
+  const isForAlias = isUsable && hasCurrentReplica(original);
   return {
     target: { vmid, node },
-    fingerprint: fingerprintWork(original, lack.unusable),
+    fingerprint:
+      fingerprintWork(original, lack.unusable) + (isForAlias ? fingerprintChannels(original, families) : ''),
     isUpdate,
-    isPossible: isAvailable && nodeState === 'ONLINE' && isOpen && !isHeldBack(findings, failure, now),
+    needsDebounce: !isOwnTemplate(original, built) && !isForAlias,
+    isPossible: isAvailable && nodeState === 'ONLINE' && isOpen && isPossible,
+    retryAt,
   };
 }
 
-/** A link with a schedule is left to that schedule. */
 function listTransfers(
-  { cluster: from, now }: WorkContext,
+  { cluster: from, built, now }: WorkContext,
   link: Evaluation['links'][number],
   evaluation: Evaluation,
 ): OutstandingWork[] {
   const to = evaluation.clusters.find(({ id }) => id === link.toId);
-  if (to === undefined || link.schedule !== undefined) return [];
+  if (to === undefined) return [];
   const gaps = listLinkGaps({ ...evaluation, links: [link] }, () => true);
   const untransferred = new Set(
     gaps.flatMap(({ kind, templateId }) => (kind === 'ORPHANED' ? [] : templateId)),
   );
   const broken = to.originals.filter((copy) => copy.sourceClusterId === from.id && needsRepair(copy));
   const findings = from.blockers.filter(({ linkTo }) => linkTo === to.id);
-  const isOpen = from.isAvailable && to.isAvailable && !link.paused;
+  // A link with a schedule starts no run. Its transfers are part of the first run after the scheduled time.
+  const isOpen = from.isAvailable && to.isAvailable && !link.paused && link.schedule === undefined;
   return from.originals.flatMap((original) => {
     const { id, vmid, buildId, failures } = original;
     const copy = broken.find((row) => row.buildId === buildId);
@@ -127,143 +156,14 @@ function listTransfers(
     // A finding without a template concerns the whole link.
     const own = findings.filter(({ templateId }) => (templateId ?? id) === id);
     const failure = failures.find(({ linkTo }) => linkTo === to.id);
+    const { isPossible, retryAt } = assessWork(own, failure, now);
     return {
       target: { vmid, linkTo: to.id },
       fingerprint: fingerprintWork(original, copy),
       isUpdate: copy?.integrity === 'DRIFTED',
-      isPossible: isOpen && !isHeldBack(own, failure, now) && !original.transfersTo.includes(to.id),
+      needsDebounce: !isOwnTemplate(original, built),
+      isPossible: isOpen && isPossible && !original.transfersTo.includes(to.id),
+      retryAt,
     };
   });
-}
-
-/** What a server remembers about some work. Times are in epoch milliseconds. */
-export interface TrackedWork extends OutstandingWork {
-  /** Since when the work has been outstanding. */
-  readonly since: number;
-  readonly changedAt: number;
-  /** When the work was found done. It is remembered for a while, in case it keeps coming back. */
-  readonly endedAt?: number;
-  /** The number of runs that it has started since it last changed, and when it started the last one. */
-  readonly starts: number;
-  readonly startedAt: number;
-}
-
-/** How long an original and its gap must be unchanged, because people and Packer keep editing after a conversion. */
-const settleMs = 60_000;
-
-const memoryMs = 3_600_000;
-
-/** For work that a run neither does nor explains, or that is undone again and again. */
-const repetitionBackoff = { firstMs: settleMs, factor: 4, maxMs: 24 * 3_600_000 };
-
-/** Brings a server's memory up to date with the work that is outstanding at `now`. */
-export function trackWork(
-  before: readonly TrackedWork[],
-  outstanding: readonly OutstandingWork[],
-  now: number,
-): TrackedWork[] {
-  const plausible = before.filter(
-    ({ changedAt, startedAt }) => !isInFuture(Math.max(changedAt, startedAt), now),
-  );
-  const known = new Map(plausible.map((work) => [formatWorkKey(work.target), work]));
-  const open = outstanding.map((work): TrackedWork => {
-    const key = formatWorkKey(work.target);
-    const last = known.get(key);
-    known.delete(key);
-    const isSame = last?.fingerprint === work.fingerprint;
-    const isContinued = last !== undefined && last.endedAt === undefined;
-    return {
-      ...work,
-      since: isContinued ? last.since : now,
-      changedAt: isContinued && isSame ? last.changedAt : now,
-      starts: isSame ? last.starts : 0,
-      startedAt: isSame ? last.startedAt : 0,
-    };
-  });
-  const ended = [...known.values()]
-    .map((work) => ({ ...work, isPossible: false, endedAt: work.endedAt ?? now }))
-    .filter(({ starts, endedAt }) => starts > 0 && now - endedAt < memoryMs);
-  return [...open, ...ended];
-}
-
-export interface Timing {
-  /** The interval of timed runs, in milliseconds. */
-  readonly runMs: number;
-  /** When someone last cancelled a replication run of the cluster, if ever. */
-  readonly cancelledAt?: number;
-}
-
-/** Returns until when a cancellation holds back the work that it has left: as long as the timer would. */
-function findResumeTime({ changedAt }: TrackedWork, { runMs, cancelledAt = -Infinity }: Timing): number {
-  return changedAt <= cancelledAt ? cancelledAt + runMs : -Infinity;
-}
-
-/** Returns from when the original may be cloned for some work. Edits that never end delay it no longer than the timer would. */
-export function findSettleTime(work: TrackedWork, timing: Timing): number {
-  const unchangedAt = Math.min(work.changedAt + settleMs, work.since + timing.runMs);
-  return Math.max(unchangedAt, findResumeTime(work, timing));
-}
-
-/** Returns when some possible work starts a run. An update clones nothing, so it need not settle. */
-function findStartTime(work: TrackedWork, timing: Timing): number {
-  const { isUpdate, changedAt, starts, startedAt } = work;
-  const readyAt = isUpdate ? changedAt : findSettleTime(work, timing);
-  return starts === 0 ? readyAt : Math.max(readyAt, startedAt + computeBackoff(starts, repetitionBackoff));
-}
-
-/** Returns whether work has started more runs than it should need. An update that turns out to need a copy takes two. */
-function isRecurring({ isUpdate, starts }: TrackedWork): boolean {
-  return starts > (isUpdate ? 2 : 1);
-}
-
-export interface StartConditions extends Timing {
-  readonly now: number;
-  /** False with a schedule, in quiet hours, during a pause, and if timed runs are off. */
-  readonly isAutomatic: boolean;
-  /** Whether a replication run is queued and has yet to plan, so that it will see the work. */
-  readonly isQueued: boolean;
-  /** When the run that is executing started, if there is one. */
-  readonly busySince?: number;
-}
-
-export interface StartDecision {
-  /** The work for which a run is to be queued now. */
-  readonly starting: readonly TrackedWork[];
-  /** The work that is on its way: it waits for nothing but a short run, or for its original to settle. */
-  readonly due: readonly TrackedWork[];
-  /** When the decision changes if nothing else does, or Infinity. */
-  readonly changesAt: number;
-}
-
-/** A run that takes longer than this holds other work up. */
-const shortRunMs = 60_000;
-
-/** Decides whether outstanding work starts a run now. */
-export function decideStart(tracked: readonly TrackedWork[], conditions: StartConditions): StartDecision {
-  const { now, isAutomatic, isQueued, busySince } = conditions;
-  const possible = tracked.filter(
-    (work) => isAutomatic && work.isPossible && findResumeTime(work, conditions) <= now,
-  );
-  const shortUntil = busySince === undefined ? undefined : busySince + shortRunMs;
-  const isHeldUp = shortUntil !== undefined && shortUntil <= now;
-  // A run that has just started may be doing the work. A long one gets a successor, to which it can yield.
-  const canQueue = !isQueued && (shortUntil === undefined || isHeldUp);
-  const times = possible.flatMap((work) => [findStartTime(work, conditions), shortUntil ?? Infinity]);
-  return {
-    starting: possible.filter((work) => canQueue && findStartTime(work, conditions) <= now),
-    due: possible.filter((work) => !isHeldUp && !isRecurring(work)),
-    changesAt: times.reduce((next, time) => (time > now ? Math.min(next, time) : next), Infinity),
-  };
-}
-
-/** Counts a run that `starting` has started. */
-export function countStart(
-  tracked: readonly TrackedWork[],
-  starting: readonly TrackedWork[],
-  now: number,
-): TrackedWork[] {
-  const started = new Set(starting);
-  return tracked.map((work) =>
-    started.has(work) ? { ...work, starts: work.starts + 1, startedAt: now } : work,
-  );
 }

@@ -207,10 +207,10 @@ export function isRequested(
   );
 }
 
-/** Why a run leaves out the work in `PlanInput.unsettled`. */
-export const unsettledReason: Reason<ReasonCode> = {
+/** Why a run leaves out the work in `PlanInput.postponed`. */
+export const postponedReason: Reason<ReasonCode> = {
   code: 'NOT_REQUESTED',
-  message: 'The template or its copy has just changed, so a later run copies it',
+  message: 'The template has just changed, or its copy was cancelled, so a later run copies it',
 };
 
 /** Returns the reason a source cannot currently be copied to any node, if there is one. */

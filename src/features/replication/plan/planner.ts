@@ -14,7 +14,7 @@ import {
   isRequested,
   listSameNameNotes,
   listSameNameWarnings,
-  unsettledReason,
+  postponedReason,
   type PlacementEvaluation,
 } from './placement-rules.ts';
 import { planOriginalRemovals, planReplicaRemovals } from './removals.ts';
@@ -130,8 +130,8 @@ function planCopy(
   const result = 'reason' in draft ? draft : admitDraft(draft, { input, model, ledger });
   if ('reason' in result) return { placement: blockPlacement(placement, result.reason) };
   const { step } = result;
-  if (input.unsettled?.has(formatWorkKey({ vmid: step.sourceVmid, node: step.targetNode })))
-    return { placement: { ...placement, reason: unsettledReason, ...markLifted(result) } };
+  if (input.postponed?.has(formatWorkKey({ vmid: step.sourceVmid, node: step.targetNode })))
+    return { placement: { ...placement, reason: postponedReason, ...markLifted(result) } };
   const warnings = [...listRepairWarnings(candidate.outdated), ...result.warnings];
   const optionalWarnings = warnings.length === 0 ? {} : { warnings };
   return {

@@ -248,8 +248,8 @@ export interface PlanInput {
   facts?: ClusterFacts;
   /** The copies, updates and transfers whose last attempt has failed. */
   failures?: readonly FailedAttempt[];
-  /** The copies and transfers to leave for a later run, because someone may not have finished (see `formatWorkKey`). */
-  unsettled?: ReadonlySet<string>;
+  /** The copies and transfers that an automatic run leaves for a later run (see `postponeWork` and `formatWorkKey`). */
+  postponed?: ReadonlySet<string>;
   /** Limits the plan's steps to the requested placements. In ON_DEMAND mode, copies require a request. */
   request?: PlanRequest;
 }

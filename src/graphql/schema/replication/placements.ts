@@ -15,7 +15,8 @@ const PlacementStatus = defineEnum('PlacementStatus', {
     PRESENT: 'The node has the original template or an up-to-date replica.',
     SHARED:
       "No replica is needed because the node can access the template's disks on shared storage and the replication policy does not require a separate copy.",
-    WAITING: 'Creation of the replica is planned, but the step is queued, paused or waiting for a retry.',
+    WAITING:
+      'The replica is planned. The server will start a run for it by itself (see `startsAt`), or its step is queued, paused or waiting for a retry.',
     IN_PROGRESS: 'The replica is being created.',
     MISSING:
       'The node needs a replica but does not have one yet. No known problem prevents the replica from being created.',
@@ -58,6 +59,13 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
       nullable: true,
       description:
         'VMID of the template on the node. If the node has no template yet, this is the VMID of the replica being created.',
+    }),
+    startsAt: t.field({
+      type: 'DateTime',
+      nullable: true,
+      description:
+        'When the server expects to start the run that makes or updates the replica. A run that is in progress may delay it. Null if no such run is planned, or once `step` is set.',
+      resolve: ({ startsAt }) => (startsAt === null ? null : new Date(startsAt)),
     }),
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,

@@ -83,7 +83,7 @@ const idleRun = {
   status: 'FINISHED',
   outcome: 'SUCCEEDED',
   stepsTotal: 0,
-  trigger: { in: ['BOOT', 'TIMER'] },
+  trigger: { notIn: ['MUTATION', 'COMMAND'] },
 } satisfies Prisma.ReplicationRunWhereInput;
 
 builder.queryFields((t) => ({

@@ -1,0 +1,153 @@
+/** Queues every replication run that the server starts by itself. `plan/run-start.ts` has the rules. */
+import { isDeepStrictEqual } from 'node:util';
+import { formatWorkKey, readEvaluation, recordDueWork, type Evaluation } from '../placements/index.ts';
+import { readPolicy } from './effective-policy.ts';
+import { listOutstandingWork } from './plan/outstanding.ts';
+import {
+  countStart,
+  decideRunStart,
+  postponeWork,
+  trackWork,
+  type StartConditions,
+  type StartDecision,
+} from './plan/run-start.ts';
+import { queueReplication } from './requests.ts';
+import type { ReplicationRuntime, WorkMemory } from './runtime.ts';
+
+/** Queues a run for a cluster if one is due, and stores which work will start by itself. */
+export function startDueRun(engine: ReplicationRuntime, clusterId: string): Promise<StartDecision> {
+  return withTrackedWork(engine, clusterId, (memory) => applyDecision(engine, clusterId, memory));
+}
+
+/** Records that a build or a link has delivered a template to a cluster, so that a run scans and replicates it. */
+export async function recordDelivery(engine: ReplicationRuntime, clusterId: string): Promise<void> {
+  // If the cluster belongs to another server, that server's next scan finds the outstanding work.
+  if (!engine.clusters.get(clusterId)?.isAssigned()) return;
+  await withTrackedWork(engine, clusterId, (memory) => {
+    memory.hasDelivery = true;
+    return applyDecision(engine, clusterId, memory);
+  });
+}
+
+/**
+ * Returns a function that starts the outstanding work of this server's clusters, if anything has changed since its last
+ * call. Each cluster's worker takes care of what only the passing of time makes due.
+ */
+export function createWorkStarter(engine: ReplicationRuntime): () => Promise<void> {
+  const seen = new WeakSet<Evaluation>();
+  return async () => {
+    const evaluation = await readEvaluation(engine);
+    if (seen.has(evaluation)) return;
+    for (const { id, isAssigned } of engine.clusters.values()) {
+      if (!isAssigned()) continue;
+      await withTrackedWork(engine, id, async (memory) => {
+        const hasWork = memory.dueWork.length > 0 || memory.tracked.some(({ isPossible }) => isPossible);
+        if (hasWork) await applyDecision(engine, id, memory);
+      });
+    }
+    seen.add(evaluation);
+  };
+}
+
+/** Returns the keys of the work that an automatic run must leave out if it is planned now (see `formatWorkKey`). */
+export function postponeUnreadyWork(engine: ReplicationRuntime, clusterId: string): Promise<Set<string>> {
+  return withTrackedWork(engine, clusterId, async (memory) => {
+    memory.tracked = postponeWork(memory.tracked, await readRunHistory(engine, clusterId));
+    return new Set(
+      memory.tracked.flatMap(({ isPostponed, target }) => (isPostponed ? formatWorkKey(target) : [])),
+    );
+  });
+}
+
+async function applyDecision(
+  engine: ReplicationRuntime,
+  clusterId: string,
+  memory: WorkMemory,
+): Promise<StartDecision> {
+  const decision = decideRunStart(memory.tracked, await readConditions(engine, clusterId, memory));
+  const { trigger, ready, planned } = decision;
+  if (!isDeepStrictEqual(planned, memory.dueWork)) await recordDueWork(engine.store, clusterId, planned);
+  if (trigger !== undefined) {
+    await queueReplication(engine, { clusterId, request: { trigger } });
+    memory.tracked = countStart(memory.tracked, ready, engine.clock.now());
+    memory.hasDelivery = false;
+  }
+  return decision;
+}
+
+/** Refreshes a cluster's tracked work and calls `use` with it, under the cluster's mutex. */
+function withTrackedWork<Result>(
+  engine: ReplicationRuntime,
+  clusterId: string,
+  use: (memory: WorkMemory) => Promise<Result>,
+): Promise<Result> {
+  const memory = engine.workMemories.get(clusterId);
+  if (memory === undefined) throw new TypeError(`Cluster ${clusterId} is not configured`);
+  return memory.mutex.run(async () => {
+    const evaluation = await readEvaluation(engine);
+    const cluster = evaluation.clusters.find(({ id }) => id === clusterId);
+    const hasLinks = evaluation.links.some(({ fromId }) => fromId === clusterId);
+    const paused = hasLinks
+      ? await engine.store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } })
+      : [];
+    const now = engine.clock.now();
+    const conditions = { pausedIds: paused.map(({ id }) => id), now };
+    memory.tracked = trackWork(
+      memory.tracked,
+      cluster ? listOutstandingWork(cluster, evaluation, conditions) : [],
+      now,
+    );
+    memory.dueWork = cluster?.dueWork ?? [];
+    return use(memory);
+  });
+}
+
+/** Reads what the interval and the schedule of a cluster are counted from. */
+export async function readRunHistory(
+  { store, clock, intervals, startedAt }: ReplicationRuntime,
+  clusterId: string,
+) {
+  const { replicationRun } = store.prisma;
+  const where = { clusterId, kind: 'REPLICATION' } as const;
+  const last = await replicationRun.findFirst({
+    where: { ...where, trigger: { notIn: ['MUTATION', 'COMMAND'] } },
+    orderBy: { id: 'desc' },
+    select: { createdAt: true },
+  });
+  const { _max: latest } = await replicationRun.aggregate({
+    // A time in the future comes from a clock that was ahead.
+    where: { ...where, cancelRequestedAt: { lte: new Date(clock.now()) } },
+    _max: { cancelRequestedAt: true },
+  });
+  return {
+    now: clock.now(),
+    intervalMs: intervals.runMs,
+    lastAutomaticAt: last?.createdAt.getTime() ?? startedAt,
+    cancelledAt: latest.cancelRequestedAt?.getTime(),
+  };
+}
+
+async function readConditions(
+  engine: ReplicationRuntime,
+  clusterId: string,
+  { tracked, hasDelivery }: WorkMemory,
+): Promise<StartConditions> {
+  const { prisma } = engine.store;
+  const policy = await readPolicy(engine, clusterId);
+  const unfinished = await prisma.replicationRun.findMany({
+    where: { clusterId, status: { in: ['QUEUED', 'RUNNING'] } },
+    select: { kind: true, status: true, startedAt: true },
+  });
+  const unscanned = { id: { in: [...engine.clusters.keys()] }, status: 'NEVER_SCANNED' as const };
+  return {
+    policy,
+    hasDelivery,
+    hasUnscannedCluster: tracked.length > 0 && (await prisma.cluster.count({ where: unscanned })) > 0,
+    unfinishedRuns: unfinished.map(({ kind, status, startedAt }) => ({
+      isReplication: kind === 'REPLICATION',
+      isRunning: status === 'RUNNING',
+      startedAt: startedAt?.getTime(),
+    })),
+    ...(await readRunHistory(engine, clusterId)),
+  };
+}

@@ -1,0 +1,127 @@
+/** Tests when a server with default settings starts a run by itself, and what it says meanwhile. */
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import { buildTemplate, original } from '../campaigns/fault/sweep/world.ts';
+import {
+  minute,
+  nodes,
+  openFollowedCluster,
+  second,
+  type FollowedCluster,
+} from './support/followed-cluster.ts';
+
+const added = { vmid: 8000, name: 'added' };
+
+const addTemplate = (cluster: FollowedCluster) =>
+  cluster.change({ do: 'add-guest', guest: buildTemplate(added) });
+
+/** Edits the added template every 12 seconds, as a pipeline does after a conversion. */
+async function keepEditing(cluster: FollowedCluster, edits: number): Promise<void> {
+  for (let count = 1; count <= edits; count += 1) {
+    await cluster.wait(12 * second);
+    await cluster.change({ do: 'set-guest', vmid: added.vmid, config: { memory: `${count}000` } });
+  }
+}
+
+function requestOriginal(cluster: FollowedCluster) {
+  const source = `mutation { result: replicate(input: { vmids: [${original.vmid}] }) { __typename } }`;
+  return cluster.query(source, z.unknown());
+}
+
+/** Lists the triggers of the runs, oldest first. */
+const listTriggers = async (cluster: FollowedCluster) =>
+  (await cluster.readRuns()).map(({ trigger }) => trigger).toReversed();
+
+test('a run that is cancelled after the interval has passed does not restart at once', async () => {
+  const cluster = await openFollowedCluster({ environment: { REPLICATION_INTERVAL: '2m' } });
+  await cluster.startLongRun();
+  await cluster.wait(2 * minute);
+  const run = (await cluster.readRuns()).find(({ status }) => status === 'RUNNING');
+  const before = cluster.countClones();
+  const cancel = `mutation { result: cancelReplicationRun(input: { id: "${run?.id}" }) { __typename } }`;
+  await cluster.query(cancel, z.unknown());
+  await cluster.wait(minute);
+  expect(cluster.countClones()).toBe(before);
+  await cluster.wait(2 * minute);
+  expect(cluster.countClones()).toBeGreaterThan(before);
+});
+
+test('a request for one template does not take the place of the scheduled run', async () => {
+  const cluster = await openFollowedCluster({ replication: { schedule: '4 0 * * *' } });
+  await addTemplate(cluster);
+  await cluster.startLongRun();
+  await cluster.wait(minute);
+  await requestOriginal(cluster);
+  await cluster.wait(6 * minute);
+  expect(cluster.listNodes(added.name)).toEqual(nodes);
+  expect(await listTriggers(cluster)).toEqual(['BOOT', 'MUTATION', 'SCHEDULE', 'MUTATION']);
+});
+
+test('orphans that the policy removes are no warning, and requests do not delay their removal', async () => {
+  const environment = { REPLICATION_INTERVAL: '5m' };
+  const cluster = await openFollowedCluster({ environment, replication: { orphans: 'remove' } });
+  await cluster.change({ do: 'remove-guest', vmid: original.vmid, task: true });
+  await addTemplate(cluster);
+  await cluster.wait(30 * second);
+  expect([cluster.listNodes(), await cluster.readWarnings()]).toEqual([['pve2', 'pve3'], []]);
+  await cluster.installation.mutate('replicate', { vmids: [added.vmid] });
+  await cluster.wait(2 * minute);
+  expect([cluster.listNodes(), (await listTriggers(cluster)).at(-1)]).toEqual([[], 'INTERVAL']);
+});
+
+test.each([
+  ['interval', { environment: { REPLICATION_INTERVAL: '205s' } }, ['BOOT', 'INTERVAL', 'CHANGE']],
+  ['schedule', { replication: { schedule: '4 0 * * *' } }, ['BOOT', 'SCHEDULE']],
+])('the run of the %s waits for an original that is being edited', async (_name, options, triggers) => {
+  const cluster = await openFollowedCluster(options);
+  await addTemplate(cluster);
+  await keepEditing(cluster, 7);
+  expect(cluster.countClones()).toBe(0);
+  await cluster.wait(2 * minute);
+  expect(cluster.listTemplates(added.name).map(({ config }) => config['memory'])).toEqual(
+    nodes.map(() => '7000'),
+  );
+  // A run whose scan finds an edit that the watch has not seen yet copies nothing, and another run follows.
+  expect([...new Set(await listTriggers(cluster))]).toEqual(triggers);
+});
+
+test('a new template is planned, with its start and without a command', async () => {
+  const cluster = await openFollowedCluster();
+  await addTemplate(cluster);
+  await cluster.wait(30 * second);
+  const { placements } = await cluster.query(
+    `{ result: template(vmid: ${added.vmid}) { placements { status startsAt } } }`,
+    z.object({ placements: z.array(z.object({ status: z.string(), startsAt: z.coerce.date().nullable() })) }),
+  );
+  const problems = await cluster.query(
+    '{ result: problems { code severity commands } }',
+    z.array(z.object({ code: z.string(), severity: z.string(), commands: z.array(z.string()) })),
+  );
+  expect(placements.map(({ status }) => status)).toEqual(['PRESENT', 'WAITING', 'WAITING']);
+  expect(problems).toEqual([{ code: 'REPLICA_WAITING', severity: 'INFO', commands: [] }]);
+
+  await cluster.wait(Number(placements[1]?.startsAt) - cluster.clock.now() - second);
+  expect(await listTriggers(cluster)).toEqual(['BOOT']);
+  await cluster.wait(6 * second);
+  expect(await listTriggers(cluster)).toEqual(['BOOT', 'CHANGE']);
+});
+
+test('a failed copy is repeated by a run that is recorded as a retry', async () => {
+  const cluster = await openFollowedCluster();
+  const fault = {
+    kind: 'refuse',
+    status: 403,
+    reason: 'Forbidden',
+    method: 'POST',
+    path: '/clone$',
+  } as const;
+  await cluster.change({ do: 'fault-on', fault });
+  await addTemplate(cluster);
+  await cluster.wait(2 * minute);
+  await cluster.change({ do: 'fault-off' });
+  await cluster.wait(6 * minute);
+  expect([cluster.listNodes(added.name), await listTriggers(cluster)]).toEqual([
+    nodes,
+    ['BOOT', 'CHANGE', 'RETRY'],
+  ]);
+});
