@@ -30,6 +30,10 @@ export interface ClusterServicesOptions {
   readonly random: Random;
   /** Lease duration in milliseconds. Another server takes over when the lease expires. */
   readonly leaseMs?: number;
+  /** How often to look for what other processes have written to the database, in milliseconds. */
+  readonly databasePollMs?: number;
+  /** Whether to record the start and end of problems, which webhooks announce. Default: true. */
+  readonly tracksProblems?: boolean;
   /** Creates the Proxmox clients. Defaults to clients that use HTTPS. */
   readonly createClient?: typeof createProxmoxClient;
   /** Fetches checksum files and keys from the publishers of cloud images. Defaults to HTTP requests. */
@@ -67,7 +71,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   const { config, store, logger, clock, random, healthLog, onTemplate } = options;
   const { clients, duplicates } = connectClusters(options);
   const dependencies = { store, clients, clock, random, logger };
-  const stages = createStages(dependencies);
+  const stages = createStages({ ...dependencies, tracksProblems: options.tracksProblems });
   const jobs = config.offline
     ? undefined
     : createJobServices({
@@ -136,7 +140,7 @@ function createClusterDoctor(
   });
 }
 
-function toJobSettings({ config, leaseMs }: ClusterServicesOptions) {
+function toJobSettings({ config, leaseMs, databasePollMs }: ClusterServicesOptions) {
   return {
     policies: parseFilePolicies(config),
     families: listFamilyNames(config),
@@ -144,6 +148,7 @@ function toJobSettings({ config, leaseMs }: ClusterServicesOptions) {
       runMs: config.replicationInterval,
       scanMs: config.scanInterval,
       ...(leaseMs !== undefined && { leaseMs }),
+      ...(databasePollMs !== undefined && { databasePollMs }),
     },
     runAtStart: config.replicateAtStart,
     links: (config.links ?? []).map(toLink),

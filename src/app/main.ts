@@ -43,6 +43,8 @@ export interface TemplateHubOptions
   readonly random?: Random;
   /** Lease duration in milliseconds. Must be less than five minutes. Defaults to 25 seconds. */
   readonly leaseMs?: number;
+  /** How often to look for what other processes have written to the database, in milliseconds. Default: a few seconds. */
+  readonly databasePollMs?: number;
   /** Aborts startup while the server is waiting for an unresponsive database. */
   readonly signal?: AbortSignal;
   /** Whether to upgrade a database from an older version, as `template-hub serve` does. Default: true. */
@@ -75,13 +77,16 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     for (const { message, remedy } of await readEditedRuleProblems(store, clusterIds))
       logger.warn({ commands: remedy?.commands }, message);
   }
-  const dependencies = { store, clock, random, logger, leaseMs: options.leaseMs };
+  const { leaseMs, databasePollMs } = options;
+  const dependencies = { store, clock, random, logger, leaseMs, databasePollMs };
   const registry = new Registry();
   const observe = createProxmoxMetrics(registry);
   const healthLog = new HealthLog(logger, clock);
   let { certificate, port } = config;
-  const { sender, webhooks } = createWebhooks(dependencies, config, () =>
-    findDashboardUrl({ ...config, certificate, port }),
+  const { sender, webhooks } = createWebhooks(
+    { ...dependencies, intervals: { pollMs: databasePollMs } },
+    config,
+    () => findDashboardUrl({ ...config, certificate, port }),
   );
   const pruner = createHistoryPruner({
     ...dependencies,

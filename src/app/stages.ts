@@ -20,6 +20,8 @@ interface StageContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: JobLogger;
+  /** Whether a server runs the last stage. Default: true. */
+  readonly tracksProblems?: boolean;
 }
 
 export interface Stages {
@@ -102,7 +104,7 @@ export function createStages(context: StageContext): Stages {
       role = 'server';
       // Families may have changed since the last shutdown.
       void reconcile('problems');
-      tracking = problems.run(stopping.signal);
+      if (context.tracksProblems !== false) tracking = problems.run(stopping.signal);
     },
     stop: async () => {
       stopping.abort();

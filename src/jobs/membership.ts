@@ -54,7 +54,7 @@ export async function joinServers(
 
   async function refreshPeriodically(): Promise<void> {
     while (!signal.aborted) {
-      await wakeSignal.wait(intervals.pollMs, signal).catch(() => undefined);
+      await wakeSignal.wait(intervals.databasePollMs, signal).catch(() => undefined);
       if (!signal.aborted) await membership.refresh();
     }
   }

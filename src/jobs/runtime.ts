@@ -27,8 +27,10 @@ export interface EngineCluster {
 }
 
 export interface JobIntervals {
-  /** How often an idle worker polls for runs queued by other servers. Default 5 s. */
+  /** How often a waiting worker, run or caller checks whether it can continue. Default: 5 s. */
   pollMs?: number;
+  /** How often to look for what other processes have written: runs, settings and heartbeats. Default: `pollMs`. */
+  databasePollMs?: number;
   /** How long a lease or server heartbeat remains valid without renewal. Default: 25 s. */
   leaseMs?: number;
   /** Initial and maximum retry delay. Defaults: 2 s and 5 minutes. */
@@ -74,7 +76,7 @@ export interface JobRuntime {
 }
 
 const minute = 60_000;
-const defaultIntervals: Required<JobIntervals> = {
+const defaultIntervals = {
   pollMs: 5_000,
   leaseMs: 25_000,
   backOffMs: 2_000,
@@ -84,7 +86,8 @@ const defaultIntervals: Required<JobIntervals> = {
 
 export function createJobRuntime(options: JobRuntimeOptions): JobRuntime {
   const { store, clients, clock, random, logger } = options;
-  const intervals = { ...defaultIntervals, ...options.intervals };
+  const chosen = { ...defaultIntervals, ...options.intervals };
+  const intervals = { databasePollMs: chosen.pollMs, ...chosen };
   const clusters = [...clients].map(([id, client]): [string, EngineCluster] => [
     id,
     {

@@ -150,7 +150,7 @@ async function watchRequests(engine: Engine, signal: AbortSignal): Promise<void>
   const { clock, intervals, clusters } = engine;
   let previous: SettingsVersions | undefined;
   for (;;) {
-    await clock.sleep(intervals.pollMs, signal).catch(() => undefined);
+    await clock.sleep(intervals.databasePollMs, signal).catch(() => undefined);
     if (signal.aborted) return;
     try {
       const [waiting, versions] = [await findWaiting(engine), await readSettingsVersions(engine)];

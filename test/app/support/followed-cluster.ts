@@ -6,6 +6,7 @@ import { migrateGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { createSimulator } from '../../../src/simulator/simulator.ts';
 import { Installation } from '../../campaigns/fault/support/installation.ts';
+import { slowPolls } from '../../campaigns/fault/support/slow-polls.ts';
 import {
   buildCluster,
   buildTemplate,
@@ -16,7 +17,6 @@ import {
   original,
   token,
 } from '../../campaigns/fault/sweep/world.ts';
-import { slowPolls } from '../../campaigns/fault/year/server.ts';
 import { createRandom } from '../../features/replication/support/random.ts';
 import { createSimulatorTransport, type RequestHandler } from '../../proxmox/support/simulator-transport.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
@@ -82,8 +82,7 @@ export async function openFollowedCluster({ environment = {}, replication, famil
     random,
     locations,
     environment,
-    leaseMs: 280_000,
-    wrapClock: slowPolls,
+    ...slowPolls,
     buildClustersFile: () => ({
       clusters: [{ ...configureCluster('lab'), replication }, ...(link ? [configureCluster('edge')] : [])],
       families,

@@ -46,7 +46,10 @@ export interface DatabaseFiles {
   readonly backup: Buffer;
 }
 
-export interface InstallationOptions extends Pick<ClusterServicesOptions, 'download' | 'leaseMs'> {
+export interface InstallationOptions extends Pick<
+  ClusterServicesOptions,
+  'download' | 'leaseMs' | 'databasePollMs' | 'tracksProblems'
+> {
   readonly proxmox: RequestHandler;
   readonly clock: ManualClock;
   readonly random: Random;
@@ -181,7 +184,8 @@ export class Installation {
 
   async #boot(store: Store): Promise<void> {
     const lifetime = this.#lifetime;
-    const { proxmox, random, environment, locations, download, leaseMs, wrapClock, observe } = this.#options;
+    const { proxmox, random, environment, locations, wrapClock, observe } = this.#options;
+    const { download, leaseMs, databasePollMs, tracksProblems } = this.#options;
     const clock = lifetime.watchClock(wrapClock?.(this.#options.clock) ?? this.#options.clock);
     const folder = this.#folder;
     writeFileSync(join(folder, 'clusters.json'), JSON.stringify(this.#options.buildClustersFile()));
@@ -198,6 +202,8 @@ export class Installation {
       config,
       download,
       leaseMs,
+      databasePollMs,
+      tracksProblems,
       healthLog: new HealthLog(logger, clock),
       observe: () => undefined,
       onTemplate: () => undefined,

@@ -9,7 +9,8 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import { watchStore } from '../../../support/environment/watched-store.ts';
 import type { ManualClock } from '../../../support/manual-clock.ts';
 import { Installation } from '../support/installation.ts';
-import { hourMs, slowPolls } from '../year/server.ts';
+import { slowPolls } from '../support/slow-polls.ts';
+import { hourMs } from '../year/server.ts';
 import { Interceptor } from './faults.ts';
 import { locations } from './world.ts';
 
@@ -26,6 +27,7 @@ export class Unbounded extends Error {}
 interface LabOptions {
   readonly world: WorldInput;
   readonly buildClustersFile: (mirror: Mirror) => object;
+  readonly hasDefaultIntervals?: boolean;
   readonly mirror: Mirror;
   readonly clock: ManualClock;
   readonly log?: Log;
@@ -44,7 +46,7 @@ export class Lab {
   #hasChanged = false;
   #loop: string | undefined;
 
-  constructor({ world, buildClustersFile, mirror, clock, log }: LabOptions) {
+  constructor({ world, buildClustersFile, hasDefaultIntervals, mirror, clock, log }: LabOptions) {
     const random = createRandom(1);
     this.mirror = mirror;
     this.clock = clock;
@@ -62,13 +64,14 @@ export class Lab {
       random,
       locations,
       download: mirror.download,
-      // Every wait is long enough for a run, which scans, too.
-      environment: { SCAN_INTERVAL: '0' },
+      // Without periodic scans and the watch, every wait is still long enough for a run, which scans, too.
+      environment: hasDefaultIntervals ? {} : { SCAN_INTERVAL: '0' },
       wrapStore: (store) => intercept(store, this.interceptor),
-      // A long lease saves heartbeats.
-      leaseMs: 280_000,
+      ...slowPolls,
+      // Announcing problems to webhooks takes a quarter of the time, and `problems` does not need it.
+      tracksProblems: false,
       buildClustersFile: () => buildClustersFile(mirror),
-      wrapClock: () => slowPolls(this.#stretch(clock)),
+      wrapClock: () => this.#stretch(clock),
       observe: ({ replicator }) => {
         if (!replicator) throw new Error('The server is offline');
         this.interceptor.follow(replicator.events);
@@ -133,15 +136,10 @@ export class Lab {
   }
 }
 
-/**
- * Shows the interceptor the result of each database operation. Also halts the loop that announces problems to
- * webhooks: it takes a quarter of the time, and `problems` does not need it.
- */
+/** Shows the interceptor the result of each database operation. */
 function intercept(store: Store, interceptor: Interceptor): Store {
   return watchStore(store, {
     run: async (name, operation) => {
-      if (name === 'problemRecord.findMany' && new Error('Caller').stack?.includes('trackProblems'))
-        await new Promise(() => undefined);
       const result = await operation();
       interceptor.afterQuery(name, result);
       return result;

@@ -32,6 +32,8 @@ export interface Operation {
   readonly hasBothRefusals?: boolean;
   /** Whether the server must remove all that a single fault leaves behind, without the help of root. */
   readonly needsNoRoot?: boolean;
+  /** Whether the server scans and watches the cluster as it does by default, which takes longer. */
+  readonly hasDefaultIntervals?: boolean;
   /** The work that precedes the operation, without faults. */
   prepare?(lab: Lab): Promise<void>;
   /** Starts the operation and lets the server work on it. */
@@ -236,6 +238,7 @@ export const operations: Readonly<Record<string, Operation>> = {
     ...replicate('lvmthin', { mebibytes: 512 }),
     hasBothRefusals: true,
     needsNoRoot: true,
+    hasDefaultIntervals: true,
   },
   'replica-zfs': replicate('zfs'),
   'replica-directory': replicate('directory'),

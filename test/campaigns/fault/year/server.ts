@@ -9,10 +9,11 @@ import { loadConfig } from '../../../../src/config/loader.ts';
 import { familySchema } from '../../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../../src/features/links/index.ts';
 import { replicationPolicySchema } from '../../../../src/features/placements/index.ts';
-import type { Clock, Random } from '../../../../src/lib/clock.ts';
+import type { Random } from '../../../../src/lib/clock.ts';
 import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { reusePrisma } from '../../../support/reused-prisma.ts';
 import type { Log, Site } from '../shapes/site.ts';
+import { slowPolls } from '../support/slow-polls.ts';
 
 export const hourMs = 3_600_000;
 export const dayMs = 24 * hourMs;
@@ -39,15 +40,13 @@ export async function startServer(site: Site, random: Random, log: Log) {
       linkRules: linkRulesSchema,
     };
     const config = { ...loadConfig({ environment, folder: context.folder, ...schemas }), port: 0 };
-    // A long lease saves heartbeats.
     const started = await createTemplateHub({
       ...context,
-      clock: slowPolls(context.clock),
       config,
       logger,
       random,
       createPrisma: reusePrisma,
-      leaseMs: 280_000,
+      ...slowPolls,
     });
     await started.store.prisma.$queryRawUnsafe('PRAGMA synchronous = OFF');
     await started.start();
@@ -82,15 +81,6 @@ export async function startServer(site: Site, random: Random, log: Log) {
     },
     stop: () => drive(hub.stop()),
   };
-}
-
-/** These loops only look for what other processes have written to the database. */
-const databasePolls = /webhooks.sender|jobs.membership|watchRequests/;
-
-/** Polls the database once a minute. Doing so every few seconds would cost more than the work itself. */
-export function slowPolls(clock: Clock): Clock {
-  const isPoll = (ms: number) => ms <= 5000 && databasePolls.test(new Error('Caller').stack ?? '');
-  return { now: () => clock.now(), sleep: (ms, signal) => clock.sleep(isPoll(ms) ? 60_000 : ms, signal) };
 }
 
 /** Only decides when time may be skipped. No verdict depends on the database. */
