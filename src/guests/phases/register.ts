@@ -112,6 +112,28 @@ export async function recordTransferredTemplate(database: Database, step: StepRo
   await saveTemplate(database, target, { lineage, now, kind: 'REPLICATED', detail });
 }
 
+interface DeletedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
+  /** Restricts the rows that describe the deleted guest. */
+  readonly only?: Partial<Pick<TemplateRow, 'isReplica' | 'state'>>;
+}
+
+/** Deletes the row of the template that had the step's VMID, so that no client gets it before the next scan. */
+export async function recordDeletedTemplate(
+  database: Database,
+  step: StepRow,
+  { now, detail, only }: DeletedTemplate,
+): Promise<void> {
+  const { clusterId, runId } = step;
+  const vmid = requireVmid(step);
+  const rows = await database.template.findMany({ where: { clusterId, vmid, ...only } });
+  for (const { id, proxmoxName: name, node } of rows) {
+    await database.template.delete({ where: { id } });
+    await database.templateChange.create({
+      data: { at: now, kind: 'REMOVED', clusterId, vmid, name, node, runId, detail },
+    });
+  }
+}
+
 interface SavedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
   readonly kind: 'REPLICATED' | 'DISCOVERED';
   readonly lineage: Pick<

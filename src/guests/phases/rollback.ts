@@ -21,6 +21,7 @@ import {
   cloneTaskFilter,
 } from '../tasks.ts';
 import { findUnreferencedVolumes, addLeftVolumes, markProven } from '../volumes.ts';
+import { recordDeletedTemplate } from './register.ts';
 import { isHolder, recordPartialVolumes, reportContainerVolumes, requestHolder } from './volume-holder.ts';
 
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
@@ -45,6 +46,7 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
     await awaitLock(context, step);
     return step;
   }
+  if (ownership === 'ABSENT') await withdrawCopy(context, step);
   const holding = ownership === 'ABSENT' ? await requestHolder(context, step) : undefined;
   if (holding !== undefined) return holding;
   const state = readCloneState(step);
@@ -52,6 +54,12 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
   const found = markProven(await findUnreferencedVolumes(context, step), state.partial?.volumes);
   const left = found.map((volume) => (volume.isProven ? { ...volume, error } : volume));
   return finishRollback(context, step, addLeftVolumes(state, left));
+}
+
+/** A scan records a copy as soon as it is a complete template, even if its step then rolls back. */
+function withdrawCopy({ journal, clock }: StepContext, step: StepRow): Promise<void> {
+  const deleted = { now: new Date(clock.now()), only: { isReplica: true, state: 'PRESENT' } } as const;
+  return journal.transaction((database) => recordDeletedTemplate(database, step, deleted));
 }
 
 /**

@@ -17,7 +17,7 @@ import { describeHidden, inspectProvenVmid, type PresentGuest } from '../inspect
 import { hasStaleLock } from '../locks.ts';
 import { readMarkedClass } from '../marked-class.ts';
 import { checkRepurposed, hasFingerprint } from '../ownership.ts';
-import { type ResultWriter, completeStep } from '../phases/register.ts';
+import { type ResultWriter, completeStep, recordDeletedTemplate } from '../phases/register.ts';
 import { requireVmid } from '../step-state.ts';
 import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 import { findLeftoverVolumes, addLeftVolumes } from '../volumes.ts';
@@ -163,15 +163,7 @@ function finish(context: StepContext, step: StepRow, hooks: RemovalHooks): Promi
   const { original } = recipe;
   const detail = original && `Original of retired version ${original.version} of family ${original.family}`;
   const write: ResultWriter = async (database, written, now) => {
-    const { clusterId, runId } = step;
-    const vmid = requireVmid(step);
-    const rows = await database.template.findMany({ where: { clusterId, vmid } });
-    for (const { id, proxmoxName: name, node } of rows) {
-      await database.template.delete({ where: { id } });
-      await database.templateChange.create({
-        data: { at: now, kind: 'REMOVED', clusterId, vmid, name, node, runId, detail },
-      });
-    }
+    await recordDeletedTemplate(database, step, { now, detail });
     for (const onRemoved of hooks.onRemoved) await onRemoved(database, written, now);
   };
   return completeStep(context, step, { advice, write });

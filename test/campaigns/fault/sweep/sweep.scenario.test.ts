@@ -53,3 +53,9 @@ test("a VM that replaces a student's just before it is recorded does not become 
   const item = { operation: 'class', phase: 'CLASS_STUDENT.REGISTERING', action: 'replace-ours' } as const;
   expect(await executeCase(item)).toEqual({ findings: {}, remedies: [] });
 });
+
+test('a copy that a scan has recorded is no longer offered after its rollback', async () => {
+  const point = { phase: 'REPLICA.CONVERTING', request: 'completion' };
+  const fault = { point, kind: 'throw', isLasting: true } as const;
+  expect(await executeCase({ operation: 'replica-shared', fault })).toEqual({ findings: {}, remedies: [] });
+});
