@@ -1,5 +1,5 @@
 import { fingerprintIdentity, fingerprintMachine } from '../../inventory/lineage/generation.ts';
-import { toIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
+import { isIncompleteNameOf, toIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import {
   StepFailure,
@@ -74,8 +74,9 @@ export async function clonePhase(
  */
 async function acknowledge(context: StepContext, step: StepRow, inspection: PresentGuest): Promise<StepRow> {
   if (inspection.marker !== undefined || inspection.config.lock !== undefined) return step;
-  const requestedNames = [step.name, toIncompleteName(step.name, step.remoteVmid ?? requireVmid(step))];
-  if (!requestedNames.includes(inspection.config.name ?? '')) return step;
+  const { name } = inspection.config;
+  if (name !== step.name && !isIncompleteNameOf(name, step.name, step.remoteVmid ?? requireVmid(step)))
+    return step;
   return context.journal.writeStep(step, { parameters: withFingerprint(step, inspection) });
 }
 

@@ -98,7 +98,7 @@ describe('an interrupted transfer', () => {
       expect(left.length).toBeLessThanOrEqual(2);
       for (const { reason } of reported) expect(reason).toMatch(/[Rr]un "[^"]*(qm|pct) unlock \d+/);
       const copies = listNew(open, 'south', before.south).filter(({ template }) => template);
-      const locked = left.some(({ name }) => name?.startsWith('debian-12-incomplete-'));
+      const locked = left.some(({ name }) => /^incomplete-\d+-debian-12/.test(name ?? ''));
       expect(copies.length).toBe(1 - Number(locked && copies.length === 0));
     },
   );

@@ -60,8 +60,8 @@ test('a copy has no tags as a template, and gets its regular name last, even if 
   await lab.control({ do: 'set-guest', vmid: 9000, config: { name: 'debian', tags: 'gold' } });
   await lab.run();
   expect([...seen]).toEqual([
-    'debian-replica-incomplete-N',
-    'debian-replica-incomplete-N template untagged',
+    'incomplete-N-debian-replica',
+    'incomplete-N-debian-replica template untagged',
     'debian-replica template untagged',
   ]);
 

@@ -1,15 +1,24 @@
 import { expect, test } from 'vitest';
-import { toIncompleteName, toRegularName } from '../../../src/inventory/lineage/incomplete-name.ts';
+import {
+  isIncompleteName,
+  isIncompleteNameOf,
+  toIncompleteName,
+  toRegularName,
+} from '../../../src/inventory/lineage/incomplete-name.ts';
 
 test.each([
-  ['debian', 'debian-incomplete-100'],
-  ['a'.repeat(63), `${'a'.repeat(48)}-incomplete-100`],
-  [`${'a'.repeat(47)}.b`, `${'a'.repeat(47)}-incomplete-100`],
+  ['debian', 'incomplete-100-debian'],
+  ['a'.repeat(63), `incomplete-100-${'a'.repeat(48)}`],
+  [`${'a'.repeat(47)}.b`, `incomplete-100-${'a'.repeat(47)}`],
 ])('the incomplete name of %s is a valid guest name', (name, expected) => {
   expect(toIncompleteName(name, 100)).toBe(expected);
 });
 
-test("only the suffix with the guest's own VMID is removed", () => {
-  expect(toRegularName('debian-incomplete-100', 100)).toBe('debian');
-  expect(toRegularName('debian-incomplete-100', 101)).toBe('debian-incomplete-100');
-});
+test.each(['incomplete-100-debian', 'debian-incomplete-100'])(
+  '%s is recognized, but only with its own VMID',
+  (name) => {
+    expect(isIncompleteName(name)).toBe(true);
+    expect([100, 101].map((vmid) => toRegularName(name, vmid))).toEqual(['debian', name]);
+    expect([100, 101].map((vmid) => isIncompleteNameOf(name, 'debian', vmid))).toEqual([true, false]);
+  },
+);

@@ -11,7 +11,7 @@ import {
   type PresentGuest,
 } from '../../../guests/index.ts';
 import { fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
-import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
+import { isIncompleteNameOf } from '../../../inventory/lineage/incomplete-name.ts';
 import { buildOwnerPrefix } from '../../../inventory/proof/provenance.ts';
 import { StepFailure, type FailureReason } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
@@ -85,7 +85,7 @@ function describeConfigChange(job: BuildJob, role: GuestRole, { address, config 
   const { step, plan, state } = job;
   if (address.node !== step.targetNode) return `it was moved to node ${address.node}`;
   const isConfigured = step.phase !== 'IMPORTING' && step.phase !== 'PREPARING';
-  const ownName = config.name === step.name ? step.name : toIncompleteName(step.name, address.vmid);
+  const ownName = isIncompleteNameOf(config.name, step.name, address.vmid) ? (config.name ?? '') : step.name;
   const name = role === 'vm' ? ownName : nameTestClone(job);
   const changed = findChangedOptions(config, {
     options: isConfigured ? { ...plan.recipe.options, name } : undefined,
