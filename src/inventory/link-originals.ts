@@ -5,12 +5,20 @@
 import { z } from 'zod';
 import { mapName } from '../domain/name-map.ts';
 import { getTemplateRole } from '../domain/template-role.ts';
+import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Database } from '../store/database.ts';
 import { isReopenedSince, type CopyTimes } from './lineage/generation.ts';
-import { isSuccessor, type FamilyLookup, type RemoteOrigin } from './lineage/lineage.ts';
+import type { RemoteOrigin } from './lineage/marker.ts';
+import {
+  findRebuild,
+  isSuccessor,
+  readAge,
+  type FamilyLookup,
+  type TemplateIdentity,
+} from './lineage/successors.ts';
 import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from './observation.ts';
 import { withBridges } from './settings.ts';
-import type { TemplateRow } from './template-rows.ts';
+import { toRowKind, type TemplateRow } from './template-rows.ts';
 
 const comparedSchema = z.object({
   settings: z.record(z.string(), z.string()),
@@ -77,19 +85,22 @@ export interface LinkCopy {
   buildId: string | null | undefined;
   /** Undefined until the copy is recorded. */
   times?: CopyTimes;
+  /** The `ctime` that it has inherited from its original, in epoch milliseconds. */
+  builtAt?: number;
 }
 
 /** Describes a scanned template as a link copy. Its row may still belong to an earlier guest with the same VMID. */
 export function toLinkCopy(
   origin: LinkCopy['origin'],
   { details }: Partial<Pick<ObservedTemplate, 'details'>> = {},
-  { generation, buildId, copiedAt = null, createdAt }: Partial<TemplateRow> = {},
+  { generation, buildId, copiedAt = null, createdAt, builtAt }: Partial<TemplateRow> = {},
 ): LinkCopy {
   const isOwnRow = !generation || !details || generation === details.generation;
   return {
     origin,
     buildId: (isOwnRow ? buildId : undefined) ?? details?.marker?.build,
     times: createdAt && { copiedAt, createdAt },
+    builtAt: details?.builtAt ?? builtAt?.getTime(),
   };
 }
 
@@ -116,22 +127,44 @@ export function findLinkedBuildId(
   return original?.generations.includes(copy.buildId ?? '') ? (original.buildId ?? undefined) : undefined;
 }
 
-/** Returns a link copy's state, or undefined if its original is gone or an unrelated template has taken the VMID. */
+type NamedLinkCopy = LinkCopy & Pick<TemplateIdentity, 'name' | 'tags' | 'pool'> & { kind?: GuestKind };
+
+/** Returns a link copy's state, or undefined if its original is gone and has not been rebuilt. */
 export function findLinkedState(
-  copy: LinkCopy & Pick<ObservedTemplate, 'name' | 'tags' | 'pool'>,
+  copy: NamedLinkCopy,
   originals: LinkedOriginals | undefined,
   findFamily?: FamilyLookup,
 ): 'PRESENT' | 'OUTDATED' | undefined {
   if (findLinkedOriginal(copy, originals)) return 'PRESENT';
-  const { clusterId, vmid, generation = '' } = copy.origin;
-  const next = originals?.get(`${clusterId} guest ${vmid}`);
-  if (!next) return undefined;
-  const identity = { clusterId, vmid, name: next.name, tags: splitTags(next), pool: next.pool ?? undefined };
-  const { name, tags, pool } = copy;
-  const isRebuilt =
-    next.generations.includes(generation) ||
-    isSuccessor({ clusterId, vmid, name, tags, pool }, identity, findFamily);
-  return isRebuilt ? 'OUTDATED' : undefined;
+  return findLinkedSuccessor(copy, originals, findFamily) && 'OUTDATED';
+}
+
+/** Returns the rebuild that has taken the place of a link copy's original, if any (see `lineage/successors.ts`). */
+export function findLinkedSuccessor(
+  copy: NamedLinkCopy,
+  originals: LinkedOriginals | undefined,
+  findFamily?: FamilyLookup,
+): LinkedOriginal | undefined {
+  if (originals === undefined || findLinkedOriginal(copy, originals)) return undefined;
+  const { origin, name, tags, pool, kind, times, builtAt } = copy;
+  const { clusterId, vmid, generation = '' } = origin;
+  const lost = { clusterId, vmid, name, tags, pool };
+  const next = originals.get(`${clusterId} guest ${vmid}`);
+  if (next && (next.generations.includes(generation) || isSuccessor(lost, identify(next), findFamily)))
+    return next;
+  const usable = [...new Set(originals.values())]
+    .filter((row) => row.clusterId === clusterId && row.integrity === 'VERIFIED')
+    .filter((row) => kind === undefined || row.kind === toRowKind(kind))
+    .sort((a, b) => a.vmid - b.vmid)
+    .map((row) => ({ row, ...identify(row), ...readAge(row) }));
+  // The lost original is at least as old as its copy.
+  const discoveredAt = (times?.copiedAt ?? times?.createdAt)?.getTime() ?? Infinity;
+  return findRebuild({ ...lost, discoveredAt, builtAt }, usable, findFamily)?.row;
+}
+
+function identify(row: LinkedOriginal): TemplateIdentity {
+  const { clusterId, vmid, name, pool } = row;
+  return { clusterId: clusterId ?? undefined, vmid, name, tags: splitTags(row), pool: pool ?? undefined };
 }
 
 export function splitTags({ tags }: Pick<TemplateRow, 'tags'>): string[] {

@@ -80,7 +80,7 @@ export interface TemplateDetails {
   equivalentGenerations?: string[];
   /** A hash that stays the same when the template is restored from a backup (see `fingerprintMachine`). */
   machineId?: string;
-  /** Creation time of the newest disk in epoch milliseconds. Read only for copies and containers without a machine ID. */
+  /** Creation time of the newest disk in epoch milliseconds, if its storage reports one. */
   diskCreatedAt?: number;
   /** The hash that binds a marker to this guest (see `fingerprintIdentity`). */
   identity?: string;

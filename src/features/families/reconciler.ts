@@ -167,8 +167,13 @@ async function computeDiff(
     ({ family }) => family,
   );
   const revocations = await readRevokedBuilds(database);
+  const detached = await readDetachedReplicas(database);
+  const orphanedBuilds = new Set(
+    detached.flatMap(({ state, buildId }) => (state === 'ORPHANED' ? buildId : [])),
+  );
+  const facts = { coverage, orphanedBuilds, revocations, now };
   const desired = families.map((family) =>
-    computeDesiredFamily(family, { decisions: byFamily.get(family.name) ?? [], coverage, revocations, now }),
+    computeDesiredFamily(family, { ...facts, decisions: byFamily.get(family.name) ?? [] }),
   );
   const idOf = new Map(
     families.flatMap(({ name, versions }) => versions.map((item) => [`${name} ${item.name}`, item.id])),
@@ -189,7 +194,7 @@ async function computeDiff(
       const isSame = (version === undefined ? null : idOf.get(`${family} ${version}`)) === original.versionId;
       return isSame ? [] : [{ original, family, version }];
     }),
-    replicas: assignDetachedReplicas(await readDetachedReplicas(database), families, decisions, latest),
+    replicas: assignDetachedReplicas(detached, families, decisions, latest),
     removals: diffRemovalNotices(notices, new Map(removals)),
     kept: desired.flatMap(({ family, versions }) => {
       const names = findNewlyKept({ family, versions }, now);

@@ -14,7 +14,7 @@ import type {
   Prisma,
 } from '../../../prisma/generated/sqlite/client.ts';
 import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts';
-import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
+import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
@@ -23,7 +23,7 @@ import type { DetachedReplica } from './plan/builds.ts';
 import type { BuildOriginal } from './plan/claims.ts';
 import { createAssigner } from './plan/membership.ts';
 import { isValidVersion } from './plan/versions.ts';
-import { parseStoredFamily, type FamilySpec } from './spec.ts';
+import { hasRetention, parseStoredFamily, type FamilySpec } from './spec.ts';
 
 export interface StoredFamily extends Pick<Family, 'id' | 'name' | 'fromFile' | 'warnings'> {
   readonly spec: FamilySpec;
@@ -95,8 +95,8 @@ export function requireVersion({ name, versions }: StoredFamily, version: string
 }
 
 /**
- * Returns a function that finds the family of a template in this cluster, so that one version may replace the copies of
- * another. Only the first family that matches counts. In the examples, `web` matches `web-*` and sorts by NUMBER.
+ * Returns a function that finds the family of a template in this cluster, which bears on whether it
+ * replaces the copies of another. Only the first family that matches counts. In the examples, `web` matches `web-*` and sorts by NUMBER.
  *
  * | Case                                      | Example    | Result    |
  * | ----------------------------------------- | ---------- | --------- |
@@ -125,7 +125,8 @@ export async function loadFamilyLookup(
     if (spec === undefined) return undefined;
     if (version === undefined) return undefined;
     if (!isValidVersion(spec.version.order, version)) return undefined;
-    return family;
+    const isDated = spec.version.from === 'CREATED';
+    return { family: spec.name, version: isDated ? undefined : version, hasRetention: hasRetention(spec) };
   };
 }
 

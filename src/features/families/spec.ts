@@ -249,3 +249,8 @@ export function restoreSpelling(spec: FamilySpec, stored: readonly FamilySpec[])
   const options = { ...source.options, ...keep('agent'), ...keep('sshkeys') };
   return { ...spec, source: { ...source, options } };
 }
+
+/** Returns whether a family has a `keep` rule. Without one, it retires nothing. */
+export function hasRetention({ keep }: Pick<FamilySpec, 'keep'>): boolean {
+  return keep.versions !== undefined || keep.days !== undefined;
+}

@@ -1,5 +1,5 @@
 import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
-import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
+import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
 import { createTemplateCache, expireCache, type TemplateCache } from '../../inventory/scan/cache.ts';

@@ -112,20 +112,20 @@ export function listVersionAliases(aliases: readonly ClusterAlias[], versionId: 
   );
 }
 
-/** Returns what the aliases need of an original, or undefined if it keeps the replicas that it has. */
+const unchangedDemand: AliasDemand = { count: 1, ownNode: 0, everyNode: false, keepsReplicas: true };
+
+/** Returns what the aliases need of an original, or undefined if its family has none. */
 export function findAliasDemand(
-  original: SnapshotTemplate,
   { family, version }: { family: SnapshotFamily; version: SnapshotVersion },
-  facts: { aliases: readonly ClusterAlias[]; mayRename: boolean; copiedInPlace: ReadonlySet<number> },
+  facts: { aliases: readonly ClusterAlias[]; mayRename: boolean },
 ): AliasDemand | undefined {
   const own = facts.aliases.filter((alias) => alias.family === family);
-  // If a family never had aliases, a replica is next to its original because a user has moved one of them.
-  if (family.dormant || (own.length === 0 && !facts.copiedInPlace.has(original.vmid))) return undefined;
-  if (own.some(({ frozen }) => frozen?.includes(version.id))) return undefined;
+  if (family.dormant || own.some(({ frozen }) => frozen?.includes(version.id))) return unchangedDemand;
+  if (own.length === 0) return undefined;
   const patterns = listVersionAliases(own, version.id);
   // The previous version makes a rollback immediate. An empty channel may have been lost with the database.
   const isKept = own.some(({ pointer }) => !pointer?.versionId || pointer.previous === version.name);
-  if (patterns.length === 0 && isKept) return undefined;
+  if (patterns.length === 0 && isKept) return unchangedDemand;
   return {
     count: patterns.length,
     ownNode: Math.max(0, patterns.length - Number(facts.mayRename)),

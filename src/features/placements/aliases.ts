@@ -13,6 +13,7 @@ export const aliasRulesSchema = z.object({
   source: z.object({ cluster: z.string() }).optional(),
   originals: z.object({ clusters: z.array(z.string()).optional() }).optional(),
   channels: z.unknown().optional(),
+  keep: z.record(z.string(), z.unknown()).optional(),
 });
 
 /** Returns the alias of each channel. A cloud image family uses its own name for `latest` by default. */
@@ -42,6 +43,8 @@ export interface AliasDemand {
   readonly ownNode: number;
   /** Whether each node needs replicas even on shared storage, because an alias contains `<node>`. */
   readonly everyNode: boolean;
+  /** Whether further replicas stay, because an alias may return to them. */
+  readonly keepsReplicas?: true;
 }
 
 /** What an alias serves on a node that has it or should have it. */

@@ -21,12 +21,19 @@ import { expandAlias, latestChannel, type AliasDemand, type AliasPlacement } fro
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
 import { formatWorkKey } from './due-work.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
-import { computePlacement, listUpdatingCopies, type NodePlacement } from './placement.ts';
+import { computePlacement, isUpToDate, listUpdatingCopies, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, findSuccessor, groupSameNames, type RequiredOriginal } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
-import type { Catalog, ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
+import type {
+  Catalog,
+  ClusterSnapshot,
+  SnapshotFamily,
+  SnapshotTemplate,
+  SnapshotVersion,
+} from './snapshot.ts';
+import { canReplaceReplica, countNeededReplicas, listSurplusReplicas } from './surplus.ts';
 import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
 /** An original, a link copy or a class base template. */
@@ -51,9 +58,9 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
 
 export interface ClusterEvaluation extends Pick<
   ClusterSnapshot,
-  'id' | 'policy' | 'isAvailable' | 'nodes' | 'isReplicating' | 'dueWork'
+  'id' | 'policy' | 'isAvailable' | 'nodes' | 'isReplicating' | 'dueWork' | 'namesakes'
 > {
-  /** The IDs of the replicas and link copies with outdated settings whose update is on its way. */
+  /** The IDs of the outdated replicas and link copies whose update or replacement is on its way. */
   readonly updating: ReadonlySet<number>;
   /** The names of the storages on any node, sorted. */
   readonly storageNames: readonly string[];
@@ -67,8 +74,12 @@ export interface ClusterEvaluation extends Pick<
   readonly orphans: readonly SnapshotTemplate[];
   /** The replicas that belong to a version by themselves, because their original is gone or was rebuilt. */
   readonly carriers: readonly SnapshotTemplate[];
-  /** The up-to-date replicas of each original and node that has more of them than it needs. */
-  readonly duplicates: readonly (readonly SnapshotTemplate[])[];
+  /** The VMIDs of the orphans whose version is retired. */
+  readonly retiredOrphans: ReadonlySet<number>;
+  /** The up-to-date replicas that their nodes do not need (see `listSurplusReplicas`). */
+  readonly surplus: readonly SnapshotTemplate[];
+  /** The outdated replicas whose nodes already have the new template. */
+  readonly replaced: readonly SnapshotTemplate[];
   /** The names that templates should have, by template ID. Omits templates that have and need only their regular name. */
   readonly names: ReadonlyMap<number, DesiredName>;
   readonly aliases: readonly ClusterAlias[];
@@ -132,6 +143,8 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
   ]);
   const updating = listUpdatingCopies(cluster, originals, catalog.links);
+  const names = evaluateNames(cluster, catalog, { aliases, originals, updating });
+  const orphans = templates.filter(({ state }) => state === 'ORPHANED');
   const storageNames = [
     ...new Set(cluster.storages.flatMap(({ name, enabled }) => (enabled ? name : []))),
   ].sort();
@@ -144,14 +157,16 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     nodes,
     isReplicating: cluster.isReplicating,
     dueWork: cluster.dueWork,
+    namesakes: cluster.namesakes,
     updating,
     originals,
     abandoned,
-    orphans: templates.filter(({ state }) => state === 'ORPHANED'),
+    orphans,
+    retiredOrphans: listRetiredOrphans(orphans, catalog),
     carriers: templates.filter(({ isReplica, versionId }) => isReplica && versionId !== null),
-    duplicates: listDuplicates([...replicas.values()], originals, aliases),
+    ...listUnneededReplicas([...replicas.values()], originals, { ...names, policy }),
     aliases,
-    ...evaluateNames(cluster, catalog, { aliases, originals, updating }),
+    ...names,
     newUsedAliases: used.size > usedAliases.length ? [...used].sort() : undefined,
     unconfirmed,
     formerLatest: disputed.flatMap(({ channel, claims }) =>
@@ -232,7 +247,7 @@ function evaluateOriginals(
     replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>;
   },
 ): EvaluatedOriginal[] {
-  const { policy, nodes, templates, steps, failures, copiedInPlace } = cluster;
+  const { policy, nodes, templates, steps, failures } = cluster;
   const rows = templates.filter(({ isReplica }) => !isReplica);
   const releases = indexReleases(families);
   const stepMap = Map.groupBy(steps, ({ sourceVmid }) => sourceVmid);
@@ -244,12 +259,10 @@ function evaluateOriginals(
   const described = rows.map((stored) => {
     const release = releases.get(stored.versionId ?? 0);
     const row = { ...stored, isRevoked: revoked.has(getBuildKey(stored)) };
-    const hasChannel = release?.family.channels.some(({ versionId }) => versionId === row.versionId);
-    const isRetired = release ? release.version.isRetired && !hasChannel : facts.abandoned.has(row.vmid);
+    const isRetired = release ? isOutOfUse(release) : facts.abandoned.has(row.vmid);
     const withdrawal = isRetired ? ('RETIRED' as const) : row.isRevoked ? ('REVOKED' as const) : undefined;
     const mayRename = findCreator(row, built) === 'hub';
-    const demand =
-      release && findAliasDemand(row, release, { aliases: facts.aliases, mayRename, copiedInPlace });
+    const demand = release && findAliasDemand(release, { aliases: facts.aliases, mayRename });
     const original: RequiredOriginal = {
       ...row,
       tags: splitNames(row.tags),
@@ -317,27 +330,49 @@ function listTransferTargets(steps: ClusterSnapshot['steps']): string[] {
   return steps.flatMap(({ phase, remoteClusterId }) => (phase === 'FAILED' ? [] : (remoteClusterId ?? [])));
 }
 
-/** Omits the replicas that Template Hub made for aliases, because runs remove those once they are spare. */
-function listDuplicates(
+/** Returns whether a version is retired, and no channel has been moved to it since. */
+function isOutOfUse({ family, version }: { family: SnapshotFamily; version: SnapshotVersion }): boolean {
+  return version.isRetired && family.channels.every(({ versionId }) => versionId !== version.id);
+}
+
+function listRetiredOrphans(orphans: readonly SnapshotTemplate[], { families }: Catalog): Set<number> {
+  if (orphans.length === 0) return new Set();
+  const releases = indexReleases(families);
+  return new Set(
+    orphans.flatMap(({ vmid, versionId }) => {
+      const release = releases.get(versionId ?? 0);
+      return release && isOutOfUse(release) ? vmid : [];
+    }),
+  );
+}
+
+/** @param groups - The replicas of each original on each node. */
+function listUnneededReplicas(
   groups: readonly SnapshotTemplate[][],
   originals: readonly EvaluatedOriginal[],
-  aliases: readonly ClusterAlias[],
-) {
-  return groups
-    .filter((group) => group.length > 1)
-    .flatMap((group) => {
-      const { demand, versionId } = originals.find(({ vmid }) => vmid === group[0]?.sourceVmid) ?? {};
-      const hasAliases =
-        demand !== undefined ||
-        aliases.some(({ family }) => family.versions.some(({ id }) => id === versionId));
-      const replicas = group
-        .filter(
-          (row) =>
-            row.state === 'PRESENT' && row.integrity === 'VERIFIED' && getTemplateRole(row) !== 'class-base',
-        )
-        .filter((row) => !hasAliases || row.sourceGeneration === null);
-      return replicas.length > Math.max(1, demand?.count ?? 1) ? [replicas] : [];
-    });
+  { policy, aliasHolders }: Pick<ClusterEvaluation, 'policy' | 'aliasHolders'>,
+): Pick<ClusterEvaluation, 'surplus' | 'replaced'> {
+  const byVmid = new Map(originals.map((original) => [original.vmid, original]));
+  const surplus: SnapshotTemplate[] = [];
+  const replaced: SnapshotTemplate[] = [];
+  for (const group of groups) {
+    const replicas = group.filter((row) => getTemplateRole(row) === 'replica' && row.classId === null);
+    const { node, sourceVmid } = replicas[0] ?? {};
+    const original = byVmid.get(sourceVmid ?? 0);
+    if (original?.integrity !== 'VERIFIED') continue;
+    const hasOriginal = [original.vmid, ...original.mergedWith]
+      .flatMap((vmid) => byVmid.get(vmid) ?? [])
+      .filter((row) => row.node === node)
+      .some((row) =>
+        canReplaceReplica({ ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined }, policy),
+      );
+    const facts = { hasOriginal, demand: original.demand, aliasHolders };
+    const current = replicas.filter((row) => isUpToDate(row) && row.integrity === 'VERIFIED');
+    surplus.push(...listSurplusReplicas(current, facts));
+    if (current.length > 0 || countNeededReplicas(facts) === 0)
+      replaced.push(...replicas.filter((row) => !isUpToDate(row)));
+  }
+  return { surplus, replaced };
 }
 
 function evaluateNames(

@@ -6,6 +6,8 @@
  * Rules:
  * - `requirements.ts`: a node needs a copy of an original unless one exclusion applies, and one more for each further
  *   alias. Of several originals with one name, one serves each node.
+ * - `surplus.ts`: a replica is surplus if its node has the original, a merged namesake or another replica, unless an
+ *   alias needs it.
  * - `placement.ts`: what was observed takes precedence over a running step, a step over an exclusion, and an exclusion
  *   over a blocker.
  * - `readiness.ts`: a version is ready once a required node can clone it and no copy is pending. A node that is offline
@@ -20,7 +22,7 @@
  * - `abandoned.ts`: what a removed family built counts as retired, but is deleted only on request.
  * - `retries.ts`: failed work waits longer each time, up to a day, unless its inputs change.
  * - `due-work.ts`: work that will start by itself is planned. If it is on its way, it is no warning, and the copy that it
- *   updates keeps its name.
+ *   updates or replaces keeps its name.
  * - `blockers.ts`: a stored blocker is ignored once its basis differs. The next scan refreshes it.
  *
  * Invariants:
@@ -83,6 +85,7 @@ export {
 export {
   findNodeExclusion,
   findTemplateExclusion,
+  toPolicyRules,
   getTargetStorage,
   matchesSelector,
   type SelectableTemplate,
@@ -116,6 +119,7 @@ export {
   findIntegrityExclusion,
   findRequirement,
   findSharedStorages,
+  findSuccessor,
   findVersionExclusion,
   groupSameNames,
   isDerivable,
@@ -140,4 +144,5 @@ export {
 } from './retries.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { recordFreeSpaceAfterRollbacks } from './steps.ts';
+export { canReplaceReplica, countNeededReplicas, listSurplusReplicas } from './surplus.ts';
 export { channelName, type DisputedChannel } from './unconfirmed.ts';

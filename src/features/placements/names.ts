@@ -32,7 +32,7 @@ export interface NamedGuest extends Pick<
   readonly isRevoked: boolean;
   /** The aliases of the channels that point to the template's version. */
   readonly aliases: readonly string[];
-  /** Whether only its settings are outdated, and their update is on its way. */
+  /** Whether it is outdated, and its update or replacement is on its way. */
   readonly isUpdating?: boolean;
   /** Whether this database has set the template's name or tags. */
   readonly isRecorded: boolean;
@@ -211,7 +211,7 @@ function listNodeAliases({ creator, aliases, node }: NamedGuest): string[] {
  * | Handed over | Its successor already has the name          | 900 and 901 are both `deb`    | rename     |
  * | Swap        | The chain of successors leads back to it    | `deb` and `deb-qa` swap       | rename     |
  * | Handover    | It has a successor                          | 901 has yet to become `deb`   | keep       |
- * | Updating    | `isUpdating`                                | Its original got more memory  | keep       |
+ * | Updating    | `isUpdating`                                | Its original was just rebuilt | keep       |
  * | Last holder | Its current name is an alias                | No other `deb` is on the node | next table |
  * | During run  | `isReplicating`: a successor may yet arrive | `deb-1` is being copied again | keep       |
  * | After run   | Otherwise                                   | That copy has failed          | rename     |

@@ -67,16 +67,19 @@ export function suggestAlias(alias: string, findObstacle: (alias: string) => unk
   }
 }
 
-/** Stores the guests that are not templates and have the name of any family's alias. Writes only if they changed. */
+/**
+ * Stores the guests that are not templates and have the name of any family's alias, or the VMID of a lost original, which
+ * they may be about to replace. Writes only if they changed.
+ */
 export async function recordNamesakes({
   store,
-  observation: { clusterId: id, nodes, guests, templates },
+  observation: { clusterId: id, nodes, guests, templates, gone },
 }: {
   store: Store;
   observation: ClusterObservation;
 }): Promise<void> {
   const families = await store.prisma.family.findMany({ where: { dormant: false }, select: { spec: true } });
-  if (families.length === 0) return;
+  if (families.length === 0 && gone.length === 0) return;
   const aliases = families.flatMap(({ spec }) =>
     Object.values(listAliases(aliasRulesSchema.parse(JSON.parse(spec)))),
   );
@@ -84,7 +87,7 @@ export async function recordNamesakes({
   const tracked = new Set(templates.map(({ vmid }) => vmid));
   const namesakes = JSON.stringify(
     guests.flatMap(({ vmid, node, name = '' }) =>
-      names.has(name) && !tracked.has(vmid) ? { vmid, node, name } : [],
+      (names.has(name) || gone.includes(vmid)) && !tracked.has(vmid) ? { vmid, node, name } : [],
     ),
   );
   if ((await store.prisma.cluster.count({ where: { id, namesakes } })) === 0)

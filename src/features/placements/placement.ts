@@ -11,9 +11,11 @@ import {
   type TemplateLocation,
 } from '../../inventory/cloneable.ts';
 import { compareStrings } from '../../lib/compare.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Blocker } from './blockers.ts';
 import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
+import { hasExcludedTag } from './policy/selection.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import { describeFailure, formatTime, type FailedAttempt } from './retries.ts';
 import type { ClusterSnapshot, SnapshotLink, SnapshotNode, SnapshotTemplate } from './snapshot.ts';
@@ -199,7 +201,8 @@ const completeStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHAR
 
 const differentFromOriginal: ReadonlySet<Integrity> = new Set(['DRIFTED', 'MODIFIED', 'DISK_MISSING']);
 
-function isUpToDate({ state, integrity }: PlacementGuest): boolean {
+/** Returns whether a replica has its original's disks and settings. */
+export function isUpToDate({ state, integrity }: PlacementGuest): boolean {
   return state === 'PRESENT' && !differentFromOriginal.has(integrity);
 }
 
@@ -315,9 +318,17 @@ export function listPlacements({
   ]);
 }
 
-/** Lists the IDs of a cluster's copies whose settings are outdated, and whose update or replacement is on its way. */
+/**
+ * Lists the IDs of a cluster's outdated copies whose update or replacement is on its way. They keep their names meanwhile.
+ * A pipeline that holds a rebuilt original back with an excluded tag, such as `building`, is about to release it.
+ */
 export function listUpdatingCopies(
-  { id: clusterId, isReplicating, templates }: Pick<ClusterSnapshot, 'id' | 'isReplicating' | 'templates'>,
+  {
+    id: clusterId,
+    isReplicating,
+    templates,
+    policy,
+  }: Pick<ClusterSnapshot, 'id' | 'isReplicating' | 'templates' | 'policy'>,
   originals: readonly (SnapshotTemplate & { readonly placements: readonly NodePlacement[] })[],
   links: readonly SnapshotLink[],
 ): Set<number> {
@@ -326,8 +337,11 @@ export function listUpdatingCopies(
     const link = incoming.find(({ fromId }) => fromId === original.sourceClusterId);
     // The replicas of a link copy are updated just after it.
     const isDue = link?.dueVmids?.includes(original.sourceVmid ?? 0) ?? false;
+    const isHeldBack = hasExcludedTag(policy, splitNames(original.tags));
     const replicas = original.placements.flatMap(({ lack, isOnItsWay }) =>
-      isDue || isOnItsWay ? (lack?.unusable ?? []) : [],
+      isDue || isOnItsWay || (isHeldBack && lack?.unusable?.state === 'OUTDATED')
+        ? (lack?.unusable ?? [])
+        : [],
     );
     return isDue ? [original, ...replicas] : replicas;
   });
@@ -343,7 +357,7 @@ export function listUpdatingCopies(
   );
   return new Set(
     [...copies, ...replaced].flatMap(({ id, state, integrity }) =>
-      state === 'PRESENT' && integrity === 'DRIFTED' ? id : [],
+      integrity === 'DRIFTED' || (state === 'OUTDATED' && integrity === 'VERIFIED') ? id : [],
     ),
   );
 }

@@ -7,6 +7,7 @@ import { latestChannel, type AliasDemand } from './aliases.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { findNodeExclusion, findTemplateExclusion, type SelectableTemplate } from './policy/selection.ts';
 import type { SnapshotFamily } from './snapshot.ts';
+import { countNeededReplicas } from './surplus.ts';
 
 interface Located {
   readonly vmid: number;
@@ -66,7 +67,6 @@ export function findRequirement(
   context: RequirementContext,
 ): Requirement {
   const { policy, isRequested } = context;
-  const { count = 1, ownNode = 0 } = original.demand ?? {};
   const preferred = findPreferredOriginal(original, node, context);
   const exclusion =
     findSelectionExclusion(original, node, policy) ??
@@ -75,7 +75,7 @@ export function findRequirement(
       ? findTemplateExclusion(policy, original, isRequested(original.vmid, node))
       : undefined) ??
     findSharedStorageExclusion(original, node, context);
-  const replicas = original.node === node ? ownNode : Math.max(1, count);
+  const replicas = countNeededReplicas({ hasOriginal: original.node === node, demand: original.demand });
   return { replicas, exclusion, servedBy: preferred?.vmid };
 }
 

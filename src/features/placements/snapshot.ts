@@ -51,6 +51,8 @@ export interface SnapshotFamily {
   readonly versions: readonly SnapshotVersion[];
   readonly channels: readonly SnapshotChannel[];
   readonly hasChannelTags?: boolean;
+  /** Whether the family has a `keep` rule. */
+  readonly hasRetention?: boolean;
   /** The channels that someone has set or removed in this database, rather than in the one that it was restored from. */
   readonly confirmedChannels?: readonly string[];
 }
@@ -117,12 +119,10 @@ export interface ClusterSnapshot extends OpenSteps, Availability {
   readonly isAvailable: boolean;
   readonly nodes: readonly SnapshotNode[];
   readonly templates: readonly SnapshotTemplate[];
-  /** The VMIDs of the originals that were ever copied within their own node, which only an alias requires. */
-  readonly copiedInPlace: ReadonlySet<number>;
   readonly isReplicating: boolean;
   readonly dueWork: readonly DueWork[];
   readonly blockers: readonly PlanBlocker[];
-  /** The guests that are not templates and had the name of an alias in the last scan. */
+  /** The guests that are not templates and had the name of an alias, or the VMID of a lost original, in the last scan. */
   readonly namesakes: readonly Namesake[];
   /** The aliases that Template Hub has ever given to a template in this cluster. */
   readonly usedAliases: readonly string[];
@@ -176,6 +176,7 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
       aliases: dormant ? {} : listAliases(rules),
       homeClusters: listHomeClusters(rules),
       buildCluster: rules.source?.cluster,
+      hasRetention: !dormant && Object.keys(rules.keep ?? {}).length > 0,
       hasChannelTags: !dormant && rules.channels === 'tags',
       confirmedChannels: (confirmed.get(id) ?? []).map(({ channel }) => channel).sort(),
       versions: versions.map(({ retiredAt, revokedFrom, ...version }) => ({
@@ -271,10 +272,6 @@ export async function readClusterSnapshots(
       planBlockers: true,
       appliedTags: { select: { vmid: true, generation: true } },
       runs: { where: { kind: 'REPLICATION', status: 'RUNNING' }, select: { id: true } },
-      steps: {
-        where: { kind: 'REPLICA', method: { in: ['LINKED_COPY', 'FULL_CLONE'] } },
-        select: { sourceVmid: true },
-      },
     },
   });
   const rows = await prisma.template.findMany({
@@ -292,7 +289,6 @@ export async function readClusterSnapshots(
     isAvailable: cluster.status !== 'UNREACHABLE' && quorate !== false,
     templates: templates.get(id) ?? [],
     ...(steps.get(id) ?? { steps: [], failures: [] }),
-    copiedInPlace: new Set(cluster.steps.map(({ sourceVmid }) => sourceVmid)),
     isReplicating: cluster.runs.length > 0,
     dueWork: parseDueWork(cluster.dueWork),
     blockers: cluster.planBlockers,

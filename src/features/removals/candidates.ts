@@ -54,8 +54,8 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
   const [rows, originals, families, evaluation, pending, recovery] = await Promise.all([
     prisma.template.findMany({ where: { clusterId, ...exists } }),
     prisma.template.findMany({
-      where: { ...exists, ...whereActsAsOriginal, sourceClusterId: null, cluster: { configured: true } },
-      select: { id: true, buildId: true, integrity: true },
+      where: { ...exists, ...whereActsAsOriginal, sourceClusterId: null },
+      select: { id: true, buildId: true, integrity: true, cluster: { select: { configured: true } } },
     }),
     prisma.family.findMany({ include: { versions: true, channels: true } }),
     readClusterEvaluation({ store, clock }, clusterId),
@@ -82,7 +82,12 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     templates: new Map(rows.map((row) => [row.vmid, row])),
     byBuild: Map.groupBy(members, getBuildKey),
     byVersion: Map.groupBy(members, ({ versionId }) => versionId),
-    originalsByBuild: Map.groupBy(originals, getBuildKey),
+    originalsByBuild: Map.groupBy(
+      originals.filter(({ cluster }) => cluster?.configured),
+      getBuildKey,
+    ),
+    /** Includes the originals in clusters that have left the configuration, which nobody has deleted. */
+    existingBuilds: new Set(originals.map(getBuildKey)),
     exclusions: new Set(
       evaluation?.originals.flatMap(({ vmid, placements }) =>
         placements.flatMap(({ node, exclusion }) =>
@@ -123,6 +128,7 @@ function describeCandidate(
     alias: facts.aliases.get(vmid),
     isReplacedBySameBuild: replacement?.buildId === build,
     isLastCopy: isLastCopy({ build, source, version }, facts),
+    isGivenUp: !facts.existingBuilds.has(build) && !version?.family.spec.removeOriginals,
     ...listChannels(build, version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
     isDiscarded: facts.abandoned?.get(vmid)?.isDiscarded,

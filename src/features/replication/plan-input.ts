@@ -61,6 +61,7 @@ export async function readVersionFacts(
 ) {
   const {
     originals = [],
+    retiredOrphans,
     abandoned,
     reservedNames,
     aliasHolders,
@@ -69,6 +70,7 @@ export async function readVersionFacts(
     retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
     revoked: new Set(originals.flatMap(({ vmid, isRevoked }) => (isRevoked ? vmid : []))),
     aliases: new Map(originals.flatMap(({ vmid, demand }) => (demand ? [[vmid, demand] as const] : []))),
+    retiredOrphans,
     abandoned,
     reservedNames,
     aliasHolders,

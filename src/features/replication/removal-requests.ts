@@ -3,6 +3,7 @@ import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
 import {
   findConfirmationError,
+  inspectVmid,
   toNewStep,
   toRemoveStepSpec,
   type RemovalTarget,
@@ -18,7 +19,7 @@ import {
   type RunHandler,
 } from '../../jobs/index.ts';
 import { createToken } from '../../lib/token.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { listLostNames } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { readPlanInput } from './plan-input.ts';
@@ -62,11 +63,12 @@ export async function removeReplicas(
   const { clusterId, trigger, idempotencyKey, confirm, excludeSources, dryRun = false } = request;
   const cluster = getCluster(engine, clusterId);
   const selection = parseSelection(request);
-  const { remove: targets, keep: unverified } = await selectReplicas(engine, cluster, selection);
-  const { remove, keep } = await checkRemovals(cluster, targets, dryRun);
+  const { remove: selected, keep: unverified } = await selectReplicas(engine, cluster, selection);
   const templates = await engine.store.prisma.template.findMany({
     where: { clusterId, state: { not: 'MISSING' } },
   });
+  const targets = await useMarkedSources(cluster, selected, templates);
+  const { remove, keep } = await checkRemovals(cluster, targets, dryRun);
   const warnings = listLostNames(templates, new Set(remove.map(({ vmid }) => vmid))).map(
     ({ name, nodes }) =>
       `This deletes the name ${name} on ${nodes.join(', ')}. Tools that clone this name there will fail.`,
@@ -83,13 +85,40 @@ export async function removeReplicas(
     request: { ...selection, ...(excludeSources && { excludeSources }) },
     steps: targets.map((replica) => toNewStep(toRemoveStepSpec(replica, createToken(engine.random)))),
   });
-  if (excludeSources)
-    await excludeTemplates(
-      engine,
-      clusterId,
-      selection.sourceVmids ?? targets.map(({ sourceVmid }) => sourceVmid),
-    );
+  if (excludeSources) await excludeTemplates(engine, clusterId, listSources(selection, selected, templates));
   return { ...preview, run };
+}
+
+/** Lists the originals that a removal is about. The VMID of a deleted original is left out, because it will be reused. */
+function listSources(
+  { sourceVmids }: ReplicaSelection,
+  selected: readonly RequestedRemoval[],
+  templates: readonly Template[],
+): number[] {
+  const orphans = new Set(templates.flatMap(({ vmid, state }) => (state === 'ORPHANED' ? vmid : [])));
+  const wanted =
+    sourceVmids ?? selected.flatMap(({ vmid, sourceVmid }) => (orphans.has(vmid) ? [] : sourceVmid));
+  return wanted.filter((vmid) => templates.some((row) => row.vmid === vmid && actsAsOriginal(row)));
+}
+
+/**
+ * A removal compares a replica's marker with its source. An outdated replica may be recorded under a rebuild of that
+ * source, which has another VMID, so its source is read from the marker.
+ */
+async function useMarkedSources(
+  { client }: EngineCluster,
+  selected: readonly RequestedRemoval[],
+  templates: readonly Template[],
+): Promise<RequestedRemoval[]> {
+  const targets: RequestedRemoval[] = [];
+  for (const removal of selected) {
+    const row = templates.find(({ vmid, state }) => vmid === removal.vmid && state === 'OUTDATED');
+    const guest = row && (await ignoreProxmoxError(inspectVmid(client, row.vmid)));
+    const marker = guest?.state === 'present' ? guest.marker : undefined;
+    const isSameCopy = marker !== undefined && marker.generation === row?.sourceGeneration;
+    targets.push(isSameCopy ? { ...removal, sourceVmid: marker.source } : removal);
+  }
+  return targets;
 }
 
 function parseSelection({ vmids, sourceVmids, excluded, all }: ReplicaSelection): ReplicaSelection {

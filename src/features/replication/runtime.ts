@@ -1,7 +1,7 @@
 import type { Reason } from '../../domain/reason.ts';
 import type { StepSpec } from '../../guests/index.ts';
 import { createEarlyStop, type EarlyStop } from '../../inventory/early-stop.ts';
-import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
+import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import {
   createJobRuntime,

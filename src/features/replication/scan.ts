@@ -9,6 +9,8 @@ import { readTrackedTemplates } from '../../inventory/template-rows.ts';
 import { guardStore } from '../../jobs/index.ts';
 import { readTrustRule, recordFilePolicies } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
+import { toPolicyRules } from '../placements/index.ts';
+import { readPolicy } from './effective-policy.ts';
 import { readClusterKey } from './plan-input.ts';
 import type { ScanOptions } from './runtime.ts';
 
@@ -54,16 +56,21 @@ export function getGuardedStore({ engine, lease }: ScanOptions): Store {
 
 /**
  * Records a scan, or returns `isRecorded: false` if a newer one is already recorded. `unchangedIds` is set only if the
- * scan stops early. These template rows just get a new `lastVerifiedAt`, so no family has to be looked up.
+ * scan stops early. These template rows just get a new `lastVerifiedAt`, so neither families nor the policy are read.
  */
 export async function record(options: ScanOptions, scan: ProvenScan): Promise<RecordSummary> {
   const { engine, cluster } = options;
   const store = getGuardedStore(options);
   const { observation, unchangedIds } = scan;
   const { host, name } = await readClusterKey(engine, cluster.id);
-  const findFamily = unchangedIds ? undefined : await engine.planning.loadFamilyLookup(cluster.id);
+  const rules = unchangedIds
+    ? { unchangedIds }
+    : {
+        findFamily: await engine.planning.loadFamilyLookup(cluster.id),
+        policyRules: toPolicyRules(await readPolicy(engine, cluster.id)),
+      };
   const summary = await engine.recordLimiter.run(() =>
-    recordObservation(store, observation, { host, name, now: engine.clock.now(), findFamily, unchangedIds }),
+    recordObservation(store, observation, { host, name, now: engine.clock.now(), ...rules }),
   );
   if (!summary.isRecorded || !isReached(observation)) return summary;
   // With several servers, the policy that counts is that of the server which scans and plans the cluster.

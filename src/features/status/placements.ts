@@ -4,6 +4,7 @@ import { stateNames } from '../../domain/state-names.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import { stagingContent, stagingStorage } from '../../guests/index.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
+import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import {
   describeFailure,
   findFailure,
@@ -27,7 +28,13 @@ import { addSentence, onItsWay, type Topic } from './problem.ts';
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
  * separately.
  */
-export function listCopyProblems({ id, policy, originals, storageNames }: ClusterEvaluation): Problem[] {
+export function listCopyProblems({
+  id,
+  policy,
+  originals,
+  orphans,
+  storageNames,
+}: ClusterEvaluation): Problem[] {
   return originals
     .filter((row) => actsAsOriginal(row) && row.integrity !== 'UNVERIFIED' && row.integrity !== 'UNTRUSTED')
     .flatMap((original) =>
@@ -42,9 +49,24 @@ export function listCopyProblems({ id, policy, originals, storageNames }: Cluste
         .map((problem) =>
           problem.cause?.type === 'needs-zfs'
             ? { ...problem, remedy: suggestRebuild(original, storageNames) }
-            : problem,
+            : mentionOrphans(problem, orphans),
         ),
     );
+}
+
+/** Adds to a lack of space that the storage holds replicas of deleted originals, which stay by default. */
+function mentionOrphans(problem: Problem, orphans: ClusterEvaluation['orphans']): Problem {
+  const { code, cause, message } = problem;
+  if (code !== 'NO_SPACE' || cause?.type !== 'storage') return problem;
+  const count = orphans.filter(
+    (row) => row.node === (cause.node ?? row.node) && readCloneStorages(row).includes(cause.storage),
+  ).length;
+  if (count === 0) return problem;
+  const held =
+    count === 1 ? '1 replica whose original was deleted' : `${count} replicas whose originals were deleted`;
+  const advice =
+    'Remove such replicas, define a family with a keep rule, or set orphans: remove in the policy';
+  return { ...problem, message: addSentence(message, `The storage holds ${held}. ${advice}`) };
 }
 
 /**

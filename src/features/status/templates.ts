@@ -2,16 +2,9 @@
 import { onNode } from '../../domain/host-commands.ts';
 import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
-import {
-  getTemplateRole,
-  roleColumns,
-  whereActsAsOriginal,
-  whereReplica,
-} from '../../domain/template-role.ts';
-import { formatBytes, maxUnconfirmedRemovals } from '../../guests/index.ts';
+import { formatBytes } from '../../guests/index.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
-import { isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import {
@@ -23,7 +16,9 @@ import {
 import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
+import { readLostOriginals } from './lost-originals.ts';
 import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
+import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
 
 const subject = 'templates';
 const guestColumns = { clusterId: true, node: true, vmid: true, name: true, assignedName: true } as const;
@@ -166,25 +161,6 @@ function suggestRemedy(
   return { remedy: adoptAsOriginal({ clusterId, vmid }) };
 }
 
-function createRemoveRemedy(clusterId: string | null, vmids: readonly number[]): Remedy {
-  const command = `template-hub replicate remove ${vmids.join(' ')} --cluster ${clusterId}`;
-  // Only the command can ask for the confirmation.
-  if (vmids.length > maxUnconfirmedRemovals) return { commands: [command] };
-  return createRemedy(command, {
-    label: vmids.length === 1 ? 'Remove replica' : 'Remove replicas',
-    mutation: 'removeReplicas',
-    input: { clusterId, vmids },
-  });
-}
-
-function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid'>): Remedy {
-  return createRemedy(`template-hub template adopt ${vmid} --cluster ${clusterId} --as-original`, {
-    label: 'Adopt as original',
-    mutation: 'adoptTemplate',
-    input: { clusterId, vmid, asOriginal: true },
-  });
-}
-
 /**
  * Reports each adopted original that the policy does not select. Adoption restores neither the VMID nor the pool of the
  * lost original, and its tags only while they are recorded.
@@ -205,147 +181,25 @@ function listUnselectedAdoptions({ id, policy, originals }: ClusterEvaluation): 
   });
 }
 
-/** Reports each node that has more current replicas of one original than its aliases need. */
-function listDuplicates({ id: clusterId, duplicates }: ClusterEvaluation): Problem[] {
-  return duplicates.flatMap((replicas) =>
-    replicas.slice(-1).map(({ node, sourceVmid, vmid }) =>
-      createProblem(
-        { clusterId, node, vmid },
-        {
-          kind: 'DUPLICATED',
-          code: 'DUPLICATE_REPLICA',
-          subject,
-          message: `Node ${node} has ${replicas.length} replicas of template ${sourceVmid}, so replica ${vmid} is not needed`,
-          remedy: createRemoveRemedy(clusterId, [vmid]),
-        },
-      ),
-    ),
-  );
-}
-
-type Machine = Pick<TemplateRow, 'name' | 'machineId' | 'builtAt'>;
-
-/** A restore keeps the machine ID. Without a record of that, it shows in the creation time, which replicas share. */
-function isRestoredFrom(row: Machine, lost: Machine): boolean {
-  if (lost.machineId) return row.machineId === lost.machineId;
-  return row.name === lost.name && row.builtAt !== null && row.builtAt.getTime() === lost.builtAt?.getTime();
-}
-
-const revokedBuildAdvice = 'The version is revoked. Remove these last copies unless you may want it back';
-
-/** Only the administrator knows whether an original was deleted on purpose. Removal comes first unless it breaks a channel. */
-function suggestForDeleted(answers: { remove: Remedy; adopt: Remedy }, isReleased: boolean): Suggestion {
-  const { remove, adopt } = answers;
-  if (isReleased)
-    return {
-      advice:
-        'A channel points to it, so adopt a copy as the original. If you deleted it on purpose, remove the copies instead',
-      remedy: { ...adopt, alternative: remove },
-    };
-  return {
-    advice: 'If you deleted it on purpose, remove the copies. Otherwise, adopt one as the original',
-    remedy: { ...remove, alternative: adopt },
-  };
-}
-
-/** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
-const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
-  const { prisma } = store;
-  const orphans = await prisma.template.findMany({
-    where: { clusterId: { in: clusterIds }, state: 'ORPHANED', ...whereReplica },
-    select: {
-      ...guestColumns,
-      sourceVmid: true,
-      sourceGeneration: true,
-      buildId: true,
-      builtAt: true,
-      integrity: true,
-    },
-    orderBy: { vmid: 'asc' },
-  });
-  if (orphans.length === 0) return [];
-  const evaluation = await readEvaluation({ store, clock });
-  const released = await prisma.template.findMany({
-    where: { buildId: { not: null }, version: { channels: { some: {} } } },
-    select: { buildId: true },
-  });
-  const originals = await prisma.template.findMany({
-    where: { ...whereActsAsOriginal, buildId: { not: null }, integrity: { not: 'UNVERIFIED' } },
-    select: {
-      ...guestColumns,
-      state: true,
-      buildId: true,
-      builtAt: true,
-      machineId: true,
-      ...roleColumns,
-    },
-  });
-  const revoked = (await prisma.revokedBuild.findMany()).filter((build) => isRevoked(build, clock.now()));
-  const present = originals.filter(({ state }) => state === 'PRESENT');
-  const builds = Map.groupBy(
-    orphans,
-    ({ clusterId, sourceVmid, buildId }) => `${clusterId} ${sourceVmid} ${buildId}`,
-  );
-  return [...builds.values()].flatMap((replicas) => {
-    const [first] = replicas;
-    if (!first) return [];
-    const original = first.sourceVmid === null ? 'The original' : `Original ${first.sourceVmid}`;
-    // An edited replica would change the build, and an adopted replica of a link copy would stop following the link.
-    const isLinked = present.some(
-      (row) => getTemplateRole(row) === 'original' && row.buildId === first.buildId,
-    );
-    const isReleased = released.some(({ buildId }) => buildId === first.buildId);
-    // An adopted replica takes the lost original's name, and would compete with a restored or rebuilt original.
-    const isLocal = ({ clusterId }: Pick<TemplateRow, 'clusterId'>) => clusterId === first.clusterId;
-    const lost = originals.findLast((row) => isLocal(row) && row.buildId === first.buildId);
-    const name = lost?.name ?? stripReplicaSuffix(first.name);
-    const namesake = present
-      .filter(isLocal)
-      .find(
-        (row) =>
-          isRestoredFrom(row, lost ?? { ...first, name, machineId: null }) ||
-          (row.name === name && !isReleased),
-      );
-    const advice = namesake
-      ? `. If ${formatGuest(namesake)} replaces it, remove these copies once they are no longer needed`
-      : '';
-    const successor =
-      isLinked || namesake ? undefined : replicas.find(({ integrity }) => integrity === 'VERIFIED');
-    const vmids = replicas.map(({ vmid }) => vmid);
-    const cleanup = createRemoveRemedy(first.clusterId, vmids);
-    const removal = revoked.some(({ buildId }) => buildId === first.buildId)
-      ? { advice: revokedBuildAdvice, remedy: cleanup }
-      : undefined;
-    const choice =
-      successor && suggestForDeleted({ remove: cleanup, adopt: adoptAsOriginal(successor) }, isReleased);
-    const suggestion = isLinked
-      ? undefined
-      : (suggestForLostBuild(first.buildId, evaluation, cleanup) ?? removal ?? choice);
-    const nodes = [...new Set(replicas.flatMap(({ node }) => node ?? []))];
-    // A replica without a generation has no marker, so no run removes it.
-    const isPendingRemoval =
-      evaluation.clusters.find(({ id }) => id === first.clusterId)?.policy.orphans === 'remove' &&
-      !isReleased &&
-      replicas.every(({ sourceGeneration }) => sourceGeneration !== null);
+/** Reports the replicas that their nodes do not need. A run removes them, except those of the legacy application. */
+function listSurplus({ id: clusterId, surplus, originals }: ClusterEvaluation): Problem[] {
+  return surplus.map((replica) => {
+    const { node, vmid, sourceVmid, sourceGeneration } = replica;
+    const name = originals.find((original) => original.vmid === sourceVmid)?.name;
+    const message = `${formatGuest(replica)} is not needed, because its node already has ${name}`;
     return createProblem(
-      { ...first, nodes },
+      { clusterId, node, vmid },
       {
-        discriminator: first.buildId ?? first.sourceVmid,
-        kind: 'ORPHANED',
-        code: 'ORIGINAL_MISSING',
-        severity: isReleased ? 'ERROR' : 'WARNING',
+        kind: 'DUPLICATED',
+        code: 'DUPLICATE_REPLICA',
         subject,
-        message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}${suggestion ? `. ${suggestion.advice}` : advice}`,
-        ...suggestion,
-        ...(isPendingRemoval && {
-          severity: 'INFO',
-          message: `${original} no longer exists, so a later run removes ${replicas.map(formatGuest).join(', ')} (orphans: remove)`,
-          remedy: null,
-        }),
+        ...(sourceGeneration === null
+          ? { message, remedy: createRemoveRemedy(clusterId, [vmid]) }
+          : { message: `${message}. The next run removes it`, severity: 'INFO' }),
       },
     );
   });
-};
+}
 
 /**
  * Reports originals that `sameName: merge` treats as one template although they differ. Copies made by hand often do,
@@ -396,6 +250,6 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
 };
 
 export const templateTopic: Topic = {
-  rules: [listDuplicates, listUnselectedAdoptions],
+  rules: [listSurplus, listUnselectedAdoptions],
   sources: [readIntegrityProblems, readLostOriginals, readDivergedOriginals],
 };

@@ -168,6 +168,7 @@ async function saveTemplate(
     generation: null,
     versionId: null,
     ...freshCopyColumns,
+    discoveredAt: now,
     lastVerifiedAt: now,
     missingSince: null,
     reopenedAt: null,

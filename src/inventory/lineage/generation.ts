@@ -134,8 +134,8 @@ export interface CopyTimes {
 }
 
 /**
- * Returns whether the original went missing or became a regular guest after the copy was created. The
- * original's disks may have changed unnoticed during that time, so the copy counts as outdated.
+ * Returns whether the original went missing, became a regular guest or got a new disk after the copy was
+ * created. Its content may then differ although its generation does not, so the copy counts as outdated.
  */
 export function isReopenedSince(
   source: { reopenedAt: Date | null } | undefined,

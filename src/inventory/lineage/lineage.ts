@@ -1,9 +1,18 @@
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { isTrusted, type TrustRule } from '../../domain/trust.ts';
-import type { ObservedTemplate } from '../observation.ts';
-import type { TemplateRow } from '../template-rows.ts';
+import { findLinkedSuccessor, toLinkCopy } from '../link-originals.ts';
+import type { LinkedOriginals } from '../observation.ts';
 import { isCopiedDisk } from './generation.ts';
 import { findLegacyReplicas } from './legacy.ts';
+import {
+  identify,
+  identifyRow,
+  type Lineage,
+  type LineageIndex,
+  type LineageRow,
+  type LineageTemplate,
+  type PolicyRules,
+} from './lineage-index.ts';
 import {
   legacyToken,
   registeredToken,
@@ -11,56 +20,17 @@ import {
   type Marker,
   type MarkerTransfer,
 } from './marker.ts';
+import { followRebuilds } from './orphans.ts';
 import { isPublished } from './publication.ts';
+import { isSuccessor, type FamilyLookup } from './successors.ts';
 
-/** The lineage columns of a `Template` row. */
-export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isClassTemplate' | 'classId'> &
-  Pick<TemplateRow, 'sourceVmid' | 'sourceGeneration' | 'copiedAt'> &
-  Partial<Pick<TemplateRow, 'sourceClusterId' | 'state' | 'generation' | 'buildId' | 'tags' | 'pool'>>;
+export type { Lineage, LineageRow, PolicyRules } from './lineage-index.ts';
 
-/** A template's role and its relationship to its source. */
-export interface Lineage {
-  /**
-   * The template's role. Replicas of a class base belong to that base, not to the original from which the
-   * base was cloned.
-   */
-  role: 'original' | 'replica' | 'class-base';
-  /** VMID of the original or class base that this template was ultimately copied from. */
-  sourceVmid?: number;
-  /** The generation hash that the source template had when it was copied, if known. */
-  sourceGeneration?: string;
-  /** Set for a class's templates, even if the class is lost. Only `classKey` or a row identifies the class. */
-  classId?: number;
-  classKey?: string;
-  /** Whether the guest has a lineage marker that was written for it rather than inherited by cloning. */
-  marked: boolean;
-  /** Whether the marker was added to an existing guest that Template Hub did not create. */
-  registered?: boolean;
-  /**
-   * The template's source, if it was transferred from another cluster. A transferred template acts as an
-   * original in this cluster.
-   */
-  origin?: RemoteOrigin;
-  /** Whether a newer transferred copy exists. If so, this copy is treated as a replica of the newer copy. */
-  renewed?: boolean;
-  /** Whether `sourceVmid` belongs to an unrelated template. This makes a copy an orphan, unless it is published. */
-  sourceReused?: boolean;
-}
-
-/** The source of a copy transferred from another cluster. */
-export interface RemoteOrigin {
-  clusterId: string;
-  vmid: number;
-  generation?: string;
-  /** Start of the transfer, in epoch seconds. */
-  at: number;
-}
-
-type LineageTemplate = Pick<ObservedTemplate, 'vmid' | 'name' | 'details'> &
-  Partial<Pick<ObservedTemplate, 'tags' | 'pool' | 'proof'>>;
+const defaultRules: PolicyRules = { isSelected: () => true, nameReplica: ({ name }) => `${name}-replica` };
 
 export interface LineageInput {
   templates: readonly LineageTemplate[];
+  /** Includes the rows of templates that are gone. */
   rows: readonly LineageRow[];
   /** See `ClusterObservation.gone`. */
   gone?: readonly number[];
@@ -69,15 +39,10 @@ export interface LineageInput {
   /** Looks up a template's family. If omitted, rebuilt templates are recognized by name only. */
   findFamily?: FamilyLookup;
   trust?: TrustRule;
-}
-
-/** The input of `resolveLineage`, indexed by VMID. */
-interface LineageIndex {
-  templates: ReadonlyMap<number, LineageTemplate>;
-  rows: ReadonlyMap<number, LineageRow>;
-  lineages: ReadonlyMap<number, Lineage>;
-  findFamily: FamilyLookup | undefined;
-  trust: TrustRule | undefined;
+  /** See `ClusterObservation.originals`. */
+  originals?: LinkedOriginals;
+  /** Defaults to the rules of the default policy. */
+  policyRules?: PolicyRules;
 }
 
 /**
@@ -92,15 +57,19 @@ export function resolveLineage({
   nodes,
   findFamily,
   trust,
+  originals,
+  policyRules = defaultRules,
 }: LineageInput): Map<number, Lineage> {
   const lineages = new Map<number, Lineage>();
   const legacy = findLegacyReplicas(templates, nodes);
   const templatesByVmid = new Map(templates.map((template) => [template.vmid, template]));
+  const missing = rows.flatMap(({ vmid, state }) => (state === 'MISSING' ? vmid : []));
+  const goneVmids = new Set([...gone, ...missing].filter((vmid) => !templatesByVmid.has(vmid)));
   for (const row of rows) {
-    const isGone = !templatesByVmid.has(row.vmid) && (row.state === 'MISSING' || gone.includes(row.vmid));
     // A deleted copy is nobody's source. Only the chains of the legacy application, which recorded no
     // generations, lead through one.
-    if (!isGone || row.sourceGeneration === null) lineages.set(row.vmid, lineageFromRow(row));
+    if (!goneVmids.has(row.vmid) || row.sourceGeneration === null)
+      lineages.set(row.vmid, lineageFromRow(row));
   }
   for (const template of templates) {
     const { basis = 'name' } = template.proof ?? {};
@@ -120,6 +89,9 @@ export function resolveLineage({
     lineages,
     findFamily,
     trust,
+    originals,
+    policyRules,
+    gone: goneVmids,
   };
   const linkCopies = indexLinkCopies(index);
   for (const [vmid, lineage] of lineages) {
@@ -129,7 +101,8 @@ export function resolveLineage({
       lineages.set(vmid, { ...lineage, sourceReused: true });
   }
   const chains = supersedeTransferredCopies(index);
-  return new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));
+  const flat = new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));
+  return followRebuilds({ ...index, lineages: flat });
 }
 
 /**
@@ -226,22 +199,7 @@ function isSourceRowTrusted(
   if (sourceGeneration !== undefined && sourceGeneration === sourceRow?.generation) return true;
   if (role === 'class-base') return copyRow?.state !== 'ORPHANED';
   if (sourceGeneration === undefined) return copyRow?.state !== 'ORPHANED' || sourceRow?.state === 'MISSING';
-  return copyRow?.state === 'OUTDATED';
-}
-
-function identify(vmid: number, { templates, rows }: LineageIndex): TemplateIdentity {
-  const template = templates.get(vmid);
-  if (template === undefined) return identifyRow(rows.get(vmid) ?? { vmid, name: '' });
-  return { vmid, name: template.name, tags: template.tags ?? [], pool: template.pool };
-}
-
-function identifyRow({
-  vmid,
-  name,
-  tags,
-  pool,
-}: Pick<LineageRow, 'vmid' | 'name' | 'tags' | 'pool'>): TemplateIdentity {
-  return { vmid, name, tags: tags ? tags.split(';') : [], pool: pool ?? undefined };
+  return copyRow?.state === 'OUTDATED' && copyRow.sourceVmid === sourceRow?.vmid;
 }
 
 function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
@@ -302,10 +260,10 @@ function lineageFromRow({
 /**
  * Selects the newest transferred copy of each remote original as the source within this cluster. Older copies
  * and their replicas become outdated replicas of that source, so each is replaced before it is removed.
- * Copies of unrelated templates that shared a VMID do not replace each other.
+ * Copies of unrelated templates that shared a VMID do not replace each other, and a rebuild may have another VMID.
  */
 function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
-  const { lineages, findFamily } = index;
+  const { templates, rows, lineages, findFamily, originals } = index;
   const transferred = [...lineages].flatMap(([vmid, { origin, marked }]) => {
     if (!origin) return [];
     const identity = { ...identify(vmid, index), clusterId: origin.clusterId, vmid: origin.vmid };
@@ -313,18 +271,21 @@ function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
   });
   const renewed = new Map(lineages);
   const groups = Map.groupBy(transferred, ({ origin }) => `${origin.clusterId}/${origin.vmid}`);
-  for (const group of groups.values()) {
-    const newestFirst = group.toSorted((a, b) => b.origin.at - a.origin.at || b.vmid - a.vmid);
-    for (const { vmid, origin, marked, identity } of newestFirst) {
-      const last = newestFirst.find(
+  for (const { vmid, origin, marked, identity } of transferred) {
+    const template = templates.get(vmid);
+    const copy = { ...identity, kind: template?.kind, ...toLinkCopy(origin, template, rows.get(vmid)) };
+    const rebuild = findLinkedSuccessor(copy, originals, findFamily);
+    const last = [...new Set([origin.vmid, rebuild?.vmid])]
+      .flatMap((source) => groups.get(`${origin.clusterId}/${source}`) ?? [])
+      .sort((a, b) => b.origin.at - a.origin.at || b.vmid - a.vmid)
+      .find(
         (other) =>
           (origin.generation !== undefined && other.origin.generation === origin.generation) ||
           isSuccessor(identity, other.identity, findFamily),
       );
-      if (last === undefined || last.vmid === vmid) continue;
-      const sourceGeneration = origin.generation ?? unknownGeneration;
-      renewed.set(vmid, { role: 'replica', sourceVmid: last.vmid, sourceGeneration, marked, renewed: true });
-    }
+    if (last === undefined || last.vmid === vmid) continue;
+    const sourceGeneration = origin.generation ?? unknownGeneration;
+    renewed.set(vmid, { role: 'replica', sourceVmid: last.vmid, sourceGeneration, marked, renewed: true });
   }
   return renewed;
 }
@@ -352,31 +313,4 @@ function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>):
     };
   // The recorded generation belongs to the intermediate replica, not to the original.
   return { ...lineage, sourceVmid: source, sourceGeneration: undefined, sourceReused };
-}
-
-/** The properties that determine whether one template is the successor of another. */
-export interface TemplateIdentity {
-  readonly vmid: number;
-  readonly name: string;
-  readonly tags: readonly string[];
-  readonly pool?: string | undefined;
-  /** ID of the cluster in which to look up the template's family. Defaults to the cluster being scanned. */
-  readonly clusterId?: string;
-}
-
-/** Returns the name of a template's family, or undefined if it is not a valid version of any family. */
-export type FamilyLookup = (template: TemplateIdentity) => string | undefined;
-
-/**
- * Returns whether `next` is a new build of `previous`, meaning that both templates have the same name or
- * family. A shared VMID is not enough, because VMIDs are reused.
- */
-export function isSuccessor(
-  previous: TemplateIdentity,
-  next: TemplateIdentity,
-  findFamily?: FamilyLookup,
-): boolean {
-  if (previous.name === next.name) return true;
-  const family = findFamily?.(previous);
-  return family !== undefined && family === findFamily?.(next);
 }

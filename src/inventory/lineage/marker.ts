@@ -21,6 +21,15 @@ export interface MarkerTransfer {
   at: number;
 }
 
+/** The source of a copy transferred from another cluster. */
+export interface RemoteOrigin {
+  clusterId: string;
+  vmid: number;
+  generation?: string;
+  /** Start of the transfer, in epoch seconds. */
+  at: number;
+}
+
 /** A lineage record, written to a guest's description by the clone request that creates the guest. */
 export interface Marker {
   kind: MarkerKind;

@@ -23,7 +23,7 @@ export interface Claim {
   generation: string;
   /** The lineage marker that contains this guest's VMID. */
   marker?: Marker;
-  /** A lineage marker that contains another VMID, as in a restored backup or a clone. */
+  /** A lineage marker that contains another VMID. It is ignored for a user's clone (see `clones.ts`). */
   inherited?: Marker;
   /** VMID of the original, if the guest is named like a legacy replica. */
   legacySource?: number;
@@ -34,6 +34,7 @@ export const evidenceColumns = {
   name: true,
   state: true,
   integrity: true,
+  integrityDetail: true,
   generation: true,
   buildId: true,
   imported: true,
@@ -153,7 +154,7 @@ function isEstablishedOriginal(claim: Claim, { row, hasCopies }: Evidence): bool
 function describeClaim({ marker, inherited, legacySource }: Claim): string | undefined {
   if (marker) return 'The notes contain a lineage marker that Template Hub cannot verify for this guest';
   if (inherited)
-    return `The notes contain the lineage marker of guest ${inherited.vmid}, so this is a restored backup or a clone of that guest`;
+    return `The notes contain the lineage marker of guest ${inherited.vmid}, so this may be a restored backup of that guest, or a clone of a class's published content`;
   if (legacySource === undefined) return undefined;
   return `The template is named like a legacy replica of ${legacySource}, but is not recorded as a replica`;
 }

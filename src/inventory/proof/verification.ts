@@ -16,6 +16,7 @@ import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from '../scan/cache.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { listClaims, readClaim } from './claims.ts';
+import { backupProblem, findOrigin, hasOwnIdentity, isKnownBackup, type GuestOrigin } from './clones.ts';
 import { readPins, unreadPin, updatePins, type Pins, type ProofContext } from './first-use.ts';
 import { readBuiltIds } from './provenance.ts';
 import { isAccepted, isRestored, readOwnMachines, restoredProof, type OwnTemplates } from './restores.ts';
@@ -48,7 +49,31 @@ export async function proveObservation(
   const pins = await updatePins(context, { observation, claims, hasSignatures });
   const own = await readOwnTemplates(context.store, observation, loaded);
   const originals = await readLinkedOriginals(context.store.prisma, observation.clusterId);
-  return applyEvidence({ ...observation, originals }, { loaded, pins, own });
+  const origins = new Map<number, GuestOrigin | undefined>();
+  for (const template of listPossibleClones(observation, { loaded, own }))
+    origins.set(template.vmid, await findOrigin(context.client, template, context.signal));
+  return applyEvidence({ ...observation, originals }, { loaded, pins, own, origins });
+}
+
+/** Lists the new templates that have inherited a marker, and that nothing shows to be a backup of another template. */
+function listPossibleClones(
+  { templates }: ClusterObservation,
+  { loaded, own }: Pick<ClusterEvidence, 'loaded' | 'own'>,
+): ObservedTemplate[] {
+  return loaded
+    .filter(
+      ({ claim, row }) =>
+        claim.inherited !== undefined && !isAccepted(claim, row) && !isKnownBackup(claim, row),
+    )
+    .flatMap(({ claim }) => {
+      const template = templates.find(({ vmid }) => vmid === claim.vmid);
+      const isShared = (machineId: string) =>
+        own?.machines.has(machineId) === true ||
+        templates.some(
+          ({ vmid, details }) => details?.machineId === machineId && details.marker && vmid !== claim.vmid,
+        );
+      return template && hasOwnIdentity(claim, template.details?.machineId, isShared) ? template : [];
+    });
 }
 
 async function readOwnTemplates(
@@ -96,18 +121,24 @@ export async function previewProof(
     return { loaded, own, pins: await readPins(store.prisma, clusterId) };
   });
   const loaded = stored?.loaded ?? claims.map((claim) => ({ claim, steps: [] }));
-  return applyEvidence(observation, { loaded, pins: stored?.pins ?? trustedCopies, own: stored?.own });
+  const evidence = { loaded, pins: stored?.pins ?? trustedCopies, own: stored?.own };
+  const origins = new Map(
+    listPossibleClones(observation, evidence).map(({ vmid }) => [vmid, 'clone'] as const),
+  );
+  return applyEvidence(observation, { ...evidence, origins });
 }
 
 interface ClusterEvidence {
   loaded: readonly (Evidence & { claim: Claim })[];
   pins: Pins;
   own: OwnTemplates | undefined;
+  /** Where the new templates with an inherited marker came from, by VMID (see `clones.ts`). */
+  origins: ReadonlyMap<number, GuestOrigin | undefined>;
 }
 
 function applyEvidence(
   scanned: ClusterObservation,
-  { loaded, pins, own }: ClusterEvidence,
+  { loaded, pins, own, origins }: ClusterEvidence,
 ): ClusterObservation {
   const evidence = new Map(loaded.map((item) => [item.claim.vmid, { ...item, pin: pins[item.claim.vmid] }]));
   const restored = new Set(
@@ -148,7 +179,10 @@ function applyEvidence(
     if (restored.has(vmid))
       return { ...template, proof: restoredProof, details: { ...details, marker: undefined } };
     const hasCopies = !found.claim.marker && sources.has(`${vmid}/${details.generation}`);
-    const { marker, ...proof } = proveTemplate(found.claim, { ...found, hasCopies });
+    const origin = isKnownBackup(found.claim, found.row) ? 'backup' : origins.get(vmid);
+    const claim = origin === 'clone' ? { ...found.claim, inherited: undefined } : found.claim;
+    const { marker, ...proof } = proveTemplate(claim, { ...found, hasCopies });
+    if (origin === 'backup' && proof.problem) proof.problem = backupProblem;
     return { ...template, proof, details: { ...details, marker } };
   });
   return { ...observation, templates: followAdoptedOriginals(templates) };

@@ -2,6 +2,7 @@ import type { Class } from '../../../prisma/generated/sqlite/client.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
+import { isNewlyDiscovered } from '../lineage/successors.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { areShared, listCloneStorages, readCloneStorages } from '../shared-storage.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
@@ -41,8 +42,10 @@ export function toTemplateColumns(
     pool: pool ?? null,
     imported: false,
     missingSince: null,
-    // A migration recreates the volumes.
-    diskCreatedAt: row?.node === node ? undefined : null,
+    discoveredAt: isNewlyDiscovered(template, row) ? new Date(context.observation.at) : undefined,
+    // A migration recreates the volumes, and a new generation has other ones.
+    diskCreatedAt:
+      row?.node === node && (!details || row.generation === details.generation) ? undefined : null,
     ...toLineageColumns(lineage, row, context),
     ...(details && toDetailColumns(details)),
     ...(details && toStorageColumns(details, node, row, context.observation)),

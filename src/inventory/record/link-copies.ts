@@ -15,7 +15,7 @@ import {
   type Expectation,
 } from '../drift.ts';
 import { describeUntrustedOriginal } from '../integrity.ts';
-import type { FamilyLookup } from '../lineage/lineage.ts';
+import type { FamilyLookup } from '../lineage/successors.ts';
 import {
   findLinkedBuildId,
   findLinkedState,
@@ -27,7 +27,7 @@ import {
   type ComparedSettings,
 } from '../link-originals.ts';
 import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from '../observation.ts';
-import type { TemplateRow } from '../template-rows.ts';
+import { fromRowKind, type TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, type ScannedColumns } from './columns.ts';
 import { listStateChanges } from './state-changes.ts';
 
@@ -74,7 +74,7 @@ export function compareLinkCopies(
     const { sourceClusterId: clusterId, sourceVmid: vmid, sourceGeneration, name, pool } = row;
     if (clusterId === null || vmid === null) return [];
     const copy = toLinkCopy({ clusterId, vmid, generation: sourceGeneration ?? undefined }, {}, row);
-    const identity = { name, tags: splitTags(row), pool: pool ?? undefined };
+    const identity = { name, kind: fromRowKind(row.kind), tags: splitTags(row), pool: pool ?? undefined };
     const state = findLinkedState({ ...copy, ...identity }, originals, findFamily);
     const buildId = findLinkedBuildId(copy, originals);
     const original = findLinkedOriginal(copy, originals);

@@ -5,7 +5,8 @@ import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readLinkedBuildIds } from '../lineage/builds.ts';
-import type { FamilyLookup } from '../lineage/lineage.ts';
+import type { PolicyRules } from '../lineage/lineage.ts';
+import type { FamilyLookup } from '../lineage/successors.ts';
 import { readLinkedOriginals } from '../link-originals.ts';
 import { mergeMeasurements } from '../measurements.ts';
 import type { ClusterObservation } from '../observation.ts';
@@ -24,6 +25,7 @@ import { reconcileTemplates, type TemplateChanges } from './template-changes.ts'
 
 interface RecordOptions extends RecordedCluster {
   findFamily?: FamilyLookup;
+  policyRules?: PolicyRules;
   /** If set, the templates are known to be unchanged, and these rows are only marked as verified. */
   unchangedIds?: readonly number[];
 }
@@ -86,7 +88,7 @@ const emptyResult: RecordResult = { verifiedIds: [], changes: [], linkTargets: [
 async function recordResources(
   database: Database,
   observation: ClusterObservation,
-  { host, findFamily, now, unchangedIds }: RecordOptions,
+  { host, findFamily, policyRules, now, unchangedIds }: RecordOptions,
 ): Promise<RecordResult> {
   await recordNodes(database, observation);
   await recordStorages(database, observation);
@@ -106,6 +108,7 @@ async function recordResources(
     rows,
     removedVmids: await readRemovedVmids(database, observation, now),
     findFamily,
+    policyRules,
     linkedBuildIds: await readLinkedBuildIds(database, observation),
     host: clusters.find(({ id }) => id === observation.clusterId)?.host ?? host,
     classes,

@@ -6,13 +6,15 @@ import { assessIntegrity } from '../integrity.ts';
 import { resolveBuildId } from '../lineage/builds.ts';
 import { isReopenedSince } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
-import { resolveLineage, type FamilyLookup, type Lineage } from '../lineage/lineage.ts';
+import { resolveLineage, type Lineage, type PolicyRules } from '../lineage/lineage.ts';
 import { isPublished } from '../lineage/publication.ts';
+import type { FamilyLookup } from '../lineage/successors.ts';
 import { findLinkedState, toLinkCopy } from '../link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, toTemplateColumns, type RowContext, type ScannedColumns } from './columns.ts';
 import { toComparedSettings } from './link-copies.ts';
+import { hasNewDisk } from './new-disks.ts';
 import { listStateChanges } from './state-changes.ts';
 
 /** A change history entry. `rowId` is undefined if the template's row does not exist yet. */
@@ -39,6 +41,7 @@ export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
   /** The cluster's existing `Template` rows, sorted by ID. */
   rows: readonly TemplateRow[];
   findFamily?: FamilyLookup;
+  policyRules?: PolicyRules;
   /** See `readLinkedBuildIds`. */
   linkedBuildIds?: ReadonlySet<string | null>;
   /** Whether a link starts in this cluster. */
@@ -70,7 +73,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const existingRows = new Map(input.rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
   for (const template of templates) {
     const row = existingRows.get(template.vmid);
-    if (row && hasNewDisk(row, template))
+    if (row && hasNewDisk(template, row))
       existingRows.set(row.vmid, { ...row, reopenedAt: new Date(observation.at) });
   }
 
@@ -85,6 +88,8 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     nodes,
     findFamily,
     trust: observation.trust,
+    originals: observation.originals,
+    policyRules: input.policyRules,
   });
   const result: TemplateChanges = { creates: [], updates: [], verified: [], changes: [] };
   for (const template of templates) {
@@ -122,7 +127,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
           gone,
           existingRows,
           result,
-          sourceReused: lineages.get(vmid)?.sourceReused,
+          resolved: lineages.get(vmid),
         });
   for (const row of rows) if (gone.has(row.vmid)) markRowMissing(row, { observation, result });
   return result;
@@ -156,16 +161,6 @@ function isRowStale(row: TemplateRow, templatesByVmid: ReadonlyMap<number, Obser
     return isImportedVmidReused(row, { name, builtAt: details?.builtAt }, source?.details?.builtAt);
   }
   return details !== undefined && row.generation !== null && row.generation !== details.generation;
-}
-
-/**
- * Returns whether an original's disk was recreated. This is the only sign that a container without a network
- * interface was rebuilt. Moving the disk has the same effect, which merely refreshes the copies.
- */
-function hasNewDisk({ sourceVmid, diskCreatedAt }: TemplateRow, { details }: ObservedTemplate): boolean {
-  if (sourceVmid !== null || diskCreatedAt === null || details?.diskCreatedAt === undefined) return false;
-  // The time is also read for an adopted replica, whose generation already reveals a rebuild.
-  return details.machineId === undefined && diskCreatedAt.getTime() !== details.diskCreatedAt;
 }
 
 function clearLineage(row: TemplateRow): TemplateRow {
@@ -213,8 +208,12 @@ function computeState({
   if (gone.has(sourceVmid)) return 'ORPHANED';
   const source = templatesByVmid.get(sourceVmid);
   const generation = source?.isRead === true ? source.details?.generation : undefined;
-  if (generation === undefined)
+  if (generation === undefined) {
+    // A rebuild under another VMID may be on a node that is off.
+    const recorded = source && existingRows.get(sourceVmid)?.generation;
+    if (recorded && sourceGeneration !== undefined && recorded !== sourceGeneration) return 'OUTDATED';
     return row?.state === 'OUTDATED' || row?.state === 'ORPHANED' ? row.state : 'PRESENT';
+  }
   if (isReopenedSince(existingRows.get(sourceVmid), row)) return 'OUTDATED';
   return sourceGeneration === undefined || sourceGeneration === generation ? 'PRESENT' : 'OUTDATED';
 }
@@ -251,23 +250,27 @@ function updateUnobservedRow(
   node: string,
   {
     result,
-    sourceReused,
+    resolved,
     ...scanned
-  }: Omit<StateInput, 'lineage' | 'row'> & { result: TemplateChanges; sourceReused?: boolean },
+  }: Omit<StateInput, 'lineage' | 'row'> & { result: TemplateChanges; resolved: Lineage | undefined },
 ): void {
   if (row.state === 'MISSING') return;
-  const { sourceVmid, sourceGeneration } = row;
+  const { sourceReused } = resolved ?? {};
+  const isReplica = getTemplateRole(row) === 'replica';
+  // The original may have been rebuilt under another VMID.
+  const sourceVmid = (isReplica && row.sourceGeneration !== null && resolved?.sourceVmid) || row.sourceVmid;
   const lineage: Lineage = {
-    role: getTemplateRole(row) === 'replica' ? 'replica' : 'original',
+    role: isReplica ? 'replica' : 'original',
     marked: false,
     sourceReused,
     sourceVmid: sourceVmid ?? undefined,
-    sourceGeneration: sourceGeneration ?? undefined,
+    sourceGeneration: row.sourceGeneration ?? undefined,
   };
-  const state =
-    row.state === 'PRESENT' || sourceReused ? computeState({ lineage, row, ...scanned }) : row.state;
-  const columns = { node: row.node === null ? null : node, state };
-  if (columns.node === row.node && state === row.state) return;
+  const hasNewSource = sourceVmid !== row.sourceVmid;
+  const mayChange = row.state === 'PRESENT' || sourceReused || hasNewSource;
+  const state = mayChange ? computeState({ lineage, row, ...scanned }) : row.state;
+  const columns = { node: row.node === null ? null : node, state, ...(hasNewSource && { sourceVmid }) };
+  if (columns.node === row.node && state === row.state && !hasNewSource) return;
   const diskCreatedAt = row.diskCreatedAt && columns.node !== row.node ? null : undefined;
   result.updates.push({ id: row.id, columns: { ...columns, diskCreatedAt } });
   result.changes.push(...describeChanges(row, columns));

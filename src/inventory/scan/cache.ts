@@ -17,6 +17,8 @@ export interface ScanSummary {
   resources: string;
   /** The VMIDs of all templates. The list shows a deletion at once, but a new template only after some seconds. */
   vmids: number[];
+  /** See `ClusterObservation.gone`. */
+  gone: number[];
   /** The originals that the scan could read, with the digests of their configurations. */
   originals: (Pick<GuestResource, 'kind' | 'node' | 'vmid'> & { digest: string })[];
 }

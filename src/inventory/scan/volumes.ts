@@ -122,17 +122,15 @@ async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Pr
 }
 
 /**
- * Returns when the newest disk of a copy, or the root disk of a container without a machine ID, was created, in
- * epoch milliseconds. ZFS does not report this time.
+ * Returns when the newest disk of a template was created, in epoch milliseconds. ZFS does not report this time.
  */
 async function readDiskCreationTime(
   template: ObservedTemplate,
-  { disks, machineId, marker }: TemplateDetails,
+  { disks }: TemplateDetails,
   check: VolumeCheck,
 ): Promise<number | undefined> {
   const times: number[] = [];
   for (const disk of disks.filter(isCopiedDisk)) {
-    if (!marker && (disk.drive !== 'rootfs' || machineId !== undefined)) continue;
     const seconds = (await listVolumes(template, disk, check))?.get(toVolumeName(disk.volume));
     if (seconds !== undefined) times.push(seconds * 1000);
   }

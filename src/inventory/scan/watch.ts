@@ -8,27 +8,40 @@ import { isIncompleteName } from '../lineage/incomplete-name.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { fingerprintRow, type ScanSummary, type TemplateCache } from './cache.ts';
 
-/** Ignores usage figures, guests that are not templates, and the guests that Template Hub is still working on. */
-export function fingerprintResources({ guests, nodes, storages }: ClusterResources): string {
+/**
+ * Ignores usage figures, guests that are not templates, and the guests that Template Hub is still working on.
+ *
+ * @param gone - The VMIDs of lost originals. Any guest that takes one of them counts, because it may be their rebuild.
+ */
+export function fingerprintResources(
+  { guests, nodes, storages }: ClusterResources,
+  gone: readonly number[] = [],
+): string {
   const templates = guests
-    .filter(({ template, name }) => template === true && !isIncompleteName(name))
+    .filter(
+      ({ vmid, template, name }) => (template === true || gone.includes(vmid)) && !isIncompleteName(name),
+    )
     .toSorted((a, b) => a.vmid - b.vmid);
   return digest([
-    templates.map((row) => [row.vmid, row.pool ?? '', fingerprintRow(row)]),
+    templates.map((row) => [row.vmid, row.template, row.pool ?? '', fingerprintRow(row)]),
     nodes.map(({ node, status }) => [node, status]),
     storages.map(({ node, storage, available }) => [node, storage, available]),
   ]);
 }
 
 /** Summarizes a scan for the comparison in `detectChange`. */
-export function summarizeScan(resources: ClusterResources, { templates }: ClusterObservation): ScanSummary {
+export function summarizeScan(
+  resources: ClusterResources,
+  { templates, gone }: ClusterObservation,
+): ScanSummary {
   const originals = templates.flatMap(({ kind, node, vmid, isRead, details }) => {
     const isOriginal = (details?.marker?.kind ?? 'original') === 'original';
     return isRead && details && isOriginal ? { kind, node, vmid, digest: details.digest } : [];
   });
   const rows = resources.guests.length + resources.nodes.length + resources.storages.length;
   return {
-    resources: fingerprintResources(resources),
+    resources: fingerprintResources(resources, gone),
+    gone,
     rows,
     vmids: templates.map(({ vmid }) => vmid),
     originals,
@@ -46,12 +59,14 @@ export async function detectChange(
   client: ProxmoxClient,
   { cache, turn, signal }: { cache: TemplateCache; turn: number; signal?: AbortSignal },
 ): Promise<boolean> {
-  const resources = await listTemplateResources(client, { vmids: new Set(cache.lastScan?.vmids), signal });
+  const { vmids = [], gone = [] } = cache.lastScan ?? {};
+  const resources = await listTemplateResources(client, { vmids: new Set([...vmids, ...gone]), signal });
   const last = cache.lastScan;
   if (last === undefined) return true;
   const listed = new Set(resources.guests.map(({ vmid }) => vmid));
   const isListChanged =
-    fingerprintResources(resources) !== last.resources || last.vmids.some((vmid) => !listed.has(vmid));
+    fingerprintResources(resources, last.gone) !== last.resources ||
+    last.vmids.some((vmid) => !listed.has(vmid));
   const original = last.originals[turn % last.originals.length];
   if (original === undefined) return isListChanged;
   // A template that is gone shows in the list, and scans report one that cannot be read.

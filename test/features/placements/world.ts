@@ -158,7 +158,6 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
         ),
       }),
     ),
-    copiedInPlace: new Set(),
     isAvailable: true,
     quorate: null,
     isReplicating: world.isReplicating ?? false,

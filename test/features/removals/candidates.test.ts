@@ -189,6 +189,7 @@ const approved: Change = async (gate) => {
   await approveRemovals(gate.store, { clusterId, vmids: [100] });
 };
 const lostOriginal = [template(9000, { state: 'MISSING' }), template(100, { versionId: 1 })];
+const inGracePeriod = [...lostOriginal, rules({ removeOriginals: true }), version(1, { retiredAt: now })];
 const damagedOriginal = template(9000, { integrity: 'DISK_MISSING' });
 const noSuccessor = template(101, { state: 'MISSING' });
 const linkCopy = template(100, { isReplica: false, sourceClusterId: 'former' });
@@ -279,21 +280,14 @@ test.each<[string, string, ...Change[]]>([
   ['SUCCESSOR_NOT_READY', 'a successor that belongs to a class', template(101, { isClassTemplate: true })],
   ['SUCCESSOR_NOT_READY', 'a revoked successor', version(2, { revokedFrom: longAgo })],
   ['SUCCESSOR_NOT_READY', 'too few successors', rules({ keep: { versions: 2 } })],
-  ['LAST_COPY', 'a copy without an original', ...lostOriginal],
   ['LAST_COPY', 'a replica whose original has lost a disk', damagedOriginal],
   ['LAST_COPY', 'a link copy whose original has lost a disk', linkCopy, damagedOriginal],
-  [
-    'LAST_COPY',
-    'a copy in the grace period',
-    ...lostOriginal,
-    rules({ removeOriginals: true }),
-    version(1, { retiredAt: now }),
-  ],
-  ['LAST_COPY', 'a build that only a class also has', ...lostOriginal, added({ isClassTemplate: true })],
+  ['LAST_COPY', 'a copy in the grace period', ...inGracePeriod],
+  ['LAST_COPY', 'a build that only a class also has', ...inGracePeriod, added({ isClassTemplate: true })],
   [
     'LAST_COPY',
     'a build that only a link copy also has',
-    ...lostOriginal,
+    ...inGracePeriod,
     added({ sourceClusterId: 'former' }),
   ],
   ['LAST_COPY', 'an original in a former cluster', ...lostOriginal, added({ clusterId: 'former' })],
@@ -381,6 +375,11 @@ test.each<[string, string, ...Change[]]>([
 ])('the gate reports %s for %s', async (code, _name, ...changes) => {
   const gate = await openGate(...changes);
   expect([await isAuthorized(gate), await plan(gate)]).toEqual([false, code]);
+});
+
+test('a retired copy whose original was deleted goes without removeOriginals, but only after its successors', async () => {
+  expect(await isAuthorized(await openGate(...lostOriginal))).toBe(true);
+  expect(await plan(await openGate(...lostOriginal, noSuccessor))).toBe('SUCCESSOR_NOT_READY');
 });
 
 test('a channel tag that was added after the last scan prevents the deletion', async () => {

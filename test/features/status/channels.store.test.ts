@@ -411,11 +411,9 @@ test('an old template that waits for its successors needs nobody', async () => {
   expect(await summarizeProblems()).toEqual(['INFO SUCCESSOR_NOT_READY 100 pve1']);
 });
 
-test('a second replica is left to runs once its family has an alias', async () => {
+test('a second replica is only a note, because a run removes it', async () => {
   await addReplica(202, 'pve2');
-  expect(await summarizeProblems()).toEqual(['WARNING DUPLICATE_REPLICA 202 pve2']);
-  await saveAliases({ stable: 'debian' });
-  expect(await summarizeProblems()).toEqual([namePending]);
+  expect(await summarizeProblems()).toEqual(['INFO DUPLICATE_REPLICA 202 pve2']);
 });
 
 test('a legacy replica is a duplicate only if no alias needs it', async () => {

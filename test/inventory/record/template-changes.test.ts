@@ -283,11 +283,11 @@ describe('a template row', () => {
 
 describe('an original with a newer disk', () => {
   it.each([
-    ['is reopened if it has no machine ID', undefined, new Date(now)],
-    ['is not reopened if it has a machine ID, as after the migration of an adopted replica', 'id', undefined],
-  ])('%s', (_, machineId, reopenedAt) => {
-    const details = original.details && { ...original.details, machineId, diskCreatedAt: 500 };
-    const written = write({ ...original, details }, { generation, diskCreatedAt: new Date(100) });
+    ['is reopened', 'pve1', new Date(now)],
+    ['is not reopened after a migration', 'pve2', undefined],
+  ])('%s', (_, node, reopenedAt) => {
+    const details = original.details && { ...original.details, diskCreatedAt: 500 };
+    const written = write({ ...original, details }, { node, generation, diskCreatedAt: new Date(100) });
     expect(written.reopenedAt).toEqual(reopenedAt);
   });
 });

@@ -55,6 +55,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     copiedAt: null,
     builtAt: null,
     diskCreatedAt: null,
+    discoveredAt: null,
     versionId: null,
     ...overrides,
   };

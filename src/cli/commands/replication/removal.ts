@@ -168,7 +168,7 @@ function describePreview(
   if (notes.length === 0) return ['No matching replicas found.'];
   if (preview.remove.length === 0 || (excluded && !excludeSources)) return notes;
   const consequence = excludeSources
-    ? 'The originals of these replicas will be excluded from replication. This saves a policy that overrides the policy in the clusters file.'
-    : 'The next run recreates the replicas that the policy requires. To prevent that, add --exclude-sources.';
+    ? 'The originals of these replicas will be excluded from replication, unless they no longer exist. This saves a policy that overrides the policy in the clusters file.'
+    : 'The next run recreates the replicas that the policy requires. If their originals still exist, add --exclude-sources to prevent that.';
   return [...notes, createNote(styled('yellow', '!'), consequence)];
 }

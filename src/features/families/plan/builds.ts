@@ -15,6 +15,7 @@
  */
 
 import { getBuildKey } from '../../../inventory/revocations.ts';
+import { hasRetention } from '../spec.ts';
 import {
   indexVersions,
   isSource,
@@ -333,7 +334,8 @@ export interface DetachedReplica extends Pick<BuildOriginal, 'id' | 'versionId' 
  * | The version is pinned                       | the version | The original of `stable` was deleted        |
  * | The version is a cloud image's `latest`     | the version | The build node was reinstalled              |
  * | Its original is a member in another cluster | the version | Only the link copy was deleted              |
- * | Otherwise                                   | null        | The original of an old version was deleted  |
+ * | It is ORPHANED, and the family has `keep`   | the version | A script deleted the original of an old one |
+ * | Otherwise                                   | null        | The same, in a family without `keep`        |
  *
  * @param latest - The version that `latest` is to point to in each cloud image family.
  */
@@ -354,6 +356,7 @@ export function assignDetachedReplicas(
   const members = decisions.flatMap((decision) => decision.members.map(({ original }) => original));
   const present = new Set(members.map(({ clusterId, buildId }) => `${clusterId} ${buildId}`));
   const withOriginal = new Set(members.filter(isSource).map(({ buildId }) => buildId));
+  const withRetention = new Set(families.flatMap(({ spec }) => (hasRetention(spec) ? spec.name : [])));
 
   const chooseVersionId = ({ clusterId, buildId, state }: DetachedReplica): number | null => {
     if (state !== 'ORPHANED' && state !== 'OUTDATED') return null;
@@ -363,6 +366,7 @@ export function assignDetachedReplicas(
     if (version.pin !== undefined) return version.id;
     if (latest.get(version.family) === version.name) return version.id;
     if (withOriginal.has(buildId)) return version.id;
+    if (state === 'ORPHANED' && withRetention.has(version.family)) return version.id;
     return null;
   };
   return replicas.flatMap((replica) => {

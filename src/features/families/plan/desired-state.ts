@@ -5,7 +5,7 @@ import { isInFuture } from '../../../lib/clock.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { computeReadiness, listGaps, type Evaluation, type Readiness } from '../../placements/index.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
-import { validateVersionPattern, type FamilySpec } from '../spec.ts';
+import { hasRetention, validateVersionPattern, type FamilySpec } from '../spec.ts';
 import { describeOriginal, type VersionDecision } from './builds.ts';
 import { chooseLatest, findChannelVersion, latestChannel } from './channels.ts';
 import { parseVersionBuilds, type BuildClaim } from './claims.ts';
@@ -94,6 +94,8 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
 interface DesiredFamilyInput {
   readonly decisions: readonly VersionDecision<StoredOriginal>[];
   readonly coverage: Coverage;
+  /** The build IDs of the replicas whose original is gone. */
+  readonly orphanedBuilds?: ReadonlySet<string | null>;
   /** The stored revocations by build key. */
   readonly revocations: ReadonlyMap<string, RevocationTimes>;
   /** The current time, in epoch milliseconds. */
@@ -112,7 +114,7 @@ const maxWarnings = 20;
 /** Computes a family's versions, `latest` channel and warnings from the templates in the family. */
 export function computeDesiredFamily(
   family: StoredFamily,
-  { decisions, coverage, revocations, now }: DesiredFamilyInput,
+  { decisions, coverage, orphanedBuilds, revocations, now }: DesiredFamilyInput,
 ): DesiredFamily {
   const { spec, channels } = family;
   const versions = listVersions(family, { decisions, coverage, revocations, now });
@@ -151,11 +153,19 @@ export function computeDesiredFamily(
   const served = versions.flatMap(({ id, name }) =>
     id !== undefined && coverage.served.has(id) ? name : [],
   );
+  const deleted = new Set(
+    versions
+      .filter(({ hasOriginal }) => !hasOriginal && hasRetention(spec))
+      .flatMap((item) =>
+        parseVersionBuilds(item).accepted.some((id) => orphanedBuilds?.has(id)) ? item.name : [],
+      ),
+  );
   const retired = findRetired({
     family: spec,
     versions,
     pointedTo: new Set([...pointedTo, ...served]),
     orphaned,
+    deleted,
     now,
   });
   const members = decisions.flatMap((decision) => decision.members);
@@ -169,7 +179,10 @@ export function computeDesiredFamily(
         return { ...version, retiredAt };
       })
       // Keep revoked versions, because their originals may reappear.
-      .filter(({ name, revokedFrom }) => claimed.has(name) || revokedFrom !== null || pointedTo.has(name)),
+      .filter(
+        ({ name, revokedFrom }) =>
+          claimed.has(name) || deleted.has(name) || revokedFrom !== null || pointedTo.has(name),
+      ),
     warnings: [
       ...warn('pattern', describeInvalidPattern(spec)),
       ...decisions.flatMap(({ version, conflicts }) => warn(`version/${version}`, conflicts)),

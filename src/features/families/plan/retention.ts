@@ -2,7 +2,7 @@ import type { PendingOriginalRemoval } from '../../../../prisma/generated/sqlite
 import { isRevoked } from '../../../inventory/revocations.ts';
 import { digest } from '../../../lib/digest.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
-import type { FamilySpec } from '../spec.ts';
+import { hasRetention, type FamilySpec } from '../spec.ts';
 import { describeOriginal } from './builds.ts';
 import { latestChannel } from './channels.ts';
 import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
@@ -16,6 +16,8 @@ interface RetiredSearch {
   readonly pointedTo: ReadonlySet<string>;
   /** The versions of which only link copies are left, so that the source cluster cannot get them back. */
   readonly orphaned?: ReadonlySet<string>;
+  /** The versions whose original was deleted, and of which replicas are left. */
+  readonly deleted?: ReadonlySet<string>;
   /** The current time, in epoch milliseconds. */
   readonly now: number;
 }
@@ -25,24 +27,38 @@ interface RetiredSearch {
  * `keep.days` retains. Only READY versions displace older ones, and versions newer than the newest READY
  * version are kept because they are still replicating. A version that cannot be parsed is neither retired nor
  * counted.
+ *
+ * A version whose original was deleted is retained and retired like any other, so its last copies stay until a newer
+ * version is READY. It cannot be copied again, so it never displaces a version that has an original.
  */
-export function findRetired({ family, versions, pointedTo, orphaned, now }: RetiredSearch): Set<string> {
+export function findRetired({
+  family,
+  versions,
+  pointedTo,
+  orphaned,
+  deleted,
+  now,
+}: RetiredSearch): Set<string> {
   const { keep, version } = family;
-  if (keep.versions === undefined && keep.days === undefined) return new Set();
+  if (!hasRetention(family)) return new Set();
   const newestFirst = versions
-    .filter(({ hasOriginal, name }) => hasOriginal && isValidVersion(version.order, name))
+    .filter((item) => item.hasOriginal || (deleted?.has(item.name) && !isRevoked(item, now)))
+    .filter(({ name }) => isValidVersion(version.order, name))
     .toSorted((a, b) => compareVersions(version.order, b.name, a.name));
   const usable = newestFirst.filter((candidate) => !isRevoked(candidate, now));
   const newest = new Set<VersionFacts>();
   let newerReady = 0;
   let newer = 0;
+  let newerDeleted = 0;
   for (const candidate of usable) {
     const isReady = candidate.readySince !== null;
     // A retired version returns if a successor is lost, but not if one is temporarily missing from a node.
-    const successors = candidate.retiredAt === null ? newerReady : newer;
+    const withOriginal = candidate.retiredAt === null ? newerReady : newer;
+    const successors = withOriginal + (candidate.hasOriginal ? 0 : newerDeleted);
     if (successors < (keep.versions ?? 0) || (newerReady === 0 && !isReady)) newest.add(candidate);
     if (isReady) newerReady += 1;
-    if (!orphaned?.has(candidate.name)) newer += 1;
+    if (!candidate.hasOriginal) newerDeleted += 1;
+    else if (!orphaned?.has(candidate.name)) newer += 1;
   }
   const oldest = keep.days === undefined ? undefined : now - keep.days * dayMs;
   return new Set(
@@ -79,7 +95,7 @@ export function formatUnpinnedMark(spec: FamilySpec): string {
  */
 export function findNewlyKept({ family, versions }: DesiredRetention, now: number): string[] {
   const { spec, channels } = family;
-  if (spec.keep.versions === undefined && spec.keep.days === undefined) return [];
+  if (!hasRetention(spec)) return [];
   const rules = fingerprintRules(spec);
   const kept = family.versions.flatMap(({ name, keptByRules }) => (keptByRules === rules ? name : []));
   const promoted = family.versions.filter(({ id }) =>

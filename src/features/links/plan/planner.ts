@@ -2,7 +2,8 @@ import type { Reason } from '../../../domain/reason.ts';
 import { createSpaceLedger, type PlannedUpdate } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
-import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
+import { isSuccessor } from '../../../inventory/lineage/successors.ts';
+import { findLinkedSuccessor, toLinkCopy } from '../../../inventory/link-originals.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import {
   describeModifiedCopy,
@@ -168,7 +169,7 @@ function findSameNameExclusion(
 }
 
 /**
- * Finds the copy of an original in the target cluster. Ignores copies of unrelated templates that once had
+ * Finds the copy of an original, or of the template that it is a rebuild of, in the target cluster. Ignores copies of unrelated templates that once had
  * the original's VMID.
  */
 function findCopy(original: PlanTemplate, { input, target }: TransferContext): PlanTemplate | undefined {
@@ -191,7 +192,16 @@ function findCopy(original: PlanTemplate, { input, target }: TransferContext): P
     ) ??
     target.sources.find(
       (copy) => copy.lineage.origin?.clusterId === input.link.from && hasAdoptedBuild(copy, original),
-    )
+    ) ??
+    target.sources.find((copy) => {
+      const { name, kind, lineage, observed, row } = copy;
+      if (name !== original.name || lineage.origin?.clusterId !== input.link.from) return false;
+      const described = { ...identify(copy), kind, ...toLinkCopy(lineage.origin, observed, row) };
+      return (
+        findLinkedSuccessor(described, input.target.observation.originals, input.source.findFamily)?.vmid ===
+        vmid
+      );
+    })
   );
 }
 

@@ -1,7 +1,9 @@
 import type { Reason } from '../../../domain/reason.ts';
 import type { ReasonCode } from '../../../guests/index.ts';
+import type { PolicyRules } from '../../../inventory/lineage/lineage.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 import type { ReplicationPolicy, TemplateSelector } from './policy.ts';
+import { formatReplicaName } from './replica-name.ts';
 
 export interface SelectableTemplate {
   vmid: number;
@@ -21,6 +23,24 @@ export function matchesSelector(
     tags.some((tag) => matchesAnyGlob(selector.tags, tag)) ||
     (pool !== undefined && matchesAnyGlob(selector.pools, pool))
   );
+}
+
+/** Returns whether the policy replicates a template, at least on request. */
+export function isSelectedTemplate(policy: ReplicationPolicy, template: SelectableTemplate): boolean {
+  return findTemplateExclusion(policy, template, true) === undefined;
+}
+
+/** Returns what the lineage of templates needs to know about a policy. */
+export function toPolicyRules(policy: ReplicationPolicy): PolicyRules {
+  return {
+    isSelected: (original) => isSelectedTemplate(policy, original),
+    nameReplica: (original, node) => formatReplicaName(policy.namePattern, { ...original, node }),
+  };
+}
+
+/** Returns whether a template has a tag that the policy excludes. */
+export function hasExcludedTag({ templates }: ReplicationPolicy, tags: readonly string[]): boolean {
+  return tags.some((tag) => matchesAnyGlob(templates.exclude.tags, tag));
 }
 
 /**

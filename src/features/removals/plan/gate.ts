@@ -37,6 +37,8 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
   readonly isReplacedBySameBuild: boolean;
   /** Whether no original of the build would remain or, in a family that keeps its originals, no intact one. */
   readonly isLastCopy: boolean;
+  /** Whether someone has deleted the build's original, in a family that has no grace period for originals. */
+  readonly isGivenUp?: boolean;
   /** The channels that point to the build, as `family@channel`. */
   readonly channels: readonly string[];
   /** The channels that pointed to the build in families that were renamed or removed from the clusters file. */
@@ -112,10 +114,11 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
       'SUCCESSOR_NOT_READY',
       `the versions that replace ${version.family} ${version.name} are not usable on ${node} yet`,
     );
-  if (cause === 'RETIRED' && candidate.isLastCopy && !version.mayLoseLastCopy)
+  const isReplaced = candidate.isGivenUp === true && version.missingSuccessors === 0;
+  if (cause === 'RETIRED' && candidate.isLastCopy && !isReplaced && !version.mayLoseLastCopy)
     return keep(
       'LAST_COPY',
-      'its original is gone or has lost a disk. The last copy of a version is removed only with removeOriginals, after the grace period',
+      'it is among the last copies of its version: the original has lost a disk, or it is gone and no newer version replaces it. They are removed only with removeOriginals, after the grace period',
     );
   return undefined;
 }

@@ -7,7 +7,7 @@ import type { ObservedNode, ObservedTemplate, TemplateDetails } from '../../../i
 import { fromRowKind } from '../../../inventory/template-rows.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import { groupSameNames } from '../../placements/index.ts';
+import { groupSameNames, toPolicyRules } from '../../placements/index.ts';
 import type { PlanInput, PlanRow, RunningStep } from './types.ts';
 
 /** The planner's indexed view of a cluster, which joins the scan with the database rows. */
@@ -31,7 +31,8 @@ export interface ClusterModel {
   facts?: ClusterFacts;
 }
 
-export type ClusterModelInput = Pick<PlanInput, 'observation' | 'rows' | 'running' | 'facts' | 'findFamily'>;
+export type ClusterModelInput = Pick<PlanInput, 'observation' | 'rows' | 'running' | 'facts' | 'findFamily'> &
+  Partial<Pick<PlanInput, 'policy'>>;
 
 export interface PlanContext {
   input: PlanInput;
@@ -48,13 +49,18 @@ export function buildClusterModel({
   running,
   facts,
   findFamily,
+  policy,
 }: ClusterModelInput): ClusterModel {
   const gone = new Set(observation.gone);
   const alive = rows.filter(({ vmid, state }) => state !== 'MISSING' && !gone.has(vmid));
   const nodes = [...observation.nodes].sort((a, b) => compareStrings(a.name, b.name));
+  const existing = new Set([...alive, ...observation.templates].map(({ vmid }) => vmid));
   const lineages = resolveLineage({
     templates: observation.templates,
-    rows: deduplicateRows(alive),
+    rows: deduplicateRows([...alive, ...rows.filter(({ vmid }) => !existing.has(vmid))]),
+    gone: observation.gone,
+    originals: observation.originals,
+    policyRules: policy && toPolicyRules(policy),
     findFamily,
     trust: observation.trust,
     nodes: nodes.map(({ name }) => name),
@@ -168,11 +174,11 @@ export type ObservedPlanTemplate = PlanTemplate & { observed: NonNullable<PlanTe
 
 /**
  * Returns whether a replica has its source's disk content. It does not if its generation is known to differ from the
- * source's, or if the source was turned into a regular guest at any time after the copy was made.
+ * source's, or if the source was turned into a regular guest or got a new disk after the copy was made.
  */
 export function isSameBuild({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
   if (isReopenedSince(source.row, row)) return false;
-  const generation = source.observed?.details.generation;
+  const generation = source.observed?.details.generation ?? source.row?.generation ?? undefined;
   const { sourceGeneration } = lineage;
   return generation === undefined || sourceGeneration === undefined || generation === sourceGeneration;
 }

@@ -1,4 +1,4 @@
-/** Lists the copies, updates and transfers that a cluster needs. `run-start.ts` decides when they start a run. */
+/** Lists the copies, updates, transfers and clean-ups that a cluster needs. `run-start.ts` decides when they start a run. */
 import {
   findFailure,
   findRetryTime,
@@ -14,7 +14,7 @@ import {
 } from '../../placements/index.ts';
 import { needsRepair, permitsUpdate } from './drift.ts';
 
-/** A copy, update or transfer that is needed. */
+/** A copy, update or transfer that is needed, or the removal of a replica that is surplus or has been replaced. */
 export interface OutstandingWork {
   readonly target: WorkTarget;
   /** Changes whenever the original is edited or moved, another unusable copy is in the way, or an alias moves. */
@@ -45,6 +45,7 @@ export function listOutstandingWork(
     ...cluster.originals.flatMap((original) =>
       original.placements.flatMap((placement) => describeCopy(context, original, placement) ?? []),
     ),
+    ...listCleanUps(cluster),
     ...links.flatMap((link) =>
       listTransfers(context, { ...link, paused: link.paused || pausedIds.includes(link.toId) }, evaluation),
     ),
@@ -132,6 +133,32 @@ function describeCopy(
     isPossible: isAvailable && nodeState === 'ONLINE' && isOpen && isPossible,
     retryAt,
   };
+}
+
+/**
+ * Lists the replicas that make a name ambiguous on their node. The target of such work is the replica's own VMID. Other
+ * removals, such as those of orphans and retired versions, are not urgent and wait for any run.
+ */
+function listCleanUps(cluster: ClusterEvaluation): OutstandingWork[] {
+  const { surplus, replaced, policy, nodes, blockers, isAvailable, isReplicating } = cluster;
+  // No run removes a legacy or an edited replica, or one that a channel needs.
+  const removable = [...surplus, ...(policy.outdated === 'replace' ? replaced : [])].filter(
+    ({ sourceGeneration, integrity, versionId }) =>
+      sourceGeneration !== null && integrity !== 'MODIFIED' && versionId === null,
+  );
+  return removable.map(({ id, vmid, node }) => ({
+    target: { vmid, node: node ?? undefined },
+    fingerprint: String(id),
+    isUpdate: false,
+    // Someone may still be moving guests.
+    needsDebounce: true,
+    isPossible:
+      isAvailable &&
+      // A run ends with the removal of what it has replaced.
+      !isReplicating &&
+      nodes.some(({ name, state }) => name === node && state === 'ONLINE') &&
+      !blockers.some((blocker) => blocker.vmid === vmid),
+  }));
 }
 
 function listTransfers(

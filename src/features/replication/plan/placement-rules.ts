@@ -100,7 +100,7 @@ function evaluateOutdated(
 }
 
 /** Describes a template for the requirement rule, from the scan or, failing that, from the database. */
-function toRequiredOriginal(source: PlanTemplate, input: PlanInput): RequiredOriginal {
+export function toRequiredOriginal(source: PlanTemplate, input: PlanInput): RequiredOriginal {
   const { vmid, observed, row, lineage } = source;
   const disks = observed?.details.disks ?? [];
   return {

@@ -2,6 +2,7 @@ import type { Reason } from '../../../domain/reason.ts';
 import { describeDependentCopies } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
+import { canReplaceReplica, countNeededReplicas, listSurplusReplicas } from '../../placements/index.ts';
 import {
   formatPlacementKey,
   isOnline,
@@ -10,7 +11,7 @@ import {
   type PlanContext,
   type PlanTemplate,
 } from './cluster-model.ts';
-import { isCurrentReplica, isRequested } from './placement-rules.ts';
+import { isCurrentReplica, isRequested, toRequiredOriginal } from './placement-rules.ts';
 import type {
   DeferralCode,
   DeferredPlannedRemoval,
@@ -22,7 +23,7 @@ import type {
 } from './types.ts';
 
 /**
- * Selects the copies to remove: replaced replicas, copies of retired versions and, if the policy allows,
+ * Selects the copies to remove: replaced and surplus replicas, copies of retired versions and, if the policy allows,
  * orphans. Considers only guests with their own lineage marker on online nodes. Blockers such as protection,
  * linked clones and locks are checked later. Removals in `now` can start; those in `later` must wait for a
  * replacement.
@@ -65,26 +66,37 @@ function decideRemoval(
     ? undefined
     : ({ removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' } as const);
   if (input.abandoned?.get(vmid)?.isDiscarded) return retirement;
-  if (lineage.sourceReused) {
-    if (policy.orphans !== 'remove' || lineage.classId !== undefined) return undefined;
-    const isConfirmed = input.observation.templates.some(
-      (candidate) => candidate.vmid === sourceVmid && candidate.isRead && candidate.details,
-    );
-    return isConfirmed ? { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' } : undefined;
+  const source = lineage.sourceReused
+    ? undefined
+    : model.sources.find(({ vmid: other }) => other === sourceVmid);
+  if (source === undefined) {
+    if (lineage.classId !== undefined || !isSourceLost(replica, guestKind, { input, model }))
+      return undefined;
+    if (input.retiredOrphans?.has(vmid)) return retirement;
+    return policy.orphans === 'remove'
+      ? { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' }
+      : undefined;
   }
-  const source = model.sources.find((candidate) => candidate.vmid === sourceVmid);
-  if (source?.lineage.role === 'original' && losesCopies(sourceVmid, input)) return retirement;
+  if (source.lineage.role === 'original' && losesCopies(sourceVmid, input)) return retirement;
   if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
-  if (source && isSpareReplica(replica, source, { input, model }))
+  if (isSurplus(replica, source, { input, model }))
     return { removal: { ...removal, cause: 'REPLACED' }, when: 'NOW' };
-  if (source && policy.outdated === 'replace') {
-    const when = decideOutdatedRemoval({ ...replica, observed }, { source, input, model, planned });
-    return when && { removal: { ...removal, cause: 'REPLACED' }, when };
-  }
-  const orphaned = !source && model.gone.has(sourceVmid) && lineage.classId === undefined;
-  if (!orphaned || policy.orphans !== 'remove' || maySourceReappear(sourceVmid, guestKind, input))
-    return undefined;
-  return { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' };
+  if (policy.outdated !== 'replace') return undefined;
+  const when = decideOutdatedRemoval({ ...replica, observed }, { source, input, model, planned });
+  return when && { removal: { ...removal, cause: 'REPLACED' }, when };
+}
+
+/** Returns whether this scan has confirmed that an orphan's original is gone for good. */
+function isSourceLost(
+  { lineage: { sourceVmid = 0, sourceReused } }: PlanTemplate,
+  kind: GuestKind,
+  { input, model }: PlanContext,
+): boolean {
+  if (sourceReused)
+    return input.observation.templates.some(
+      ({ vmid, isRead, details }) => vmid === sourceVmid && isRead && details,
+    );
+  return model.gone.has(sourceVmid) && !maySourceReappear(sourceVmid, kind, input);
 }
 
 /** Returns whether an original is retired, and was not kept when its family was removed. */
@@ -92,21 +104,27 @@ function losesCopies(vmid: number, { retired, abandoned }: PlanInput): boolean {
   return abandoned?.get(vmid)?.isDiscarded ?? retired?.has(vmid) ?? false;
 }
 
-/**
- * Returns whether a node has more replicas of an intact original than its aliases need, and this is one too many.
- * A replica that holds an alias is never spare. Of the others, those that lookups prefer stay.
- */
-function isSpareReplica(replica: PlanTemplate, source: PlanTemplate, { input, model }: PlanContext): boolean {
-  const demand = input.aliases?.get(source.vmid);
+/** Returns whether a replica is one that its node does not need (see `listSurplusReplicas`). */
+function isSurplus(replica: PlanTemplate, source: PlanTemplate, { input, model }: PlanContext): boolean {
   const pair = formatPlacementKey(source.vmid, replica.node);
-  if (!demand || !source.observed || source.integrity !== 'VERIFIED' || model.running.has(pair)) return false;
-  const needed = source.observed.node === replica.node ? demand.ownNode : Math.max(1, demand.count);
+  const isIntact = source.lineage.role === 'original' && source.observed && source.integrity === 'VERIFIED';
+  if (!isIntact || model.running.has(pair)) return false;
   const usable = (model.replicas.get(pair) ?? []).filter(
     (other) => other.integrity === 'VERIFIED' && isCurrentReplica(other, source),
   );
-  const unnamed = usable.filter(({ vmid }) => !input.aliasHolders?.has(vmid));
-  const holders = usable.length - unnamed.length;
-  return unnamed.slice(Math.max(0, needed - holders)).includes(replica);
+  return listSurplusReplicas(usable, {
+    hasOriginal: hasOriginal(source, replica.node, { input, model }),
+    demand: input.aliases?.get(source.vmid),
+    aliasHolders: input.aliasHolders,
+  }).includes(replica);
+}
+
+/** Returns whether a node has the original, or a merged namesake, in a form that can take a replica's place. */
+function hasOriginal(source: PlanTemplate, node: string | null, { input, model }: PlanContext): boolean {
+  const merged = input.policy.sameName === 'merge' ? model.listSameNames(source) : [];
+  return [source, ...merged].some(
+    (other) => other.node === node && canReplaceReplica(toRequiredOriginal(other, input), input.policy),
+  );
 }
 
 /** Selects a link copy for removal if its version is retired. */
@@ -171,9 +189,14 @@ function decideOutdatedRemoval(
   const { node } = replica.observed;
   const pair = formatPlacementKey(source.vmid, node);
   if (isCurrentReplica(replica, source) || model.running.has(pair)) return undefined;
-  const current = model.replicas.get(pair)?.filter((other) => isCurrentReplica(other, source)) ?? [];
-  const successors = input.aliases?.get(source.vmid)?.ownNode ? current : [source, ...current];
-  if (successors.some((other) => other.node === node && other.integrity === 'VERIFIED')) return 'NOW';
+  const hasReplacement = model.replicas
+    .get(pair)
+    ?.some((other) => isCurrentReplica(other, source) && other.integrity === 'VERIFIED');
+  const needed = countNeededReplicas({
+    hasOriginal: hasOriginal(source, node, { input, model }),
+    demand: input.aliases?.get(source.vmid),
+  });
+  if (hasReplacement || needed === 0) return 'NOW';
   return planned.has(pair) ? 'LATER' : undefined;
 }
 

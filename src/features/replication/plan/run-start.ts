@@ -2,7 +2,7 @@
  * Decides when the server starts a replication run by itself. Everything here is pure, and times are in epoch
  * milliseconds. Startup and people's requests do not pass through this file: their runs start at once.
  *
- * Outstanding work is a copy, update or transfer that is needed (see `outstanding.ts`).
+ * Outstanding work is a copy, update or transfer that is needed, or a surplus replica (see `outstanding.ts`).
  *
  * | Trigger  | The run starts                                                                                   |
  * | -------- | ------------------------------------------------------------------------------------------------ |

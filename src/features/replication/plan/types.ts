@@ -12,7 +12,8 @@ import type {
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { IntegrityRow } from '../../../inventory/integrity.ts';
 import type { CopyTimes } from '../../../inventory/lineage/generation.ts';
-import type { FamilyLookup, LineageRow } from '../../../inventory/lineage/lineage.ts';
+import type { LineageRow } from '../../../inventory/lineage/lineage.ts';
+import type { FamilyLookup } from '../../../inventory/lineage/successors.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type {
@@ -201,7 +202,8 @@ export interface Plan {
  * The `Template` columns that the planner reads. They supply the lineage of replicas that have no marker, and
  * describe templates that the scan could not read.
  */
-export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>, CopyTimes {
+export interface PlanRow
+  extends Omit<LineageRow, 'createdAt'>, Omit<IntegrityRow, keyof CopyTimes>, CopyTimes {
   node: string | null;
   assignedName?: string | null;
   buildId?: string | null;
@@ -232,6 +234,8 @@ export interface PlanInput {
 
   /** VMIDs of originals that are no longer replicated because their version is retired. */
   retired?: ReadonlySet<number>;
+  /** VMIDs of the replicas whose original was deleted, and whose version is retired. */
+  retiredOrphans?: ReadonlySet<number>;
   /** The originals and copies that a removed family built, by VMID. */
   abandoned?: ReadonlyMap<number, AbandonedBuild>;
   /** VMIDs of originals that get no new copies because their version is revoked. */

@@ -26,6 +26,27 @@ function describeVersion(name: string, age: number, change: Partial<VersionFacts
   };
 }
 
+describe('a version whose original was deleted', () => {
+  const gone = { hasOriginal: false, readySince: null };
+  const states = { gone, ready: {}, copying: { readySince: null } };
+
+  it.each<[string, (keyof typeof states)[], string[]]>([
+    ['is retained among the newest', ['gone', 'ready'], []],
+    ['is retired by newer versions', ['gone', 'ready', 'ready'], ['1']],
+    ['is retired by a newer one that is gone too', ['gone', 'gone', 'ready'], ['1']],
+    ['stays until a newer one is ready', ['gone', 'gone', 'gone', 'copying'], []],
+    ['stays if every original is lost', ['gone', 'gone', 'gone'], []],
+    ['displaces no version that has an original', ['ready', 'gone', 'gone', 'ready'], ['2']],
+  ])('%s', (_name, oldestFirst, expected) => {
+    const facts = oldestFirst.map((state, index) => describeVersion(`${index + 1}`, 1, states[state]));
+    const deleted = new Set(facts.flatMap(({ name, hasOriginal }) => (hasOriginal ? [] : name)));
+    const spec = { version: { ...family.version, order: 'NUMBER' }, keep: { versions: 2 } };
+    expect([
+      ...findRetired({ family: spec, versions: facts, deleted, pointedTo: new Set(), now: today }),
+    ]).toEqual(expected);
+  });
+});
+
 describe('retention', () => {
   it('never retires a version that a channel points to', () => {
     fc.assert(

@@ -66,7 +66,13 @@ const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Chang
     cases: [{ unknownTags: ['channel-qa'] }, { unknownTags: ['channel-qa'], cause: 'REPLACED' }],
   },
   SUCCESSOR_NOT_READY: { needsApproval: false, cases: [{ version: { missingSuccessors: 1 } }] },
-  LAST_COPY: { needsApproval: false, cases: [{ isLastCopy: true }] },
+  LAST_COPY: {
+    needsApproval: false,
+    cases: [
+      { isLastCopy: true },
+      { isLastCopy: true, isGivenUp: true, version: { revokedBy: 'ADMIN', missingSuccessors: 1 } },
+    ],
+  },
   DATABASE_RECOVERED: {
     needsApproval: true,
     cases: [{ isRecovered: true }, { isRecovered: true, cause: 'REPLACED' }],
@@ -123,6 +129,12 @@ test.each<[string, Change, number[]]>([
   const changes = [{}, { vmid: 101, build: 'b' }, { vmid: 102, build: 'c', ...third }];
   const found = [...findHolds(changes.map((change) => buildCandidate(change)))];
   expect(found.flatMap(([vmid, { code }]) => (code === 'MANY_BUILDS' ? vmid : []))).toEqual(vmids);
+});
+
+test('the last copies of a retired version go if someone has deleted its original, and newer versions are usable', () => {
+  const orphan = { isLastCopy: true, isGivenUp: true };
+  expect(findHold(orphan)).toBeUndefined();
+  expect(findHold({ ...orphan, version: { missingSuccessors: 1 } })?.code).toBe('SUCCESSOR_NOT_READY');
 });
 
 test('a new copy of a build that passed the gate earlier does not count towards MANY_BUILDS', () => {

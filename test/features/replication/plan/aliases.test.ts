@@ -32,7 +32,8 @@ it.each<[keyof typeof disks, AliasDemand, ReplicationPolicyInput, string[]]>([
 
 it.each([
   [ownNode, []],
-  [undefined, []],
+  [{ ...unneeded, keepsReplicas: true as const }, []],
+  [undefined, [101]],
   [unneeded, [101]],
 ])('with the demand %j, the removals next to the original are %j', (demand, expected) => {
   const replicas = ['pve1', 'pve2', 'pve3'].map((name, index) =>

@@ -204,9 +204,7 @@ describe('planReplication', () => {
       expect(again.filter((step) => pairs.has(toPair(step)))).toEqual([]);
       const retry = { ...planned.request, retry: true };
       if (planned.request)
-        expect(planReplication({ ...planned, failures, request: retry }).steps).toEqual(
-          steps.map((step) => ({ ...step, basis: { ...step.basis, failures: 1 } })),
-        );
+        expect(planReplication({ ...planned, failures, request: retry }).steps).toEqual(steps);
     });
   });
 

@@ -179,14 +179,21 @@ describe('the source for a node without the name', () => {
   });
 });
 
-it.each(['ALL_NODES', 'ON_DEMAND'] as const)('surplus replicas are removed only on request (%s)', (mode) => {
-  const replicas = [
-    copyOf(100, 200, 'pve2'),
-    copyOf(100, 201, 'pve3'),
-    copyOf(101, 202, 'pve1'),
-    copyOf(101, 203, 'pve3'),
-  ];
-  const given = input(cluster(...byHand, ...replicas), { policy: { mode, orphans: 'remove' } });
-  expect(planReplication(given)).toMatchObject({ steps: [], removals: [], laterRemovals: [] });
-  expect(listExcludedReplicas({ input: given, model: buildClusterModel(given) })).toEqual([200, 202, 203]);
-});
+it.each(['ALL_NODES', 'ON_DEMAND'] as const)(
+  'a replica beside a namesake is removed, and any other only on request (%s)',
+  (mode) => {
+    const replicas = [
+      copyOf(100, 200, 'pve2'),
+      copyOf(100, 201, 'pve3'),
+      copyOf(101, 202, 'pve1'),
+      copyOf(101, 203, 'pve3'),
+    ];
+    const given = input(cluster(...byHand, ...replicas), { policy: { mode, orphans: 'remove' } });
+    expect(planReplication(given)).toMatchObject({
+      steps: [],
+      removals: [{ vmid: 200 }, { vmid: 202 }],
+      laterRemovals: [],
+    });
+    expect(listExcludedReplicas({ input: given, model: buildClusterModel(given) })).toEqual([200, 202, 203]);
+  },
+);

@@ -1,0 +1,54 @@
+/** Decides which replicas a node has too many of. Plans, status and automatic runs share this rule. It is pure. */
+import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import type { AliasDemand } from './aliases.ts';
+import { isAliasName } from './names.ts';
+import type { ReplicationPolicy } from './policy/policy.ts';
+import { isSelectedTemplate, type SelectableTemplate } from './policy/selection.ts';
+
+interface NamedReplica {
+  readonly vmid: number;
+  readonly assignedName?: string | null;
+}
+
+export interface SurplusFacts {
+  /** Whether the node has the original itself or, under `sameName: merge`, a namesake (see `canReplaceReplica`). */
+  readonly hasOriginal: boolean;
+  readonly demand: AliasDemand | undefined;
+  /** The VMIDs of the templates that have an alias or are about to get one. */
+  readonly aliasHolders: ReadonlySet<number> | undefined;
+}
+
+/**
+ * Returns whether an original makes the replicas on its node unnecessary. One that the policy does not select may be a
+ * tenant's, or may still be under test.
+ */
+export function canReplaceReplica(
+  original: SelectableTemplate & { integrity: Integrity; withdrawal?: string },
+  policy: ReplicationPolicy,
+): boolean {
+  return original.integrity === 'VERIFIED' && !original.withdrawal && isSelectedTemplate(policy, original);
+}
+
+/** Returns how many replicas of an original a node needs: none next to the original and one elsewhere, or one per alias. */
+export function countNeededReplicas({ hasOriginal, demand }: Omit<SurplusFacts, 'aliasHolders'>): number {
+  const { count = 1, ownNode = 0 } = demand ?? {};
+  return hasOriginal ? ownNode : Math.max(1, count);
+}
+
+/**
+ * Lists the replicas that a node does not need. A replica that has an alias always stays, even if the database has lost
+ * its family. Of the others, those that lookups prefer stay.
+ *
+ * @param replicas - The node's intact and current replicas of one original, sorted by VMID.
+ */
+export function listSurplusReplicas<Replica extends NamedReplica>(
+  replicas: readonly Replica[],
+  facts: SurplusFacts,
+): Replica[] {
+  if (facts.demand?.keepsReplicas) return [];
+  const hasAlias = ({ vmid, assignedName }: Replica) =>
+    facts.aliasHolders?.has(vmid) || (assignedName ? isAliasName(assignedName, vmid) : false);
+  const others = replicas.filter((replica) => !hasAlias(replica));
+  const holders = replicas.length - others.length;
+  return others.slice(Math.max(0, countNeededReplicas(facts) - holders));
+}

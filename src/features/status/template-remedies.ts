@@ -1,0 +1,24 @@
+/** The remedies that several problems with templates share. */
+import type { Remedy } from '../../domain/problem.ts';
+import { maxUnconfirmedRemovals } from '../../guests/index.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { createRemedy } from './causes.ts';
+
+export function createRemoveRemedy(clusterId: string | null, vmids: readonly number[]): Remedy {
+  const command = `template-hub replicate remove ${vmids.join(' ')} --cluster ${clusterId}`;
+  // Only the command can ask for the confirmation.
+  if (vmids.length > maxUnconfirmedRemovals) return { commands: [command] };
+  return createRemedy(command, {
+    label: vmids.length === 1 ? 'Remove replica' : 'Remove replicas',
+    mutation: 'removeReplicas',
+    input: { clusterId, vmids },
+  });
+}
+
+export function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid'>): Remedy {
+  return createRemedy(`template-hub template adopt ${vmid} --cluster ${clusterId} --as-original`, {
+    label: 'Adopt as original',
+    mutation: 'adoptTemplate',
+    input: { clusterId, vmid, asOriginal: true },
+  });
+}
