@@ -112,6 +112,12 @@ export class Installation {
     await this.#drive(this.#options.clock.sleep(ms));
   }
 
+  /** Lets the server work until something else that takes simulated time has finished. */
+  async waitFor<Result>(promise: Promise<Result>): Promise<Result> {
+    await this.#drive(promise);
+    return promise;
+  }
+
   /** Executes an operation whose only field has the alias `result`. Throws on GraphQL errors. */
   async query<Result>(
     source: string,

@@ -1,0 +1,4 @@
+import { cloning } from './renewing.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(cloning);

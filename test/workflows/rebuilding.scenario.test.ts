@@ -1,0 +1,4 @@
+import { rebuilding } from './renewing.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(rebuilding);

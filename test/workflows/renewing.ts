@@ -1,0 +1,155 @@
+/** The ways in which people make and renew a template. Each renews it twice, which must leave no more guests than once. */
+import { deepEqual } from 'node:assert/strict';
+import type { Workflow } from './support/workflow.ts';
+
+const minute = 60_000;
+const name = 'noble';
+const twice = [1, 2];
+
+const sameVmid: Workflow = {
+  title: 'rebuild under the same VMID and name',
+  hasContainer: true,
+  async run(admin) {
+    let template = await admin.make({ name });
+    await admin.expectServed();
+    for (const _ of twice) {
+      await admin.delete(template);
+      template = await admin.make({ name, vmid: template.vmid, installMs: minute });
+      await admin.expectServed();
+    }
+  },
+};
+
+const deleteFirst: Workflow = {
+  title: 'delete, then rebuild under a new VMID',
+  hasContainer: true,
+  async run(admin) {
+    let template = await admin.make({ name });
+    await admin.expectServed();
+    for (const installMs of [0, minute]) {
+      await admin.delete(template);
+      template = await admin.make({ name, installMs });
+      await admin.expectServed();
+    }
+  },
+};
+
+const deleteLast: Workflow = {
+  title: 'rebuild under a new VMID, then delete',
+  hasContainer: true,
+  async run(admin) {
+    let old = await admin.make({ name });
+    await admin.expectServed();
+    // The second time, the new template has its replicas before the old one is deleted.
+    for (const delayMs of [0, 2 * minute]) {
+      const template = await admin.make({ name });
+      await admin.wait(delayMs);
+      await admin.delete(old);
+      await admin.expectServed();
+      old = template;
+    }
+  },
+};
+
+const cloneOriginal: Workflow = {
+  title: 'clone the original, customize and convert',
+  hasContainer: true,
+  async run(admin) {
+    let old = await admin.make({ name });
+    await admin.expectServed();
+    for (const _ of twice) {
+      const clone = await admin.make({ name: `${name}-next`, from: old });
+      await admin.delete(old);
+      old = await admin.rename(clone, name);
+      await admin.expectServed();
+    }
+  },
+};
+
+const cloneReplica: Workflow = {
+  title: 'clone a replica, customize and convert',
+  hasContainer: true,
+  async run(admin) {
+    const [first, second, third = first] = admin.lab.nodes;
+    await admin.make({ name });
+    await admin.expectServed();
+    const old = await admin.make({ name: 'web', from: await admin.resolve(name, second) });
+    await admin.expectServed();
+    // The clone now inherits the marker of a replica that it is to replace.
+    await admin.make({ name: 'web', from: await admin.resolve('web', third) });
+    await admin.delete(old);
+    await admin.expectServed();
+  },
+};
+
+const cloneCloudImage: Workflow = {
+  title: 'clone a cloud image, customize and convert',
+  hasCloudImage: true,
+  async run(admin) {
+    const [first, second] = admin.lab.nodes;
+    const old = await admin.make({ name, from: await admin.resolve('cloud', first) });
+    await admin.expectServed({ copyMs: 3 * minute });
+    await admin.delete(old);
+    await admin.make({ name, from: await admin.resolve('cloud', second) });
+    await admin.expectServed({ copyMs: 3 * minute });
+  },
+};
+
+const replaceDisk: Workflow = {
+  title: "replace the original's disk with one of the same size",
+  async run(admin) {
+    const template = await admin.make({ name });
+    await admin.expectServed();
+    for (const _ of twice) {
+      await admin.replaceDisk(template);
+      // The configuration is the same as before, so only the hourly check of the storage shows the new disk.
+      await admin.lab.skip(60 * minute);
+      await admin.expectServed();
+    }
+  },
+};
+
+const eachNode: Workflow = {
+  title: 'build the same template on each node in turn',
+  async run(admin) {
+    const templates = [];
+    for (const node of admin.lab.nodes) {
+      templates.push(await admin.make({ name, node }));
+      await admin.wait(90_000);
+    }
+    await admin.expectServed();
+    for (const template of templates) {
+      await admin.delete(template);
+      await admin.make({ name, node: template.node, vmid: template.vmid, installMs: 2 * minute });
+    }
+    await admin.expectServed();
+  },
+};
+
+const buildingTag: Workflow = {
+  title: 'convert with a building tag, test, protect, and remove the tag',
+  policy: { templates: { exclude: { tags: ['building'] } } },
+  async run(admin) {
+    const { nodes, firstVmid: vmid } = admin.lab;
+    const listReplicas = () => admin.listGuests(nodes[1]);
+    for (const _ of twice) {
+      const before = await listReplicas();
+      const template = await admin.make({ name, vmid, tags: 'building' });
+      await admin.wait(2 * minute);
+      deepEqual(
+        await listReplicas(),
+        before,
+        'Nothing may be copied or renamed while the template is being tested',
+      );
+      await admin.edit(template, { protection: '1' });
+      await admin.edit(template, {}, ['tags']);
+      await admin.expectServed();
+      await admin.edit(template, { protection: '0' });
+      await admin.delete(template);
+    }
+  },
+};
+
+export const rebuilding = [sameVmid, deleteFirst, deleteLast];
+export const cloning = [cloneOriginal, cloneReplica, cloneCloudImage];
+export const updating = [replaceDisk, eachNode, buildingTag];

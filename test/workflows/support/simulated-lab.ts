@@ -1,0 +1,107 @@
+/** A lab on simulated time. */
+import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
+import { createSimulatedImage } from '../../../src/simulator/images.ts';
+import { createSimulator } from '../../../src/simulator/simulator.ts';
+import { Installation } from '../../campaigns/fault/support/installation.ts';
+import { slowPolls } from '../../campaigns/fault/support/slow-polls.ts';
+import {
+  buildCluster,
+  buildTemplate,
+  configureCluster,
+  findGuest,
+  listDisks,
+  listGuests,
+  locations,
+  token,
+} from '../../campaigns/fault/sweep/world.ts';
+import { createMirror, type Mirror } from '../../features/builds/support/mirror.ts';
+import { createRandom } from '../../features/replication/support/random.ts';
+import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
+import type { Lab, LabSettings } from './lab.ts';
+
+const minuteMs = 60_000;
+const blankContainer = { kind: 'lxc', node: 'pve1', vmid: 300 } as const;
+
+function buildWorld(moreNodes: readonly string[]) {
+  const container = buildTemplate({ vmid: blankContainer.vmid, name: 'blank' }, { type: 'lxc' });
+  const config = { ...container.config, net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:03:00,type=veth' };
+  const blank = { ...container, config, disks: container.disks?.slice(0, 1), template: false };
+  const cluster = buildCluster('lab', 'lvmthin', [blank]);
+  return { clusters: [{ ...cluster, nodes: [...cluster.nodes, ...moreNodes.map((name) => ({ name }))] }] };
+}
+
+/** Publishes a cloud image, and returns the family that builds it. */
+async function publishCloudImage(mirror: Mirror, now: number): Promise<object> {
+  const image = 'debian-13';
+  const date = new Date(now - 10 * 24 * 60 * minuteMs);
+  await mirror.publish(image, { image: createSimulatedImage({ name: 'cloud' }), date });
+  return { name: 'cloud', source: { image, cluster: 'lab', node: 'pve1', mirror: mirror.url } };
+}
+
+/** Starts a server beside a simulated cluster. The caller must close the lab. */
+export async function openSimulatedLab({
+  policy,
+  families = [],
+  hasTwoNodes = false,
+  hasCloudImage = false,
+}: LabSettings): Promise<Lab & { close(): Promise<void> }> {
+  const clock = new ManualClock();
+  const random = createRandom(1);
+  const mirror = hasCloudImage ? await createMirror() : undefined;
+  const images = mirror ? [await publishCloudImage(mirror, clock.now())] : [];
+  const moreNodes = hasTwoNodes ? [] : ['pve3'];
+  const simulator = createSimulator({ world: buildWorld(moreNodes), clock, random, download: mirror?.fetch });
+  const installation = new Installation({
+    ...slowPolls,
+    proxmox: simulator,
+    clock,
+    random,
+    locations,
+    environment: {},
+    download: mirror?.download,
+    buildClustersFile: () => ({
+      clusters: [{ ...configureCluster('lab'), replication: policy }],
+      families: [...families, ...images],
+    }),
+  });
+  await installation.start();
+  await installation.wait(hasCloudImage ? 5 * minuteMs : 1000);
+
+  const client = createProxmoxClient({
+    connection: { clusterId: 'lab', host: 'lab.test', token, tls: { mode: 'insecure' } },
+    transport: createSimulatorTransport(simulator, { cluster: 'lab' }),
+    clock,
+    random,
+  });
+  const call: ProxmoxClient['call'] = (request) => installation.waitFor(client.call(request));
+  return {
+    client: { ...client, call },
+    nodes: ['pve1', 'pve2', ...moreNodes],
+    storage: 'data',
+    firstVmid: 9000,
+    blankContainer,
+    otherVmids: new Set(listGuests(simulator.state()).map(({ vmid }) => vmid)),
+    query: (source, shape) => installation.query(source, {}, shape),
+    now: () => clock.now(),
+    sleep: (ms) => installation.wait(ms),
+    skip: async (ms) => {
+      clock.skip(ms);
+      await installation.wait(minuteMs);
+    },
+    writeLabel: async ({ kind, vmid }, image) => {
+      await simulator.control({ do: 'write-data', vmid, disk: kind === 'lxc' ? 'rootfs' : 'scsi0', image });
+    },
+    readLabel: async ({ vmid }) => {
+      const state = simulator.state();
+      const guest = findGuest(state, { clusterId: 'lab', vmid });
+      return guest && listDisks(state, guest)[0]?.volume?.image;
+    },
+    reboot: async (node) => {
+      await simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node } });
+      await installation.wait(2 * minuteMs);
+      await simulator.control({ do: 'fault-off' });
+    },
+    close: () => installation.close(),
+  };
+}

@@ -1,0 +1,12 @@
+import { describe, expect, test } from 'vitest';
+import { openSimulatedLab } from './simulated-lab.ts';
+import { listVariants, runWorkflow, type Workflow } from './workflow.ts';
+
+/** Defines a test for each variant of each workflow. */
+export function testWorkflows(workflows: readonly Workflow[]): void {
+  describe.each(workflows)('$title', (workflow) => {
+    test.each(listVariants(workflow))('$kind, $namePattern', async (variant) => {
+      await expect(runWorkflow(workflow, variant, openSimulatedLab)).resolves.toBeUndefined();
+    });
+  });
+}

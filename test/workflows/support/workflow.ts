@@ -1,0 +1,41 @@
+import type { GuestKind } from '../../../src/proxmox/guests/address.ts';
+import { Administrator } from './administrator.ts';
+import type { Lab, LabSettings } from './lab.ts';
+
+/** Something that people do to templates on an ordinary day. */
+export interface Workflow extends LabSettings {
+  readonly title: string;
+  /** Whether it is also run with a container. */
+  readonly hasContainer?: boolean;
+  /** Throws if users do not get what they expect. */
+  run(admin: Administrator): Promise<void>;
+}
+
+export interface Variant {
+  readonly kind: GuestKind;
+  readonly namePattern: '<name>-replica' | '<name>';
+}
+
+/** Lists the variants of a workflow: with the default names and with those of the originals, for each kind of guest. */
+export function listVariants({ hasContainer }: Workflow): Variant[] {
+  const kinds: GuestKind[] = hasContainer ? ['qemu', 'lxc'] : ['qemu'];
+  return kinds.flatMap((kind): Variant[] => [
+    { kind, namePattern: '<name>-replica' },
+    { kind, namePattern: '<name>' },
+  ]);
+}
+
+/** Runs a variant of a workflow in a lab of its own. */
+export async function runWorkflow(
+  workflow: Workflow,
+  { kind, namePattern }: Variant,
+  openLab: (settings: LabSettings) => Promise<Lab & { close(): Promise<void> }>,
+): Promise<void> {
+  const policy = { ...workflow.policy, ...(namePattern === '<name>' && { namePattern }) };
+  const lab = await openLab({ ...workflow, policy });
+  try {
+    await workflow.run(new Administrator(lab, { kind, replicaSuffix: namePattern.replace('<name>', '') }));
+  } finally {
+    await lab.close();
+  }
+}

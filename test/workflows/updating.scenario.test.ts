@@ -1,0 +1,4 @@
+import { updating } from './renewing.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(updating);
