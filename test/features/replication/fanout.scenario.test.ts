@@ -50,11 +50,11 @@ test('a copy has no tags as a template, and gets its regular name last, even if 
   const findCopy = () =>
     lab.simulator
       .snapshot()
-      .clusters[0]?.guests.find(({ config }) => config?.['name']?.startsWith('debian-replica'));
+      .clusters[0]?.guests.find(({ config }) => config?.['name']?.includes('debian-replica'));
   const lab = await open(2, {
     onRequest: () => {
       const { name, template, tags } = findCopy()?.config ?? {};
-      if (name) seen.add(`${name.replace(/\d+$/, 'N')}${template ? ` template ${tags ?? 'untagged'}` : ''}`);
+      if (name) seen.add(`${name.replace(/\d+/, 'N')}${template ? ` template ${tags ?? 'untagged'}` : ''}`);
     },
   });
   await lab.control({ do: 'set-guest', vmid: 9000, config: { name: 'debian', tags: 'gold' } });
