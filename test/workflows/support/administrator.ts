@@ -131,7 +131,7 @@ export class Administrator {
   }
 
   #createLabel(): string {
-    return `image-${(this.#usedLabels += 1)}`;
+    return `label-${(this.#usedLabels += 1)}`;
   }
 
   async #finish(started: Promise<string>): Promise<void> {

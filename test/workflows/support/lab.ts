@@ -7,16 +7,18 @@ import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 export interface Lab {
   /** An administrator's client. */
   readonly client: ProxmoxClient;
-  /** Three nodes, unless the workflow asks for two. */
+  /** At least three nodes, unless the workflow asks for two. */
   readonly nodes: readonly [string, string, ...string[]];
   /** A local storage that each of the nodes has. */
   readonly storage: string;
   /** The first of the VMIDs that a workflow may use. */
   readonly firstVmid: number;
-  /** A container on the first node, from which new containers are cloned. */
-  readonly blankContainer: GuestAddress;
-  /** The VMIDs of the guests that existed before the workflow began. */
-  readonly otherVmids: ReadonlySet<number>;
+  /** A container on the first node, from which new containers are cloned. Only workflows with containers need it. */
+  readonly blankContainer?: GuestAddress;
+  /** Returns whether the workflow has made or caused a guest. A cluster may have others. */
+  isOwnGuest(guest: { vmid: number; name: string }): boolean;
+  /** The same for a problem that Template Hub reports. */
+  isOwnProblem(problem: { message: string }): boolean;
   /** Executes a GraphQL operation whose only field has the alias `result`. */
   query<Result>(source: string, shape: z.ZodType<Result>): Promise<Result>;
   /** Returns the time in epoch milliseconds. */

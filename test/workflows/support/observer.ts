@@ -78,11 +78,11 @@ export class Observer {
   }
 
   async listGuests(node: string): Promise<Guest[]> {
-    const { client, otherVmids } = this.#lab;
+    const { client } = this.#lab;
     const guests: Guest[] = [];
     for (const kind of ['qemu', 'lxc'] as const)
       for (const { vmid, name = '', template } of await listGuests(client, { kind, node }))
-        if (!otherVmids.has(vmid)) guests.push({ kind, node, vmid, name, template });
+        if (this.#lab.isOwnGuest({ vmid, name })) guests.push({ kind, node, vmid, name, template });
     return guests;
   }
 
@@ -127,8 +127,9 @@ export class Observer {
     return guests;
   }
 
-  #listProblems() {
-    return this.#lab.query('{ result: problems { code severity message } }', problemsShape);
+  async #listProblems() {
+    const problems = await this.#lab.query('{ result: problems { code severity message } }', problemsShape);
+    return problems.filter((problem) => this.#lab.isOwnProblem(problem));
   }
 
   #findHolders(guests: readonly Guest[], name: string, node: string): Guest[] {

@@ -1,7 +1,7 @@
 /** A lab on simulated time. */
 import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { createSimulatedImage } from '../../../src/simulator/images.ts';
-import { createSimulator } from '../../../src/simulator/simulator.ts';
+import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
 import { Installation } from '../../campaigns/fault/support/installation.ts';
 import { slowPolls } from '../../campaigns/fault/support/slow-polls.ts';
 import {
@@ -67,21 +67,43 @@ export async function openSimulatedLab({
   });
   await installation.start();
   await installation.wait(hasCloudImage ? 5 * minuteMs : 1000);
-
-  const client = createProxmoxClient({
-    connection: { clusterId: 'lab', host: 'lab.test', token, tls: { mode: 'insecure' } },
-    transport: createSimulatorTransport(simulator, { cluster: 'lab' }),
-    clock,
-    random,
-  });
-  const call: ProxmoxClient['call'] = (request) => installation.waitFor(client.call(request));
+  const otherVmids = new Set(listGuests(simulator.state()).map(({ vmid }) => vmid));
   return {
-    client: { ...client, call },
+    ...accessSimulator({ simulator, installation, clock, token }),
     nodes: ['pve1', 'pve2', ...moreNodes],
     storage: 'data',
     firstVmid: 9000,
     blankContainer,
-    otherVmids: new Set(listGuests(simulator.state()).map(({ vmid }) => vmid)),
+    isOwnGuest: ({ vmid }) => !otherVmids.has(vmid),
+    isOwnProblem: () => true,
+    close: () => installation.close(),
+  };
+}
+
+interface SimulatedSite {
+  readonly simulator: Simulator;
+  readonly installation: Installation;
+  readonly clock: ManualClock;
+  /** An administrator's API token. */
+  readonly token: string;
+}
+
+type Access = Pick<
+  Lab,
+  'client' | 'query' | 'now' | 'sleep' | 'skip' | 'writeLabel' | 'readLabel' | 'reboot'
+>;
+
+/** Connects a lab to the cluster `lab` of a simulator. The server works whenever the lab waits. */
+export function accessSimulator({ simulator, installation, clock, token: secret }: SimulatedSite): Access {
+  const client = createProxmoxClient({
+    connection: { clusterId: 'lab', host: 'lab.test', token: secret, tls: { mode: 'insecure' } },
+    transport: createSimulatorTransport(simulator, { cluster: 'lab' }),
+    clock,
+    random: createRandom(1),
+  });
+  const call: ProxmoxClient['call'] = (request) => installation.waitFor(client.call(request));
+  return {
+    client: { ...client, call },
     query: (source, shape) => installation.query(source, {}, shape),
     now: () => clock.now(),
     sleep: (ms) => installation.wait(ms),
@@ -100,8 +122,7 @@ export async function openSimulatedLab({
     reboot: async (node) => {
       await simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node } });
       await installation.wait(2 * minuteMs);
-      await simulator.control({ do: 'fault-off' });
+      await simulator.control({ do: 'fault-off', kind: 'node-off' });
     },
-    close: () => installation.close(),
   };
 }

@@ -26,6 +26,7 @@ import {
   type Action,
 } from './targets.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
+import { runWorkflow } from './workflows.ts';
 import {
   administratorToken,
   dayMs,
@@ -114,9 +115,19 @@ const proxmoxActions = {
     session.log?.(`  delete the volume ${name} on ${node}`);
     return session.change(clusterId, { do: 'remove-volume', storage: session.storage, node, name });
   }),
-  /** Restores the backup of a copy under a trusted VMID. */
+  /** Restores the backup of a copy under a trusted VMID, with a new UUID as `qmrestore --unique` writes it. */
   'restore-copy': choose(listCopies, async (session, guest) => {
     const vmid = session.findFreeVmid(guest.clusterId, firstVmids.administrator);
+    const time = Math.floor(session.clock.now() / 1000);
+    const task = {
+      node: guest.node,
+      type: 'qmrestore',
+      id: String(vmid),
+      startTime: time,
+      endTime: time,
+      exitStatus: 'OK',
+    };
+    await session.change(guest.clusterId, { do: 'add-task', task });
     session.model.foreign.add(await session.add({ ...guest, vmid, config: inheritConfig(guest) }));
   }),
   /** Clones a replica, link copy or class base, changes the disk's content, and converts the clone. */
@@ -131,7 +142,10 @@ const proxmoxActions = {
       const name = `docker-host-${session.nextSerial()}`;
       const vmid = session.findFreeVmid(guest.clusterId, first);
       const clone = { ...guest, vmid, name, image: name, config: inheritConfig(guest) };
-      session.model.foreign.add(await session.add(clone));
+      const id = await session.add(clone);
+      session.model.foreign.add(id);
+      // The administrator's clone is an original of its own, which no problem has to report.
+      if (first === firstVmids.administrator) session.model.adopted.add(id);
     },
   ),
   /** Allows Template Hub to repair settings in place. */
@@ -176,6 +190,29 @@ const hostileActions = {
 const hubActions = {
   run: (session) => session.run(),
   scan: (session) => session.scan(),
+  /** Leaves it to the watch and to outstanding work. */
+  'leave-alone': async (session) => {
+    await session.hub.wait(2 * 60_000);
+    await session.scan();
+  },
+  'request-one': choose(listOriginals, async (session, { guest }) => {
+    await session.mutate('replicate', { clusterId: 'lab', vmids: [guest.vmid] });
+    await session.scan();
+  }),
+  /** Publishes a build, requests a run, and cancels it after up to 15 seconds. */
+  'cancel-run': async (session, choice) => {
+    await proxmoxActions.build(session, 0);
+    const request = 'mutation { result: replicate(input: { clusterId: "lab" }) { runs { id } } }';
+    const { runs } = await session.hub.query(
+      request,
+      {},
+      z.object({ runs: z.array(z.object({ id: z.string() })) }),
+    );
+    await session.hub.wait(choice * 250);
+    for (const { id } of runs) await session.mutate('cancelReplicationRun', { id });
+    await session.scan();
+  },
+  workflow: runWorkflow,
   crash: async (session, choice) => {
     const { hub } = session;
     await hub.stop();

@@ -7,7 +7,7 @@ interface HubOptions extends Pick<InstallationOptions, 'proxmox' | 'clock' | 'ra
   readonly policy: Policy;
 }
 
-/** An installation that scans and replicates only on request. */
+/** An installation with the default intervals, so that it also scans and replicates by itself. */
 export class Hub extends Installation {
   /** The rules that the next start writes to the clusters file. */
   rules = intendedRules;
@@ -16,7 +16,7 @@ export class Hub extends Installation {
     super({
       ...options,
       locations,
-      environment: { SCAN_INTERVAL: '0', REPLICATION_INTERVAL: '0', REPLICATE_AT_START: 'false' },
+      environment: {},
       buildClustersFile: () => buildClustersFile(this.rules, policy, aliasedChannel),
     });
   }

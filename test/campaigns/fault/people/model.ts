@@ -53,7 +53,7 @@ export interface Model {
   readonly beforeRestore: Set<string>;
   /** Images whose original or link copy people deleted, which leaves it to them what becomes of the other copies. */
   readonly abandoned: Set<string>;
-  /** IDs of guests that a printed remedy gave a new role. Users' guests remain in `foreign`. */
+  /** IDs of guests that a printed remedy, or a conversion by the administrator, gave a new role. Users' guests remain in `foreign`. */
   readonly adopted: Set<string>;
   /** The image that `stable` was last promoted or rolled back to. */
   stable?: string;

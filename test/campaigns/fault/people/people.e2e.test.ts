@@ -31,6 +31,11 @@ test.each([
   ],
   ['a scan withdraws the link copies of an edited original', 'edit-original:2 scan'],
   ['the alias survives a namesake, a schedule and an outage', 'add-namesake change-policy:1 node-outage:6'],
+  [
+    'a cancelled run and a request for one template leave nothing behind',
+    'cancel-run:12 request-one leave-alone',
+  ],
+  ['an everyday workflow works after a lost database', 'zfs lose-database workflow:1'],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
 });

@@ -43,6 +43,8 @@ const weights: Readonly<Record<string, number>> = {
   'block-node': 2,
   'change-policy': 3,
   'stage-build': 2,
+  'leave-alone': 3,
+  workflow: 2,
 };
 
 const maxRounds = 4;
