@@ -124,7 +124,7 @@ export interface LineageProof {
   basis: 'marker' | 'row' | 'name' | 'none';
   /** Explains why the template is UNVERIFIED. */
   problem?: string;
-  problemCode?: 'PUBLICATION_UNVERIFIED' | 'RESTORED';
+  problemCode?: 'PUBLICATION_UNVERIFIED' | 'RESTORED' | 'RESTORE_LOGGED';
   /** A proven marker that must still be signed with the current key. */
   unsigned?: Marker;
   /** Whether `unsigned` refers to a new original, and must therefore be written even without a key. */

@@ -6,7 +6,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { isPublished } from '../lineage/publication.ts';
-import type { ObservedTemplate } from '../observation.ts';
+import type { LineageProof, ObservedTemplate } from '../observation.ts';
 import type { Claim, EvidenceRow } from './rules.ts';
 
 /**
@@ -52,10 +52,14 @@ export async function findOrigin(
   return tasks && (endsWithRestore(tasks) ? 'backup' : 'clone');
 }
 
-/** The `integrityDetail` of a backup that `findOrigin` has recognized. It is stored data, so do not reword it. */
-export const backupProblem = 'It was restored from the backup of a guest with a lineage marker';
+/** The guest may be a user's own template, so unlike one with `restoredProof`, it keeps its name. */
+export const backupProof: LineageProof = {
+  basis: 'none',
+  problem: 'It was restored from the backup of a guest with a lineage marker',
+  problemCode: 'RESTORE_LOGGED',
+};
 
 /** Returns whether an earlier scan has recognized a backup. The task log forgets, and stays behind in a migration. */
 export function isKnownBackup({ generation }: Claim, row: EvidenceRow | undefined): boolean {
-  return row?.generation === generation && row.integrityDetail === backupProblem;
+  return row?.generation === generation && row.integrityCode === 'RESTORE_LOGGED';
 }

@@ -34,7 +34,7 @@ export const evidenceColumns = {
   name: true,
   state: true,
   integrity: true,
-  integrityDetail: true,
+  integrityCode: true,
   generation: true,
   buildId: true,
   imported: true,

@@ -16,7 +16,7 @@ import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from '../scan/cache.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { listClaims, readClaim } from './claims.ts';
-import { backupProblem, findOrigin, hasOwnIdentity, isKnownBackup, type GuestOrigin } from './clones.ts';
+import { backupProof, findOrigin, hasOwnIdentity, isKnownBackup, type GuestOrigin } from './clones.ts';
 import { readPins, unreadPin, updatePins, type Pins, type ProofContext } from './first-use.ts';
 import { readBuiltIds } from './provenance.ts';
 import { isAccepted, isRestored, readOwnMachines, restoredProof, type OwnTemplates } from './restores.ts';
@@ -182,8 +182,8 @@ function applyEvidence(
     const origin = isKnownBackup(found.claim, found.row) ? 'backup' : origins.get(vmid);
     const claim = origin === 'clone' ? { ...found.claim, inherited: undefined } : found.claim;
     const { marker, ...proof } = proveTemplate(claim, { ...found, hasCopies });
-    if (origin === 'backup' && proof.problem) proof.problem = backupProblem;
-    return { ...template, proof, details: { ...details, marker } };
+    const isBackup = origin === 'backup' && proof.problem !== undefined;
+    return { ...template, proof: isBackup ? backupProof : proof, details: { ...details, marker } };
   });
   return { ...observation, templates: followAdoptedOriginals(templates) };
 }

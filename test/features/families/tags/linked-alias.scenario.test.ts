@@ -46,6 +46,7 @@ async function startServer() {
     config: createTestConfig({
       databaseUrl: 'file:unused.db',
       replicateAtStart: true,
+      replicationInterval: 30 * 60_000,
       clusters: [from, to].map((id) => ({ ...access, id, name: id, host: `${id}.test` })),
       links: [{ from, to, token: new Secret(token.reveal()), fingerprint, endpoints, rules: { storage } }],
     }),
