@@ -34,6 +34,8 @@ const basisSchema = z.object({
   rooms: z.array(freeSpaceSchema).optional(),
   /** How many attempts in a row had failed before this one. The count thus needs no older steps. */
   failures: z.int().optional(),
+  /** How many of those attempts, and this one, someone has forced. They do not lengthen the backoff. */
+  forced: z.int().optional(),
 });
 
 export type PlanBasis = z.output<typeof basisSchema>;
@@ -97,7 +99,7 @@ export function computeRetryDelay(failures: number): number {
 
 /** Returns when the wait after a failure ends, in epoch milliseconds. Schedules and quiet hours may add to it. */
 export function findRetryTime({ code, failedAt, basis }: FailedAttempt): number {
-  const failures = countFailures(basis);
+  const failures = countFailures(basis) - (basis.forced ?? 0);
   // A storage may have been full only briefly. But each attempt at one that stays full endangers its other guests.
   const staysFull = code === 'STORAGE_FULL' && failures > 1;
   return failedAt + (staysFull ? backoff.maxMs : computeRetryDelay(failures));
@@ -141,9 +143,8 @@ export function decideRetry(
   if (failure === undefined) return { isLifted: false, basis };
   if (hasBasisChanged(failure.basis, basis)) return { isLifted: true, basis };
   const isLifted = isCauseGone(failure, { basis, clusters });
-  // An attempt that someone has forced does not lengthen the backoff.
-  const failures = isForced ? failure.basis.failures : countFailures(failure.basis);
-  const decision = { isLifted, basis: { ...basis, failures } };
+  const forced = isForced ? (failure.basis.forced ?? 0) + 1 : failure.basis.forced;
+  const decision = { isLifted, basis: { ...basis, failures: countFailures(failure.basis), forced } };
   if (isLifted || isForced || !isAwaitingRetry(failure, now)) return decision;
   const message = `${describeFailure(failure)}. Unless something changes or --retry is passed, it is not tried again before ${formatTime(findRetryTime(failure))}`;
   return { ...decision, wait: { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } };

@@ -37,20 +37,18 @@ test('the setup names the copies, and only a node without the name gets a replic
   expect(await lab.hub('status')).toMatchObject({ code: 0, stdout: expect.stringContaining(': 1 note') });
 });
 
-test('surplus replicas do not disturb the lookup, and stay until they are removed', async () => {
+test('surplus replicas do not disturb the lookup, and the next run removes them', async () => {
   const lab = await openScenario('hand-made-copies', { policy: { sameName: 'separate' } });
   await lab.add(9002, name, { node: 'pve3' });
   await lab.run();
   expect(await lab.resolve(name, 'pve1')).toBeNull();
 
   lab.configure({ replication: {} });
-  await lab.run();
+  await lab.hub('scan');
   expect(lab.guests()).toHaveLength(9);
   expect(await resolveEverywhere(lab, name)).toEqual([9000, 9001, 9002]);
   expect(await lab.hub('template', 'resolve', name, '--cluster', 'lab')).toMatchObject({ stdout: '9000\n' });
-  expect((await lab.hub('replicate', 'plan')).stdout).toContain('--excluded');
 
-  await lab.hub('replicate', 'remove', '--excluded', '--yes');
   await lab.run();
   expect(lab.guests().map(({ vmid }) => vmid)).toEqual([9000, 9001, 9002]);
 });

@@ -37,10 +37,9 @@ test('a changed input skips the wait and restarts the count, but an unknown one 
 
 test('a request skips the wait, and does not lengthen the next one', () => {
   const third = failedAttempt({ basis: { ...basis, failures: 2 } });
-  expect(decideRetry(third, { basis, now: 0, isForced: true })).toEqual({
-    isLifted: false,
-    basis: third.basis,
-  });
+  const forced = decideRetry(third, { basis, now: 0, isForced: true });
+  expect(forced).toEqual({ isLifted: false, basis: { ...basis, failures: 3, forced: 1 } });
+  expect(findRetryTime({ ...third, basis: forced.basis })).toBe(findRetryTime(third));
 });
 
 test('a failure that a clock recorded while it was ahead holds nothing up', () => {

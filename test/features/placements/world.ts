@@ -172,6 +172,7 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
     dormant: false,
     aliases,
     hasChannelTags: false,
+    hasRetention: false,
     confirmedChannels: [],
     versions: versionIds.map((id) => ({
       id,

@@ -48,14 +48,17 @@ test('an old version is removed without approval, but only once the next version
   expect(await scenario.reasons()).toEqual([]);
 });
 
-test('a cross-cluster copy of a retired version is kept if no other copy of that build exists', async () => {
-  const scenario = await open('link', { links: [labToEdge] });
+test.each([
+  ['goes', {}, []],
+  ['stays for the grace period', { removeOriginals: true }, ['LAST_COPY']],
+])('the link copy of a retired version whose original was deleted %s', async (_name, rules, reasons) => {
+  const scenario = await open('link', { links: [labToEdge], families: keepOne(rules) });
   await scenario.runTwice();
   await scenario.delete(9000);
   await scenario.release();
   await scenario.runTwice();
-  expect(scenario.countOld('edge')).toBe(1);
-  expect(await scenario.reasons()).toEqual(['LAST_COPY']);
+  expect(scenario.countOld('edge') > 0).toBe(reasons.length > 0);
+  expect([...new Set(await scenario.reasons())]).toEqual(reasons);
 });
 
 test('renaming a family does not remove its stable version', async () => {

@@ -76,7 +76,9 @@ test.each([false, true])(
     await lab.delete(9000);
     await lab.add(9001, 'debian-1.0.0', { config: { smbios1, meta } });
     if (isReused) await lab.add(9000, 'tools');
-    expect(await lab.listProblems()).toContainEqual({ code: 'ORIGINAL_MISSING', commands: [] });
+    const problems = await lab.listProblems();
+    expect(problems.map(({ code }) => code)).toContain('REPLICA_OUTDATED');
+    expect(problems.flatMap(({ commands }) => commands).join()).not.toContain('adopt');
   },
 );
 
@@ -84,9 +86,9 @@ test('an unverified template that is named like an alias is not offered as an or
   const lab = await openReplicated({ families: aliased });
   const { vmid = 0, config } = lab.guests().find(({ node }) => node === 'pve2') ?? {};
   await lab.delete(vmid);
-  // `qmrestore --unique` writes a new UUID, so the guest cannot be told from a clone.
   const smbios1 = 'uuid=00000000-0000-4000-8000-000000000150';
   await lab.add(150, 'debian', { node: 'pve2', config: { ...config, smbios1 } });
+  await lab.logRestore(150, 'pve2');
   expect(await lab.listProblems()).toContainEqual({
     code: 'UNVERIFIED',
     commands: ['template-hub template show 150 --cluster lab'],

@@ -29,6 +29,7 @@ async function openWithRestoredReplica() {
   const scenario = await openReplicated('one-template');
   await scenario.admin('POST', '/nodes/pve2/qemu/100/clone', { newid: '150', full: '1', name: 'restored' });
   await scenario.admin('POST', '/nodes/pve2/qemu/150/template');
+  await scenario.logRestore(150, 'pve2');
   await scenario.delete(100);
   return scenario;
 }
@@ -76,7 +77,7 @@ test('lookups return a restored backup that was adopted as a replica', async () 
   expect(await scenario.resolve('debian', 'pve2')).toBe(150);
 });
 
-test('the remedy for a customized clone of a replica makes it an original, and it cannot become a copy', async () => {
+test('the remedy for the restored backup of a customized replica makes it an original, and it cannot become a copy', async () => {
   const scenario = await openReplicated('one-template');
   await scenario.admin('POST', '/nodes/pve2/qemu/100/clone', {
     newid: '151',
@@ -85,6 +86,7 @@ test('the remedy for a customized clone of a replica makes it an original, and i
   });
   await scenario.set(151, { tags: 'channel-stable;docker' });
   await scenario.admin('POST', '/nodes/pve2/qemu/151/template');
+  await scenario.logRestore(151, 'pve2');
   expect(await scenario.adopt(151, '--as-copy', '--yes')).toMatchObject({ code: 1 });
 
   const [remedy = ''] = await scenario.listRemedies();
@@ -149,7 +151,7 @@ test("a promoted build stays available after its original's node leaves the clus
   cpSync(join(before.folder, 'data'), join(scenario.folder, 'data'), { recursive: true });
   await scenario.advance(3_600_000);
 
-  expect((await scenario.run()).stdout).toContain('Original 9000 no longer exists');
+  expect((await scenario.run()).stdout).toContain('debian-1.0.0 (9000) no longer exists');
   expect(await scenario.resolve('debian@stable', 'pve2')).toBe(replica);
   expect((await scenario.hub('cluster', 'list')).stdout).toContain('3/3');
   expect(await scenario.hub('template', 'adopt', String(replica), '--as-original')).toMatchObject({

@@ -35,6 +35,7 @@ test("an unverified template with the original's VMID does not replace the repli
   await lab.delete(9000);
   await lab.hub('scan');
   await lab.add(9000, 'debian-1.0.0', { node: 'pve2', config: await lab.readNotes() });
+  await lab.logRestore(9000, 'pve2');
   await lab.run();
   expect(lab.vmids()).toEqual([100, 9000]);
 });

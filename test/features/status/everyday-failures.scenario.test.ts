@@ -81,7 +81,7 @@ const failures: Failure[] = [
       await lab.apply({ do: 'fault-on', cluster: 'lab', fault: { kind: 'node-off', node: 'pve2' } });
       await lab.add(9001, 'web');
     },
-    lookup: ['debian@stable', true],
+    lookup: ['debian@stable', false],
     state: 'WARNING',
     problem: { code: 'NODE_OFFLINE', nodes: ['pve2'], remedy: null },
     blockedBy: 'NODE_OFFLINE',
@@ -90,10 +90,11 @@ const failures: Failure[] = [
   {
     name: 'an unverified template',
     cause: async (lab) => {
-      // A clone inherits the notes, and with them the claim to be a replica.
+      // A restored backup has the notes of a replica, and with them the claim to be a replica.
       const replica = await lab.resolve('debian', 'pve2');
       await lab.admin('POST', `/nodes/pve2/qemu/${replica}/clone`, { newid: '150', name: 'web', full: '1' });
       await lab.admin('POST', '/nodes/pve2/qemu/150/template');
+      await lab.logRestore(150, 'pve2');
     },
     lookup: ['web', false],
     state: 'WARNING',

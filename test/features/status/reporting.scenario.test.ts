@@ -82,13 +82,13 @@ describe('status reporting', () => {
     await lab.run();
     await lab.hub('family', 'promote', 'debian', '1.0.0', 'stable');
     await lab.delete(9000);
-    const lost = expect.stringContaining('Original 9000 no longer exists');
+    const lost = expect.stringContaining('debian-1.0.0 (9000) no longer exists');
     expect(await lab.run()).toMatchObject({ stdout: lost });
     expect(await lab.hub('doctor')).toMatchObject({ code: 1, stdout: lost });
     expect(await lab.hub('status')).toMatchObject({ code: 1, stdout: lost });
   });
 
-  it('reports the extra replica that a second installation created', async () => {
+  it('reports the extra replica that a second installation created, and removes it once it is adopted', async () => {
     const lab = await openScenario('one-template');
     const other = createTempFolder();
     onTestFinished(() => other.remove());
@@ -102,10 +102,8 @@ describe('status reporting', () => {
       { problems: [{ kind: 'UNVERIFIED', vmid: 101 }] },
     ]);
     await lab.hub('template', 'adopt', '101', '--as-copy', '--yes');
-    expect(await lab.hubJson('replicate', 'run')).toMatchObject([
-      { problems: [{ kind: 'DUPLICATED', vmid: 101 }] },
-    ]);
-    expect((await lab.hub('doctor')).stdout).toContain('template-hub replicate remove 101');
+    expect(await lab.hubJson('replicate', 'run')).toMatchObject([{ problems: [] }]);
+    expect(lab.guests().map(({ vmid }) => vmid)).not.toContain(101);
   });
 
   it('fails `template-hub doctor` while the disk of a replica is missing', async () => {

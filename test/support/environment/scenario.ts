@@ -80,6 +80,19 @@ function createGuestActions(scenario: CliEnvironment) {
         guest: { vmid, name, node: 'pve1', template: true, disks, ...overrides, config },
       });
     },
+    /** Makes a guest look like a backup that `qmrestore --unique` has just restored with a new UUID. */
+    logRestore: (vmid: number, node: string) => {
+      const time = Math.ceil(scenario.clock.now() / 1000) + 1;
+      const task = {
+        node,
+        type: 'qmrestore',
+        id: String(vmid),
+        startTime: time,
+        endTime: time,
+        exitStatus: 'OK',
+      };
+      return apply({ do: 'add-task', cluster: 'lab', task });
+    },
     /** Changes a guest's configuration. A null value deletes the key. */
     set: (vmid: number, config: Record<string, string | null>, cluster = 'lab') =>
       apply({ do: 'set-guest', cluster, vmid, config }),

@@ -204,7 +204,9 @@ describe('planReplication', () => {
       expect(again.filter((step) => pairs.has(toPair(step)))).toEqual([]);
       const retry = { ...planned.request, retry: true };
       if (planned.request)
-        expect(planReplication({ ...planned, failures, request: retry }).steps).toEqual(steps);
+        expect(planReplication({ ...planned, failures, request: retry }).steps).toEqual(
+          steps.map((step) => ({ ...step, basis: { ...step.basis, failures: 1, forced: 1 } })),
+        );
     });
   });
 
