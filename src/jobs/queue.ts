@@ -117,19 +117,24 @@ export function isDue(
 
 /** How long a rollback's task may be silent before other work stops waiting for it. */
 const rollbackPatienceMs = 60_000;
+/** The task of a resumed rollback may have ended long ago. The step gets this long to find out. */
+const resumptionMs = 10_000;
 
 /**
  * Returns whether a step is a rollback that cannot advance, because it waits for a lock, a retry or a silent task.
  * That wait may never end, so such a step holds neither a concurrency slot nor its cluster. Any other rollback goes
  * first, because it frees space.
+ *
+ * @param resumedAt - When this server began to execute the step's run, in epoch milliseconds.
  */
 export function isBlockedRollback(
   step: Pick<StepRow, 'phase' | 'waitingFor' | 'notBefore' | 'upid' | 'progressAt'>,
   now: number,
+  resumedAt = -Infinity,
 ): boolean {
   if (step.phase !== 'ROLLING_BACK') return false;
   if (step.waitingFor !== null || !isDue(step, now)) return true;
-  if (step.upid === null) return false;
+  if (step.upid === null || now - resumedAt < resumptionMs) return false;
   const activeAt = Math.max(parseUpid(step.upid).startTime * 1000, step.progressAt?.getTime() ?? 0);
   return now - activeAt >= rollbackPatienceMs;
 }

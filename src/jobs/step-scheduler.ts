@@ -19,6 +19,8 @@ interface Execution {
   context: RunContext;
   run: RunRow;
   cancelled: AbortSignal;
+  /** When this execution began, in epoch milliseconds. */
+  resumedAt: number;
   /** When this execution first noticed the cancellation, in epoch milliseconds. */
   cancelledAt?: number;
   /** Aborted when this server stops executing the run for any reason. */
@@ -44,7 +46,8 @@ export async function executeSteps(
   const { wakeSignal } = context.cluster;
   const controller = new AbortController();
   const signal = AbortSignal.any([context.signal, controller.signal]);
-  const execution: Execution = { context, run, cancelled, signal, active: new Map() };
+  const resumedAt = context.engine.clock.now();
+  const execution: Execution = { context, run, cancelled, resumedAt, signal, active: new Map() };
   try {
     for (;;) {
       const remaining = await startReadySteps(execution);
@@ -126,6 +129,7 @@ async function startReadySteps(execution: Execution): Promise<RemainingWork> {
       active: active.size,
       nextRetryAt,
       now,
+      resumedAt: execution.resumedAt,
     }),
     nextRetryAt,
   };
@@ -139,11 +143,12 @@ function classifyRemainingWork(
     active: number;
     nextRetryAt: number;
     now: number;
+    resumedAt: number;
   },
 ): RemainingWork['state'] {
-  const { open, isYielding, active, nextRetryAt, now } = facts;
+  const { open, isYielding, active, nextRetryAt, now, resumedAt } = facts;
   const isDetached = (step: StepRow) =>
-    isBlockedRollback(step, now) || (steps[step.kind].isDetached?.(step) ?? false);
+    isBlockedRollback(step, now, resumedAt) || (steps[step.kind].isDetached?.(step) ?? false);
   const isWaiting = open.every((step) => step.phase === 'PLANNED' || isDetached(step));
   if (active > 0) return isWaiting && open.some(isDetached) ? 'DETACHED' : 'ACTIVE';
   if (open.length === 0) return 'NONE';
@@ -180,7 +185,7 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
     .filter(({ id }) => active.has(id))
     .map((step) => (step.phase === 'PLANNED' ? (active.get(step.id) ?? step) : step));
   const { running = [], blocked } = Object.groupBy([...working, ...backingOff], (step) =>
-    isBlockedRollback(step, now) ? 'blocked' : 'running',
+    isBlockedRollback(step, now, execution.resumedAt) ? 'blocked' : 'running',
   );
   const selected = selectSteps(handlers, { ready, running, all: steps, limits }, blocked);
   for (const step of selected) startStep(execution, step);

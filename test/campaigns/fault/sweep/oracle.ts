@@ -72,8 +72,6 @@ export interface Consequence extends Partial<Pick<Operation, 'images' | 'setting
   readonly isOriginalGone?: boolean;
   /** Whether a VM has the original's VMID and name. A note is then enough to report its orphans. */
   readonly isBeingRebuilt?: boolean;
-  /** The node to which the original has moved. An intact replica may stay there, since only people remove such replicas. */
-  readonly spareNode?: string;
   /** Set if someone has changed a class's base template. `nodes` then lists only those of the students. */
   readonly isBaseOptional?: boolean;
 }
@@ -193,14 +191,9 @@ export class Oracle {
     );
     const isOrphan = ({ template, vmid }: Guest) =>
       template && orphanWarnings.some(({ message }) => message.includes(String(vmid)));
-    const isSpare = (guest: Guest) =>
-      guest.template && guest.node === this.#consequence.spareNode && !this.#findDefect(state, guest);
     const unused = listGuests(state).filter(
       (guest) =>
-        !offered.some((other) => isSame(guest, other)) &&
-        !this.#isSomeoneElses(guest) &&
-        !isOrphan(guest) &&
-        !isSpare(guest),
+        !offered.some((other) => isSame(guest, other)) && !this.#isSomeoneElses(guest) && !isOrphan(guest),
     );
     const replaced = unused.filter((guest) => this.#existedBefore(guest));
     const unserved = this.#listUnserved(state, offered);

@@ -180,7 +180,7 @@ function planAction(action: Action, scene: Scene): { steps: ControlStepInput[]; 
     case 'move-source':
       return {
         steps: [{ do: 'move-guest', ...address, node: otherNode }],
-        consequence: { nodes: operation.nodesAfterMove, spareNode: otherNode },
+        consequence: { nodes: operation.nodesAfterMove },
       };
     default:
       return {
