@@ -107,11 +107,15 @@ test.each([
     });
     const server = environment.boot({ policy: { mode: 'ON_DEMAND' } });
     await environment.settle(server);
+    const { generation } = await environment.store.prisma.template.findFirstOrThrow({
+      where: { vmid: 9000 },
+    });
     const token = createToken(environment.random);
     const step = {
       kind: 'CLASS_STUDENT',
       token,
       sourceVmid: 9000,
+      sourceGeneration: generation ?? undefined,
       sourceNode: 'pve1',
       targetNode: 'pve1',
       method: 'LINKED_CLONE',

@@ -27,11 +27,13 @@ async function deploy(
   sourceVmid: number,
   { twice = false } = {},
 ): Promise<RunRow> {
+  const { generation } = await lab.store.prisma.template.findFirstOrThrow({ where: { vmid: sourceVmid } });
   const tokens = [createToken(lab.random), createToken(lab.random)];
   const steps = tokens.slice(0, twice ? 2 : 1).map((token, index) => ({
     kind: 'CLASS_STUDENT' as const,
     token,
     sourceVmid,
+    sourceGeneration: generation ?? undefined,
     sourceNode: 'pve1',
     targetNode: 'pve1',
     method: 'FULL_CLONE',

@@ -3,7 +3,7 @@ import type { TemplateRow } from '../template-rows.ts';
 
 type DiskColumns = Pick<
   TemplateRow,
-  'sourceVmid' | 'node' | 'machineId' | 'integrity' | 'diskBytes' | 'diskCreatedAt'
+  'sourceVmid' | 'node' | 'generation' | 'machineId' | 'integrity' | 'diskBytes' | 'diskCreatedAt'
 >;
 
 /**
@@ -19,12 +19,13 @@ export function hasNewDisk(
   row: DiskColumns,
 ): boolean {
   if (row.sourceVmid !== null || details === undefined) return false;
-  const { machineId, diskCreatedAt, diskBytes, missingDisks } = details;
+  const { generation, machineId, diskCreatedAt, diskBytes, missingDisks } = details;
   // A migration recreates the volumes. Without a machine ID, it cannot be told from a rebuild on another node.
   if (row.node !== node && machineId !== undefined) return false;
   if (row.diskCreatedAt !== null && diskCreatedAt !== undefined)
     return row.diskCreatedAt.getTime() !== diskCreatedAt;
   // ZFS reports no time, so there a disk counts as new if a scan has seen the template without it.
-  const hasGrown = row.diskBytes !== null && diskBytes > row.diskBytes;
+  // The generation must have changed too, because Proxmox rewrites the size of an EFI disk.
+  const hasGrown = generation !== row.generation && row.diskBytes !== null && diskBytes > row.diskBytes;
   return hasGrown || (row.integrity === 'DISK_MISSING' && diskBytes > 0 && missingDisks?.length === 0);
 }

@@ -28,7 +28,8 @@ test.each<[string, Partial<TemplateRow>, Partial<TemplateDetails>, boolean]>([
     { missingDisks: [], diskCreatedAt: 1000 },
     false,
   ],
-  ['one of several disks that is attached again', { diskBytes: 1n }, {}, true],
+  ['one of several disks that is attached again', { diskBytes: 1n, generation: 'earlier' }, {}, true],
+  ['an EFI disk whose size was rewritten', { diskBytes: 1n, generation: details?.generation }, {}, false],
 ])('%s', (_name, columns, change, expected) => {
   const row = templateRow({ diskBytes: BigInt(details?.diskBytes ?? 0), ...columns });
   expect(hasNewDisk({ node, details: details && { ...details, ...change } }, row)).toBe(expected);
