@@ -32,6 +32,7 @@ import {
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
+import type { TaskResult } from '../../../proxmox/tasks/polling.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import { createAliasAvoider } from '../../placements/index.ts';
 import { getClient, type LinkContext } from '../context.ts';
@@ -276,9 +277,14 @@ async function discardTransfer(
   if (ownership !== 'OURS' || inspection.state !== 'present') return removeSourceClone(context, step);
   const deletion = { guest: inspection, stop: false, halfMade: true };
   const deleting = await beginDeletion(target.context, { ...target.step, upid: null }, deletion);
-  // The next call of this phase looks for the step's task in the source cluster.
-  const next = await context.journal.writeStep(step, { upid: null });
-  const result = deleting.upid === null ? undefined : await awaitTask(target.context, next, deleting.upid);
+  let result: TaskResult | undefined;
+  let next: StepRow;
+  try {
+    if (deleting.upid !== null) result = await awaitTask(target.context, deleting, deleting.upid);
+  } finally {
+    // The UPID shows what the run waits for, but the next call of this phase would look for it in the source cluster.
+    next = await context.journal.writeStep(step, { upid: null });
+  }
   if ((await inspectTransferTarget(target)).ownership !== 'OURS') return next;
   throw new StepFailure('retry', { code: 'NO_EFFECT', message: describeSurvival(target.vmid, result) });
 }

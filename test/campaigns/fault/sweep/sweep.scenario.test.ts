@@ -59,3 +59,22 @@ test('a copy that a scan has recorded is no longer offered after its rollback', 
   const fault = { point, kind: 'throw', isLasting: true } as const;
   expect(await executeCase({ operation: 'replica-shared', fault })).toEqual({ findings: {}, remedies: [] });
 });
+
+test('a transfer says that it waits for a hung deletion in the target cluster', async () => {
+  const conversion = {
+    phase: 'TRANSFER.CONVERTING',
+    request: 'POST /nodes/edge1/qemu/{vmid}/template',
+    task: { type: 'qmtemplate', ms: 40 },
+  };
+  const deletion = {
+    phase: 'TRANSFER.ROLLING_BACK',
+    request: 'DELETE /nodes/edge1/qemu/{vmid}',
+    task: { type: 'qmdestroy', ms: 200 },
+  };
+  const { findings } = await executeCase({
+    operation: 'link',
+    provocation: { point: conversion, kind: 'task-midway', isLasting: true },
+    fault: { point: deletion, kind: 'task-hangs', isLasting: false },
+  });
+  expect(findings).toEqual({});
+});
