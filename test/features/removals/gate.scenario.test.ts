@@ -53,6 +53,7 @@ test.each([
   ['stays for the grace period', { removeOriginals: true }, ['LAST_COPY']],
 ])('the link copy of a retired version whose original was deleted %s', async (_name, rules, reasons) => {
   const scenario = await open('link', { links: [labToEdge], families: keepOne(rules) });
+  scenario.configure({ trust });
   await scenario.runTwice();
   await scenario.delete(9000);
   await scenario.release();
