@@ -172,7 +172,8 @@ test.each<[string, number, Timeline, Partial<StartConditions>, string[]]>([
 
   ['quiet hours hold work back', 610, () => copy, quietForTenMinutes, ['600 CHANGE']],
   ['a pause holds everything back', 2000, () => copy, withPolicy({ paused: true }), []],
-])('%s', (_name, seconds, findWork, conditions, expected) => {
+])('%s', (_name, ...row) => {
+  const [seconds, findWork, conditions, expected] = row;
   expect(listRuns(seconds, findWork, conditions)).toEqual(expected);
 });
 
