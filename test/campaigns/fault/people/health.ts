@@ -15,9 +15,10 @@ import {
 } from './view.ts';
 import { describeGuest, firstVmids, type Guest } from './world.ts';
 
-/** Returns whether a problem only says that a copy waits for the next run. */
+/** Returns whether a problem only says that a copy or an update waits for the next run. */
 export function isWaiting({ kind, code, severity, subject }: Problem): boolean {
-  return severity === 'INFO' && subject !== 'removals' && (kind === 'PENDING' || code.startsWith('ALIAS_'));
+  const isAboutWork = kind === 'PENDING' || kind === 'DRIFTED' || code.startsWith('ALIAS_');
+  return severity === 'INFO' && subject !== 'removals' && isAboutWork;
 }
 
 /** Lists the required lookups that fail although no problem concerns them. */
