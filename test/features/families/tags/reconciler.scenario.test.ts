@@ -322,23 +322,27 @@ describe('the channel tag reconciler', () => {
     });
   });
 
-  it('repairs the tags on its next pass after a crash', async () => {
-    await promote('9000');
-    await reconcile();
-    let isKilled = true;
-    // Every third crash point is enough because the sequence repeats for each guest.
-    for (let point = 1; isKilled; point += 3) {
-      const version = point % 2 === 1 ? '9001' : '9000';
-      await promote(version);
-      const killed = environment.boot({ killAt: { point } });
-      await reconcile({ by: killed, scan: false });
-      isKilled = killed.lifetime.killed;
+  // Every third crash point is enough because the sequence repeats for each guest. The three tests share these points.
+  it.each([1, 4, 7])(
+    'repairs the tags after a crash at point %i and at every ninth after it',
+    async (first) => {
+      const pickVersion = (point: number) => (point % 2 === 1 ? '9001' : '9000');
+      await promote(pickVersion(first - 1));
       await reconcile();
-      const tagged = Object.entries(await readTags()).filter(([, tags]) => tags.includes('channel-stable'));
-      const places = ['pve1', 'pve2', 'pve3'].map((node) => `${version} on ${node}`);
-      expect(tagged.map(([place]) => place).toSorted()).toEqual(places);
-    }
-  });
+      let isKilled = true;
+      for (let point = first; isKilled; point += 9) {
+        const version = pickVersion(point);
+        await promote(version);
+        const killed = environment.boot({ killAt: { point } });
+        await reconcile({ by: killed, scan: false });
+        isKilled = killed.lifetime.killed;
+        await reconcile();
+        const tagged = Object.entries(await readTags()).filter(([, tags]) => tags.includes('channel-stable'));
+        const places = ['pve1', 'pve2', 'pve3'].map((node) => `${version} on ${node}`);
+        expect(tagged.map(([place]) => place).toSorted()).toEqual(places);
+      }
+    },
+  );
 
   it('writes no tags if another server took over while this server was suspended', async () => {
     await promote('9000');
