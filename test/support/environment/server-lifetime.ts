@@ -64,10 +64,18 @@ export class ServerLifetime {
   }
 
   watchStore(store: Store): Store {
-    return watchStore(store, {
+    const watched = watchStore(store, {
       run: (name, operation, inside) =>
         inside ? this.#runInside(name, operation) : this.#run(name, operation),
     });
+    // SQLite answers before the clock can advance.
+    if (store.provider === 'sqlite') return watched;
+    // Reading the change feed bypasses `prisma`. It is no checkpoint, but the clock must wait for it.
+    const changes: Store['changes'] = {
+      findEnd: (previous) => this.#track(store.changes.findEnd(previous)),
+      read: (range) => this.#track(store.changes.read(range)),
+    };
+    return { ...watched, changes };
   }
 
   watchTransport(transport: Transport): Transport {
@@ -107,6 +115,18 @@ export class ServerLifetime {
       this.#operations.delete(running);
       this.pending -= 1;
       await this.pass(`after ${name}`);
+    }
+  }
+
+  /** Counts a read as in progress. `passed` stays the same, so kill points are the same on both databases. */
+  async #track<Result>(running: Promise<Result>): Promise<Result> {
+    this.pending += 1;
+    this.#operations.add(running);
+    try {
+      return await running;
+    } finally {
+      this.#operations.delete(running);
+      this.pending -= 1;
     }
   }
 
