@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:tls';
-import { generate } from 'selfsigned';
+import * as x509 from '@peculiar/x509';
+import { exportPrivateKey, issueCertificate } from '../../src/simulator/http/certificates.ts';
 
 /** Generates a self-signed certificate in PEM format. */
 export async function createPem(): Promise<string> {
@@ -8,10 +9,17 @@ export async function createPem(): Promise<string> {
   return cert;
 }
 
-/** Generates a self-signed certificate and its private key in PEM format. */
-export async function createKeyPair(): Promise<{ cert: string; key: string }> {
-  const { cert, private: key } = await generate([{ name: 'commonName', value: 'Test' }], { keyType: 'ec' });
-  return { cert, key };
+/**
+ * Generates a self-signed certificate and its private key in PEM format.
+ *
+ * @param names - The addresses and host names for which the certificate is valid.
+ */
+export async function createKeyPair(
+  names: readonly x509.JsonGeneralName[] = [],
+): Promise<{ cert: string; key: string }> {
+  const extensions = names.length > 0 ? [new x509.SubjectAlternativeNameExtension([...names])] : [];
+  const { certificate, keys } = await issueCertificate({ name: 'CN=Test', days: 365, extensions });
+  return { cert: certificate, key: exportPrivateKey(keys) };
 }
 
 /** Returns the SHA-256 fingerprint of a local server's certificate. */

@@ -50,12 +50,17 @@ export async function createNodeCertificate(
   ];
   const name = `CN=${node.name}.localdomain`;
   const { certificate, keys } = await issueCertificate({ name, days: 730, extensions }, authority);
-  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
+  const key = exportPrivateKey(keys);
   return { certificate, key, fingerprint: new X509Certificate(certificate).fingerprint256 };
 }
 
+/** Returns the private key of a key pair in PEM format. */
+export function exportPrivateKey({ privateKey }: CryptoKeyPair): string {
+  return KeyObject.from(privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
+}
+
 /** Generates a key pair and its certificate, which is self-signed if there is no authority. */
-async function issueCertificate(
+export async function issueCertificate(
   { name, days, extensions }: { name: string; days: number; extensions: readonly x509.Extension[] },
   authority?: Authority,
 ): Promise<{ certificate: string; keys: CryptoKeyPair }> {

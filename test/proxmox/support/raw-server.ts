@@ -1,7 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import { setImmediate } from 'node:timers/promises';
-import { generate } from 'selfsigned';
 import { systemClock, type Clock } from '../../../src/lib/clock.ts';
 import {
   createProxmoxClient,
@@ -10,6 +9,7 @@ import {
 } from '../../../src/proxmox/client.ts';
 import type { ProxmoxConnection } from '../../../src/proxmox/http/connection.ts';
 import { fetchServerCertificate } from '../../../src/proxmox/http/tls.ts';
+import { createKeyPair } from '../../support/certificates.ts';
 
 export interface ReceivedRequest {
   method: string;
@@ -40,7 +40,7 @@ export const secrets = {
 
 /** Starts an HTTPS server on 127.0.0.1 with a self-signed certificate. */
 export async function startRawServer(respond: Responder): Promise<RawServer> {
-  const { private: key, cert } = await createCertificate();
+  const { key, cert } = await createKeyPair([{ type: 'ip', value: '127.0.0.1' }]);
   const seen: ReceivedRequest[] = [];
   let connections = 0;
   const server = createServer({ key, cert }, (request, response) => void serve(request, response));
@@ -115,13 +115,5 @@ function closeServer(server: Server): Promise<void> {
   server.closeAllConnections();
   return new Promise((resolve) => {
     server.close(() => resolve());
-  });
-}
-
-function createCertificate() {
-  const altNames = [{ type: 7 as const, ip: '127.0.0.1' }];
-  return generate([{ name: 'commonName', value: 'Raw server' }], {
-    keyType: 'ec',
-    extensions: [{ name: 'subjectAltName', altNames }],
   });
 }

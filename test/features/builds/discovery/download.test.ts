@@ -4,7 +4,6 @@ import { createServer as createTlsServer } from 'node:https';
 import { connect } from 'node:net';
 import { pipeline } from 'node:stream';
 import { getCACertificates, setDefaultCACertificates } from 'node:tls';
-import { generate } from 'selfsigned';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { createDownloader, maxFileBytes } from '../../../../src/features/builds/discovery/download.ts';
@@ -12,19 +11,10 @@ import { createKeyPair } from '../../../support/certificates.ts';
 
 const download = createDownloader();
 const unreachable = { code: 'MIRROR_UNREACHABLE' };
-const { cert, private: key } = await generate([{ name: 'commonName', value: 'Mirror' }], {
-  keyType: 'ec',
-  algorithm: 'sha256',
-  extensions: [
-    {
-      name: 'subjectAltName',
-      altNames: [
-        { type: 7, ip: '127.0.0.1' },
-        { type: 2, value: 'mirror.test' },
-      ],
-    },
-  ],
-});
+const { cert, key } = await createKeyPair([
+  { type: 'ip', value: '127.0.0.1' },
+  { type: 'dns', value: 'mirror.test' },
+]);
 
 const authorities = getCACertificates();
 beforeAll(() => setDefaultCACertificates([cert]));
