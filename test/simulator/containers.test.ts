@@ -117,3 +117,44 @@ describe('the container API', () => {
     expect([await precheck('8.4.21'), await precheck('9.2.11')]).toEqual([501, 200]);
   });
 });
+
+describe('creating a container', () => {
+  const body = {
+    vmid: '300',
+    ostemplate: 'files:vztmpl/empty.tar.gz',
+    hostname: 'blank',
+    rootfs: 'local:0.125',
+    net0: 'name=eth0,bridge=vmbr0',
+  };
+
+  async function createLabWithArchive(): Promise<Lab> {
+    const lab = createLab();
+    await lab.control({ do: 'set-storage', storage: { id: 'files', type: 'dir', content: ['vztmpl'] } });
+    const archive = { name: 'vztmpl/empty.tar.gz', content: 'vztmpl', format: 'tgz', size: 200 };
+    await lab.control({ do: 'add-volume', volume: { storage: 'files', node: 'pve1', ...archive } });
+    return lab;
+  }
+
+  test('allocates its root file system, and generates a MAC address', async () => {
+    const lab = await createLabWithArchive();
+    expect((await lab.run('POST', '/nodes/pve1/lxc', { body })).exit).toBe('OK');
+    expect(lab.guest(300)).toMatchObject({ type: 'lxc', name: 'blank', lock: undefined });
+    expect(lab.guest(300)?.config).toMatchObject({
+      rootfs: 'local:vm-300-disk-0,size=128M',
+      net0: expect.stringContaining('hwaddr='),
+    });
+  });
+
+  test('leaves nothing if the node lacks the archive', async () => {
+    const lab = await createLabWithArchive();
+    const before = lab.volumes();
+    expect((await lab.run('POST', '/nodes/pve2/lxc', { body })).exit).not.toBe('OK');
+    expect(lab.guest(300)).toBeUndefined();
+    expect(lab.volumes()).toEqual(before);
+  });
+
+  test('refuses a VMID that is taken', async () => {
+    const lab = await createLabWithArchive();
+    expect((await lab.call('POST', '/nodes/pve2/lxc', { body: { ...body, vmid: '200' } })).status).toBe(500);
+  });
+});

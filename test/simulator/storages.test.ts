@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
 import { Lab, createCluster } from './support.ts';
 
 const gibi = 1024 ** 3;
@@ -247,4 +248,41 @@ test('the content types of a storage can be replaced', async () => {
   const lab = createLab('dir');
   await lab.call('PUT', '/storage/second', { body: { content: 'iso' } });
   expect((await lab.call('GET', '/storage/second')).data).toMatchObject({ type: 'dir', content: 'iso' });
+});
+
+describe('changing a storage', () => {
+  const update = (lab: Lab, body: Record<string, string>) => lab.call('PUT', '/storage/first', { body });
+  const read = async (lab: Lab) => (await lab.call('GET', '/storage/first')).data;
+
+  test('disables it, restricts its nodes, and undoes both', async () => {
+    const lab = createLab('lvmthin');
+    await update(lab, { disable: '1', nodes: 'pve2' });
+    expect(await read(lab)).toMatchObject({ disable: 1, nodes: 'pve2' });
+    await update(lab, { disable: '0' });
+    expect((await lab.call('GET', '/nodes/pve1/storage/first/status')).data).toMatchObject({ enabled: 0 });
+    expect((await lab.call('GET', '/nodes/pve2/storage/first/status')).data).toMatchObject({ enabled: 1 });
+    await update(lab, { disable: '1' });
+    await update(lab, { delete: 'disable,nodes' });
+    expect(await read(lab)).not.toHaveProperty('disable');
+    expect(await read(lab)).not.toHaveProperty('nodes');
+  });
+
+  test('sets and deletes the preallocation of file storage', async () => {
+    const lab = createLab('dir');
+    await update(lab, { preallocation: 'off' });
+    expect(await read(lab)).toMatchObject({ preallocation: 'off' });
+    await update(lab, { delete: 'preallocation' });
+    expect(await read(lab)).not.toHaveProperty('preallocation');
+  });
+
+  test.each<Record<string, string>>([
+    { preallocation: 'off' },
+    { delete: 'unknown' },
+    { disable: '1', delete: 'disable' },
+  ])('refuses %o on LVM-thin', async (body) => {
+    const lab = createLab('lvmthin');
+    const before = await read(lab);
+    expect((await update(lab, body)).status).toBe(500);
+    expect(await read(lab)).toHaveProperty('digest', z.object({ digest: z.string() }).parse(before).digest);
+  });
 });

@@ -110,7 +110,7 @@ const commands: readonly Command[] = [
     usage: ['set', '<storage>'],
     method: 'PUT',
     path: ([storage]) => `/storage/${storage}`,
-    options: ['content'],
+    options: ['content', 'preallocation'],
   },
 ];
 

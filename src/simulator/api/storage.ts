@@ -24,7 +24,7 @@ const emptyZvolBytes = 56 * 1024;
 export const storageHandlers: Handlers = {
   'GET /storage': listDefinitions,
   'POST /storage': createDirectoryStorage,
-  'PUT /storage/{storage}': setContent,
+  'PUT /storage/{storage}': updateStorage,
   'GET /storage/{storage}': ({ cluster, parameters }) =>
     describeDefinition(
       cluster,
@@ -59,9 +59,29 @@ function createDirectoryStorage({ cluster, parameters }: ApiCall): object {
   return { storage: id, type: 'dir' };
 }
 
-function setContent({ cluster, parameters }: ApiCall): object {
+/** The refusals follow `update` in pve-storage's `API2/Storage/Config.pm`. */
+function updateStorage({ cluster, parameters }: ApiCall): object {
   const storage = cluster.requireStorage(parameters.require('storage'));
-  cluster.setStorage({ ...storage, content: parameters.text('content')?.split(',') ?? storage.content });
+  const refuse = (reason: string) => serverError(`update storage failed: ${reason}`);
+  const hasFiles = findKind(storage.type).layout === 'file';
+  const preallocation = parameters.text('preallocation');
+  if (preallocation !== undefined && !hasFiles) throw refuse(`unexpected property 'preallocation'`);
+  const updated = {
+    ...storage,
+    content: parameters.has('content') ? parameters.list('content') : storage.content,
+    disabled: parameters.flag('disable') ?? storage.disabled,
+    nodes: parameters.has('nodes') ? parameters.list('nodes') : storage.nodes,
+    options: { ...storage.options, ...(preallocation !== undefined && { preallocation }) },
+  };
+  for (const option of parameters.list('delete')) {
+    if (parameters.has(option)) throw refuse(`cannot set and delete property '${option}' at the same time!`);
+    if (option === 'disable') updated.disabled = false;
+    else if (option === 'nodes') updated.nodes = undefined;
+    else if (option === 'preallocation' && hasFiles) delete updated.options.preallocation;
+    else throw refuse(`no such option '${option}'`);
+  }
+  // An empty list of nodes also lifts the restriction.
+  cluster.setStorage({ ...updated, nodes: updated.nodes?.length ? updated.nodes : undefined });
   return { storage: storage.id, type: storage.type };
 }
 

@@ -35,6 +35,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listTokens(),
     ...listRoles(),
     createVm(bundled),
+    createContainer(bundled),
     resizeDisk(bundled),
     define(
       'POST /nodes/{node}/qemu/{vmid}/status/reboot',
@@ -58,6 +59,10 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     define('PUT /storage/{storage}', needs('/storage', 'Datastore.Allocate'), {
       storage: volume.storage,
       content: text,
+      disable: flag,
+      nodes: text,
+      preallocation: { ...text, enum: ['off', 'metadata', 'falloc', 'full'] },
+      delete: text,
     }),
     define('GET /', all),
     define('GET /access/domains', { user: 'world' }),
@@ -179,6 +184,13 @@ function createVm(bundled: readonly SchemaEndpoint[]): object {
     },
     proxied,
   );
+}
+
+function createContainer(bundled: readonly SchemaEndpoint[]): object {
+  const config = bundled.find((endpoint) => endpoint.id === 'PUT /nodes/{node}/lxc/{vmid}/config');
+  const { delete: _delete, revert: _revert, digest: _digest, ...options } = config?.parameters ?? {};
+  const parameters = { ...options, node, vmid: vmid('body'), ostemplate: requiredText, rootfs: requiredText };
+  return define('POST /nodes/{node}/lxc', all, parameters, proxied);
 }
 
 function resizeDisk(bundled: readonly SchemaEndpoint[]): object {

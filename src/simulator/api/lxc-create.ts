@@ -1,0 +1,82 @@
+import { describeError } from '../../lib/hub-error.ts';
+import { parseDrive, parseVolumeId } from '../engine/drives.ts';
+import { createGuest, type Guest } from '../engine/guests.ts';
+import { describeVolume } from '../engine/volumes.ts';
+import { parameterError, permissionError, serverError, WorkerKilled } from '../errors.ts';
+import { removeGuest } from '../guests/destroy.ts';
+import { renewMac } from '../guests/identity.ts';
+import { requireBridges, requirePrivilege } from '../guests/privileges.ts';
+import { requireUsable } from '../storage/access.ts';
+import { allocateVolume } from '../storage/allocation.ts';
+import type { StorageCall } from '../storage/storage-lock.ts';
+import { formatSize } from '../world/schema.ts';
+import { type ApiCall, forkWorker } from './call.ts';
+
+interface Creation {
+  /** The volume ID of the archive that holds the container's files. */
+  readonly archive: string;
+  readonly storage: string;
+  /** The size of the root file system in bytes. */
+  readonly size: number;
+  readonly options: ReadonlyMap<string, string>;
+}
+
+const creationParameters = new Set(['node', 'vmid', 'ostemplate', 'rootfs']);
+
+/**
+ * Handles `POST /nodes/{node}/lxc` for a container with a new root file system and no further mount points. It follows
+ * `create_vm` in pve-container's `API2/LXC.pm`. No recording covers it.
+ */
+export function createContainer(call: ApiCall): Promise<string> {
+  const { cluster, identity, node, parameters } = call;
+  const vmid = parameters.requireInteger('vmid');
+  cluster.requireQuorum(node);
+  const taken = cluster.guests.get(vmid);
+  if (taken)
+    throw serverError(
+      `${taken.type === 'qemu' ? 'VM' : 'CT'} ${vmid} already exists on node '${taken.node}'`,
+    );
+  if (!cluster.permissions.has(identity, `/vms/${vmid}`, 'VM.Allocate')) throw permissionError();
+  const options = new Map(parameters.entries().filter(([key]) => !creationParameters.has(key)));
+  requireBridges(cluster, identity, options);
+  const creation = { ...readRootFileSystem(call), archive: parameters.require('ostemplate'), options };
+  const guest = createGuest({ vmid, type: 'lxc', node }, [['lock', 'create']]);
+  cluster.guests.add(guest);
+  return forkWorker(call, { type: 'vzcreate', id: vmid }, async (work) => {
+    try {
+      await extractArchive(work, guest, creation);
+    } catch (error) {
+      if (error instanceof WorkerKilled) throw error;
+      removeGuest(cluster, guest);
+      throw serverError(`unable to create CT ${vmid} - ${describeError(error)}`);
+    }
+  });
+}
+
+/** Parses and checks `rootfs`, which has the form `<storage>:<GiB>`. */
+function readRootFileSystem({ cluster, identity, node, parameters }: ApiCall) {
+  const id = parseVolumeId(parseDrive('rootfs', parameters.require('rootfs')).volume);
+  const gibibytes = Number(id?.name);
+  if (!id || !(gibibytes > 0)) throw parameterError({ rootfs: 'the simulator needs <storage>:<GiB>' });
+  if (!requireUsable(cluster, id.storage, node).content.includes('rootdir'))
+    throw parameterError({ storage: `storage '${id.storage}' does not support container directories` });
+  requirePrivilege(cluster, identity, `/storage/${id.storage}`, 'Datastore.AllocateSpace');
+  return { storage: id.storage, size: Math.floor(gibibytes * 1024) * 1024 ** 2 };
+}
+
+async function extractArchive(call: StorageCall, guest: Guest, creation: Creation): Promise<void> {
+  const { cluster, node } = call;
+  const { storage, size, options } = creation;
+  const archive = cluster.volumes.findById(creation.archive, node);
+  if (!archive) throw serverError(`volume '${creation.archive}' does not exist`);
+  const format = cluster.requireStorage(storage).type === 'zfspool' ? 'subvol' : 'raw';
+  const volume = await allocateVolume(call, { storage, vmid: guest.vmid, size, format });
+  volume.data = archive.size;
+  volume.image = archive.image;
+  const defaults = { arch: 'amd64', hostname: `CT${guest.vmid}`, memory: '512', swap: '512' };
+  const config = new Map(Object.entries(defaults));
+  for (const [key, value] of options)
+    config.set(key, /^net\d+$/.test(key) ? renewMac(cluster, 'lxc', value, true) : value);
+  config.set('rootfs', `${describeVolume(volume)},size=${formatSize(size)}`);
+  cluster.guests.replaceConfig(guest, config);
+}
