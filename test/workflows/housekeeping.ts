@@ -37,6 +37,7 @@ const deleteAndReuse: Workflow = {
 
 const bulkMigrate: Workflow = {
   title: 'empty a node with Bulk Migrate, and reboot it',
+  needsSimulatorFor: 'a power cut',
   async run(admin) {
     const [first, second, third = first] = admin.lab.nodes;
     await admin.make({ name: 'noble', node: second });
@@ -77,6 +78,7 @@ async function buildNightly(admin: Administrator, prefixes: readonly string[], k
 
 const nightlyOrphans: Workflow = {
   title: 'build one dated template each night, with orphans: remove',
+  needsSimulatorFor: 'ten simulated days',
   policy: { orphans: 'remove' },
   run: (admin) => buildNightly(admin, ['noble'], 0),
 };
@@ -85,6 +87,7 @@ const prefixes = ['alma', 'bookworm', 'noble', 'rocky', 'trixie'];
 
 const nightlyFamilies: Workflow = {
   title: 'build five dated templates each night, with families',
+  needsSimulatorFor: 'ten simulated days',
   hasTwoNodes: true,
   families: prefixes.map((name) => ({
     name,

@@ -85,18 +85,20 @@ const cloneReplica: Workflow = {
 const cloneCloudImage: Workflow = {
   title: 'clone a cloud image, customize and convert',
   hasCloudImage: true,
+  needsSimulatorFor: 'a cloud image',
   async run(admin) {
     const [first, second] = admin.lab.nodes;
     const old = await admin.make({ name, from: await admin.resolve('cloud', first) });
-    await admin.expectServed({ copyMs: 3 * minute });
+    await admin.expectServed({ extraMs: 3 * minute });
     await admin.delete(old);
     await admin.make({ name, from: await admin.resolve('cloud', second) });
-    await admin.expectServed({ copyMs: 3 * minute });
+    await admin.expectServed({ extraMs: 3 * minute });
   },
 };
 
 const replaceDisk: Workflow = {
   title: "replace the original's disk with one of the same size",
+  needsSimulatorFor: 'two simulated hours',
   async run(admin) {
     const template = await admin.make({ name });
     await admin.expectServed();

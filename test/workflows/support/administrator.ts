@@ -7,14 +7,20 @@ import {
   deleteGuest,
   migrateGuest,
 } from '../../../src/proxmox/endpoints/guest-tasks.ts';
-import { getTaskStatus, listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
+import { listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
 import type { GuestAddress, GuestKind } from '../../../src/proxmox/guests/address.ts';
+import { buildPath } from '../../../src/proxmox/http/call.ts';
+import { upidSchema } from '../../../src/proxmox/tasks/upid.ts';
+import { listOwnGuests, type Guest } from './diagnosis.ts';
 import type { Lab } from './lab.ts';
-import { Observer, type Guest, type Outcome, type Template } from './observer.ts';
+import { Observer, type Outcome, type Template } from './observer.ts';
+import { retryWhileLocked, runTask, type TaskContext } from './tasks.ts';
 
-const pollMs = 1000;
+/** 32 MiB. Proxmox takes the size of a new disk in GiB. */
+const diskGib = 1 / 32;
 
 interface NewTemplate {
+  /** The name without the lab's prefix. */
   readonly name: string;
   /** Defaults to a VMID that the workflow has not used yet. */
   readonly vmid?: number;
@@ -32,46 +38,52 @@ export class Administrator {
   readonly lab: Lab;
   readonly #kind: GuestKind;
   readonly #observer: Observer;
+  readonly #tasks: TaskContext;
   #usedVmids = 0;
-  #usedLabels = 0;
 
   /** @param replicaSuffix - What the policy's `namePattern` appends to the name of an original. */
   constructor(lab: Lab, { kind, replicaSuffix }: { kind: GuestKind; replicaSuffix: string }) {
     this.lab = lab;
     this.#kind = kind;
     this.#observer = new Observer(lab, replicaSuffix);
+    this.#tasks = { client: lab.client, now: () => lab.now(), sleep: (ms) => this.wait(ms) };
   }
 
   /** Creates or clones a guest, writes a label to its disk, and converts it. */
-  async make({ name, from, tags, installMs = 0, ...chosen }: NewTemplate): Promise<Template> {
-    const { client, nodes, storage, firstVmid, blankContainer } = this.lab;
-    const { vmid = firstVmid + this.#usedVmids++ } = chosen;
-    const label = this.#createLabel();
-    const source = from ?? (this.#kind === 'lxc' ? blankContainer : undefined);
-    const guest = { kind: this.#kind, node: source?.node ?? chosen.node ?? nodes[0], vmid };
-    const set = { name, memory: 512, scsi0: `${storage}:1`, net0: 'virtio,bridge=vmbr0' };
-    await this.#finish(
-      source
-        ? cloneGuest(client, source, { newid: vmid, name, full: true })
-        : createVm(client, guest, { set }),
+  async make({ from, tags, installMs = 0, ...chosen }: NewTemplate): Promise<Template> {
+    const { client, nodes, namePrefix } = this.lab;
+    const { vmid = this.#takeVmid() } = chosen;
+    const name = namePrefix + chosen.name;
+    const label = this.#observer.createLabel();
+    const guest = { kind: this.#kind, node: from?.node ?? chosen.node ?? nodes[0], vmid };
+    await this.#run(() =>
+      from ? cloneGuest(client, from, { newid: vmid, name, full: true }) : this.#create(guest, name),
     );
-    if (tags !== undefined) await updateGuestConfig(client, guest, { set: { tags } });
+    if (tags !== undefined) await this.edit(guest, { tags });
     await this.lab.writeLabel(guest, label);
     await this.wait(installMs);
-    await convertToTemplate(client, guest);
-    while (
-      (await listNodeTasks(client, guest.node, { source: 'active', vmid })).some(({ running }) => running)
-    )
-      await this.wait(pollMs);
+    await this.#run(() => this.#convert(guest));
     return this.#observer.add({ ...guest, name, label });
+  }
+
+  /** Makes a linked clone of a template, reads its label, and deletes it again. */
+  async readThroughLinkedClone(template: GuestAddress): Promise<string> {
+    const { client, namePrefix } = this.lab;
+    const clone = { ...template, vmid: this.#takeVmid() };
+    const parameters = { newid: clone.vmid, name: `${namePrefix}clone`, full: false };
+    await this.#run(() => cloneGuest(client, template, parameters));
+    const label = await this.lab.readLabel(clone);
+    await this.#run(() => deleteGuest(client, clone));
+    return label;
   }
 
   async delete(template: Template): Promise<void> {
     this.#observer.remove(template);
-    await this.#observer.excuse(template, () => this.#finish(deleteGuest(this.lab.client, template)));
+    await this.#observer.excuse(template, () => this.#run(() => deleteGuest(this.lab.client, template)));
   }
 
-  async rename(template: Template, name: string): Promise<Template> {
+  async rename(template: Template, newName: string): Promise<Template> {
+    const name = this.lab.namePrefix + newName;
     this.#observer.remove(template);
     this.abandon(template.name);
     await this.edit(template, { [template.kind === 'lxc' ? 'hostname' : 'name']: name });
@@ -82,7 +94,7 @@ export class Administrator {
   async migrate<Moved extends GuestAddress>(guest: Moved, node: string): Promise<Moved> {
     this.#observer.move(guest, node);
     await this.#observer.excuse(guest, () =>
-      this.#finish(migrateGuest(this.lab.client, guest, { target: node })),
+      this.#run(() => migrateGuest(this.lab.client, guest, { target: node })),
     );
     return { ...guest, node };
   }
@@ -91,14 +103,14 @@ export class Administrator {
   async replaceDisk(template: Template): Promise<Template> {
     await this.edit(template, {}, ['scsi0']);
     await this.edit(template, {}, ['unused0']);
-    await this.edit(template, { scsi0: `${this.lab.storage}:1` });
-    const label = this.#createLabel();
+    await this.edit(template, { scsi0: `${this.lab.storage}:${diskGib}` });
+    const label = this.#observer.createLabel();
     await this.lab.writeLabel(template, label);
     return this.#observer.add({ ...template, label });
   }
 
   edit(guest: GuestAddress, set: Record<string, string>, remove: readonly string[] = []): Promise<void> {
-    return updateGuestConfig(this.lab.client, guest, { set, remove });
+    return retryWhileLocked(this.#tasks, () => updateGuestConfig(this.lab.client, guest, { set, remove }));
   }
 
   /** Says that the nodes no longer need a name. */
@@ -108,12 +120,14 @@ export class Administrator {
 
   /** Lists the guests on a node that this workflow has made or caused. */
   listGuests(node: string): Promise<Guest[]> {
-    return this.#observer.listGuests(node);
+    return listOwnGuests(this.lab, [node]);
   }
 
   /** Returns the template that Template Hub's API offers on a node. */
-  resolve(name: string, node: string): Promise<GuestAddress> {
-    return this.#observer.resolve(name, node).then((vmid = 0) => ({ kind: this.#kind, node, vmid }));
+  async resolve(name: string, node: string): Promise<GuestAddress> {
+    const vmid = await this.#observer.resolve(this.lab.namePrefix + name, node);
+    if (vmid === undefined) throw new Error(`The lookup of ${name} on ${node} returns nothing`);
+    return { kind: this.#kind, node, vmid };
   }
 
   /** Lets time pass. Fails if a node loses a name meanwhile. */
@@ -126,21 +140,55 @@ export class Administrator {
     return this.#observer.expectServed(outcome);
   }
 
+  /** See `Observer.waitUntil`. */
+  waitUntil(...request: Parameters<Observer['waitUntil']>): Promise<void> {
+    return this.#observer.waitUntil(...request);
+  }
+
   listWarnings(): Promise<string[]> {
     return this.#observer.listWarnings();
   }
 
-  #createLabel(): string {
-    return `label-${(this.#usedLabels += 1)}`;
+  #takeVmid(): number {
+    return this.lab.firstVmid + this.#usedVmids++;
   }
 
-  async #finish(started: Promise<string>): Promise<void> {
-    const upid = await started;
-    for (;;) {
-      const { running, exitStatus } = await getTaskStatus(this.lab.client, upid);
-      if (exitStatus === 'OK') return;
-      if (!running) throw new Error(`Task ${upid} failed: ${exitStatus}`);
-      await this.wait(pollMs);
-    }
+  #run(start: () => Promise<string>): Promise<void> {
+    return runTask(this.#tasks, start);
+  }
+
+  /** Starts creating a guest with a blank disk, and returns the UPID. */
+  #create(guest: GuestAddress, name: string): Promise<string> {
+    const { client, storage, bridge, containerArchive } = this.lab;
+    const disk = `${storage}:${diskGib}`;
+    if (guest.kind === 'qemu')
+      return createVm(client, guest, {
+        set: { name, memory: 512, scsi0: disk, net0: `virtio,bridge=${bridge}` },
+      });
+    const parameters = {
+      vmid: guest.vmid,
+      hostname: name,
+      ostemplate: containerArchive,
+      // The archive holds no operating system that Proxmox could detect and set up.
+      ostype: 'unmanaged',
+      arch: 'amd64',
+      unprivileged: true,
+      rootfs: disk,
+      net0: `name=eth0,bridge=${bridge}`,
+    };
+    const path = buildPath('nodes', guest.node, 'lxc');
+    return client.call({ method: 'POST', path, parameters, schema: upidSchema });
+  }
+
+  /** Starts a conversion and returns its UPID. For a container, Proxmox shows it only in the task list. */
+  async #convert(guest: GuestAddress): Promise<string> {
+    const { client } = this.lab;
+    const upid = await convertToTemplate(client, guest);
+    if (upid !== null) return upid;
+    const filter = { source: 'all', vmid: guest.vmid, typefilter: 'vztemplate' } as const;
+    const tasks = await listNodeTasks(client, guest.node, filter);
+    const newest = tasks.toSorted((left, right) => left.startTime - right.startTime).at(-1);
+    if (!newest) throw new Error(`${guest.node} lists no task for the conversion of ${guest.vmid}`);
+    return newest.upid;
   }
 }

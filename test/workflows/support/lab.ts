@@ -3,43 +3,70 @@ import type { z } from 'zod';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 
+/** The cluster's ID in the server's clusters file. */
+export const clusterId = 'lab';
+
+/** A label stands for the content of a guest's first disk, so every copy of the guest has it too. */
+export interface Labels {
+  writeLabel(guest: GuestAddress, label: string): Promise<void>;
+  /** Returns an empty string if the disk has no label. Throws if it cannot be read. */
+  readLabel(guest: GuestAddress): Promise<string>;
+}
+
 /** A cluster and a server with default intervals. */
-export interface Lab {
+export interface Lab extends Labels {
   /** An administrator's client. */
   readonly client: ProxmoxClient;
   /** At least three nodes, unless the workflow asks for two. */
   readonly nodes: readonly [string, string, ...string[]];
-  /** A local storage that each of the nodes has. */
+  /** A storage and a bridge that each of the nodes has. */
   readonly storage: string;
-  /** The first of the VMIDs that a workflow may use. */
+  readonly bridge: string;
+  /** The first of the `vmidsPerWorkflow` VMIDs that a workflow may use. Those that need simulated days use more. */
   readonly firstVmid: number;
-  /** A container on the first node, from which new containers are cloned. Only workflows with containers need it. */
-  readonly blankContainer?: GuestAddress;
+  /** The start of each guest's name, which keeps workflows apart that share a cluster. */
+  readonly namePrefix: string;
+  /** The volume ID of an archive on the first node, from which containers are created. */
+  readonly containerArchive?: string;
+  /** How much longer than in the simulator a workflow waits for a condition, in milliseconds. */
+  readonly slackMs: number;
   /** Returns whether the workflow has made or caused a guest. A cluster may have others. */
   isOwnGuest(guest: { vmid: number; name: string }): boolean;
   /** The same for a problem that Template Hub reports. */
-  isOwnProblem(problem: { message: string }): boolean;
+  isOwnProblem(problem: { vmid: number | null; message: string }): boolean;
   /** Executes a GraphQL operation whose only field has the alias `result`. */
   query<Result>(source: string, shape: z.ZodType<Result>): Promise<Result>;
+  /** Requests a path of the REST API. Throws unless the status is 200. */
+  get<Result>(path: string, shape: z.ZodType<Result>): Promise<Result>;
+  /** Shuts the server down in order. */
+  stopServer(): Promise<void>;
+  /** Ends the server like SIGKILL. */
+  killServer(): Promise<void>;
+  startServer(): Promise<void>;
   /** Returns the time in epoch milliseconds. */
   now(): number;
   sleep(ms: number): Promise<void>;
-  /** Lets a long time pass, in which nobody does anything. */
+  /** Lets a long time pass, in which nobody does anything. Only the simulator can. */
   skip(ms: number): Promise<void>;
-  /** Writes a label to a guest's first disk. It stands for the disk's content, so every copy has it too. */
-  writeLabel(guest: GuestAddress, label: string): Promise<void>;
-  readLabel(guest: GuestAddress): Promise<string | undefined>;
-  /** Turns a node off, and on again. */
+  /** Turns a node off, and on again. Only the simulator can. */
   reboot(node: string): Promise<void>;
 }
+
+/** How many guests the people in a workflow may create. */
+export const vmidsPerWorkflow = 8;
 
 /** The settings that a workflow needs. */
 export interface LabSettings {
   /** The cluster's `replication` entry in the clusters file. */
-  readonly policy?: object;
+  readonly policy?: {
+    readonly templates?: { readonly exclude: object };
+    readonly [setting: string]: unknown;
+  };
   readonly families?: readonly object[];
   /** Whether two nodes are enough, which halves the number of copies. */
   readonly hasTwoNodes?: boolean;
   /** Whether Template Hub builds a cloud image with the alias `cloud` before the workflow begins. */
   readonly hasCloudImage?: boolean;
 }
+
+export type OpenLab = (settings: LabSettings) => Promise<Lab & { close(): Promise<void> }>;

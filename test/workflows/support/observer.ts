@@ -1,7 +1,8 @@
 /** Checks what users get. It knows the templates that people have made, and none of Template Hub's rules. */
 import { z } from 'zod';
-import { listGuests } from '../../../src/proxmox/endpoints/guests.ts';
+import { describeError } from '../../../src/lib/hub-error.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
+import { listOwnGuests, listProblems, type Guest } from './diagnosis.ts';
 import type { Lab } from './lab.ts';
 
 /** An original, and the label on its disk. */
@@ -10,27 +11,23 @@ export interface Template extends GuestAddress {
   readonly label: string;
 }
 
-export interface Guest extends GuestAddress {
-  readonly name: string;
-  readonly template: boolean;
-}
-
 /** What may remain besides the originals and their replicas. */
 export interface Outcome {
   /** The deleted originals whose replicas must stay. */
   readonly kept?: readonly Template[];
   /** The codes of the warnings. */
   readonly warnings?: readonly string[];
-  /** How long the copies of a large disk take, in milliseconds. Those of a blank one take seconds. */
-  readonly copyMs?: number;
+  /** Further time in milliseconds, for the copies of a large disk or for the lease of a killed server to expire. */
+  readonly extraMs?: number;
 }
 
 const pollMs = 5000;
+/** Reading a real disk takes a command on its node, so labels are read less often than guests are listed. */
+const labelPollMs = 20_000;
 /** Two minutes until a copy has arrived, and one more for removing what it replaces. */
 const deadlineMs = 3 * 60_000;
 
 const vmidShape = z.object({ vmid: z.int().nullable() }).nullable();
-const problemsShape = z.array(z.object({ code: z.string(), severity: z.string(), message: z.string() }));
 
 export class Observer {
   readonly #lab: Lab;
@@ -43,10 +40,20 @@ export class Observer {
   #holders: (Guest & { originalName: string })[] = [];
   /** The guests that people are deleting or moving, by VMID. Their nodes may lose a name. */
   readonly #leaving = new Set<number>();
+  /** The labels that people have written. */
+  readonly #labels = new Set<string>();
+  #labelsReadAt = -Infinity;
 
   constructor(lab: Lab, replicaSuffix: string) {
     this.#lab = lab;
     this.#replicaSuffix = replicaSuffix;
+  }
+
+  /** Returns a label that no disk has had yet. */
+  createLabel(): string {
+    const label = `${this.#lab.namePrefix}label-${this.#labels.size + 1}`;
+    this.#labels.add(label);
+    return label;
   }
 
   add(template: Template): Template {
@@ -69,21 +76,12 @@ export class Observer {
   async excuse({ vmid }: GuestAddress, task: () => Promise<void>): Promise<void> {
     this.#leaving.add(vmid);
     await task();
-    this.#checkNames(await this.#listAllGuests());
+    await this.#look();
     this.#leaving.delete(vmid);
   }
 
   abandon(name: string): void {
     this.#names.delete(name);
-  }
-
-  async listGuests(node: string): Promise<Guest[]> {
-    const { client } = this.#lab;
-    const guests: Guest[] = [];
-    for (const kind of ['qemu', 'lxc'] as const)
-      for (const { vmid, name = '', template } of await listGuests(client, { kind, node }))
-        if (this.#lab.isOwnGuest({ vmid, name })) guests.push({ kind, node, vmid, name, template });
-    return guests;
   }
 
   async resolve(name: string, node: string): Promise<number | undefined> {
@@ -92,14 +90,16 @@ export class Observer {
   }
 
   async listWarnings(): Promise<string[]> {
-    return (await this.#listProblems()).flatMap(({ code, severity }) => (severity === 'INFO' ? [] : code));
+    return (await listProblems(this.#lab))
+      .filter((problem) => problem.severity !== 'INFO' && this.#lab.isOwnProblem(problem))
+      .map(({ code }) => code);
   }
 
-  /** Lets time pass, and throws if Template Hub leaves a node without a name that it had. */
+  /** Lets time pass, and throws if a node loses a name that it had, or serves a disk that nobody made. */
   async wait(ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= pollMs) {
       await this.#lab.sleep(Math.min(left, pollMs));
-      this.#checkNames(await this.#listAllGuests());
+      await this.#look();
     }
   }
 
@@ -107,29 +107,46 @@ export class Observer {
    * Waits until every node has exactly one template under each expected name, with the newest label; lookups agree;
    * no other guest is left; and there is no unexpected warning. Throws if that takes too long.
    */
-  async expectServed(outcome: Outcome = {}): Promise<void> {
-    const deadline = this.#lab.now() + deadlineMs + (outcome.copyMs ?? 0);
+  expectServed(outcome: Outcome = {}): Promise<void> {
+    return this.waitUntil(
+      async (guests) =>
+        this.#findGuestDefect(guests, outcome) ??
+        (await this.#findApiDefect(guests, outcome)) ??
+        (await this.#findLabelDefect(guests, outcome)),
+      { extraMs: outcome.extraMs },
+    );
+  }
+
+  /** Polls until `findDefect` returns undefined. Throws with the last defect if that takes too long. */
+  async waitUntil(
+    findDefect: (guests: readonly Guest[]) => Promise<string | undefined>,
+    { extraMs = 0, intervalMs = pollMs }: { extraMs?: number; intervalMs?: number } = {},
+  ): Promise<void> {
+    const deadline = this.#lab.now() + deadlineMs + this.#lab.slackMs + extraMs;
     for (;;) {
-      const guests = await this.#listAllGuests();
-      this.#checkNames(guests);
-      const defect =
-        (await this.#findGuestDefect(guests, outcome)) ?? (await this.#findApiDefect(guests, outcome));
+      const defect = await findDefect(await this.#look());
       if (defect === undefined) return;
-      if (this.#lab.now() >= deadline)
-        throw new Error([defect, ...(await this.#describe(guests))].join('\n  '));
-      await this.#lab.sleep(pollMs);
+      if (this.#lab.now() >= deadline) throw new Error(defect);
+      await this.#lab.sleep(intervalMs);
     }
   }
 
-  async #listAllGuests(): Promise<Guest[]> {
-    const guests: Guest[] = [];
-    for (const node of this.#lab.nodes) guests.push(...(await this.listGuests(node)));
+  /** Lists the guests, and checks what must hold at any time. */
+  async #look(): Promise<Guest[]> {
+    const guests = await listOwnGuests(this.#lab);
+    this.#checkNames(guests);
+    if (this.#lab.now() - this.#labelsReadAt >= labelPollMs) await this.#checkLabels();
     return guests;
   }
 
-  async #listProblems() {
-    const problems = await this.#lab.query('{ result: problems { code severity message } }', problemsShape);
-    return problems.filter((problem) => this.#lab.isOwnProblem(problem));
+  async #checkLabels(): Promise<void> {
+    for (const holder of this.#holders) {
+      // A template that is being moved or deleted cannot be read. `expectServed` does not tolerate that.
+      const label = await this.#lab.readLabel(holder).catch(() => undefined);
+      if (label !== undefined && !this.#labels.has(label))
+        throw new Error(`${holder.name} on ${holder.node} has the label "${label}", which no original had`);
+    }
+    this.#labelsReadAt = this.#lab.now();
   }
 
   #findHolders(guests: readonly Guest[], name: string, node: string): Guest[] {
@@ -156,25 +173,41 @@ export class Observer {
     return namesakes.findLast((original) => original.node === node) ?? namesakes.at(-1);
   }
 
-  async #findGuestDefect(guests: readonly Guest[], { kept = [] }: Outcome): Promise<string | undefined> {
-    const accounted = new Set<number>();
-    for (const node of this.#lab.nodes) {
+  /** Lists each node with each template that it must serve. */
+  #listExpected({ kept = [] }: Outcome): { node: string; source: Template }[] {
+    return this.#lab.nodes.flatMap((node) => {
       const current = [...this.#names].flatMap((name) => this.#findSource(name, node) ?? []);
       const remains = kept.filter((template) => template.node !== node);
-      for (const source of [...current, ...remains]) {
-        const { name, label } = source;
-        const holders = this.#findHolders(guests, name, node);
-        const [holder] = holders;
-        if (!holder || holders.length > 1) return `${node} has ${holders.length} templates for ${name}`;
-        const expectedName = source.node === node ? name : name + this.#replicaSuffix;
-        if (holder.name !== expectedName) return `${node} has ${holder.name} instead of ${expectedName}`;
-        const found = await this.#lab.readLabel(holder);
-        if (found !== label) return `${holder.name} on ${node} has ${found} instead of ${label}`;
-        accounted.add(holder.vmid);
-      }
+      return [...current, ...remains].map((source) => ({ node, source }));
+    });
+  }
+
+  #findGuestDefect(guests: readonly Guest[], outcome: Outcome): string | undefined {
+    const accounted = new Set<number>();
+    for (const { node, source } of this.#listExpected(outcome)) {
+      const { name } = source;
+      const holders = this.#findHolders(guests, name, node);
+      const [holder] = holders;
+      if (!holder || holders.length > 1) return `${node} has ${holders.length} templates for ${name}`;
+      const expectedName = source.node === node ? name : name + this.#replicaSuffix;
+      if (holder.name !== expectedName) return `${node} has ${holder.name} instead of ${expectedName}`;
+      accounted.add(holder.vmid);
     }
     const leftover = guests.find(({ vmid }) => !accounted.has(vmid));
     return leftover && `${leftover.name} (${leftover.vmid}) is left on ${leftover.node}`;
+  }
+
+  async #findLabelDefect(guests: readonly Guest[], outcome: Outcome): Promise<string | undefined> {
+    for (const { node, source } of this.#listExpected(outcome)) {
+      for (const holder of this.#findHolders(guests, source.name, node)) {
+        const found = await this.#lab
+          .readLabel(holder)
+          .catch((error: unknown) => `an unreadable label (${describeError(error)})`);
+        if (found !== source.label)
+          return `${holder.name} on ${node} has ${found} instead of ${source.label}`;
+      }
+    }
+    return undefined;
   }
 
   async #findApiDefect(guests: readonly Guest[], { warnings = [] }: Outcome): Promise<string | undefined> {
@@ -189,13 +222,5 @@ export class Observer {
     }
     const found = (await this.listWarnings()).toSorted().join(', ');
     return found === warnings.toSorted().join(', ') ? undefined : `The warnings are: ${found || 'none'}`;
-  }
-
-  async #describe(guests: readonly Guest[]): Promise<string[]> {
-    const problems = await this.#listProblems();
-    return [
-      ...guests.map(({ node, vmid, name }) => `${node}: ${name} (${vmid})`),
-      ...problems.map(({ severity, code, message }) => `${severity} ${code}: ${message}`),
-    ];
   }
 }

@@ -6,10 +6,7 @@ import { Installation } from '../../campaigns/fault/support/installation.ts';
 import { slowPolls } from '../../campaigns/fault/support/slow-polls.ts';
 import {
   buildCluster,
-  buildTemplate,
   configureCluster,
-  findGuest,
-  listDisks,
   listGuests,
   locations,
   token,
@@ -17,18 +14,24 @@ import {
 import { createMirror, type Mirror } from '../../features/builds/support/mirror.ts';
 import { createRandom } from '../../features/replication/support/random.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
-import { ManualClock } from '../../support/manual-clock.ts';
+import { drive, ManualClock } from '../../support/manual-clock.ts';
 import type { Lab, LabSettings } from './lab.ts';
+import { createSimulatedLabels } from './simulated-labels.ts';
 
 const minuteMs = 60_000;
-const blankContainer = { kind: 'lxc', node: 'pve1', vmid: 300 } as const;
+const archive = {
+  storage: 'local',
+  node: 'pve1',
+  name: 'vztmpl/empty.tar.gz',
+  content: 'vztmpl',
+  format: 'tgz',
+  size: 200,
+};
 
 function buildWorld(moreNodes: readonly string[]) {
-  const container = buildTemplate({ vmid: blankContainer.vmid, name: 'blank' }, { type: 'lxc' });
-  const config = { ...container.config, net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:03:00,type=veth' };
-  const blank = { ...container, config, disks: container.disks?.slice(0, 1), template: false };
-  const cluster = buildCluster('lab', 'lvmthin', [blank]);
-  return { clusters: [{ ...cluster, nodes: [...cluster.nodes, ...moreNodes.map((name) => ({ name }))] }] };
+  const cluster = buildCluster('lab', 'lvmthin');
+  const nodes = [...cluster.nodes, ...moreNodes.map((name) => ({ name }))];
+  return { clusters: [{ ...cluster, nodes, volumes: [archive] }] };
 }
 
 /** Publishes a cloud image, and returns the family that builds it. */
@@ -73,7 +76,7 @@ export async function openSimulatedLab({
     nodes: ['pve1', 'pve2', ...moreNodes],
     storage: 'data',
     firstVmid: 9000,
-    blankContainer,
+    containerArchive: `${archive.storage}:${archive.name}`,
     isOwnGuest: ({ vmid }) => !otherVmids.has(vmid),
     isOwnProblem: () => true,
     close: () => installation.close(),
@@ -88,10 +91,7 @@ interface SimulatedSite {
   readonly token: string;
 }
 
-type Access = Pick<
-  Lab,
-  'client' | 'query' | 'now' | 'sleep' | 'skip' | 'writeLabel' | 'readLabel' | 'reboot'
->;
+type Access = Omit<Lab, 'nodes' | 'storage' | 'firstVmid' | 'isOwnGuest' | 'isOwnProblem'>;
 
 /** Connects a lab to the cluster `lab` of a simulator. The server works whenever the lab waits. */
 export function accessSimulator({ simulator, installation, clock, token: secret }: SimulatedSite): Access {
@@ -101,23 +101,38 @@ export function accessSimulator({ simulator, installation, clock, token: secret 
     clock,
     random: createRandom(1),
   });
-  const call: ProxmoxClient['call'] = (request) => installation.waitFor(client.call(request));
+  let isRunning = true;
+  const waitFor = <Result>(promise: Promise<Result>) =>
+    isRunning ? installation.waitFor(promise) : drive(clock, promise);
+  const call: ProxmoxClient['call'] = (request) => waitFor(client.call(request));
   return {
+    ...createSimulatedLabels({
+      control: (step) => simulator.control(step),
+      state: async () => simulator.state(),
+    }),
     client: { ...client, call },
+    bridge: 'vmbr0',
+    namePrefix: '',
+    slackMs: 0,
     query: (source, shape) => installation.query(source, {}, shape),
+    get: (path, shape) => installation.get(path, shape),
+    stopServer: async () => {
+      await installation.stop();
+      isRunning = false;
+    },
+    killServer: async () => {
+      installation.kill();
+      isRunning = false;
+    },
+    startServer: async () => {
+      await installation.start();
+      isRunning = true;
+    },
     now: () => clock.now(),
-    sleep: (ms) => installation.wait(ms),
+    sleep: (ms) => waitFor(clock.sleep(ms)),
     skip: async (ms) => {
       clock.skip(ms);
       await installation.wait(minuteMs);
-    },
-    writeLabel: async ({ kind, vmid }, image) => {
-      await simulator.control({ do: 'write-data', vmid, disk: kind === 'lxc' ? 'rootfs' : 'scsi0', image });
-    },
-    readLabel: async ({ vmid }) => {
-      const state = simulator.state();
-      const guest = findGuest(state, { clusterId: 'lab', vmid });
-      return guest && listDisks(state, guest)[0]?.volume?.image;
     },
     reboot: async (node) => {
       await simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node } });

@@ -1,12 +1,15 @@
 import type { GuestKind } from '../../../src/proxmox/guests/address.ts';
 import { Administrator } from './administrator.ts';
-import type { Lab, LabSettings } from './lab.ts';
+import { describeFailure } from './diagnosis.ts';
+import type { LabSettings, OpenLab } from './lab.ts';
 
 /** Something that people do to templates on an ordinary day. */
 export interface Workflow extends LabSettings {
   readonly title: string;
   /** Whether it is also run with a container. */
   readonly hasContainer?: boolean;
+  /** What it needs that a test cannot have on a real cluster, such as `a power cut`. */
+  readonly needsSimulatorFor?: string;
   /** Throws if users do not get what they expect. */
   run(admin: Administrator): Promise<void>;
 }
@@ -25,16 +28,18 @@ export function listVariants({ hasContainer }: Workflow): Variant[] {
   ]);
 }
 
-/** Runs a variant of a workflow in a lab of its own. */
+/** Runs a variant of a workflow in a lab of its own. If it fails, the error lists the guests, problems and last tasks. */
 export async function runWorkflow(
   workflow: Workflow,
   { kind, namePattern }: Variant,
-  openLab: (settings: LabSettings) => Promise<Lab & { close(): Promise<void> }>,
+  openLab: OpenLab,
 ): Promise<void> {
   const policy = { ...workflow.policy, ...(namePattern === '<name>' && { namePattern }) };
   const lab = await openLab({ ...workflow, policy });
   try {
     await workflow.run(new Administrator(lab, { kind, replicaSuffix: namePattern.replace('<name>', '') }));
+  } catch (error) {
+    throw new Error(await describeFailure(lab, error), { cause: error });
   } finally {
     await lab.close();
   }

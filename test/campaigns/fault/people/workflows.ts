@@ -1,8 +1,8 @@
 /** Runs the everyday workflows of `test/workflows/` in whatever state the other actions have left. */
-import { describeError } from '../../../../src/lib/hub-error.ts';
 import { housekeeping } from '../../../workflows/housekeeping.ts';
 import { cloning, rebuilding } from '../../../workflows/renewing.ts';
 import { Administrator } from '../../../workflows/support/administrator.ts';
+import { describeFailure } from '../../../workflows/support/diagnosis.ts';
 import type { Lab } from '../../../workflows/support/lab.ts';
 import { accessSimulator } from '../../../workflows/support/simulated-lab.ts';
 import type { Session } from './session.ts';
@@ -38,8 +38,8 @@ export const runWorkflow = choose(
     await session.setPolicy({ isSelective: false, excludedNode: undefined, isScheduled: false });
     await session.run();
     const admin = new Administrator(openLab(session), { kind: 'qemu', replicaSuffix: '-replica' });
-    await workflow.run(admin).catch((error: unknown) => {
-      session.oracle.report('not_converged', `${workflow.title}: ${describeError(error)}`);
+    await workflow.run(admin).catch(async (error: unknown) => {
+      session.oracle.report('not_converged', `${workflow.title}: ${await describeFailure(admin.lab, error)}`);
     });
     for (const { vmid } of session.guests.filter(({ name }) => ownNames.test(name)))
       await session.change('lab', { do: 'remove-guest', vmid, task: true });

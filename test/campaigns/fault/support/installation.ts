@@ -20,6 +20,7 @@ import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../../src/graphql/server-state.ts';
 import type { Clock, Random } from '../../../../src/lib/clock.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
+import { restRoutes } from '../../../../src/rest/routes.ts';
 import { backUpSqlite, restoreSqlite } from '../../../../src/store/sqlite/backup.ts';
 import type { Store } from '../../../../src/store/store.ts';
 import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
@@ -125,6 +126,23 @@ export class Installation {
     shape: z.ZodType<Result>,
   ): Promise<Result> {
     return shape.parse(await this.#drive(this.#execute(source, variables, 'ADMIN')));
+  }
+
+  /** Answers a request to the REST API without HTTP. Throws unless the status is 200. */
+  async get<Result>(target: string, shape: z.ZodType<Result>): Promise<Result> {
+    const { pathname: path, searchParams: query } = new URL(target, 'http://127.0.0.1');
+    const [, route] =
+      Object.entries(restRoutes).find(([url]) =>
+        new RegExp(`^${url.replaceAll(/:\w+/g, '[^/]+')}$`).test(path),
+      ) ?? [];
+    if (!route) throw new Error(`No route matches ${path}`);
+    const { status, json } = await this.waitFor(
+      route
+        .read({ path, query })
+        .load((source, variables) => this.#executeDocument(source, variables, 'ADMIN')),
+    );
+    if (status !== 200) throw new Error(`GET ${target} failed with ${status}: ${json}`);
+    return shape.parse(JSON.parse(json));
   }
 
   /**
@@ -246,6 +264,10 @@ export class Installation {
   }
 
   async #respond(source: string, variables: Record<string, unknown>, role: Role): Promise<string> {
+    return JSON.stringify(await this.#executeDocument(source, variables, role));
+  }
+
+  async #executeDocument(source: string, variables: Readonly<Record<string, unknown>>, role: Role) {
     if (!this.#server || !this.#store) throw new Error('The server is not running');
     const context = createContext({
       ...this.#server.context,
@@ -255,7 +277,7 @@ export class Installation {
       trigger: 'MUTATION',
       requestId: 'campaign',
     });
-    return JSON.stringify(await executeDocument(yoga, { source, variables, context }));
+    return executeDocument(yoga, { source, variables, context });
   }
 
   /** Advances the clock until the promise settles. Returns undefined if the server is killed first. */

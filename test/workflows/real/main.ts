@@ -1,0 +1,62 @@
+/** `npm run test:proxmox`: runs the workflows against a cluster at a given address, in real time. */
+import { parseArgs } from 'node:util';
+import wrapAnsi from 'wrap-ansi';
+import { systemClock } from '../../../src/lib/clock.ts';
+import { describeError } from '../../../src/lib/hub-error.ts';
+import { createProxmoxClient } from '../../../src/proxmox/client.ts';
+import { clusterId } from '../support/lab.ts';
+import { inspectCluster } from './cluster.ts';
+import { TestRun } from './run.ts';
+import { readSettings, usage } from './settings.ts';
+
+const { options, settings } = readInput();
+
+const interruption = new AbortController();
+// The handlers stay installed, because npm forwards a Ctrl-C that this process has already received.
+for (const name of ['SIGINT', 'SIGTERM'])
+  process.on(name, () => {
+    if (!interruption.signal.aborted) print('Interrupted. Removing what the test has created...');
+    interruption.abort();
+  });
+
+const { endpoint, token, fingerprint, storage } = settings;
+const client = createProxmoxClient({
+  connection: { clusterId, ...endpoint, token, tls: { mode: 'fingerprint', sha256: fingerprint } },
+  clock: systemClock,
+  random: Math.random,
+});
+try {
+  const cluster = await inspectCluster(client, storage);
+  const run = new TestRun({ settings, cluster, clock: systemClock, signal: interruption.signal, print });
+  if (options.cleanup) await run.cleanUp();
+  else process.exitCode = (await run.run(options.only)) ? 0 : 1;
+} catch (error) {
+  print(describeError(error), process.stderr);
+  process.exitCode = 1;
+} finally {
+  client.close();
+}
+
+function readInput() {
+  try {
+    const { values } = parseArgs({
+      options: { only: { type: 'string' }, cleanup: { type: 'boolean' }, help: { type: 'boolean' } },
+    });
+    if (!values.help) return { options: values, settings: readSettings(process.env) };
+    print(usage);
+    return process.exit(0);
+  } catch (error) {
+    print(`${describeError(error)}\n\n${usage}`, process.stderr);
+    return process.exit(2);
+  }
+}
+
+/** On a terminal, breaks long lines between words and indents their continuation. */
+function print(text: string, stream: NodeJS.WriteStream = process.stdout): void {
+  for (const line of text.split('\n')) {
+    const fits = !stream.isTTY || line.length <= stream.columns;
+    const [indent = ''] = /^ */.exec(line) ?? [];
+    const wrap = () => wrapAnsi(line, stream.columns - indent.length - 4).replaceAll('\n', `\n${indent}    `);
+    stream.write(`${fits ? line : indent + wrap()}\n`);
+  }
+}

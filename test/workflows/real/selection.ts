@@ -1,0 +1,37 @@
+/** Decides which variants of the workflows run on a real cluster. */
+import { core } from '../core.ts';
+import { housekeeping, nightly } from '../housekeeping.ts';
+import { cloning, rebuilding, updating } from '../renewing.ts';
+import { listVariants, type Variant, type Workflow } from '../support/workflow.ts';
+
+export interface TestCase {
+  readonly title: string;
+  readonly workflow: Workflow;
+  readonly variant: Variant;
+}
+
+/** The longest come first, so that the run does not end with one of them alone. */
+const workflows = [...updating, ...rebuilding, ...cloning, ...housekeeping, ...nightly, ...core];
+
+/**
+ * @param options.only - Text that a title must contain.
+ * @returns The cases to run, and a line for each thing that cannot be tested here.
+ */
+export function selectCases({ only = '', hasContainers }: { only?: string; hasContainers: boolean }) {
+  const matching = workflows
+    .flatMap((workflow) => listVariants(workflow).map((variant) => ({ workflow, variant })))
+    .map(({ workflow, variant }): TestCase => {
+      const title = `${workflow.title} (${variant.kind}, ${variant.namePattern})`;
+      return { title, workflow, variant };
+    })
+    .filter(({ title }) => title.includes(only));
+  const explainOmission = ({ workflow, variant }: TestCase) => {
+    if (workflow.needsSimulatorFor) return `${workflow.title}: needs ${workflow.needsSimulatorFor}`;
+    if (variant.kind === 'qemu' || hasContainers) return undefined;
+    return 'all containers: need "rootdir" on the storage, and "vztmpl" on any storage';
+  };
+  return {
+    cases: matching.filter((testCase) => explainOmission(testCase) === undefined),
+    omissions: [...new Set(matching.flatMap((testCase) => explainOmission(testCase) ?? []))],
+  };
+}

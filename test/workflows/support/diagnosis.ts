@@ -1,0 +1,77 @@
+/** Reads what a lab looks like, for the assertions and for the report of a failed workflow. */
+import { z } from 'zod';
+import { describeError } from '../../../src/lib/hub-error.ts';
+import { listGuests } from '../../../src/proxmox/endpoints/guests.ts';
+import { getTaskLog, listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
+import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
+import type { Lab } from './lab.ts';
+
+export interface Guest extends GuestAddress {
+  readonly name: string;
+  readonly template: boolean;
+}
+
+const shownTasks = 12;
+const shownLogLines = 6;
+
+const problemsShape = z.array(
+  z.object({ code: z.string(), severity: z.string(), message: z.string(), vmid: z.int().nullable() }),
+);
+
+/** Lists the guests that the workflow has made or caused. */
+export async function listOwnGuests(lab: Lab, nodes: readonly string[] = lab.nodes): Promise<Guest[]> {
+  const guests: Guest[] = [];
+  for (const node of nodes)
+    for (const kind of ['qemu', 'lxc'] as const)
+      for (const { vmid, name = '', template } of await listGuests(lab.client, { kind, node }))
+        if (lab.isOwnGuest({ vmid, name })) guests.push({ kind, node, vmid, name, template });
+  return guests;
+}
+
+/** Lists all problems, including those about other people's guests. */
+export function listProblems(lab: Lab) {
+  return lab.query('{ result: problems { code severity message vmid } }', problemsShape);
+}
+
+/** Describes an error, followed by the guests, the problems and the last tasks. */
+export async function describeFailure(lab: Lab, error: unknown): Promise<string> {
+  const sections = { Guests: describeGuests, Problems: describeProblems, 'Last tasks': describeTasks };
+  const lines = [describeError(error)];
+  for (const [title, describe] of Object.entries(sections)) {
+    const found = await describe(lab).catch((cause: unknown) => [`unknown: ${describeError(cause)}`]);
+    lines.push(`${title}:`, ...(found.length > 0 ? found : ['none']).map((line) => `  ${line}`));
+  }
+  return lines.join('\n');
+}
+
+async function describeGuests(lab: Lab): Promise<string[]> {
+  return (await listOwnGuests(lab)).map(
+    ({ node, vmid, name, template }) => `${node}: ${name} (${vmid}${template ? ', template' : ''})`,
+  );
+}
+
+/** A problem without a VMID may concern the whole cluster, and explain the failure. */
+async function describeProblems(lab: Lab): Promise<string[]> {
+  return (await listProblems(lab))
+    .filter((problem) => lab.isOwnProblem(problem) || problem.vmid === null)
+    .map(({ severity, code, message }) => `${severity} ${code}: ${message}`);
+}
+
+/** A failed task comes with the end of its log, because a migration gives its reason only there. */
+async function describeTasks(lab: Lab): Promise<string[]> {
+  const tasks = [];
+  for (const node of lab.nodes) tasks.push(...(await listNodeTasks(lab.client, node, { source: 'all' })));
+  const last = tasks
+    .filter(({ id }) => lab.isOwnGuest({ vmid: Number(id), name: '' }))
+    .toSorted((left, right) => left.startTime - right.startTime)
+    .slice(-shownTasks);
+  const lines: string[] = [];
+  for (const { upid, startTime, node, type, id, exitStatus = 'running' } of last) {
+    lines.push(
+      `${new Date(startTime * 1000).toISOString().slice(11, 19)} ${node} ${type} ${id}: ${exitStatus}`,
+    );
+    const log = exitStatus === 'OK' ? [] : await getTaskLog(lab.client, upid, { limit: 0 });
+    lines.push(...log.slice(-shownLogLines).map((line) => `  ${line}`));
+  }
+  return lines;
+}

@@ -1,0 +1,39 @@
+import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
+/** Labels on the simulator's disks, which only its control interface can reach. */
+import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
+import type { Labels } from './lab.ts';
+
+/** The part of the simulator's state that holds the labels. */
+interface ClusterState {
+  readonly guests: readonly { vmid: number; node: string; config: Readonly<Record<string, string>> }[];
+  readonly volumes: readonly { volid: string; node?: string | undefined; image?: string | undefined }[];
+}
+
+export interface SimulatorControl {
+  control(step: ControlStepInput): Promise<unknown>;
+  state(): Promise<{ clusters: readonly ClusterState[] }>;
+}
+
+function nameFirstDisk({ kind }: GuestAddress): string {
+  return kind === 'lxc' ? 'rootfs' : 'scsi0';
+}
+
+/** Accesses the disks in the simulator's first cluster. */
+export function createSimulatedLabels(simulator: SimulatorControl): Labels {
+  return {
+    writeLabel: async (guest, image) => {
+      await simulator.control({ do: 'write-data', vmid: guest.vmid, disk: nameFirstDisk(guest), image });
+    },
+    readLabel: async (guest) => {
+      const [cluster] = (await simulator.state()).clusters;
+      const found = cluster?.guests.find(({ vmid, node }) => vmid === guest.vmid && node === guest.node);
+      const [id] = found?.config[nameFirstDisk(guest)]?.split(',') ?? [];
+      // A volume on shared storage has no node.
+      const volume = cluster?.volumes.find(
+        ({ volid, node = guest.node }) => volid === id && node === guest.node,
+      );
+      if (!volume) throw new Error(`Guest ${guest.vmid} has no disk on ${guest.node}`);
+      return volume.image ?? '';
+    },
+  };
+}
