@@ -53,6 +53,8 @@ export interface StepHandler {
   ): number;
   /** Returns whether the step is just waiting for a long Proxmox task, so that other runs can proceed. */
   isDetached?(step: StepRow): boolean;
+  /** Names what a step leaves besides its own guest if its rollback does not finish, in whole sentences. */
+  describeRemains?(database: Database, step: StepRow): Promise<string>;
   /** Resets the handler's state before a failed step returns to PLANNED. The step fails if `rounds` exceeds the limit. */
   restart?(step: StepRow, failure: StepFailure): { rounds: number; change: StepChange };
 }

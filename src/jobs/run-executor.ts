@@ -91,7 +91,7 @@ async function abandonRun(context: RunContext, run: RunRow, reason: Reason): Pro
   };
   await journal.writeRun(run, { errorCode: reason.code, errorMessage: reason.message });
   for (const step of await readSteps(context, run))
-    if (!isFinal(step)) await abandonStep({ journal, clock: engine.clock }, step, reason).catch(skip);
+    if (!isFinal(step)) await abandonStep(context, step, reason).catch(skip);
   return (await finish(context, run).catch(skip)) ?? finish(context, run, {});
 }
 

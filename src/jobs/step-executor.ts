@@ -4,7 +4,7 @@ import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
 import { Attempt } from './attempt.ts';
 import { describeException, isInterruption } from './exceptions.ts';
-import type { StepContext, StepHandler, StepResources } from './handlers.ts';
+import type { RunContext, StepContext, StepHandler, StepResources } from './handlers.ts';
 import { isDue } from './queue.ts';
 import { isFinal, type StepRow } from './rows.ts';
 import { isRepeatedFailure, StepFailure, toFailure } from './step-failure.ts';
@@ -151,17 +151,18 @@ async function recover(
   const task = failure.cause instanceof ProxmoxError || failure.code === 'INTERNAL' ? {} : { upid: null };
   const retry = { attempts, notBefore, ...task, ...reason };
   if (failure.action === 'replan') return endAsCancelled(context, step, reason);
-  if (failure.action === 'leave') return failStep(context, step, reason);
-  if (failure.action === 'roll-back') return rollBackFailure(context, step, { verdict: 'RETRY', reason });
+  const failing = { context, step, handler };
+  if (failure.action === 'leave') return failStep(failing, reason);
+  if (failure.action === 'roll-back') return rollBackFailure(failing, { verdict: 'RETRY', reason });
   if (failure.action === 'give-up' || last) {
     // If the rollback itself failed, the VMID stays in the row for the next run.
     if (!handler.createsGuest || step.vmid === null || step.phase === 'ROLLING_BACK')
-      return failStep(context, step, reason);
-    return rollBackFailure(context, step, { verdict: 'FAIL', reason });
+      return failStep(failing, reason);
+    return rollBackFailure(failing, { verdict: 'FAIL', reason });
   }
   if (failure.action === 'retry') return journal.writeStep(step, retry);
   const round = handler.restart?.(step, failure) ?? { rounds: 0, change: {} };
-  if (round.rounds > settings.rounds) return failStep(context, step, { ...reason, vmid: null });
+  if (round.rounds > settings.rounds) return failStep(failing, { ...reason, vmid: null });
   return journal.writeStep(step, { ...retry, ...round.change, phase: 'PLANNED' });
 }
 
@@ -186,19 +187,25 @@ interface ErrorColumns {
   errorCause?: string | null;
 }
 
+interface FailingStep<Context = StepContext> {
+  readonly context: Context;
+  readonly step: StepRow;
+  readonly handler: StepHandler;
+}
+
 /**
  * Begins the rollback after a failure. A rollback may hand a nearly finished guest back to a later phase. If the step
  * then fails again, it has used a round and waits. After the last round it fails, and the guest stays for a later run.
  */
 async function rollBackFailure(
-  context: StepContext,
-  step: StepRow,
+  failing: FailingStep,
   rollback: { verdict: RollbackOutcome; reason: ErrorColumns },
 ): Promise<StepRow> {
+  const { context, step } = failing;
   const { clock, random, settings } = context;
   const { verdict, rounds } = readRollbackState(step);
   if (verdict === undefined) return beginRollback(context, step, rollback);
-  if (rounds >= settings.rounds) return failStep(context, step, rollback.reason);
+  if (rounds >= settings.rounds) return failStep(failing, rollback.reason);
   const notBefore = new Date(clock.now() + computeBackoff(rounds + 1, settings.backOff, random));
   const parameters = updateRollbackState(step, { rounds: rounds + 1 });
   return beginRollback(context, { ...step, parameters }, { ...rollback, notBefore });
@@ -214,14 +221,14 @@ function beginRollback(
   return journal.writeStep(step, { phase: 'ROLLING_BACK', attempts: 0, parameters, notBefore, ...reason });
 }
 
-function failStep(
-  { journal, clock }: StepContext,
-  step: StepRow,
-  change: ErrorColumns & { vmid?: null },
-): Promise<StepRow> {
-  const finishedAt = new Date(clock.now());
-  const columns = step.phase === 'ROLLING_BACK' ? includeRollbackCause(step, change) : change;
-  return journal.writeStep(step, {
+async function failStep(failing: FailingStep, change: ErrorColumns & { vmid?: null }): Promise<StepRow> {
+  const { context, step } = failing;
+  const finishedAt = new Date(context.clock.now());
+  const columns =
+    step.phase === 'ROLLING_BACK'
+      ? await includeRemains(failing, includeRollbackCause(step, change))
+      : change;
+  return context.journal.writeStep(step, {
     phase: 'FAILED',
     upid: null,
     finishedAt,
@@ -233,14 +240,31 @@ function failStep(
  * Fails a step that the engine can neither execute nor roll back. Does not read the step's parameters, which may be
  * the cause. The VMID stays in the row, so that a later run removes the guest.
  */
-export function abandonStep(
-  { journal, clock }: Pick<StepResources, 'journal' | 'clock'>,
+export async function abandonStep(
+  { engine, journal }: Pick<RunContext, 'engine' | 'journal'>,
   step: StepRow,
   { code, message }: Reason,
 ): Promise<StepRow> {
-  const reason = includeRemoteGuest(step, { errorCode: code, errorMessage: message });
-  const finishedAt = new Date(clock.now());
+  const failing = { context: engine, step, handler: engine.handlers.steps[step.kind] };
+  const columns = includeRemoteGuest(step, { errorCode: code, errorMessage: message });
+  const reason = await includeRemains(failing, columns);
+  const finishedAt = new Date(engine.clock.now());
   return journal.writeStep(step, { phase: 'FAILED', upid: null, finishedAt, ...reason });
+}
+
+/** Adds what a step that has claimed a VMID leaves without a rollback. The step must fail even if that is unknown. */
+async function includeRemains<Change extends ErrorColumns>(
+  { context, step, handler }: FailingStep<Pick<StepResources, 'store' | 'logger'>>,
+  change: Change,
+): Promise<Change> {
+  if (step.vmid === null || !handler.describeRemains) return change;
+  try {
+    const remains = await handler.describeRemains(context.store.prisma, step);
+    return { ...change, errorMessage: `${change.errorMessage.replace(/\.$/, '')}. ${remains}` };
+  } catch (error) {
+    context.logger.warn({ err: error, stepId: step.id }, 'Failed to list what a failed step leaves');
+    return change;
+  }
 }
 
 /** Names the guest that a failed transfer may have left in its target cluster, where no step tracks it. */

@@ -231,10 +231,10 @@ async function abandonAfterException(
   error: unknown,
 ): Promise<void> {
   if (isInterruption(error, signal)) throw error;
-  const { store, clock, logger } = context.engine;
+  const { store, logger } = context.engine;
   logger.error({ err: error, stepId: id }, 'Step abandoned after an unexpected error');
   const step = await store.prisma.replicationStep.findUniqueOrThrow({ where: { id } });
-  if (!isFinal(step)) await abandonStep({ journal: context.journal, clock }, step, describeException(error));
+  if (!isFinal(step)) await abandonStep(context, step, describeException(error));
 }
 
 /**

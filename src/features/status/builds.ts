@@ -185,7 +185,7 @@ const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
   });
 };
 
-/** Notes the staging files that each family's last build could not delete. Each check of the source tries again. */
+/** Reports the staging files that each family's last build could not delete. Each check of the source tries again. */
 const readStagingFiles: ProblemSource = async ({ prisma }, clusterIds) => {
   const latest = await prisma.imageBuild.groupBy({
     by: ['family', 'clusterId'],
@@ -201,7 +201,7 @@ const readStagingFiles: ProblemSource = async ({ prisma }, clusterIds) => {
     createProblem(
       { clusterId },
       {
-        kind: 'PENDING',
+        kind: 'DEGRADED',
         code,
         subject: `family ${family}`,
         title: 'Staging files left',

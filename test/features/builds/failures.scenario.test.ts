@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { listBuilds } from '../../../src/features/families/index.ts';
+import { listProblems } from '../../../src/features/status/index.ts';
 import { createSimulatedImage } from '../../../src/simulator/images.ts';
 import { machine } from '../replication/support/small-world.ts';
 import { buildCluster, openBuildLab } from './support/build-lab.ts';
@@ -312,6 +313,24 @@ test('cancelling a build removes its guests and staging files', async () => {
 
   expect(await listBuilds(lab.environment.store, 'linux')).toMatchObject([{ state: 'CANCELLED' }]);
   expect([...lab.state().guests, ...lab.state().volumes]).toEqual([]);
+});
+
+test('a build that is cancelled during a hung task reports its guest and its staging files', async () => {
+  const lab = await openBuildLab();
+  const { simulator, store, clock } = lab.environment;
+  await simulator.control({ do: 'fault-on', fault: { kind: 'task-hangs', type: 'qmdestroy' } });
+  const run = await lab.buildUntil(() => lab.state().tasks.some(({ type }) => type === 'qmdestroy'));
+  await lab.environment.drive(clock.sleep(5000));
+
+  await lab.server().replicator.cancel(run.id);
+  await lab.settle();
+
+  const { guests, volumes } = lab.state();
+  const files = volumes.filter(({ content }) => content !== 'images').map(({ volid }) => volid);
+  const remains = [...guests.map(({ vmid }) => String(vmid)), ...files];
+  expect(files).toHaveLength(2);
+  const problem = (await listProblems(store, clock)).find(({ code }) => code === 'LEFTOVER_GUEST');
+  for (const name of remains) expect(problem?.message).toContain(name);
 });
 
 test('a build leaves a guest alone that took its VMID during the download', async () => {

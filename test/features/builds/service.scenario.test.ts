@@ -274,13 +274,15 @@ test('a build succeeds and reports its staging files if the account cannot delet
   ]);
 });
 
-test('a later check deletes the staging files that a build has left, which are a problem until then', async () => {
+test('a later check deletes the staging files that a build has left, which are a warning until then', async () => {
   const lab = await openBuildLab();
   const { simulator, store, clock } = lab.environment;
   const listCodes = async () => (await listProblems(store, clock)).map(({ code }) => code);
   await simulator.control({ do: 'fault-on', fault: { kind: 'task-fails', type: 'imgdel', message: 'no' } });
   await lab.settle();
-  expect(await listCodes()).toContain('STAGING_FILES_LEFT');
+  expect(await listProblems(store, clock)).toContainEqual(
+    expect.objectContaining({ code: 'STAGING_FILES_LEFT', severity: 'WARNING' }),
+  );
 
   await simulator.control({ do: 'fault-off' });
   await lab.build();

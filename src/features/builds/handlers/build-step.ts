@@ -29,13 +29,7 @@ import {
   isSupersededBuild,
   readProvenance,
 } from '../../../inventory/proof/provenance.ts';
-import {
-  StepFailure,
-  toFailure,
-  type PhaseHandler,
-  type StepHandler,
-  type StepRow,
-} from '../../../jobs/index.ts';
+import { StepFailure, type PhaseHandler, type StepHandler, type StepRow } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import {
   cloneGuest,
@@ -46,6 +40,7 @@ import {
 } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
+import type { Database } from '../../../store/database.ts';
 import { needsCustomization } from '../../families/index.ts';
 import { cloudInitDrive, efiDrive, efiOptions, systemDrive } from '../plan/changes.ts';
 import { createBootTestSeed, createCustomizationSeed } from '../seed/cloud-init.ts';
@@ -61,7 +56,16 @@ import {
   setBootOrder,
   wasStartedManually,
 } from './guests.ts';
-import { advanceTo, awaitOwnTasks, beginWrite, loadJob, runTask, saveState, type BuildJob } from './job.ts';
+import {
+  advanceTo,
+  awaitOwnTasks,
+  beginWrite,
+  loadJob,
+  readStoredBuild,
+  runTask,
+  saveState,
+  type BuildJob,
+} from './job.ts';
 import { describeStagingFiles, removeStagingFiles, stageImage } from './staging.ts';
 
 export const buildStepHandler: StepHandler = {
@@ -78,12 +82,7 @@ export const buildStepHandler: StepHandler = {
     TESTING: whenIdle(testBoot),
     CONVERTING: whenIdle(convert),
     REGISTERING: whenIdle(register),
-    ROLLING_BACK: async (context, step) => {
-      const job = await loadJob(context, step);
-      return rollBack(job).catch((error: unknown) => {
-        throw addRemainders(error, job);
-      });
-    },
+    ROLLING_BACK: async (context, step) => rollBack(await loadJob(context, step)),
   },
   uninterruptible: ['CONVERTING', 'REGISTERING'],
   createsGuest: true,
@@ -91,6 +90,7 @@ export const buildStepHandler: StepHandler = {
     () =>
     ({ ready }) =>
       ready,
+  describeRemains,
   restart: cloneStepTraits.restart,
   // The step keeps the UPID of a start task for as long as it waits for the guest to power off.
   isDetached: ({ upid }) => upid !== null && ['download', 'qmstart'].includes(parseUpid(upid).type),
@@ -386,13 +386,10 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
   return finishRollback(job, job.step, { ...state, advice });
 }
 
-/** Adds what a failed rollback leaves besides the step's own VM, which the engine names. */
-function addRemainders(error: unknown, job: BuildJob): unknown {
-  const failure = isProxmoxError(error) ? toFailure(error) : error;
-  if (!(failure instanceof StepFailure)) return error;
-  const clone = job.state.clone ? ` Test clone ${job.state.clone.vmid} may remain.` : '';
-  const message = `${failure.message.replace(/\.$/, '')}.${clone} ${describeStagingFiles(job)}`;
-  return new StepFailure(failure.action, { ...failure.reason, message }, failure.cause);
+async function describeRemains(database: Database, step: StepRow): Promise<string> {
+  const stored = await readStoredBuild(database, step);
+  const clone = stored.state.clone ? `Test clone ${stored.state.clone.vmid} may remain. ` : '';
+  return clone + describeStagingFiles({ ...stored, step });
 }
 
 /** Returns whether a signed record proves that this build has finished this template. */

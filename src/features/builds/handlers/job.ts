@@ -88,11 +88,17 @@ export interface BuildJob extends StepContext {
   state: BuildProgress;
 }
 
+/** What the database holds about a BUILD step besides its own row. */
+export type StoredBuild = Pick<BuildJob, 'build' | 'plan' | 'state'>;
+
+export async function readStoredBuild(database: Database, { token }: StepRow): Promise<StoredBuild> {
+  const build = await database.imageBuild.findUniqueOrThrow({ where: { token } });
+  return { build, plan: parseBuildPlan(build.plan), state: progressSchema.parse(JSON.parse(build.progress)) };
+}
+
 export async function loadJob(context: StepContext, step: StepRow): Promise<BuildJob> {
-  const build = await context.store.prisma.imageBuild.findUniqueOrThrow({ where: { token: step.token } });
-  const plan = planSchema.parse(JSON.parse(build.plan));
-  const watch = new PoolWatch(context, step);
-  return { ...context, step, build, plan, watch, state: progressSchema.parse(JSON.parse(build.progress)) };
+  const stored = await readStoredBuild(context.store.prisma, step);
+  return { ...context, ...stored, step, watch: new PoolWatch(context, step) };
 }
 
 export async function saveState(job: BuildJob, state: BuildProgress): Promise<void> {

@@ -16,7 +16,14 @@ import { waitForTask } from '../../../proxmox/tasks/polling.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import type { ImageRelease } from '../discovery/release.ts';
 import { createBootTestSeed } from '../seed/cloud-init.ts';
-import { awaitSuccess, parseBuildPlan, runTask, type BuildJob, type BuildPlan } from './job.ts';
+import {
+  awaitSuccess,
+  parseBuildPlan,
+  runTask,
+  type BuildJob,
+  type BuildPlan,
+  type StoredBuild,
+} from './job.ts';
 
 /** The name includes part of the digest, because Proxmox rejects a download over a file with another digest. */
 export function nameImageFile(
@@ -93,12 +100,12 @@ export async function stageSeed(job: BuildJob, bytes: Uint8Array): Promise<strin
 }
 
 /** Returns the volume ID under which `stageSeed` stores the build's seeds. */
-export function getSeedVolume({ plan, build }: BuildJob): string {
+export function getSeedVolume({ plan, build }: StoredBuild): string {
   return `${plan.seedStorage ?? plan.importStorage}:iso/${nameSeedFile(build.family)}`;
 }
 
 /** Names the files that the build may have staged. */
-export function describeStagingFiles(job: BuildJob): string {
+export function describeStagingFiles(job: StoredBuild & Pick<BuildJob, 'step'>): string {
   const { plan, step } = job;
   const volumes = [
     `${plan.importStorage}:import/${plan.imageFile}`,
