@@ -62,7 +62,8 @@ export function createStages(context: StageContext): Stages {
     // 1. Versions and channels follow the inventory.
     await families.run();
     if (last === 'families') return;
-    // 2. Outstanding work gets a run, or is marked as planned. Names depend on that.
+    // 2. Outstanding work gets a run, or is marked as planned. This comes before the names, because an outdated
+    //    replica keeps its name while its replacement is planned.
     if (last === 'problems' || role === 'server') await attached?.runs.run();
     // 3. Names and tags in Proxmox follow the channels. A slow cluster must not delay the last stage.
     if (last === 'names') return attached?.names.flush();

@@ -272,7 +272,8 @@ export function clonesCopy({ cloneSourceVmid, sourceVmid }: StepRow): boolean {
  */
 export async function verifyClone(context: StepContext, step: StepRow, clone: Guest): Promise<void> {
   const { prepared, bootOrder } = readCloneState(step);
-  // Either is stored only after this check, and means that the step may have changed the clone itself.
+  // The step stores `prepared` and `bootOrder` when it edits the clone, which it does only after this check has passed.
+  // A resumed step must not repeat the check, because it would take its own edits for someone else's.
   if (prepared || bootOrder !== undefined) return;
   const source = await readSource(context, step);
   if (hasOutdatedBaseline(step, clone.config, source.config))

@@ -13,7 +13,7 @@ export interface ScheduleSlot {
 
 /** Temporary reasons for a blocked transfer, which usually end when a backup or reboot finishes. */
 const transientReasons: ReadonlySet<LinkCode> = new Set([
-  // An automatic run gives this reason to a transfer that it postpones.
+  // The transfer was left out of an automatic run, for example because its original is still being edited.
   'NOT_REQUESTED',
   'SOURCE_LOCKED',
   'SOURCE_UNAVAILABLE',

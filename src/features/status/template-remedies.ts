@@ -6,7 +6,7 @@ import { createRemedy } from './causes.ts';
 
 export function createRemoveRemedy(clusterId: string | null, vmids: readonly number[]): Remedy {
   const command = `template-hub replicate remove ${vmids.join(' ')} --cluster ${clusterId}`;
-  // Only the command can ask for the confirmation.
+  // Removing this many replicas needs a confirmation. The command asks for it, but a button cannot.
   if (vmids.length > maxUnconfirmedRemovals) return { commands: [command] };
   return createRemedy(command, {
     label: vmids.length === 1 ? 'Remove replica' : 'Remove replicas',

@@ -60,7 +60,7 @@ export async function beginDeletion(
       signal,
     });
   await deletion.passGate?.();
-  // `authorize` identifies an original.
+  // For an original, `authorize` below checks that the VMID still holds the same guest.
   if (!original) await assertNotReplaced(context, guest);
   const address = original ? await original.authorize() : guest.address;
   return journal.writeStep(step, { upid: await deleteGuest(client, address, { signal }) });

@@ -82,7 +82,7 @@ function describeLostSource(
   if (namesake === undefined) return undefined;
   const { discoveredAt, builtAt } = findAge(replica, row);
   const copiedAt = row?.copiedAt?.getTime() ?? Infinity;
-  // The namesake's tags may be those of another version.
+  // The deleted original's tags are unknown. They are not taken from the namesake, whose tags may name another version.
   return {
     vmid,
     name: namesake.name,

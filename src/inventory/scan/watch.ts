@@ -73,7 +73,8 @@ export async function detectChange(
   const config = await ignoreProxmoxError(getGuestConfig(client, original, { signal }));
   if (config === undefined || config.digest === original.digest) return isListChanged;
   cache.guests.expire([original.vmid]);
-  // The scan may be delayed, and the next call reads another original. Without a summary, that call reports a change too.
+  // The next poll checks another original, and would not see this edit. Forgetting the last scan makes every poll
+  // report a change until a new scan has run.
   cache.lastScan = undefined;
   return true;
 }
