@@ -1,6 +1,7 @@
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { selectTests } from './scripts/test-selection.ts';
 
 // The file name suffix selects the tier, and `scripts/import-rules.ts` checks it against the helpers that a test imports:
 //   *.test.ts            sqlite       pure, database, simulator and API tests (`npm test`)
@@ -17,6 +18,9 @@ const e2eTests = 'test/**/*.e2e.test.ts';
 const externalTests = 'test/**/*.external.test.ts';
 const storeTests = 'test/**/*.store.{,smoke.,scenario.,e2e.}test.ts';
 const dashboardTests = 'test/dashboard/**/*.test.ts';
+
+// `.ci/run` sets this to `gate` or `nightly`, to run only that part of the slower tiers.
+const part = process.env['TEST_PART'];
 
 // Every tier has these limits, and no test has its own. They only detect hangs: split a test that comes near them.
 const testLimitMs = 120_000;
@@ -53,14 +57,14 @@ export default defineConfig({
           exclude: [scenarioTests, e2eTests, externalTests, dashboardTests],
         },
       },
-      { extends: true, test: { name: 'scenarios', include: [scenarioTests] } },
-      { extends: true, test: { name: 'e2e', include: [e2eTests] } },
+      { extends: true, test: { name: 'scenarios', include: selectTests(scenarioTests, part) } },
+      { extends: true, test: { name: 'e2e', include: selectTests(e2eTests, part) } },
       { extends: true, test: { name: 'external', include: [externalTests] } },
       {
         extends: true,
         test: {
           name: 'postgresql',
-          include: [storeTests],
+          include: selectTests(storeTests, part),
           globalSetup: './test/support/postgres-global-setup.ts',
           env: { TEST_STORE: 'postgresql' },
         },

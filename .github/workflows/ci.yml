@@ -20,7 +20,18 @@ jobs:
       fail-fast: false
       matrix:
         node: [22, 24]
-        stage: [checks, test, scenarios, e2e, postgresql, external, package]
+        # nightly.yml runs the files that these stages leave out.
+        job:
+          - { stage: checks }
+          - { stage: test }
+          - { stage: scenarios, shard: 1/3 }
+          - { stage: scenarios, shard: 2/3 }
+          - { stage: scenarios, shard: 3/3 }
+          - { stage: e2e, shard: 1/2 }
+          - { stage: e2e, shard: 2/2 }
+          - { stage: postgresql }
+          - { stage: external }
+          - { stage: package }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -28,10 +39,11 @@ jobs:
           persist-credentials: false
       - run: git config --global --add safe.directory '*'
       - name: Install ip, for the network namespace of the tests
-        if: matrix.stage == 'test'
+        if: matrix.job.stage == 'test'
         run: apt-get update && apt-get install --yes --no-install-recommends iproute2
-      - run: .ci/run ${{ matrix.stage }}
+      - run: .ci/run ${{ matrix.job.stage }}
         env:
+          SHARD: ${{ matrix.job.shard }}
           SCHEMA_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
 
   test-macos:

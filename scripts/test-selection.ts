@@ -1,0 +1,66 @@
+/**
+ * Divides the slower tiers (scenarios, e2e and postgresql) between the gate and the nightly stage of `.ci/run`. The gate
+ * should take about 25 minutes on two cores, so it gets the files that are listed here. The nightly stage gets all
+ * others, including the campaigns and the loops over crash points.
+ */
+import { globSync } from 'node:fs';
+import { z } from 'zod';
+
+/** The gate's files by purpose. Each entry is a pattern for the start of their path below `test/`. */
+export const gateTests = {
+  'what people do every day, and the core': [
+    'workflows/',
+    'app/{main,rebuilds,run-start,stages}.',
+    'cli/commands/serve/start-and-stop.',
+    'docs/api-examples.',
+    'features/replication/{happy-path,service}.',
+    'features/classes/operations/registration.',
+    'graphql/schema/templates/{lookups,queries}.',
+  ],
+  'the checks before anything is removed': [
+    'features/removals/',
+    'features/*/{safety-checks,*remov*,retention,protected-replicas}.',
+    'features/families/handlers/',
+    'guests/removal/',
+    'guests/{hidden-guests,lost-marker,ownership,planned-guest}.',
+  ],
+  'authentication and authorization': [
+    'server/{access,auth}/',
+    'graphql/{authorization,field-scopes,services}.',
+    'store/scoped',
+    'features/classes/{access,limits}.',
+    'features/families/trust.',
+    'inventory/proof/',
+    'cli/commands/tokens.',
+    'dashboard/sign-in.',
+    'lib/secret-leaks.',
+  ],
+  'stored data and the job engine': ['upgrade/', 'jobs/{attempt,exceptions,lease,queue}.'],
+  'the main path of each other feature': [
+    'features/builds/templates.',
+    'features/classes/lifecycle.',
+    'features/families/aliases.',
+    'features/links/transfers.',
+    'dashboard/overview.',
+    'webhooks/events.',
+  ],
+} satisfies Record<string, readonly string[]>;
+
+const root = new URL('..', import.meta.url);
+
+/** Lists the test files whose path below `test/` starts with a pattern. */
+export function findTests(start: string): string[] {
+  return globSync(`test/${start}${start.endsWith('/') ? '**/' : ''}*test.ts`, { cwd: root });
+}
+
+/**
+ * Lists the files of a tier that belong to one part, or returns the pattern itself if no part is chosen.
+ *
+ * @param part - `gate` or `nightly`, from the variable `TEST_PART`.
+ */
+export function selectTests(tierPattern: string, part: string | undefined): string[] {
+  if (!part) return [tierPattern];
+  const wantsGate = z.enum(['gate', 'nightly']).parse(part) === 'gate';
+  const gate = new Set(Object.values(gateTests).flat().flatMap(findTests));
+  return globSync(tierPattern, { cwd: root }).filter((file) => gate.has(file) === wantsGate);
+}

@@ -1,0 +1,24 @@
+import { globSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { findTests, gateTests, selectTests } from '../../scripts/test-selection.ts';
+
+const slowTests = 'test/**/*.{scenario,e2e}.test.ts';
+
+test.each(Object.values(gateTests).flat())('the gate entry %s has not lost its files', (start) => {
+  expect(findTests(start)).not.toEqual([]);
+});
+
+test('each slow test runs in either the gate or the nightly stage', () => {
+  const selected = [...selectTests(slowTests, 'gate'), ...selectTests(slowTests, 'nightly')];
+  expect(selected.toSorted()).toEqual(globSync(slowTests).toSorted());
+});
+
+test('the workflows and the tests of removal and authorization are not left to the nightly stage', () => {
+  const essential = /workflows\/|remov|safety-checks|access|auth/;
+  const nightly = [slowTests, 'test/**/*.store.*test.ts'].flatMap((tier) => selectTests(tier, 'nightly'));
+  expect(nightly.filter((file) => essential.test(file.replace('accessibility', '')))).toEqual([]);
+});
+
+test('the campaigns are not in the gate', () => {
+  expect(selectTests(slowTests, 'gate').filter((file) => file.includes('campaigns/'))).toEqual([]);
+});
