@@ -1,0 +1,146 @@
+/**
+ * Runs `npm run test:proxmox` against the simulator, over HTTPS and in real time. Most cases use the workflow that
+ * calls `replicate`, because it needs no quiet minute.
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { startSimulator } from '../../../src/simulator/simulator.ts';
+import { readWorld } from '../../../src/simulator/world/schema.ts';
+
+const main = fileURLToPath(new URL('main.ts', import.meta.url));
+const secret = '00000000-0000-4000-8000-000000000001';
+const shortWorkflow = ['--only', 'request copies with replicate (qemu, <name>-replica)'];
+
+function start(args: readonly string[], settings: Record<string, string>) {
+  // A failed run keeps its logs in the temporary folder.
+  const folder = mkdtempSync(join(tmpdir(), 'template-hub-proxmox-'));
+  const { PATH, NODE_COMPILE_CACHE } = process.env;
+  const child = spawn(process.execPath, [main, ...args], {
+    env: { PATH, NODE_COMPILE_CACHE, TMPDIR: folder, ...settings },
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => (output += String(data)));
+  const result = once(child, 'close').then(() => ({ code: child.exitCode, output }));
+  onTestFinished(async () => {
+    child.kill('SIGKILL');
+    await result;
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  });
+  return { child, result };
+}
+
+async function openCluster() {
+  const world = await readWorld(fileURLToPath(new URL('world.yaml', import.meta.url)));
+  const { simulator, addresses, close } = await startSimulator({ world, host: '127.0.0.1', port: 0 });
+  onTestFinished(close);
+  const settings = {
+    PROXMOX_TEST_HOST: new URL(addresses[0]?.url ?? '').host,
+    PROXMOX_TEST_FINGERPRINT: addresses[0]?.fingerprint ?? '',
+    PROXMOX_TEST_TOKEN: `root@pam!test=${secret}`,
+    PROXMOX_TEST_STORAGE: 'local-lvm',
+    PROXMOX_TEST_VMIDS: '70000-70019',
+    PROXMOX_TEST_SHELL: 'simulator',
+  };
+  return {
+    simulator,
+    start: (args: readonly string[], changes = {}) => start(args, { ...settings, ...changes }),
+    /** Returns everything that a run must leave as it was. */
+    describe: () =>
+      simulator
+        .snapshot()
+        .clusters.map(({ guests, volumes, users, tokens, roles, acl }) => ({
+          guests,
+          volumes,
+          users,
+          tokens,
+          roles,
+          acl,
+        })),
+    /** Waits until a guest of the test has a name, and returns its VMID. */
+    waitForGuest: async (pattern: RegExp) => {
+      const find = () => simulator.state().clusters[0]?.guests.find(({ name }) => pattern.test(name));
+      await expect.poll(find).toBeDefined();
+      return find()?.vmid ?? 0;
+    },
+  };
+}
+
+test('explains the settings and fails without them', async () => {
+  const { code, output } = await start([], { PROXMOX_TEST_TOKEN: secret }).result;
+  expect(code).toBe(2);
+  for (const name of ['HOST', 'FINGERPRINT', 'TOKEN', 'STORAGE', 'VMIDS'])
+    expect(output).toContain(`_TEST_${name}`);
+  expect(output).not.toContain(secret);
+});
+
+test('passes, and leaves the cluster as it was', async () => {
+  const cluster = await openCluster();
+  const before = cluster.describe();
+  const { code, output } = await cluster.start(shortWorkflow).result;
+  expect(output).toMatch(/\nPROXMOX version=9\.2\.11 passed=1 failed=0\n$/);
+  expect(output).not.toContain(secret);
+  expect(code).toBe(0);
+  expect(cluster.describe()).toEqual(before);
+});
+
+test("fails if a replica's disk is overwritten, and still cleans up", async () => {
+  const cluster = await openCluster();
+  const before = cluster.describe();
+  const run = cluster.start(shortWorkflow);
+  const vmid = await cluster.waitForGuest(/^incomplete-.*hubtest/);
+  await expect
+    .poll(() => cluster.simulator.state().clusters[0]?.guests.find((guest) => guest.vmid === vmid)?.template)
+    .toBe(true);
+  await cluster.simulator.control({ do: 'write-data', vmid, image: 'overwritten' });
+  const { code, output } = await run.result;
+  expect(output).toMatch(
+    /overwritten[^]*Guests:[^]*Problems:[^]*qmclone[^]*\nPROXMOX \S+ passed=0 failed=1\n$/,
+  );
+  expect(code).toBe(1);
+  expect(cluster.describe()).toEqual(before);
+});
+
+test('neither starts nor cleans up in a range that holds other guests', async () => {
+  const cluster = await openCluster();
+  const before = cluster.describe();
+  const range = { PROXMOX_TEST_VMIDS: '9000-9019' };
+  expect(await cluster.start([], range).result).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('9001'),
+  });
+  expect(await cluster.start(['--cleanup'], range).result).toMatchObject({ code: 0 });
+  expect(cluster.describe()).toEqual(before);
+});
+
+test("cleans up after a run that was killed, and keeps someone else's guest in the range", async () => {
+  const cluster = await openCluster();
+  const before = cluster.describe();
+  const run = cluster.start(shortWorkflow);
+  await cluster.waitForGuest(/^hubtest/);
+  run.child.kill('SIGKILL');
+  await run.result;
+  const guest = {
+    vmid: 70005,
+    node: 'pve2',
+    name: 'mine',
+    disks: [{ key: 'scsi0', storage: 'local-lvm', size: '1G' }],
+  };
+  await cluster.simulator.control({ do: 'add-guest', guest });
+
+  expect(await cluster.start([]).result).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('--cleanup'),
+  });
+  expect(await cluster.start(['--cleanup']).result).toMatchObject({ code: 0 });
+
+  expect(cluster.simulator.state().clusters[0]?.volumes).toContainEqual(
+    expect.objectContaining({ vmid: guest.vmid }),
+  );
+  await cluster.simulator.control({ do: 'remove-guest', vmid: guest.vmid });
+  expect(cluster.describe()).toEqual(before);
+});

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { selectCases } from './selection.ts';
+
+test('a workflow that needs the simulator is named instead of run', () => {
+  const { cases, omissions } = selectCases({ only: 'Bulk Migrate', hasContainers: true });
+  expect(cases).toEqual([]);
+  expect(omissions).toEqual([expect.stringContaining('Bulk Migrate')]);
+});
+
+test('a cluster without storage for containers runs the VMs, and says that the containers are missing', () => {
+  const { cases, omissions } = selectCases({ only: 'at startup', hasContainers: false });
+  expect(cases.map(({ variant }) => variant.kind)).toEqual(['qemu', 'qemu']);
+  expect(omissions).toEqual([expect.stringContaining('containers')]);
+});
