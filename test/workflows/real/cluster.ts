@@ -39,7 +39,7 @@ export async function inspectCluster(client: ProxmoxClient, storage: string): Pr
   if (first === undefined || second === undefined || third === undefined)
     throw refuse(
       `The test needs three online nodes on which the storage "${storage}" is active and allows disk images, ` +
-        `but found ${suitable.join(' and ') || 'none'}. Check PROXMOX_TEST_STORAGE.`,
+        `but found ${suitable.join(' and ') || 'none'}. Start the other nodes, or correct PROXMOX_TEST_STORAGE.`,
     );
   const nodes = [first, second, third] as const;
   const archives = available.find(({ node, content }) => node === first && content.includes('vztmpl'));

@@ -2,9 +2,16 @@
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { formatToken } from '../../../src/domain/account.ts';
-import { addAclEntry, listRoles, listUsers } from '../../../src/proxmox/endpoints/access.ts';
+import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
+import {
+  addAclEntry,
+  listRoles,
+  listUsers,
+  removeAclEntry,
+  type AclEntry,
+} from '../../../src/proxmox/endpoints/access.ts';
 import { deleteVolume, listStorageContent } from '../../../src/proxmox/endpoints/storages.ts';
-import { buildPath, type Parameters } from '../../../src/proxmox/http/call.ts';
+import { buildPath, get, type Parameters } from '../../../src/proxmox/http/call.ts';
 import { existsIn, roles } from '../../../src/proxmox/privileges.ts';
 import { upidSchema } from '../../../src/proxmox/tasks/upid.ts';
 import { runTask, type TaskContext } from '../support/tasks.ts';
@@ -18,6 +25,31 @@ const tokenId = 'hub';
 
 /** Proxmox creates a container only from an archive. This one holds nothing but a few empty directories. */
 const emptyArchive = new URL('empty-container.tar.gz', import.meta.url);
+
+function nameUser(range: VmidRange): string {
+  return `${testName}-${formatRange(range)}@pve`;
+}
+
+/**
+ * Lists the VMID ranges, such as `70000-70199`, that a run uses or has left something in. A run creates its user first
+ * and deletes it last.
+ */
+export async function listUsedRanges(client: ProxmoxClient): Promise<string[]> {
+  const pattern = new RegExp(String.raw`^${testName}-(\d+-\d+)@pve$`);
+  return (await listUsers(client)).flatMap(({ id }) => pattern.exec(id)?.[1] ?? []);
+}
+
+/**
+ * Deletes the token of a range's servers, if it exists. Deleting only its user would leave the secret in Proxmox's
+ * `token.cfg` (`delete_user` in pve-access-control).
+ */
+export async function revokeToken(client: ProxmoxClient, range: VmidRange): Promise<void> {
+  if (!(await listUsedRanges(client)).includes(formatRange(range))) return;
+  const path = buildPath('access', 'users', nameUser(range), 'token');
+  const tokens = await client.call(get(path, z.array(z.object({ tokenid: z.string() }))));
+  for (const { tokenid } of tokens)
+    await client.call({ method: 'DELETE', path: path + buildPath(tokenid), schema: z.unknown() });
+}
 
 /** The fixtures of one VMID range. Their names contain the range, so that a later cleanup finds them. */
 export class Fixtures {
@@ -34,14 +66,9 @@ export class Fixtures {
     this.#cluster = cluster;
     this.#tasks = tasks;
     this.#archiveFile = `${name}.tar.gz`;
-    this.user = `${name}@pve`;
+    this.user = nameUser(range);
     this.role = name;
     this.archive = cluster.archiveStorage && `${cluster.archiveStorage}:vztmpl/${this.#archiveFile}`;
-  }
-
-  /** The user is created first and deleted last, so it exists for as long as a run has left anything. */
-  async exist(): Promise<boolean> {
-    return (await listUsers(this.#cluster.client)).some(({ id }) => id === this.user);
   }
 
   /** Creates an account like the one that `template-hub init` prints, under other names. Returns its token. */
@@ -50,7 +77,7 @@ export class Fixtures {
     const privileges = roles.TemplateHub.filter((privilege) => existsIn(version, privilege));
     await this.#post('/access/users', { userid: this.user, comment: 'Temporary, for testing Template Hub' });
     await this.#post('/access/roles', { roleid: this.role, privs: privileges });
-    await addAclEntry(client, { path: '/', type: 'user', id: this.user, role: this.role, propagate: true });
+    await addAclEntry(client, this.#aclEntry);
     await this.#uploadArchive();
     const token = await this.#post(buildPath('access', 'users', this.user, 'token', tokenId), {
       privsep: false,
@@ -62,32 +89,27 @@ export class Fixtures {
     });
   }
 
-  /** Locks the account, so that its token is useless even if the rest of a cleanup fails. */
-  async disable(): Promise<void> {
-    const path = buildPath('access', 'users', this.user);
-    await this.#cluster.client.call({
-      method: 'PUT',
-      path,
-      parameters: { enable: false },
-      schema: z.unknown(),
-    });
-  }
-
-  /** Removes whichever of the fixtures exist. Proxmox deletes a user's tokens and ACL entries with the user. */
+  /** Removes whichever of the fixtures exist. The token must have been revoked. */
   async remove(): Promise<void> {
     const { client } = this.#cluster;
     await this.#deleteArchive();
-    if ((await listRoles(client)).some(({ id }) => id === this.role))
+    if ((await listRoles(client)).some(({ id }) => id === this.role)) {
+      await removeAclEntry(client, this.#aclEntry);
       await client.call({
         method: 'DELETE',
         path: buildPath('access', 'roles', this.role),
         schema: z.unknown(),
       });
+    }
     await client.call({
       method: 'DELETE',
       path: buildPath('access', 'users', this.user),
       schema: z.unknown(),
     });
+  }
+
+  get #aclEntry(): AclEntry {
+    return { path: '/', type: 'user', id: this.user, role: this.role, propagate: true };
   }
 
   #post(path: string, parameters: Parameters): Promise<unknown> {

@@ -51,16 +51,14 @@ async function openCluster() {
     start: (args: readonly string[], changes = {}) => start(args, { ...settings, ...changes }),
     /** Returns everything that a run must leave as it was. */
     describe: () =>
-      simulator
-        .snapshot()
-        .clusters.map(({ guests, volumes, users, tokens, roles, acl }) => ({
-          guests,
-          volumes,
-          users,
-          tokens,
-          roles,
-          acl,
-        })),
+      simulator.snapshot().clusters.map(({ guests, volumes, users, tokens, roles, acl }) => ({
+        guests,
+        volumes,
+        users,
+        tokens,
+        roles,
+        acl,
+      })),
     /** Waits until a guest of the test has a name, and returns its VMID. */
     waitForGuest: async (pattern: RegExp) => {
       const find = () => simulator.state().clusters[0]?.guests.find(({ name }) => pattern.test(name));
@@ -102,6 +100,17 @@ test("fails if a replica's disk is overwritten, and still cleans up", async () =
     /overwritten[^]*Guests:[^]*Problems:[^]*qmclone[^]*\nPROXMOX \S+ passed=0 failed=1\n$/,
   );
   expect(code).toBe(1);
+  expect(cluster.describe()).toEqual(before);
+});
+
+test('cleans up after Ctrl-C, even if nothing reads its output any more', async () => {
+  const cluster = await openCluster();
+  const before = cluster.describe();
+  const run = cluster.start(shortWorkflow);
+  await cluster.waitForGuest(/^hubtest/);
+  run.child.stdout.destroy();
+  run.child.kill('SIGINT');
+  expect(await run.result).toMatchObject({ code: 1 });
   expect(cluster.describe()).toEqual(before);
 });
 

@@ -6,6 +6,7 @@ import { describeError } from '../../../src/lib/hub-error.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import { clusterId } from '../support/lab.ts';
 import { inspectCluster } from './cluster.ts';
+import { revokeToken } from './fixtures.ts';
 import { TestRun } from './run.ts';
 import { readSettings, usage } from './settings.ts';
 
@@ -13,11 +14,14 @@ const { options, settings } = readInput();
 
 const interruption = new AbortController();
 // The handlers stay installed, because npm forwards a Ctrl-C that this process has already received.
-for (const name of ['SIGINT', 'SIGTERM'])
+for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])
   process.on(name, () => {
     if (!interruption.signal.aborted) print('Interrupted. Removing what the test has created...');
     interruption.abort();
   });
+
+// The cleanup must go on if the terminal is closed, or if Ctrl-C has ended a program that reads the output.
+for (const stream of [process.stdout, process.stderr]) stream.on('error', () => interruption.abort());
 
 const { endpoint, token, fingerprint, storage } = settings;
 const client = createProxmoxClient({
@@ -26,6 +30,8 @@ const client = createProxmoxClient({
   random: Math.random,
 });
 try {
+  // This comes first, because the rest of a cleanup is refused while one of the nodes is off.
+  if (options.cleanup) await revokeToken(client, settings.range);
   const cluster = await inspectCluster(client, storage);
   const run = new TestRun({ settings, cluster, clock: systemClock, signal: interruption.signal, print });
   if (options.cleanup) await run.cleanUp();

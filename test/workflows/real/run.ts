@@ -9,7 +9,7 @@ import type { TaskContext } from '../support/tasks.ts';
 import { runWorkflow } from '../support/workflow.ts';
 import { listContents, removeContents } from './cleanup.ts';
 import type { TestCluster } from './cluster.ts';
-import { Fixtures, testName } from './fixtures.ts';
+import { Fixtures, listUsedRanges, revokeToken, testName } from './fixtures.ts';
 import { chooseLabelMethod } from './labels.ts';
 import { openRealLab, type LabPlace, type Site } from './real-lab.ts';
 import { selectCases, type TestCase } from './selection.ts';
@@ -78,9 +78,12 @@ export class TestRun {
   async cleanUp(): Promise<void> {
     const { cluster, settings, print } = this.#options;
     const vmids = formatRange(settings.range);
-    if (!(await this.#fixtures.exist())) return print(`No run has left anything for the VMIDs ${vmids}.`);
+    const used = await listUsedRanges(cluster.client);
+    for (const other of used.filter((range) => range !== vmids))
+      print(`Another run uses, or has left something in, PROXMOX_TEST_VMIDS=${other}.`);
+    if (!used.includes(vmids)) return print(`No run has left anything for the VMIDs ${vmids}.`);
     try {
-      await this.#fixtures.disable();
+      await revokeToken(cluster.client, settings.range);
       await removeContents(cluster, settings.range, this.#tasks);
       await this.#fixtures.remove();
     } catch (cause) {
@@ -95,7 +98,7 @@ export class TestRun {
   async #requireEmptyRange(): Promise<void> {
     const { cluster, settings } = this.#options;
     const vmids = formatRange(settings.range);
-    if (await this.#fixtures.exist())
+    if ((await listUsedRanges(cluster.client)).includes(vmids))
       throw new HubError(
         'RANGE_IN_USE',
         `Another run uses the VMIDs ${vmids}. If it was interrupted, run:\n  ${cleanupCommand}`,
