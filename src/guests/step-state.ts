@@ -148,7 +148,7 @@ export const leftVolumesSchema = z.array(
     vmid: z.int(),
     /** Whether a task of the step provably created the volume. Otherwise, its origin is unknown. */
     isProven: z.boolean().optional(),
-    /** The error that kept the rollback from deleting the volume. */
+    /** The error that kept the rollback from deleting the volume or, if it is not proven, from checking its origin. */
     error: z.string().optional(),
   }),
 );
@@ -178,6 +178,8 @@ const cloneStateSchema = z.object({
       error: z.string().optional(),
     })
     .optional(),
+  /** The error that kept the rollback from checking which volumes its task had created. */
+  proofError: z.string().optional(),
   /** Whether a capture must start the teacher VM again, how often it was started before, and whether it stayed off. */
   teacher: z
     .object({ mustStart: z.boolean(), starts: z.int(), isCaptured: z.boolean().optional() })

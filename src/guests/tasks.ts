@@ -8,9 +8,9 @@ import {
   type StepRow,
 } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
-import { listNodeTasks, stopTask, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
+import { getTaskStatus, listNodeTasks, stopTask, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
 import { findCause, getTaskOutcome } from '../proxmox/error-classification.ts';
-import { ignoreProxmoxError, type ProxmoxErrorCode } from '../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { truncate } from '../proxmox/http/response.ts';
 import { findFailureReason } from '../proxmox/tasks/failure-reason.ts';
@@ -69,12 +69,15 @@ export async function awaitTask(
   }
 }
 
-/** Stops a task, unless it no longer exists, the account may not stop it, or this attempt has already done so. */
+/** Stops a task, unless it has ended or no longer exists, the account may not stop it, or this attempt has already done so. */
 export async function abortTask({ client, signal }: StepContext, upid: string): Promise<void> {
   try {
     await ignoreProxmoxError(stopTask(client, upid, { signal }), 'TASK_NOT_FOUND', 'FORBIDDEN');
   } catch (error) {
-    if (!(error instanceof StepFailure) || error.code !== repeatedWriteCode) throw error;
+    if (error instanceof StepFailure && error.code === repeatedWriteCode) return;
+    if (!isProxmoxError(error)) throw error;
+    const status = await ignoreProxmoxError(getTaskStatus(client, upid, { signal }));
+    if (status?.running !== false) throw error;
   }
 }
 

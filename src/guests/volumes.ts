@@ -58,14 +58,16 @@ const maxLogLines = 5000;
 /**
  * Finds the partial volumes that the step's last task, which must have ended, provably created. The step's guest must
  * still exist, so that no other guest can own a volume with its VMID.
+ *
+ * @throws {ProxmoxError} If the volumes or the task's log cannot be read.
  */
 export async function findPartialVolumes(context: StepContext, step: StepRow): Promise<ListedVolume[]> {
   const { client, signal } = context;
   const { write } = readCloneState(step);
   if (step.upid === null || write?.clusterId !== client.clusterId) return [];
-  const volumes = (await ignoreProxmoxError(findUnreferencedVolumes(context, step))) ?? [];
+  const volumes = await findUnreferencedVolumes(context, step);
   if (volumes.length === 0) return [];
-  const log = (await ignoreProxmoxError(getTaskLog(client, step.upid, { limit: maxLogLines, signal }))) ?? [];
+  const log = await getTaskLog(client, step.upid, { limit: maxLogLines, signal });
   const task = { target: write.node, startTime: parseUpid(step.upid).startTime, log };
   return volumes.filter((volume) => wasCreatedBy(volume, task));
 }

@@ -286,11 +286,15 @@ function includeAdvice<Change extends ErrorColumns>(step: StepRow, change: Chang
   return advice === undefined ? change : { ...change, errorMessage: `${change.errorMessage} ${advice}` };
 }
 
-/** Combines the error of a failed rollback with the error that caused the rollback. */
+/** Says which guest a failed rollback leaves, after the error that caused the rollback, if there was one. */
 function includeRollbackCause<Change extends ErrorColumns>(step: StepRow, change: Change): Change {
   const { because } = readRollbackState(step);
-  if (because === undefined) return change;
   const guest = step.vmid === null ? 'guest' : `guest ${step.vmid}`;
+  if (because === undefined)
+    return {
+      ...change,
+      errorMessage: `A rollback failed, so the incomplete ${guest} remains: ${change.errorMessage}`,
+    };
   const errorMessage = `${because.errorMessage} (rollback also failed, so the incomplete ${guest} remains: ${change.errorMessage})`;
   return { ...change, errorMessage, errorDetail: change.errorDetail ?? because.errorDetail };
 }

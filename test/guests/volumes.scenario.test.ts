@@ -126,11 +126,24 @@ describe('a rollback', () => {
     expect(await lab.reported()).toEqual([]);
   });
 
-  test('keeps the volume if the task log cannot be read', async () => {
+  test('keeps the volume if the task log cannot be read, and reports that error', async () => {
     const lab = await openMigration();
     const fault = { kind: 'refuse', status: 403, reason: 'Permission check failed', path: '/log' } as const;
     await lab.control({ do: 'fault-on', fault });
-    expect(await lab.drive(findPartialVolumes(lab.job, lab.job.step))).toEqual([]);
+    await lab.cancel();
+    expect(lab.volumes()).toHaveLength(1);
+    const problems = await listProblems(lab.store, lab.clock);
+    expect(problems.find(({ code }) => code === 'UNREFERENCED_VOLUMES')?.message).toContain(fault.reason);
+  });
+
+  test('deletes the volume of a task that has ended, even if the request to stop it fails', async () => {
+    const lab = await openMigration();
+    const fault = { kind: 'refuse', status: 500, reason: 'no', method: 'DELETE', path: '/tasks/' } as const;
+    await lab.control({ do: 'fault-on', fault });
+    await lab.control({ do: 'kill-worker', upid: lab.job.step.upid ?? '' });
+    await lab.control({ do: 'set-guest', vmid, config: { lock: null } });
+    await lab.cancel();
+    expect(lab.volumes()).toEqual([]);
   });
 
   test.each([

@@ -89,6 +89,14 @@ test('an exception uses an attempt and keeps the task, and the last attempt roll
   expect(tasks).toEqual(Array.from({ length: 8 }, () => upid));
 });
 
+test('a rollback that a handler began without an error names its guest if it fails', async () => {
+  const PREPARING: StepHandler['phases']['PLANNED'] = ({ journal }, step) =>
+    journal.writeStep(step, { phase: 'ROLLING_BACK' });
+  expect(await execute({ phases: { PREPARING, ROLLING_BACK: throwBug } })).toMatchObject({
+    steps: [{ phase: 'FAILED', errorMessage: expect.stringContaining('501') }, { phase: 'DONE' }],
+  });
+});
+
 test('a lost lease uses no attempt', async () => {
   const PREPARING = () => Promise.reject(new LeaseLostError('lease'));
   expect(await execute({ phases: { PREPARING } })).toMatchObject({

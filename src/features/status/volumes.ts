@@ -16,9 +16,7 @@ export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) 
         subject: 'volumes',
         discriminator: `${node}/${volume}`,
         title: isProven ? 'Volume left behind' : 'Volume of unknown origin',
-        message: isProven
-          ? describeLeftVolume({ node, volume, error })
-          : `No guest in this cluster uses volume ${volume} on ${node}, and its origin is unknown. Delete it only if nobody needs its data`,
+        message: (isProven ? describeLeftVolume : describeUnknownVolume)({ node, volume, error }),
         remedy: { commands: [onNode(node, `pvesm free ${quoteShell(volume)}`)] },
       },
     ),
@@ -27,4 +25,16 @@ export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) 
 function describeLeftVolume({ node, volume, error }: Pick<LeftVolume, 'node' | 'volume' | 'error'>): string {
   const text = `An interrupted copy left volume ${volume} on ${node}. No guest in this cluster uses it, and it takes space until it is deleted`;
   return error === undefined ? text : addSentence(text, `Template Hub could not delete it: ${error}`);
+}
+
+function describeUnknownVolume({
+  node,
+  volume,
+  error,
+}: Pick<LeftVolume, 'node' | 'volume' | 'error'>): string {
+  const text = `No guest in this cluster uses volume ${volume} on ${node}, and its origin is unknown. Delete it only if nobody needs its data`;
+  return addSentence(
+    text,
+    error && `Template Hub could not check whether an interrupted copy left it: ${error}`,
+  );
 }

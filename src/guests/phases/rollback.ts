@@ -52,7 +52,7 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
   const state = readCloneState(step);
   const error = result && !isSuccess(result) ? describeTaskFailure(result).message : state.partial?.error;
   const found = markProven(await findUnreferencedVolumes(context, step), state.partial?.volumes);
-  const left = found.map((volume) => (volume.isProven ? { ...volume, error } : volume));
+  const left = found.map((volume) => ({ ...volume, error: volume.isProven ? error : state.proofError }));
   return finishRollback(context, step, addLeftVolumes(state, left));
 }
 
@@ -130,6 +130,7 @@ export function finishRollback(context: StepContext, step: StepRow, state: Clone
       identity: undefined,
       write: undefined,
       partial: undefined,
+      proofError: undefined,
     };
     const parameters = formatCloneState({ ...state, ...cleared, rounds });
     const notBefore = new Date(now + delayMs);

@@ -12,11 +12,11 @@ import { signMarker } from '../../inventory/proof/signature.ts';
 import { describeException, isInterruption, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { createVm } from '../../proxmox/endpoints/guest-tasks.ts';
 import { listStorageDefinitions } from '../../proxmox/endpoints/storages.ts';
-import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { describeLineage } from '../clone-source.ts';
 import type { GuestInspection } from '../inspection.ts';
 import { readClassKey } from '../marked-class.ts';
-import { formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
+import { formatCloneState, readCloneState, requireVmid, type CloneState } from '../step-state.ts';
 import {
   addLeftVolumes,
   findPartialVolumes,
@@ -25,13 +25,21 @@ import {
   toUnusedDisks,
 } from '../volumes.ts';
 
-/** Records the proven volumes before the step's guest is deleted, because the deletion replaces the step's UPID. */
+/**
+ * Records the proven volumes before the step's guest is deleted, because the deletion replaces the step's UPID. If the
+ * proof cannot be read, records that error instead: the rollback then keeps the volumes, and reports them with it.
+ */
 export async function recordPartialVolumes(context: StepContext, step: StepRow): Promise<StepRow> {
-  const found = await findPartialVolumes(context, step);
-  if (found.length === 0) return step;
-  const volumes = found.map(({ node, volume, ctime }) => ({ node, volume, ctime }));
-  const parameters = formatCloneState({ ...readCloneState(step), partial: { volumes, isRequested: false } });
-  return context.journal.writeStep(step, { parameters });
+  const record = (change: Partial<CloneState>) =>
+    context.journal.writeStep(step, { parameters: formatCloneState({ ...readCloneState(step), ...change }) });
+  try {
+    const found = await findPartialVolumes(context, step);
+    const volumes = found.map(({ node, volume, ctime }) => ({ node, volume, ctime }));
+    return volumes.length === 0 ? step : await record({ partial: { volumes, isRequested: false } });
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    return record({ proofError: error.message });
+  }
 }
 
 /**

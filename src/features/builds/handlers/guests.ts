@@ -210,7 +210,8 @@ export function setBootOrder({ client, signal }: BuildJob, { address }: PresentG
 
 /** Lets the deletion of the VM include the volumes of an interrupted import, and returns them in case that fails. */
 export async function attachPartialVolumes(job: BuildJob, { address, config }: PresentGuest) {
-  const volumes = (await findPartialVolumes(job, job.step)).filter(({ node }) => node === address.node);
+  const found = (await ignoreProxmoxError(findPartialVolumes(job, job.step))) ?? [];
+  const volumes = found.filter(({ node }) => node === address.node);
   if (volumes.length === 0) return [];
   const change = { set: toUnusedDisks(volumes, config.options), digest: config.digest, signal: job.signal };
   await ignoreProxmoxError(updateGuestConfig(job.client, address, change));
