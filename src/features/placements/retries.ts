@@ -20,7 +20,7 @@ export type FreeSpace = z.output<typeof freeSpaceSchema>;
 
 /** What an attempt was planned from, stored as JSON with its step. An input that is unknown is omitted. */
 const basisSchema = z.object({
-  /** A hash of the configurations of the templates involved. */
+  /** A hash of the disks and settings of the templates involved. */
   template: z.string().optional(),
   /** A hash of the policy settings that affect copying. */
   policy: z.string().optional(),

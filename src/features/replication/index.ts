@@ -8,7 +8,7 @@ export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listLastingWarnings } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
-export { digestPrivileges } from './plan/basis.ts';
+export { digestPrivileges, digestTemplate } from './plan/basis.ts';
 export {
   buildClusterModel,
   isObserved,

@@ -28,6 +28,7 @@ import {
 } from '../../placements/index.ts';
 import {
   digestPrivileges,
+  digestTemplate,
   type ClusterModel,
   type ObservedPlanTemplate,
   type PlanTemplate,
@@ -186,7 +187,7 @@ function toPlannedTransfer(
       set: { tags: planTags(observed.tags, input) },
     },
     basis: {
-      template: details.digest,
+      template: digestTemplate(details),
       policy: digest(ranges),
       rights: digest(privileges),
       method: digest([storage, bridge, endpoints]),

@@ -1,7 +1,8 @@
 /** Hashes the inputs of a copy, so that a change to them can end the wait after a failure. */
 import { getStorageKey, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
-import type { ObservedStorage } from '../../../inventory/observation.ts';
+import type { ObservedStorage, TemplateDetails } from '../../../inventory/observation.ts';
+import { digestSettings } from '../../../inventory/settings.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { digest } from '../../../lib/digest.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
@@ -35,13 +36,22 @@ export function computeBasis({
   const used = nodeStorages.filter((storage) => step.storages.includes(getStorageKey(storage)));
   const { method, clone, migrate, prepare, cloneSourceVmid, storages: storageKeys } = step;
   return {
-    template: digest([source.observed.details.digest, copy.observed.details.digest]),
+    template: digest([source, copy].map(({ observed }) => digestTemplate(observed.details))),
     policy: digest([storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit]),
     storages: digestStorages(nodeStorages),
     rights: facts?.permissions && digestPrivileges(facts.permissions, [source.vmid, cloneSourceVmid]),
     method: digest([method, clone, migrate, prepare, cloneSourceVmid, cloneSourceNode, storageKeys]),
     rooms: listFreeSpace(clusterId, used),
   };
+}
+
+/**
+ * Hashes what a copy of a template depends on. Its name, notes and tags are left out, because Template Hub changes them
+ * itself when a channel moves. That must not end the wait after a failure, nor the warning about it.
+ */
+export function digestTemplate({ generation, settings, disks }: TemplateDetails): string {
+  const drives = disks.map(({ drive, volume, hostDrive }) => `${drive} ${volume} ${hostDrive}`).toSorted();
+  return digest([generation, digestSettings(settings), drives]);
 }
 
 /**

@@ -41,13 +41,23 @@ describe('a copy that has just failed', () => {
     expect(placement).toMatchObject({ status: 'FAILED', reason: { code: 'PREVIOUSLY_REJECTED' } });
   });
 
+  it('is not retried because the template got a tag or a name, as it does when a channel moves to it', () => {
+    const config = { ...disk('10G'), tags: 'channel-latest', name: 'alias', description: 'Renamed' };
+    expect(retries(buildInput({}, cluster(original({ digest: 'other', config }))))).toBe(false);
+  });
+
   it('is retried on explicit request', () => {
     expect(retries({ ...buildInput(), request: { retry: true } })).toBe(true);
     expect(retries({ ...buildInput(), request: {} })).toBe(false);
   });
 
   it('is retried if the template, policy, storages or privileges change', () => {
-    expect(retries(buildInput({}, cluster(original({ digest: 'other' }))))).toBe(true);
+    for (const config of [
+      disk('20G'),
+      { ...disk('10G'), memory: '4096' },
+      { ...disk('10G'), ide2: 'none,media=cdrom' },
+    ])
+      expect(retries(buildInput({}, cluster(original({ digest: 'other', config }))))).toBe(true);
     expect(retries(buildInput({ policy: { nodes: { include: ['pve2'] }, bandwidthLimit: 9 } }))).toBe(true);
     const { storages, ...observation } = cluster(original());
     const changed = storages.map((item) => ({ ...item, content: [...item.content, 'snippets'] }));
