@@ -106,6 +106,7 @@ export function existsIn(version: string, privilege: string): boolean {
 const replicationRole = new Set<string>([
   ...requiredTo.cloneOriginals,
   ...requiredTo.createReplicas,
+  requiredTo.renameContainers,
   requiredTo.readStorages,
   requiredTo.allocateDisks,
   requiredTo.useBridges,

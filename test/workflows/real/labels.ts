@@ -15,7 +15,8 @@ export interface LabelMethod extends Labels {
   readonly description: string;
 }
 
-const labelDomain = '.test';
+/** In MiB. It is above the memory with which the test creates its guests. */
+const firstLabelMemory = 513;
 
 /** Only the default shell may be unavailable: a command that someone has configured must work. */
 export async function chooseLabelMethod(cluster: TestCluster, settings: Settings): Promise<LabelMethod> {
@@ -60,14 +61,19 @@ function createDiskLabels(client: ProxmoxClient, disks: DiskLabels): Labels {
 }
 
 /**
- * Keeps the label in the DNS search domain, which VMs and containers both have. The role of the server under test
- * cannot change that setting, so a replica gets it only by being cloned.
+ * Gives each label a memory size of its own, which is a setting that VMs and containers both have. The role of the
+ * server under test lacks `VM.Config.Memory`, so a replica gets that size only by being cloned.
  */
 function createSettingLabels(client: ProxmoxClient): Labels {
+  const labels: string[] = [];
   return {
-    writeLabel: (guest, label) =>
-      updateGuestConfig(client, guest, { set: { searchdomain: label + labelDomain } }),
-    readLabel: async (guest) =>
-      (await getGuestConfig(client, guest)).options['searchdomain']?.replace(labelDomain, '') ?? '',
+    writeLabel: (guest, label) => {
+      const memory = firstLabelMemory + labels.push(label) - 1;
+      return updateGuestConfig(client, guest, { set: { memory } });
+    },
+    readLabel: async (guest) => {
+      const { memory = 0 } = await getGuestConfig(client, guest);
+      return labels[memory - firstLabelMemory] ?? '';
+    },
   };
 }

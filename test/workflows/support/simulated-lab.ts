@@ -1,7 +1,10 @@
 /** A lab on simulated time. */
+import { formatToken } from '../../../src/domain/account.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
+import { roles } from '../../../src/proxmox/privileges.ts';
 import { createSimulatedImage } from '../../../src/simulator/images.ts';
 import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
+import type { WorldInput } from '../../../src/simulator/world/schema.ts';
 import { Installation } from '../../campaigns/fault/support/installation.ts';
 import { slowPolls } from '../../campaigns/fault/support/slow-polls.ts';
 import {
@@ -28,10 +31,25 @@ const archive = {
   size: 200,
 };
 
-function buildWorld(moreNodes: readonly string[]) {
-  const cluster = buildCluster('lab', 'lvmthin');
-  const nodes = [...cluster.nodes, ...moreNodes.map((name) => ({ name }))];
-  return { clusters: [{ ...cluster, nodes, volumes: [archive] }] };
+/** The server has the role that `template-hub init` prints, and not the administrator's. */
+const server = { user: 'template-hub@pve', id: 'hub', secret: '00000000-0000-4000-8000-000000000002' };
+
+function buildWorld(moreNodes: readonly string[], hasCloudImage: boolean): WorldInput {
+  const { nodes, users = [], tokens = [], acl = [], ...cluster } = buildCluster('lab', 'lvmthin');
+  const privileges = [...roles.TemplateHub, ...(hasCloudImage ? roles.TemplateHubBuilds : [])];
+  const staging = hasCloudImage
+    ? [{ path: '/storage/local', id: server.user, role: 'PVEDatastoreAdmin' }]
+    : [];
+  const lab = {
+    ...cluster,
+    nodes: [...nodes, ...moreNodes.map((name) => ({ name }))],
+    volumes: [archive],
+    users: [...users, { id: server.user }],
+    tokens: [...tokens, { ...server, privsep: false }],
+    roles: [{ id: 'TemplateHub', privileges }],
+    acl: [...acl, { path: '/', id: server.user, role: 'TemplateHub' }, ...staging],
+  };
+  return { clusters: [lab] };
 }
 
 /** Publishes a cloud image, and returns the family that builds it. */
@@ -54,7 +72,12 @@ export async function openSimulatedLab({
   const mirror = hasCloudImage ? await createMirror() : undefined;
   const images = mirror ? [await publishCloudImage(mirror, clock.now())] : [];
   const moreNodes = hasTwoNodes ? [] : ['pve3'];
-  const simulator = createSimulator({ world: buildWorld(moreNodes), clock, random, download: mirror?.fetch });
+  const simulator = createSimulator({
+    world: buildWorld(moreNodes, hasCloudImage),
+    clock,
+    random,
+    download: mirror?.fetch,
+  });
   const installation = new Installation({
     ...slowPolls,
     proxmox: simulator,
@@ -64,7 +87,7 @@ export async function openSimulatedLab({
     environment: {},
     download: mirror?.download,
     buildClustersFile: () => ({
-      clusters: [{ ...configureCluster('lab'), replication: policy }],
+      clusters: [{ ...configureCluster('lab'), token: formatToken(server), replication: policy }],
       families: [...families, ...images],
     }),
   });
