@@ -12,12 +12,15 @@ export interface AbandonedBuild extends Pick<ImageBuild, 'family' | 'version'> {
 
 const planSchema = z.looseObject({ isDiscarded: z.literal(true).optional() });
 
-/** Records the administrator's choice in `ImageBuild.plan`. */
+/** Returns the JSON of `ImageBuild.plan`, updated with the administrator's choice to delete or keep the templates. */
 export function markDiscarded(plan: string, isDiscarded: boolean): string {
   return JSON.stringify({ ...planSchema.parse(JSON.parse(plan)), isDiscarded: isDiscarded || undefined });
 }
 
-/** Finds the builds whose family is gone and that no other family uses, by build ID. */
+/**
+ * Finds the abandoned builds, by build ID. A build is abandoned if its family was deleted or is dormant (no longer
+ * in any clusters file), and no active family has a version with that build.
+ */
 export function findAbandonedBuilds(
   builds: readonly Pick<ImageBuild, 'buildId' | 'family' | 'version' | 'plan'>[],
   families: readonly { name: string; dormant: boolean; builds: readonly string[] }[],
@@ -27,7 +30,8 @@ export function findAbandonedBuilds(
     builds.flatMap(({ buildId, family, version, plan }) => {
       const owner = families.find(({ name }) => name === family);
       if (buildId === null || used.has(buildId) || owner?.dormant === false) return [];
-      // A dormant family was defined after the choice, and may return.
+      // The choice to delete templates is made when a family is deleted. If a dormant family has the same name, it
+      // was defined after that choice and may become active again, so the templates are kept.
       const isDiscarded = !owner && planSchema.parse(JSON.parse(plan)).isDiscarded === true;
       return [[buildId, { family, version, isDiscarded }]];
     }),

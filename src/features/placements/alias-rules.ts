@@ -1,4 +1,10 @@
-/** Decides which aliases apply in a cluster, which replicas they need, and what they serve on each node. */
+/**
+ * Decides which aliases apply in a cluster, which replicas they need, and which template has each alias on each
+ * node.
+ *
+ * An alias is a fixed template name, such as `debian`, that follows a channel of a family from version to version.
+ * The template that currently has the name on a node is the alias's holder.
+ */
 import type { Reason } from '../../domain/reason.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
@@ -22,23 +28,32 @@ export interface ClusterAlias {
   readonly channel: string;
   /** The alias, which may contain `<node>`. */
   readonly pattern: string;
-  /** The channel's state. Undefined if it does not exist, and empty while it is unconfirmed. */
+  /**
+   * The version that the channel points to. Undefined if the channel does not exist. While the channel is
+   * unconfirmed (see `unconfirmed.ts`), this is a placeholder that points to no version.
+   */
   readonly pointer: SnapshotChannel | undefined;
-  /** The versions that keep the alias or the channel's tag while the channel is unconfirmed. */
+  /**
+   * Set only while the channel is unconfirmed: the IDs of the versions whose templates have the alias or the
+   * channel's tag in Proxmox. Null stands for a template without a version.
+   */
   readonly frozen?: readonly (number | null)[];
-  /** The guests that have the name without having got it from Template Hub, sorted by VMID. */
+  /** The guests that are named like the alias although Template Hub did not give them that name, sorted by VMID. */
   readonly namesakes: readonly Namesake[];
   /** Whether a template has ever got the alias in this cluster. */
   readonly isUsed: boolean;
   /** Whether no template may get the alias yet, because a user's template had the name first. */
   readonly isWithheld: boolean;
-  /** The other families that have templates in the cluster and the same alias, which they do not get. */
+  /** The other families that have templates in the cluster and define the same alias. They do not get the alias. */
   readonly rivals: readonly Pick<ClusterAlias, 'family' | 'channel'>[];
 }
 
 /**
- * Lists the aliases of the families that the cluster builds or has a template of, and those that a template still holds.
- * If several families have an alias, it belongs to the one that is at home in the cluster, or else to the first.
+ * Lists the aliases that apply in a cluster. An alias applies if a family that defines it is built in the cluster
+ * or has a template there, or if a template of the family is left over and still has the alias.
+ *
+ * If several families define the same alias, only one gets it. A family whose originals are made in this cluster
+ * (see `isAtHome`) is preferred, then a family that has templates here, and then the first in the catalog.
  */
 export function listClusterAliases(
   cluster: ClusterSnapshot,
@@ -72,7 +87,9 @@ export function listClusterAliases(
     const [owner, ...others] = group.toSorted(
       (a, b) => Number(b.isNative) - Number(a.isNative) || Number(b.isPresent) - Number(a.isPresent),
     );
-    // A holder can be left of another cluster's family only if a link brought it, and no other family has its build.
+    // Decide whether a template that still has the alias is a leftover of the owning family. If that family's
+    // originals are made in another cluster, this is possible only if a link leads to this cluster, and if the
+    // template's build does not belong to a version of some other family here.
     const isLeft = holders.some(
       (row) => owner?.isNative || (isLinkTarget && !memberBuilds.has(getBuildKey(row))),
     );
@@ -93,7 +110,10 @@ export function listClusterAliases(
   });
 }
 
-/** Finds the alias that has a name on one of the nodes, unless it is withheld or its channel does not exist. */
+/**
+ * Finds the alias that expands to `name` on one of `nodes`. Ignores withheld aliases, and aliases whose channel
+ * does not exist.
+ */
 export function findAliasByName(
   aliases: readonly ClusterAlias[],
   name: string,
@@ -114,7 +134,13 @@ export function listVersionAliases(aliases: readonly ClusterAlias[], versionId: 
 
 const unchangedDemand: AliasDemand = { count: 1, ownNode: 0, everyNode: false, keepsReplicas: true };
 
-/** Returns what the aliases need of an original, or undefined if its family has none. */
+/**
+ * Returns which replicas an original needs so that each alias of its version has a template on every node. Returns
+ * undefined if the original's family has no aliases in the cluster.
+ *
+ * @param facts.mayRename - Whether Template Hub created the original, so that the original itself can take an
+ *   alias.
+ */
 export function findAliasDemand(
   { family, version }: { family: SnapshotFamily; version: SnapshotVersion },
   facts: { aliases: readonly ClusterAlias[]; mayRename: boolean },
@@ -123,7 +149,9 @@ export function findAliasDemand(
   if (family.dormant || own.some(({ frozen }) => frozen?.includes(version.id))) return unchangedDemand;
   if (own.length === 0) return undefined;
   const patterns = listVersionAliases(own, version.id);
-  // The previous version makes a rollback immediate. An empty channel may have been lost with the database.
+  // A version without an alias keeps its extra replicas in two cases. If a channel pointed to the version before
+  // its last move, the replicas make a rollback immediate. If a channel is empty, it may have pointed to the
+  // version before the database was lost.
   const isKept = own.some(({ pointer }) => !pointer?.versionId || pointer.previous === version.name);
   if (patterns.length === 0 && isKept) return unchangedDemand;
   return {
@@ -184,7 +212,12 @@ function isOriginalOf(row: SnapshotTemplate, version: SnapshotVersion | undefine
   return isAdoptedOriginal(row) && row.integrity === 'VERIFIED' && row.versionId === version?.id;
 }
 
-/** An alias whose template still holds another alias is held up by whatever holds up that one. */
+/**
+ * Gives an alias the obstacle of another alias that it has to wait for. This is a callback for `Array.map`.
+ *
+ * For example, `stable` moves to version 12, but the node's template of version 12 still has the alias of
+ * `testing`, because version 13 does not fit on the node. The lack of space is then the obstacle for `stable` too.
+ */
 export function inheritObstacle(
   placement: AliasPlacement,
   _index: number,

@@ -1,4 +1,4 @@
-/** Summarizes what each alias serves, for people who wait for a promotion. */
+/** Reports for each alias and node whether the alias already names its channel's version, and why not otherwise. */
 import { expandAlias, type AliasPlacement } from './aliases.ts';
 import type { ClusterEvaluation } from './evaluate.ts';
 
@@ -9,7 +9,10 @@ export interface AliasStatus extends Pick<AliasPlacement, 'family' | 'channel' |
   readonly reason: string | undefined;
 }
 
-/** Lists what the aliases serve on the nodes of a cluster. An alias that is withheld is blocked on every node. */
+/**
+ * Lists the status of each alias on the nodes of a cluster. An alias that is withheld, because a user's template
+ * had the name first, is BLOCKED on every node.
+ */
 export function listAliasStatuses({ id, nodes, aliases, aliasPlacements }: ClusterEvaluation): AliasStatus[] {
   const online = new Set(nodes.flatMap(({ name, state }) => (state === 'ONLINE' ? name : [])));
   const withheld = aliases.flatMap(({ family, channel, pattern, namesakes, isWithheld }) => {

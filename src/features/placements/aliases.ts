@@ -1,4 +1,7 @@
-/** The names of aliases, and what the evaluation says about them. The rules are in `alias-rules.ts`. */
+/**
+ * Types and helpers for aliases. An alias is a fixed template name, such as `debian`, that follows a channel of a
+ * family from version to version. The rules that assign aliases are in `alias-rules.ts` and `names.ts`.
+ */
 import { z } from 'zod';
 import type { Reason } from '../../domain/reason.ts';
 import { sanitizeGuestName } from './policy/replica-name.ts';
@@ -30,24 +33,29 @@ export function isAtHome({ homeClusters }: { homeClusters?: readonly string[] },
   return homeClusters?.includes(clusterId) ?? true;
 }
 
-/** Returns the name that the holder of an alias has on a node. */
+/** Returns the template name for an alias on a node. For example, `debian-<node>` becomes `debian-pve3` on pve3. */
 export function expandAlias(alias: string, node: string): string {
   return alias.replaceAll('<node>', node);
 }
 
 /** The replicas of one original that the aliases of its family need. */
 export interface AliasDemand {
-  /** The number of aliases. Each needs a template of its own. */
+  /**
+   * The number of aliases of the original's version. A template has only one name, so each needs its own template.
+   */
   readonly count: number;
-  /** The number of replicas on the original's node, where a user's original carries none. If 0, they are removed. */
+  /**
+   * The number of replicas needed on the original's own node. A user's original is never renamed, so replicas
+   * beside it take its aliases. If the number is 0, replicas on that node are surplus.
+   */
   readonly ownNode: number;
   /** Whether each node needs replicas even on shared storage, because an alias contains `<node>`. */
   readonly everyNode: boolean;
-  /** Whether further replicas stay, because an alias may return to them. */
+  /** Whether replicas beyond the needed number are kept, because a channel may move back to this version. */
   readonly keepsReplicas?: true;
 }
 
-/** What an alias serves on a node that has it or should have it. */
+/** The state of an alias on one node that has the alias or should have it. */
 export interface AliasPlacement {
   readonly family: string;
   readonly channel: string;
@@ -56,12 +64,14 @@ export interface AliasPlacement {
   readonly node: string;
   /** The version that the channel points to. Undefined while the channel is empty. */
   readonly wanted: string | undefined;
-  /** The template that has the name and may be cloned. `version` is undefined if it belongs to none. */
+  /** The template that has the name and may be cloned. `version` is undefined if the template has no version. */
   readonly holder: { vmid: number; versionId: number | null; version: string | undefined } | undefined;
   /** Whether the holder is an up-to-date template of the channel's version. */
   readonly isCurrent: boolean;
   /** Whether the node has a template that only has to be renamed to take over. */
   readonly hasSuccessor: boolean;
-  /** Why the alias is not current, if that will not change by itself. */
+  /**
+   * Why the alias is not current. Set only if the cause needs action, and not if a copy or rename is just pending.
+   */
   readonly obstacle: Reason | undefined;
 }

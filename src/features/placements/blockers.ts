@@ -1,4 +1,8 @@
-/** Stores what only a plan can find, because it needs Proxmox: missing space, privileges or host resources. */
+/**
+ * Stores the blockers that cannot be derived from the database, such as missing space, privileges or host
+ * resources. The planner finds them by querying Proxmox. Storing them lets the status report them without a Proxmox
+ * request.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { PlanBlocker, Template } from '../../../prisma/generated/sqlite/client.ts';
 import { formatCause, parseCause, type Reason } from '../../domain/reason.ts';
@@ -34,13 +38,20 @@ export const basisColumns = {
 
 type BasisTemplate = Pick<Template, keyof typeof basisColumns>;
 
-/** Hashes what a blocker was found for. A pause changes no plan, and other changes are found by the next scan. */
+/**
+ * Computes a blocker's basis: a hash of the template's node, disks and storages, and of the policy. The hash
+ * ignores `paused`, because a pause does not affect whether a copy is possible. Changes to anything else, such as
+ * free space, are picked up when the next scan refreshes the blockers.
+ */
 export function computeBasis(template: BasisTemplate, policy: ReplicationPolicy): string {
   const { node, generation, diskBytes, storageNames } = template;
   return digest([node, generation, String(diskBytes), storageNames, { ...policy, paused: false }]);
 }
 
-/** Applies the one staleness rule: a blocker is ignored if its template is gone or its basis differs. */
+/**
+ * Lists the stored blockers that still apply. A blocker is stale, and is omitted, if its template is gone, or if
+ * the template or the policy has changed since the blocker was stored (see `computeBasis`).
+ */
 export function listCurrentBlockers(
   stored: readonly PlanBlocker[],
   templates: readonly BasisTemplate[],
@@ -63,7 +74,7 @@ export function listCurrentBlockers(
   });
 }
 
-/** Returns the stored policy if it is valid, otherwise that of the clusters file or the default. */
+/** Returns the first valid policy of these: the one stored through the API, the clusters file's, and the default. */
 export function choosePolicy(cluster: { policy: { policy: string } | null; filePolicy: string | null }) {
   const parse = (json?: string | null) =>
     json ? replicationPolicySchema.safeParse(parseJson(json)).data : undefined;

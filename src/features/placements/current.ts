@@ -1,4 +1,7 @@
-/** Keeps the evaluation of a database, and evaluates a cluster again only if its state has changed. */
+/**
+ * Caches the evaluation (see `evaluate.ts`) for each database, and evaluates a cluster again only if its state has
+ * changed.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
@@ -23,15 +26,18 @@ interface Kept extends Awaited<ReturnType<typeof readCatalog>> {
 
 interface Cache {
   last: Promise<Kept | undefined>;
-  /** The refresh that has not started yet, which all callers share until it does. */
+  /** A refresh that is queued behind `last`. All callers that arrive before it starts share its result. */
   next?: Promise<Kept>;
 }
 
 const caches = new WeakMap<object, Cache>();
 
 /**
- * Returns the current evaluation of the clusters in the store's access scope. A teacher gets no cluster. Without a scope,
- * the result is the same object for as long as nothing changes, and so is each of its clusters.
+ * Returns the current evaluation of the clusters in the store's access scope. A scope with an `ownerId`, such as a
+ * teacher's, includes no clusters.
+ *
+ * For a store without a scope, the same object is returned until something changes, and the same is true of each
+ * cluster in it. Callers can therefore detect changes by comparing references.
  *
  * Must not be called inside a transaction.
  */
@@ -44,7 +50,7 @@ export async function readEvaluation({ store, clock }: EvaluationContext): Promi
       cache.next = undefined;
       return refresh(root, clock.now(), kept);
     });
-    // The caller gets the error, and the next call starts from nothing.
+    // If the refresh fails, its callers get the error, and the next refresh starts with an empty cache.
     cache.last = cache.next.catch(() => undefined);
   }
   const { evaluation } = await cache.next;
@@ -63,7 +69,10 @@ export async function readClusterEvaluation(
   return (await readEvaluation(context)).clusters.find(({ id }) => id === clusterId);
 }
 
-/** Returns a function that names a finished copy in a cluster, if its regular name is an alias there. */
+/**
+ * Returns a function that chooses another name for a finished copy whose regular name is also an alias in the
+ * cluster. That function returns undefined if the copy can use its regular name.
+ */
 export function createAliasAvoider(context: EvaluationContext, clusterId: string) {
   return async (copy: NameParts): Promise<string | undefined> => {
     const reserved = (await readClusterEvaluation(context, clusterId))?.reservedNames;
@@ -71,10 +80,13 @@ export function createAliasAvoider(context: EvaluationContext, clusterId: string
   };
 }
 
-/** Above this number of changed rows, all clusters are evaluated again. A first scan changes two for each template. */
+/**
+ * If more rows than this have changed, all clusters are evaluated again. For comparison, a cluster's first scan
+ * changes two rows per template.
+ */
 const maxChanges = 50_000;
 
-/** Limits the memory that the rows of a snapshot take. */
+/** The number of clusters that are read from the database at once, which limits memory use. */
 const clustersPerSnapshot = 5;
 
 async function refresh(store: Store, now: number, kept: Kept | undefined): Promise<Kept> {
@@ -82,7 +94,8 @@ async function refresh(store: Store, now: number, kept: Kept | undefined): Promi
   const cursor = await changes.findEnd(kept?.cursor);
   const range = kept && { after: kept.cursor, until: cursor, limit: maxChanges };
   const entries = kept?.cursor === cursor ? [] : range && (await changes.read(range));
-  // Every scan writes its cluster's row. The columns that matter here are also recorded as `Placements`.
+  // Every scan writes its cluster's row, so `Cluster` entries must not invalidate the cache. A change to a column
+  // that affects the evaluation also produces a `Placements` entry, which does invalidate it.
   const changed = entries?.filter(({ kind }) => kind !== 'Cluster' && kind !== 'TemplateChange');
   if (kept && changed?.length === 0 && now < kept.changesAt) return { ...kept, cursor };
   const databaseId = await readDatabaseId(store);

@@ -1,4 +1,8 @@
-/** Stores the work that the server will start by itself, so that the matrix, names and status can allow for it. */
+/**
+ * Stores due work: the copies, updates and transfers for which the server will start a run automatically. The
+ * template matrix and the status can then show such work as planned rather than as a problem, and an outdated copy
+ * can keep its name until it is replaced.
+ */
 import { z } from 'zod';
 import { parseJson } from '../../lib/json.ts';
 import type { Store } from '../../store/store.ts';
@@ -18,7 +22,10 @@ export type WorkTarget = z.output<typeof workTargetSchema>;
 const dueWorkSchema = workTargetSchema.extend({
   /** The expected start in epoch milliseconds, unless another run is in the way. Release 0.6.0 did not store it. */
   startsAt: z.number().optional(),
-  /** Set if the work waits for a schedule, for quiet hours or after a cancellation. It is then not on its way. */
+  /**
+   * Set if the work waits for a schedule, for the end of quiet hours, or for the delay after a cancelled run. Such
+   * a wait can be long, so the work does not count as imminent.
+   */
   isDeferred: z.literal(true).optional(),
 });
 

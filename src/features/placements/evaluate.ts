@@ -1,4 +1,7 @@
-/** Applies the rules of this folder to a snapshot. Everything here is pure. */
+/**
+ * Evaluates a snapshot of a cluster: derives which templates each node needs, which it has, and what they should be
+ * named. `index.ts` gives an overview of the rules. Everything here is pure.
+ */
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { hasUnknownOrigin } from '../../inventory/assigned-name.ts';
 import { listInactiveStorages, type Availability } from '../../inventory/cloneable.ts';
@@ -42,17 +45,19 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly withdrawal: RequiredOriginal['withdrawal'];
   /** The cloud image family that builds it in this cluster, if any. */
   readonly builtBy: string | undefined;
-  /** The version ID of `latest`, if no channel needs the original's own version any more. */
+  /**
+   * Set if `latest` has moved to a newer version and no channel points to the original's: that newer version's ID.
+   */
   readonly supersededBy: number | undefined;
   /** Undefined if aliases have no bearing on the original's replicas. */
   readonly demand: AliasDemand | undefined;
-  /** The VMIDs of the originals that can take its place under `sameName: merge`. */
+  /** The VMIDs of the other originals that count as the same template as this one under `sameName: merge`. */
   readonly mergedWith: readonly number[];
   /** One for each node, sorted by node name. */
   readonly placements: readonly NodePlacement[];
-  /** The last copy and update on each node and over each link, if it has failed. See `findRetryTime`. */
+  /** The copies, updates and transfers of this original whose latest attempt has failed. See `findRetryTime`. */
   readonly failures: readonly FailedAttempt[];
-  /** The clusters to which a step is transferring it. */
+  /** The IDs of the clusters to which an unfinished step is transferring this original. */
   readonly transfersTo: readonly string[];
 }
 
@@ -72,7 +77,10 @@ export interface ClusterEvaluation extends Pick<
   readonly abandoned: ReadonlyMap<number, AbandonedBuild>;
   /** The replicas whose original is gone. */
   readonly orphans: readonly SnapshotTemplate[];
-  /** The replicas that belong to a version by themselves, because their original is gone or was rebuilt. */
+  /**
+   * The replicas that have a `versionId` of their own. A replica normally takes its version from its original, but
+   * these represent a version whose original was deleted or rebuilt.
+   */
   readonly carriers: readonly SnapshotTemplate[];
   /** The VMIDs of the orphans whose version is retired. */
   readonly retiredOrphans: ReadonlySet<number>;
@@ -80,20 +88,29 @@ export interface ClusterEvaluation extends Pick<
   readonly surplus: readonly SnapshotTemplate[];
   /** The outdated replicas whose nodes already have the new template. */
   readonly replaced: readonly SnapshotTemplate[];
-  /** The names that templates should have, by template ID. Omits templates that have and need only their regular name. */
+  /**
+   * The names that templates should have, by template ID. Omits the templates that already have their regular name
+   * and should keep it.
+   */
   readonly names: ReadonlyMap<number, DesiredName>;
   readonly aliases: readonly ClusterAlias[];
-  /** The names of those aliases on all nodes. */
+  /** The template names that `aliases` expand to on any node. */
   readonly reservedNames: ReadonlySet<string>;
-  /** The VMIDs of the templates that have one of those names, or are about to get it. */
+  /** The VMIDs of the templates that have been given one of the `reservedNames`, or are about to be given one. */
   readonly aliasHolders: ReadonlySet<number>;
   /** Sorted by alias, then by node. */
   readonly aliasPlacements: readonly AliasPlacement[];
-  /** The value to store as the cluster's used aliases, if it has changed. */
+  /** The new value for the cluster's `usedAliases` column. Undefined unless an alias is used for the first time. */
   readonly newUsedAliases: readonly string[] | undefined;
-  /** The channels whose aliases and tags stay where they are until someone promotes a version. */
+  /**
+   * The channels, other than `latest`, on which Proxmox and the database disagree (see `unconfirmed.ts`). Their
+   * aliases and tags are not moved until someone promotes a version.
+   */
   readonly unconfirmed: readonly DisputedChannel[];
-  /** The builds that hold an alias of `latest` that a lost or restored database points elsewhere. */
+  /**
+   * The IDs of the builds that have the alias of `latest` in Proxmox, if the database disagrees because it was lost
+   * or restored. The families feature uses them to resume `latest` where it was.
+   */
   readonly formerLatest: readonly string[];
   /** The stored blockers that are still valid. */
   readonly blockers: readonly Blocker[];
@@ -183,8 +200,10 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
 }
 
 /**
- * Lists the nodes that would need a version if it had not been revoked or lost. Replicas do not keep the name, tags or
- * pool that selected their original, so without an original in the cluster, only the selection of nodes applies.
+ * Lists the nodes that would need a version if the version had not been revoked or lost its original.
+ *
+ * If the cluster has no original of the version, only the policy's node selection is applied. The template
+ * selection cannot be applied, because it matches the original's name, tags and pool, which replicas do not keep.
  */
 export function listExpectingNodes(
   { originals, nodes, policy }: ClusterEvaluation,
@@ -199,8 +218,10 @@ export function listExpectingNodes(
 }
 
 /**
- * Returns whether a storage holds a template of its node, or shares one with a node that the policy selects. A template
- * whose disk is missing does not count, because the storage may have been removed for good.
+ * Returns whether a node needs a storage to clone some template. That is so if one of the node's own templates uses
+ * the storage, or if the storage is shared, any template uses it, and the policy selects the node.
+ *
+ * A template whose disk is missing does not count, because its storage may have been removed permanently.
  */
 function holdsTemplates(
   { node, name, shared, enabled }: Availability['storages'][number],
@@ -281,7 +302,7 @@ function evaluateOriginals(
   return described.map(({ row, release, original }) => {
     const sameNames = listSameNames(original);
     const ownContext = { ...context, sameNames };
-    // A failure concerns one build, and not the next template that gets its source's VMID.
+    // Ignore the failures of an earlier template that had the same VMID. Such a template had another generation.
     const isOwn = ({ sourceGeneration }: Pick<FailedAttempt, 'sourceGeneration'>) =>
       (sourceGeneration ?? row.generation) === row.generation;
     const ownSteps = (stepMap.get(row.vmid) ?? []).filter((step) => step.phase !== 'FAILED' || isOwn(step));
@@ -346,7 +367,11 @@ function listRetiredOrphans(orphans: readonly SnapshotTemplate[], { families }: 
   );
 }
 
-/** @param groups - The replicas of each original on each node. */
+/**
+ * Lists the up-to-date replicas that are surplus, and the outdated replicas that are no longer needed.
+ *
+ * @param groups - One array for each original and node, with the original's replicas on that node.
+ */
 function listUnneededReplicas(
   groups: readonly SnapshotTemplate[][],
   originals: readonly EvaluatedOriginal[],
@@ -401,7 +426,11 @@ function evaluateNames(
     };
     return { row, versionId, guest };
   });
-  /** An intact original counts before one that it replaces. Of merged originals, the one that is copied counts. */
+  /**
+   * Finds the placement of an alias's version on a node. If the version has several originals, verified ones are
+   * preferred. Among originals that `sameName: merge` treats as one, the original that serves the node is
+   * preferred.
+   */
   const findPlacement = ({ pointer }: ClusterAlias, node: string) => {
     const placements = originals
       .filter(({ versionId }) => versionId !== null && versionId === pointer?.versionId)

@@ -1,33 +1,41 @@
 /**
- * Derives what each node must have, under which names, and what it has. `snapshot.ts` reads the state, `evaluate.ts`
- * applies the pure rules of this folder to it, and `current.ts` keeps the result until the state changes. The planner,
- * the name reconciler, the removal gate, lookups on shared storage, the matrix, status and metrics all use that result.
+ * Derives which templates each node must have, under which names, and which it actually has. A placement is the
+ * state of one original on one node. An alias is a fixed template name that follows a channel from version to
+ * version.
+ *
+ * `snapshot.ts` reads the state, `evaluate.ts` applies the pure rules of this folder to it, and `current.ts` caches
+ * the resulting evaluation until the state changes. The planner, the name reconciler, the removal gate, lookups on
+ * shared storage, the matrix, status and metrics all use that evaluation.
  *
  * Rules:
- * - `requirements.ts`: a node needs a copy of an original unless one exclusion applies, and one more for each further
- *   alias. Of several originals with one name, one serves each node.
- * - `surplus.ts`: a replica is surplus if its node has the original, a merged namesake or another replica, unless an
- *   alias needs it.
- * - `placement.ts`: what was observed takes precedence over a running step, a step over an exclusion, and an exclusion
- *   over a blocker.
- * - `readiness.ts`: a version is ready once a required node can clone it and no copy is pending. A node that is offline
- *   or cannot receive the version does not hold it back, nor does such a target of a link.
- * - `names.ts`: only a channel's version is given an alias. A node keeps an alias until its successor has it, unless the
- *   holder is revoked, modified or damaged.
- * - `alias-rules.ts`: an alias is not used for the first time in a cluster while a user's template of the same guest type
- *   has that name. Any other namesake is only reported. In each cluster an alias belongs to one family, and a family
- *   that is at home there takes precedence over one that a link brings in.
- * - `unconfirmed.ts`: after a database loss or restore, or a family's rename, a channel that Proxmox shows on another
- *   version counts as empty until someone promotes a version, so its alias stays where it is.
- * - `abandoned.ts`: what a removed family built counts as retired, but is deleted only on request.
- * - `retries.ts`: failed work waits longer each time, up to a day, unless its inputs change.
- * - `due-work.ts`: work that will start by itself is planned. If it is on its way, it is no warning, and the copy that it
- *   updates or replaces keeps its name.
- * - `blockers.ts`: a stored blocker is ignored once its basis differs. The next scan refreshes it.
+ * - `requirements.ts`: a node needs one copy of each original, unless an exclusion applies. If the original's
+ *   version has several aliases, the node needs one copy per alias. Under `sameName: merge`, a node needs only one
+ *   of several originals that have the same name.
+ * - `surplus.ts`: a replica is surplus if its node also has the original, another original that is merged with it,
+ *   or another replica. A replica that an alias needs is never surplus.
+ * - `placement.ts`: the status of a placement comes from the first of these that exists: a template observed on the
+ *   node, an unfinished step, an exclusion, a blocker.
+ * - `readiness.ts`: a version is ready once a required node can clone it and no copy is pending. A node or linked
+ *   cluster that is offline, or that cannot receive the version, does not delay readiness.
+ * - `names.ts`: only the templates of a channel's version get the channel's alias. The old template keeps the alias
+ *   until the new one on the same node has it, unless the old template is revoked, modified or damaged.
+ * - `alias-rules.ts`: an alias is not used for the first time in a cluster while a user's template of the same
+ *   guest type has that name. Other guests with that name are only reported. In each cluster an alias belongs to
+ *   one family. A family whose originals are made in the cluster takes precedence over one that a link brings in.
+ * - `unconfirmed.ts`: after the database is lost or restored, or a family is renamed, a channel's alias or tag in
+ *   Proxmox may be on another version than the database expects. The channel then counts as empty until someone
+ *   promotes a version, so that its alias is not moved.
+ * - `abandoned.ts`: the templates that a removed family built count as retired, but are deleted only on request.
+ * - `retries.ts`: the wait before a retry grows with each failure, up to a day. It ends early if the inputs of the
+ *   work change.
+ * - `due-work.ts`: work for which the server will start a run automatically is shown as planned. If the run is
+ *   imminent, the work causes no warning, and the copy that it will update or replace keeps its name.
+ * - `blockers.ts`: a stored blocker is ignored once its template or the policy has changed. The next scan refreshes
+ *   the blockers.
  *
  * Invariants:
- * - Only observations, decisions, steps, and blockers that need Proxmox to find are stored. No reader corrects a
- *   stored result.
+ * - The database stores only observations, decisions, steps, and the blockers that can be found only by querying
+ *   Proxmox. Everything else is derived here, so code that reads the database never has to correct a stale result.
  * - The evaluation depends on the state alone, and not on the order of the events or rows that led to it.
  * - A placement is cloneable exactly if a lookup for its node succeeds.
  */

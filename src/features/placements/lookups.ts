@@ -11,8 +11,9 @@ import { readClusterEvaluation } from './current.ts';
 import type { ClusterEvaluation } from './evaluate.ts';
 
 /**
- * Locates an original on each node that has it, a replica of it or, under `sameName: merge`, the namesake that takes
- * its place there. Returns null if the original may not be served.
+ * Finds the template to clone on each node for an original: the original itself, one of its replicas or, under
+ * `sameName: merge`, the template of another original with the same name. Returns null if lookups must not return
+ * the original.
  */
 export async function findDistribution(
   context: { store: Store; clock: Pick<Clock, 'now'> },
@@ -27,7 +28,10 @@ export async function findDistribution(
   return { ...own, instances: [...own.instances, ...(await findServable(prisma, { id: { in: ids } }))] };
 }
 
-/** Lists the IDs of the templates that serve the nodes on which an original has no instance of its own. */
+/**
+ * Lists the IDs of the templates that replace an original under `sameName: merge`, on the nodes that have neither
+ * the original nor one of its replicas.
+ */
 function listStandIns({ originals }: ClusterEvaluation, { original, instances }: Distribution): number[] {
   const { placements = [] } = originals.find(({ id }) => id === original.id) ?? {};
   return placements.flatMap(({ node, servedBy }) => {

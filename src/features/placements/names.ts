@@ -32,7 +32,7 @@ export interface NamedGuest extends Pick<
   readonly isRevoked: boolean;
   /** The aliases of the channels that point to the template's version. */
   readonly aliases: readonly string[];
-  /** Whether it is outdated, and its update or replacement is on its way. */
+  /** Whether the template is outdated, and its update or replacement is running or about to start. */
   readonly isUpdating?: boolean;
   /** Whether this database has set the template's name or tags. */
   readonly isRecorded: boolean;
@@ -49,7 +49,7 @@ export interface DesiredName {
 export interface NameContext {
   /** The names of the cluster's aliases on all nodes. */
   readonly reserved: ReadonlySet<string>;
-  /** Those of them whose channel nobody has removed. */
+  /** The `reserved` names, except those of aliases whose channel someone has removed. */
   readonly followed: ReadonlySet<string>;
   /** Returns whether a node needs no holder of its own for a name, because it clones from shared storage. */
   readonly isShared: (name: string, node: string) => boolean;
@@ -66,15 +66,17 @@ interface NamePlan {
 }
 
 interface TimingContext extends NameContext {
-  /** The aliases that a template on shared storage both has and should have. */
+  /** The aliases that are already on the right template, if that template is on shared storage. */
   readonly sharedAliases: ReadonlySet<string>;
 }
 
 type Timing = 'rename' | 'keep';
 
 /**
- * Computes the names that a cluster's templates should have now, by VMID. An alias moves in two calls, so that a
- * node is never without it: the first gives it to the new holder too, and the second takes it from the old one.
+ * Computes the names that a cluster's templates should have now, by VMID.
+ *
+ * Moving an alias takes two calls, so that a node is never without the alias. The first call gives the alias to the
+ * new holder while the old holder keeps it. Once that rename is recorded, the second call renames the old holder.
  */
 export function computeNames(guests: readonly NamedGuest[], context: NameContext): Map<number, DesiredName> {
   const plansByNode = [...Map.groupBy(guests, ({ node }) => node).values()].map((onNode) =>
@@ -96,8 +98,9 @@ export function computeNames(guests: readonly NamedGuest[], context: NameContext
 }
 
 /**
- * Answers questions 1 and 2 for one node, where each alias goes to one template. Templates that already have an
- * alias of their version choose first. Originals and then replicas follow, as in a lookup. Ties go by VMID.
+ * Answers questions 1 and 2 for the templates on one node. Each alias goes to only one template, so the order
+ * matters: first the templates that already have an alias of their version, then originals, then replicas. Lookups
+ * also prefer originals to replicas. Within each group, the lower VMID comes first.
  */
 function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): NamePlan[] {
   const taken = new Set<string>();
@@ -116,7 +119,8 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
 }
 
 /**
- * Question 1: returns the word for the name of a withdrawn template, or undefined if it is not withdrawn.
+ * Question 1: returns why a template must give up its name, or undefined if it need not. The reason is a word that
+ * becomes part of the new name, such as `revoked` in `deb-1-revoked-900`.
  * A carrier is a replica with its own `versionId`: it stands in for an original that was rebuilt or lost.
  *
  * | Case       | Condition                                 | Example                        | Reason     |
@@ -154,7 +158,11 @@ const refusalWords: Partial<Record<NonNullable<ReturnType<typeof findCloneRefusa
   DRIFTED: 'outdated',
 };
 
-/** A replacement must be in all channels of the outdated copy, because their lookups still return that copy otherwise. */
+/**
+ * Returns whether `other` is a current template that can take over the name of an outdated copy. It must be in
+ * every channel that the outdated copy is in, because lookups for any other channel would still return the outdated
+ * copy.
+ */
 function replaces(other: NamedGuest, outdated: NamedGuest): boolean {
   return (
     other.name === outdated.name &&
@@ -164,8 +172,8 @@ function replaces(other: NamedGuest, outdated: NamedGuest): boolean {
 }
 
 /**
- * Question 2: chooses the name that a template should have in the end. Of several free aliases, it gets the one
- * that it has, or else the first.
+ * Question 2: chooses the name that a template should have in the end. If several aliases of its version are not
+ * yet taken on the node, the template keeps the alias that it already has, or else gets the first one.
  *
  * | Case       | Condition                               | Example                  | Name                |
  * | ---------- | --------------------------------------- | ------------------------ | ------------------- |
@@ -188,7 +196,8 @@ function chooseName(
   const free = listNodeAliases(guest).filter((candidate) => !taken.has(candidate));
   const alias = free.find((candidate) => candidate === guest.assignedName) ?? free[0];
   if (alias !== undefined) return { regular, assigned: alias, role: 'alias' }; // Holder
-  // The suffix is only assigned, because a link copy's regular name determines its family.
+  // The name with the suffix becomes the assigned name. The regular name must stay as it is, because a link copy's
+  // regular name determines its family.
   if (creator === 'hub' && reserved.has(regular))
     return { regular, assigned: avoidAliases('<name>', guest, reserved), role: 'regular' }; // In the way
   return { regular, assigned: null, role: 'regular' }; // Regular
@@ -200,8 +209,9 @@ function listNodeAliases({ creator, aliases, node }: NamedGuest): string[] {
 }
 
 /**
- * Question 3: decides when a template whose current name is not the wanted one is renamed, whoever created it.
- * Its successor is the template on the same node that should have that current name.
+ * Question 3: decides whether a template that does not have its wanted name is renamed now, or keeps its current
+ * name until a later call. The same rules apply to every creator. A template's successor is the template on the
+ * same node that should take over its current name.
  *
  * | Case        | Condition                                   | Example                       | Timing     |
  * | ----------- | ------------------------------------------- | ----------------------------- | ---------- |
@@ -251,8 +261,9 @@ function decideLastHolderTiming({ guest, wanted, current }: NamePlan, context: T
 }
 
 /**
- * Tools may depend on an alias or a regular name. Two kinds of names are not worth keeping: a regular name that
- * collides with an alias, and an assigned name that is no alias.
+ * Classifies a template's current name. Tools may clone by an alias or by a regular name, so those names are given
+ * up with care. A name is `disposable`, and can change at once, if it is a regular name that collides with an
+ * alias, or an assigned name that is not an alias, such as `deb-1-damaged-900`.
  */
 function classifyCurrentName(
   { name, assignedName, vmid }: NamedGuest,
@@ -266,7 +277,10 @@ function hasWantedName({ current, wanted }: NamePlan): boolean {
   return current === toShown(wanted);
 }
 
-/** Finds the template that should have another one's current name: as its alias, or because Template Hub made it. */
+/**
+ * Finds the template on the node that should take over a template's current name. A template qualifies if it should
+ * get that name as an alias, or if it should have that name and Template Hub created it.
+ */
 function findSuccessor({ current }: NamePlan, onNode: readonly NamePlan[]): NamePlan | undefined {
   return onNode.find(
     ({ guest, wanted }) =>
@@ -274,7 +288,10 @@ function findSuccessor({ current }: NamePlan, onNode: readonly NamePlan[]): Name
   );
 }
 
-/** Returns whether holders wait for each other's aliases, so that one of them has to go first. */
+/**
+ * Returns whether the chain of successors leads back to this template, as when two templates exchange their
+ * aliases. Each would wait for the other forever, so they must be renamed without waiting.
+ */
 function isSwap(plan: NamePlan, onNode: readonly NamePlan[]): boolean {
   let next = findSuccessor(plan, onNode);
   for (let hops = 0; next && next !== plan && hops < onNode.length; hops += 1)
@@ -318,7 +335,10 @@ export function findCreator(
   return built.has(row.buildId ?? '') ? 'hub' : 'other'; // Original
 }
 
-/** Expands a pattern for a copy's name. Adds a suffix if the result is an alias, which only a channel's version gets. */
+/**
+ * Expands a pattern for a copy's name. If the result is reserved for an alias, appends `-copy-<vmid>`, because only
+ * the templates of a channel's version may have that name.
+ */
 export function avoidAliases(
   pattern: string,
   parts: NameParts,
@@ -328,7 +348,7 @@ export function avoidAliases(
   return reserved?.has(name) ? formatReplicaName('<name>-copy-<vmid>', { ...parts, name }) : name;
 }
 
-/** Returns whether an assigned name is an alias. All others end with the template's VMID. */
+/** Returns whether an assigned name is an alias. Every other kind of assigned name ends with the template's VMID. */
 export function isAliasName(assigned: string, vmid: number): boolean {
   return !assigned.endsWith(`-${vmid}`);
 }

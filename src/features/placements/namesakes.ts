@@ -1,4 +1,8 @@
-/** Finds the guests that have an alias's name, and records the two facts that the inventory of templates does not show. */
+/**
+ * Finds namesakes: guests that are named like an alias, although Template Hub did not give them that name. Also
+ * stores two facts that the template rows do not contain: the namesakes that are not templates, and the aliases
+ * that have ever been used in a cluster.
+ */
 import { z } from 'zod';
 import { findAliasClash, type AliasedFamily } from '../../domain/alias-scope.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
@@ -13,7 +17,8 @@ export type Namesake = z.output<typeof namesakesSchema>[number];
 /**
  * Returns a function that lists the namesakes of an alias, sorted by VMID.
  *
- * @param guests - `isManaged` means that Template Hub has given the guest its name or may rename it, so it is not in the way.
+ * @param guests - The guests to search. `isManaged` means that Template Hub has named the guest or may rename it.
+ *   Such a guest never counts as a namesake.
  */
 export function createNamesakeFinder<Guest extends Namesake>(
   nodes: readonly { name: string }[],
@@ -30,13 +35,16 @@ export function createNamesakeFinder<Guest extends Namesake>(
 }
 
 interface ObstacleInput {
-  /** The family that wants the alias. It need not be saved. */
+  /** The name of the family that wants the alias. The family need not exist in the database yet. */
   readonly name: string;
   readonly scan: Pick<ClusterObservation, 'clusterId' | 'nodes' | 'guests' | 'templates'>;
   readonly families: readonly AliasedFamily[];
 }
 
-/** Says which family or guests have the name of an alias in a scanned cluster, without a final period. */
+/**
+ * Checks whether an alias is free in a scanned cluster. If another family or a guest already uses the name, returns
+ * a message that identifies them, without a final period.
+ */
 export function findAliasObstacle(
   alias: string,
   { name: family, scan, families }: ObstacleInput,
@@ -68,8 +76,9 @@ export function suggestAlias(alias: string, findObstacle: (alias: string) => unk
 }
 
 /**
- * Stores the guests that are not templates and have the name of any family's alias, or the VMID of a lost original, which
- * they may be about to replace. Writes only if they changed.
+ * Stores two kinds of guests that are not templates: those named like an alias of any active family, and those that
+ * have the VMID of a template that is gone. A guest of the second kind may be a rebuild that is about to replace
+ * the template. Writes only if the list has changed.
  */
 export async function recordNamesakes({
   store,
@@ -94,7 +103,10 @@ export async function recordNamesakes({
     await store.transaction(({ cluster }) => cluster.update({ where: { id }, data: { namesakes } }));
 }
 
-/** Remembers the aliases that are in use in a cluster, so that a namesake cannot stop them while they have no holder. */
+/**
+ * Stores the aliases that have been used in a cluster. A namesake blocks only the first use of an alias. Without
+ * this record, it could also block an established alias at a moment when no template has that alias.
+ */
 export async function recordUsedAliases(
   store: Pick<Store, 'transaction'>,
   id: string,

@@ -63,19 +63,25 @@ export interface Placement extends Explained {
   readonly startsAt: number | null;
 }
 
-/** The state of a replica that a node does not have, either to clone the template or to hold a further alias. */
+/**
+ * Describes a replica that a node lacks. Either the node has no up-to-date copy of the template at all, or it needs
+ * an additional replica because the template's version has several aliases.
+ */
 export interface Lack extends Explained {
   readonly cause?: Cause;
   /** Whether the node cannot receive the replica until something changes. */
   readonly isBlocked: boolean;
   /** Whether the reason is the failure of the last copy or update. */
   readonly isFailure?: boolean;
-  /** The replica that is there but must not be cloned. */
+  /** A replica that exists on the node but must not be cloned, because it is outdated, modified or damaged. */
   readonly unusable: PlacementGuest | undefined;
 }
 
 export interface NodePlacement extends Placement {
-  /** Whether the template could be cloned if there were no obstacle and the build were not revoked. */
+  /**
+   * Whether the node has an intact template to clone, or can use one on shared storage. Unlike `cloneable`, this
+   * ignores revocations, the node's state and `cloneObstacle`.
+   */
   readonly isUsable: boolean;
   /** Why Proxmox cannot clone a usable template on the node at present. */
   readonly cloneObstacle: CloneObstacle | undefined;
@@ -104,7 +110,7 @@ export interface PlacementFacts {
   readonly replicas: readonly PlacementGuest[];
   /** The latest step that copies the original to the node, if it is unfinished or has failed. */
   readonly step?: Pick<SnapshotStep, 'id' | 'phase' | 'vmid' | 'errorCode' | 'errorMessage' | 'errorCause'>;
-  /** Set if that step has failed. */
+  /** The details of the failure, if `step` has failed. */
   readonly failure?: FailedAttempt;
   /** Set if the server will start a run for this placement by itself. */
   readonly due?: Pick<DueWork, 'startsAt' | 'isDeferred'>;
@@ -161,8 +167,11 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
 }
 
 /**
- * Returns the run that is planned for a missing or outdated replica. A step, an obstacle or a failure that has appeared
- * since then takes precedence. So does an outdated replica that must wait for long, because it is withdrawn meanwhile.
+ * Returns the automatic run that is planned for a missing or outdated replica, if the placement should be shown as
+ * waiting for that run. Returns undefined in two cases:
+ * - A step, a blocker or a failure has appeared since the run was planned, and describes the placement better.
+ * - The replica is outdated and the run is deferred, for example by quiet hours. The replica cannot be cloned
+ *   during that long wait, so the placement must stay OUTDATED.
  */
 function findDueWork({ status, isBlocked }: Lack, { due }: PlacementFacts): PlacementFacts['due'] {
   const isWaiting = status === 'MISSING' || (status === 'OUTDATED' && !due?.isDeferred);
@@ -180,11 +189,15 @@ function describePlanned({ startsAt }: NonNullable<PlacementFacts['due']>): Expl
 /** Returns whether a node is known to lack a replica that it should have. */
 export function needsReplica({ lack, exclusion, required }: NodePlacement): boolean {
   if (!required || lack === undefined || lack.status === 'UNKNOWN') return false;
-  // A requested copy on demand has the exclusion too, but the lack then reports the state of that copy.
+  // If the lack only repeats the exclusion, no replica is needed. The codes differ if someone has requested a copy
+  // in ON_DEMAND mode: the exclusion is still set, but the lack then reports the state of the requested copy.
   return lack.reasonCode !== exclusion?.code;
 }
 
-/** Returns why a node cannot get a usable template or a further replica, if that will not change by itself. */
+/**
+ * Returns why a node cannot get a usable template, or an additional replica for an alias. Returns undefined if
+ * nothing is lacking, or if the copy is merely pending.
+ */
 export function findObstacle({ lack, isUsable, integrity, original }: NodePlacement): Reason | undefined {
   if (!isUsable && (original || !lack) && integrity !== 'DRIFTED')
     return {
@@ -240,7 +253,8 @@ function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefine
   });
   if (step && !failure) return report(step.phase === 'PLANNED' ? 'WAITING' : 'IN_PROGRESS', error, false);
   if (!isObserved(node)) return report('UNKNOWN', describeNode(node), false);
-  // If a copy on demand was requested, its fate is more informative than the exclusion.
+  // In ON_DEMAND mode, a failure or blocker shows that someone has requested the copy. Report that failure or
+  // blocker instead of the exclusion.
   const wasRequested = requirement.exclusion?.code === 'ON_DEMAND' && (failure ?? facts.blocker);
   const exclusion = wasRequested ? undefined : requirement.exclusion;
   if (exclusion) {
@@ -251,7 +265,8 @@ function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefine
   // A plan has found that the cause of the last failure is gone.
   if (facts.blocker?.kind === 'PENDING') return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
   const blocker = findLocalBlocker(facts, unusable);
-  // The step that failed is the best explanation of the wait after it, and the only report of a guest that it has left.
+  // A current blocker normally takes precedence over an earlier failure. The failure comes first if the blocker is
+  // only the wait before the retry, or if the failed step has left a guest behind, which only its error reports.
   const isFailureFirst = facts.blocker?.kind === 'FAILED' || Boolean(step?.vmid);
   const reason = isFailureFirst ? (failure ?? blocker) : (blocker ?? failure);
   if (!reason) return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
@@ -319,8 +334,11 @@ export function listPlacements({
 }
 
 /**
- * Lists the IDs of a cluster's outdated copies whose update or replacement is on its way. They keep their names meanwhile.
- * A pipeline that holds a rebuilt original back with an excluded tag, such as `building`, is about to release it.
+ * Lists the IDs of a cluster's outdated copies whose update or replacement is running or about to start. These
+ * copies keep their names in the meantime.
+ *
+ * The list includes the outdated replicas of a rebuilt original that has an excluded tag, such as `building`. A
+ * build pipeline uses such a tag to delay replication, and is expected to remove it soon.
  */
 export function listUpdatingCopies(
   {
@@ -345,7 +363,8 @@ export function listUpdatingCopies(
     );
     return isDue ? [original, ...replicas] : replicas;
   });
-  // A run removes a replica only after it has made the replacement.
+  // A run creates the replacement before it removes the old replica. Until that removal, the node lacks nothing,
+  // but the old replica must still count as being replaced.
   const replaced = templates.filter(
     ({ integrity, isReplica, sourceVmid, node }) =>
       isReplicating &&

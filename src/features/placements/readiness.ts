@@ -8,7 +8,7 @@ import { matchesSelector } from './policy/selection.ts';
 import { describeFailure } from './retries.ts';
 import type { SnapshotLink } from './snapshot.ts';
 
-/** A node or cluster where an original cannot be cloned, or does not count because the policy excludes it. */
+/** A node or cluster that cannot clone an original, or that the policy excludes from having it. */
 export interface Gap {
   readonly templateId: number;
   readonly versionId: number | null;
@@ -17,17 +17,23 @@ export interface Gap {
   readonly node: string | null;
   readonly reason: string;
   /**
-   * - PENDING: a copy is on its way. ORPHANED: a link copy has lost its original. Both hold the version back.
-   * - UNKNOWN: the last scan could not tell.
-   * - OFFLINE, BLOCKED and EXCLUDED: the location cannot receive the version, which holds nothing back.
+   * - PENDING: the copy or transfer has yet to be made. The version is not ready.
+   * - ORPHANED: a link copy has lost its original. The version is not ready.
+   * - UNKNOWN: the last scan could not read the node.
+   * - OFFLINE, BLOCKED and EXCLUDED: the location cannot receive the version. The version can be ready without it.
    */
   readonly kind: 'PENDING' | 'ORPHANED' | 'UNKNOWN' | 'OFFLINE' | 'BLOCKED' | 'EXCLUDED';
 }
 
-/** UNKNOWN means that a version stays as ready as it was. */
+/** UNKNOWN means that readiness cannot be determined now, so the version keeps its previous readiness. */
 export type Readiness = 'READY' | 'NOT_READY' | 'UNKNOWN';
 
-/** Decides whether the version that consists of some originals is ready. `gaps` are the gaps of those originals. */
+/**
+ * Decides whether a version is ready.
+ *
+ * @param originals - The version's originals and link copies.
+ * @param gaps - The result of `listGaps` for those originals.
+ */
 export function computeReadiness(
   originals: readonly Pick<EvaluatedOriginal, 'placements'>[],
   gaps: readonly Pick<Gap, 'kind'>[],
@@ -66,7 +72,7 @@ export function listGaps(evaluation: Evaluation, isWanted: (original: EvaluatedO
   return [...onNodes, ...listLinkGaps(evaluation, isWanted)];
 }
 
-/** A link's target that is unavailable counts as offline, both before and after the transfer. */
+/** The gap for a link's target cluster that is unavailable, whether or not the version has been transferred to it. */
 const targetOffline = { kind: 'OFFLINE', reason: 'The cluster cannot be scanned or has no quorum' } as const;
 
 function findNodeGap(placement: NodePlacement, isCutOff: boolean): Pick<Gap, 'kind' | 'reason'> | undefined {
@@ -87,8 +93,9 @@ function findNodeGap(placement: NodePlacement, isCutOff: boolean): Pick<Gap, 'ki
 }
 
 /**
- * Finds the originals that a link selects but has not transferred, and the link copies whose version has left the source
- * cluster. After a transfer, the copy is an original in the target cluster, and its placements cover the nodes there.
+ * Finds the originals that a link selects but has not transferred, and the link copies whose version no longer
+ * exists in the source cluster. After a transfer, the link copy acts as an original in the target cluster, and its
+ * own placements cover the nodes there.
  */
 export function listLinkGaps(
   evaluation: Evaluation,
@@ -105,7 +112,8 @@ export function listLinkGaps(
     if (!from || !to) return [];
     const [sources, targets] = [listOriginals(from), listOriginals(to)];
     const transferred = new Set(targets.map(({ buildId }) => buildId));
-    // A link transfers only one of several merged originals, which then accounts for the others.
+    // Of several originals that `sameName: merge` treats as one template, a link transfers only one. Once one of
+    // them has been transferred or is blocked, the others are not reported as waiting.
     const attempted = new Set(
       sources
         .filter((row) => row.mergedWith.length > 0)
@@ -150,7 +158,7 @@ function explainTransfer(
   original: EvaluatedOriginal,
   { from, to }: Record<'from' | 'to', ClusterEvaluation>,
 ): Pick<Gap, 'kind' | 'reason'> {
-  // A pause postpones a transfer that could be made.
+  // A paused link could make the transfer, so the version counts as pending rather than blocked.
   if (paused) return { kind: 'PENDING', reason: `The link from cluster ${fromId} is paused` };
   if (!to.isAvailable) return targetOffline;
   // A blocker without a template concerns the whole link.
@@ -170,7 +178,8 @@ function explainTransfer(
 export function listVersionBlockers(evaluation: Evaluation, versionId: number): Gap[] {
   const gaps = listGaps(evaluation, (original) => original.versionId === versionId);
   const delays = gaps.filter(({ kind }) => kind === 'PENDING' || kind === 'ORPHANED' || kind === 'UNKNOWN');
-  // Without a delay, what holds a version back is that no required node can clone it.
+  // If no gap is pending, orphaned or unknown, the version can be unready only because no required node can clone
+  // it. The remaining gaps then explain why.
   const unique = new Map(
     (delays.length > 0 ? delays : gaps).map((gap) => [`${gap.clusterId} ${gap.node} ${gap.reason}`, gap]),
   );

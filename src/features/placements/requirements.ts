@@ -1,4 +1,4 @@
-/** The one rule that decides whether a node needs replicas of an original. Plans, lookups and removals all follow it. */
+/** Decides whether a node needs replicas of an original. Plans, lookups and removals all follow this rule. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { Reason } from '../../domain/reason.ts';
 import type { ReasonCode } from '../../guests/index.ts';
@@ -23,9 +23,9 @@ interface Assessed {
 /** An original or a class base template, from a scan or from the database. */
 export interface RequiredOriginal extends Omit<SelectableTemplate, 'vmid'>, Located, Assessed {
   readonly isClassBase: boolean;
-  /** The result of `listCloneStorages`. */
+  /** The names of the storages that a clone of the template depends on (see `listCloneStorages`). */
   readonly storages: readonly string[];
-  /** Set if its version is retired and has no channel, or is revoked. */
+  /** RETIRED if the template's version is retired and no channel points to it. REVOKED if the version is revoked. */
   readonly withdrawal?: 'RETIRED' | 'REVOKED';
   readonly demand?: AliasDemand;
   readonly versionId?: number | null;
@@ -45,22 +45,25 @@ export interface RequirementContext {
   /** Whether a node has a replica of an original, in any state, or a step is making one. */
   readonly hasReplica: (vmid: number, node: string) => boolean;
   readonly isOnline: (node: string | null) => boolean;
-  /** Whether a copy of an original to a node could start now. Only a plan knows that. */
+  /**
+   * Whether a copy of an original to a node could start now. Only the planner has the facts to provide this
+   * function.
+   */
   readonly canCopy?: (vmid: number, node: string) => boolean;
-  /** The result of `groupSameNames` for the original. */
+  /** The other originals that have the same name and can be used instead of this one (see `groupSameNames`). */
   readonly sameNames: readonly RequiredOriginal[];
 }
 
 export interface Requirement {
   /** The number of current replicas that the node needs. The original itself serves its own node. */
   readonly replicas: number;
-  /** Why the node needs no replica, whatever `replicas` says. */
+  /** Why the node needs no replica. If this is set, `replicas` does not apply. */
   readonly exclusion: Reason<ReasonCode> | undefined;
   /** The VMID of the original with the same name that serves the node instead (`sameName: merge`). */
   readonly servedBy?: number;
 }
 
-/** Decides what a node must have of an original. */
+/** Decides how many replicas of an original a node needs, or why it needs none. */
 export function findRequirement(
   original: RequiredOriginal,
   node: string,
@@ -124,8 +127,9 @@ export function findVersionExclusion({
 }
 
 /**
- * Returns the ID of the version that supersedes another: no channel points to the old one, and `latest` has moved on
- * to one that was recorded later. A superseded version is still copied where possible, but blocks no run.
+ * Returns the version ID of `latest` if that version supersedes `versionId`. A version is superseded if no channel
+ * points to it and `latest` points to a version that was recorded later. A superseded version is still copied where
+ * possible, but a run is not reported as blocked because of it.
  */
 export function findSuccessor(versionId: number, { channels, dormant }: SnapshotFamily): number | undefined {
   const latest = channels.find(({ name }) => name === latestChannel)?.versionId ?? 0;
@@ -164,8 +168,11 @@ export function findSharedStorages(
 }
 
 /**
- * Under `sameName: merge`, one of the originals with a name serves each node. Returns it, unless it is the given one.
- * What a node already has comes first, so that neither a new original nor an outage gives it a second template.
+ * Under `sameName: merge`, chooses which of the originals with the same name serves a node. Returns undefined if
+ * the choice is `original` itself, or if there is nothing to choose.
+ *
+ * An original that is on the node, or already has a replica there, is preferred. Otherwise a new original, or an
+ * outage of the source's node, would give the node a second copy of the same template.
  */
 function findPreferredOriginal(
   original: RequiredOriginal,
@@ -174,7 +181,7 @@ function findPreferredOriginal(
 ): RequiredOriginal | undefined {
   const { policy, sameNames, hasReplica, isOnline, isRequested } = context;
   if (policy.sameName !== 'merge' || sameNames.length === 0 || original.node === node) return undefined;
-  // A version is copied in any case, so it precedes an original that has none.
+  // Prefer an original that belongs to a family's version, because its version has to be copied in any case.
   const all = [original, ...sameNames]
     .filter(({ withdrawal }) => !withdrawal)
     .sort((a, b) => Number(!a.versionId) - Number(!b.versionId) || a.vmid - b.vmid);
@@ -198,9 +205,10 @@ export function describeSameName({ vmid, node }: Located): Reason<ReasonCode> {
 }
 
 /**
- * Returns a function that lists the other originals that can take an original's place, because they look like copies
- * made by hand: verified, of the same kind and name, and not all on one node. Only an original of the same version
- * can take the place of a family's version.
+ * Returns a function that lists the other originals that can be used instead of a given original. Originals are
+ * interchangeable if they look like copies that someone made by hand: they are verified, have the same guest type
+ * and name, and are not all on one node. If the given original belongs to a family's version, only originals of the
+ * same version qualify.
  *
  * @param originals - Sorted by VMID, without class base templates.
  */
@@ -250,7 +258,10 @@ const derivableCodes: ReadonlySet<string> = new Set<ReasonCode>([
   'NODE_UNKNOWN',
 ]);
 
-/** Returns whether the evaluation finds a plan's reason by itself, so that the reason must not be stored. */
+/**
+ * Returns whether `evaluateCluster` can derive a reason from the database alone. The planner must not store such a
+ * reason as a blocker.
+ */
 export function isDerivable({ code }: Reason): boolean {
   return derivableCodes.has(code);
 }

@@ -18,7 +18,10 @@ const freeSpaceSchema = z.object({
 
 export type FreeSpace = z.output<typeof freeSpaceSchema>;
 
-/** What an attempt was planned from, stored as JSON with its step. An input that is unknown is omitted. */
+/**
+ * The basis of an attempt: the inputs from which it was planned, stored as JSON with its step. If one of the hashed
+ * inputs changes after a failure, the work is retried without waiting. An unknown input is omitted.
+ */
 const basisSchema = z.object({
   /** A hash of the disks and settings of the templates involved. */
   template: z.string().optional(),
@@ -32,9 +35,12 @@ const basisSchema = z.object({
   method: z.string().optional(),
   /** The free space of each storage that the attempt uses. */
   rooms: z.array(freeSpaceSchema).optional(),
-  /** How many attempts in a row had failed before this one. The count thus needs no older steps. */
+  /** How many consecutive attempts had failed before this one. Stored here so that counting needs no older steps. */
   failures: z.int().optional(),
-  /** How many of those attempts, and this one, someone has forced. They do not lengthen the backoff. */
+  /**
+   * How many of the consecutive attempts, including this one, were started by a request to skip the wait
+   * (`--retry`). Forced attempts do not lengthen the backoff.
+   */
   forced: z.int().optional(),
 });
 
@@ -44,14 +50,17 @@ export function formatBasis(basis: PlanBasis): string {
   return JSON.stringify(basis);
 }
 
-/** Reads a step's `basis`. Transfers and updates of release 0.5 have none in this form, so their inputs are unknown. */
+/**
+ * Parses a step's `basis` column. Returns an empty basis, in which every input is unknown, if the column has
+ * another format. That is the case for the transfers and updates that release 0.5 stored.
+ */
 export function parseBasis(text: string | null): PlanBasis {
   return basisSchema.safeParse(parseJson(text ?? '')).data ?? {};
 }
 
 const inputs = ['template', 'policy', 'storages', 'rights', 'method'] as const;
 
-/** Returns whether an input has changed. One whose old or new value is unknown counts as unchanged. */
+/** Returns whether any input has changed. An input whose old or new value is unknown counts as unchanged. */
 export function hasBasisChanged(before: PlanBasis, now: PlanBasis): boolean {
   return inputs.some((input) => {
     const [previous, current] = [before[input], now[input]];
@@ -76,7 +85,7 @@ export interface FailedAttempt extends Reason {
   readonly basis: PlanBasis;
 }
 
-/** Finds the failure of the same work. */
+/** Finds the failed attempt that has the given kind, source and target. */
 export function findFailure(
   failures: readonly FailedAttempt[] | undefined,
   { kind, sourceVmid, node, linkTo }: Pick<FailedAttempt, 'kind' | 'sourceVmid' | 'node' | 'linkTo'>,
@@ -100,7 +109,9 @@ export function computeRetryDelay(failures: number): number {
 /** Returns when the wait after a failure ends, in epoch milliseconds. Schedules and quiet hours may add to it. */
 export function findRetryTime({ code, failedAt, basis }: FailedAttempt): number {
   const failures = countFailures(basis) - (basis.forced ?? 0);
-  // A storage may have been full only briefly. But each attempt at one that stays full endangers its other guests.
+  // The first STORAGE_FULL failure gets the normal backoff, because the storage may have been full only briefly. A
+  // repeated one gets the longest wait, because each attempt fills the storage again and endangers its other
+  // guests.
   const staysFull = code === 'STORAGE_FULL' && failures > 1;
   return failedAt + (staysFull ? backoff.maxMs : computeRetryDelay(failures));
 }
@@ -150,7 +161,11 @@ export function decideRetry(
   return { ...decision, wait: { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } };
 }
 
-/** Returns whether the attempt can do without what it failed on: a full storage, a stale lock or a node that went off. */
+/**
+ * Returns whether the cause of a failure no longer applies: the storage that was full has gained free space, the
+ * guest that was locked is no longer locked, or the node that the step cloned from is now offline, so that a new
+ * plan will choose another source.
+ */
 function isCauseGone(
   failure: FailedAttempt,
   { basis, clusters = [] }: Pick<RetryQuery, 'basis' | 'clusters'>,
@@ -164,10 +179,13 @@ function isCauseGone(
   return own.nodes.some(({ name, state }) => name === cloneSourceNode && state === 'OFFLINE');
 }
 
-/** Smaller gains are the everyday fluctuation of a storage. */
+/** The gain in free space that justifies an early retry: 1 GiB. Smaller gains are normal fluctuation. */
 const significantBytes = 2 ** 30;
 
-/** Compares the storage that was full or, if Proxmox did not name it, each of the attempt's storages. */
+/**
+ * Returns whether the storage that was full has gained at least `significantBytes` since the failure. If the error
+ * did not name a storage, a gain on any storage that the attempt used counts.
+ */
 function hasMoreFreeSpace(failure: FailedAttempt, current: PlanBasis): boolean {
   const { basis, cause } = failure;
   const wasFull = ({ storage, node }: FreeSpace) =>
@@ -189,13 +207,21 @@ export function listFreeSpace(clusterId: string, storages: readonly ObservedStor
   );
 }
 
-/** Proxmox shows a pool's usage up to 30 s late, and its cluster-wide list lags by another 10 s. */
+/**
+ * How long after a change the free space that Proxmox reports can be trusted. A thin pool's usage is shown up to 30
+ * s late. The cluster-wide list lags by another 10 s, which is how often pvestatd broadcasts its statistics.
+ *
+ * @see `$updatetime` in pve-manager, `PVE/Service/pvestatd.pm`, for the 10 s
+ */
 export const usageDelayMs = 45_000;
 
 /**
- * Replaces the free space at planning time with the free space after a rollback, once for each storage. Space that the
- * rollback has freed must not count as a gain, or the same copy would fill the storage again. A rollback cannot free
- * more than the storage had before the copy, so the smaller figure is kept.
+ * Updates the free space in a failed attempt's basis with a measurement from after the rollback. Each storage is
+ * updated only once. `hasMoreFreeSpace` later compares the current free space with the result.
+ *
+ * The measurement must follow the rollback. Otherwise the space that the rollback frees would count as a gain, and
+ * the same copy would be retried and fill the storage again. The smaller of the planned and the measured value is
+ * kept, because a rollback frees only what the copy took, so any space beyond the planned value is a real gain.
  *
  * @param measured - Must have been read at least `usageDelayMs` after the rollback.
  */
@@ -211,7 +237,10 @@ export function measureAfterRollback(
 
 const workNames = { REPLICA: 'copy', UPDATE: 'update', TRANSFER: 'transfer' };
 
-/** Says what failed and when, so that figures in the error are not taken for current ones. Has no final period. */
+/**
+ * Describes a failure, without a final period. The text includes the time, so that readers do not mistake figures
+ * in the error message, such as free space, for current ones.
+ */
 export function describeFailure({ kind, failedAt, runId, basis, message }: FailedAttempt): string {
   const attempt = countFailures(basis) > 1 ? `, attempt ${countFailures(basis)}` : '';
   return `The ${workNames[kind]} failed at ${formatTime(failedAt)} (run ${runId}${attempt}): ${message.replace(/\.$/, '')}`;

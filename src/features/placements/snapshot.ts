@@ -1,4 +1,7 @@
-/** Reads the state that the evaluation depends on, in a number of statements that does not grow with that state. */
+/**
+ * Reads from the database everything that `evaluate.ts` needs. The number of queries does not depend on the number
+ * of templates, nodes or families.
+ */
 import { z } from 'zod';
 import type {
   FamilyChannel,
@@ -44,7 +47,7 @@ export interface SnapshotFamily {
   readonly dormant: boolean;
   /** The alias of each channel, which may contain `<node>`. */
   readonly aliases: Readonly<Record<string, string>>;
-  /** See `listHomeClusters`. */
+  /** The clusters in which the family's originals are made. Undefined means all clusters. See `listHomeClusters`. */
   readonly homeClusters?: readonly string[];
   /** The cluster that builds the family from a cloud image, if any. */
   readonly buildCluster?: string;
@@ -53,7 +56,10 @@ export interface SnapshotFamily {
   readonly hasChannelTags?: boolean;
   /** Whether the family has a `keep` rule. */
   readonly hasRetention?: boolean;
-  /** The channels that someone has set or removed in this database, rather than in the one that it was restored from. */
+  /**
+   * The channels whose last move or removal was made in this database. Moves that came with a restored backup do
+   * not count, because later moves may have been lost.
+   */
   readonly confirmedChannels?: readonly string[];
 }
 
@@ -61,7 +67,10 @@ export interface SnapshotLink
   extends
     Pick<ReplicationPolicy, 'paused' | 'templates'>,
     Partial<Pick<ReplicationPolicy, 'schedule' | 'quietHours' | 'timezone'>> {
-  /** False if the clusters file pauses the link, or if resuming it would discard edited rules. */
+  /**
+   * Whether it is enough, and safe, to resume the link. False if the clusters file pauses the link, or if the link
+   * still has rules that were set through the API of release 0.3.0, which resuming would discard.
+   */
   readonly canResume?: boolean;
   readonly fromId: string;
   readonly toId: string;
@@ -77,7 +86,7 @@ export interface Catalog {
   readonly revoked: ReadonlySet<string>;
   /** The build IDs of the cloud images that Template Hub built. */
   readonly built: ReadonlySet<string>;
-  /** Those of them whose family was removed. */
+  /** The builds in `built` whose family was removed, by build ID. */
   readonly abandoned?: ReadonlyMap<string, AbandonedBuild>;
   /** The builds that were promoted in families that are now dormant, as `<channel> <build ID>`. */
   readonly formerlyPromoted?: ReadonlySet<string>;
@@ -122,7 +131,10 @@ export interface ClusterSnapshot extends OpenSteps, Availability {
   readonly isReplicating: boolean;
   readonly dueWork: readonly DueWork[];
   readonly blockers: readonly PlanBlocker[];
-  /** The guests that are not templates and had the name of an alias, or the VMID of a lost original, in the last scan. */
+  /**
+   * The guests from the last scan that are not templates, and that either are named like an alias or have the VMID
+   * of a lost original.
+   */
   readonly namesakes: readonly Namesake[];
   /** The aliases that Template Hub has ever given to a template in this cluster. */
   readonly usedAliases: readonly string[];
@@ -139,8 +151,8 @@ const linkRules = replicationPolicySchema
 /**
  * Reads the catalog at `now` (epoch milliseconds).
  *
- * @returns Also when the next scheduled revocation changes it, and a value that changes with any family's rules or
- * revocations.
+ * @returns The `catalog`; `changesAt`, the time at which the next scheduled revocation takes effect, or Infinity;
+ *   and `revision`, a string that changes whenever a family's rules, a version or a revocation changes.
  */
 export async function readCatalog(prisma: Database, now: number, databaseId: string) {
   const [rows, links, builds, revocations, lastMoves] = await Promise.all([
@@ -303,7 +315,10 @@ export async function readClusterSnapshots(
   }));
 }
 
-/** Until the scan after a restore has been recorded, every build may predate the restore. */
+/**
+ * Returns the builds that existed when the database was found empty or restored. If no scan has recorded that list
+ * for this database yet, returns all current builds, because any of them may be older than the restore.
+ */
 function listRecoveredBuilds(
   state: RecoveryState | undefined,
   databaseId: string,

@@ -1,4 +1,7 @@
-/** Reads the latest step of each copy, update and transfer, and keeps what `retries.ts` needs from it up to date. */
+/**
+ * Reads the latest step of each copy, update and transfer. Also updates the free space that is stored with failed
+ * steps, which `retries.ts` uses to decide on an early retry.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { Prisma, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
 import { parseCause } from '../../domain/reason.ts';
@@ -33,7 +36,10 @@ const stepColumns = {
 
 export type SnapshotStep = Omit<Pick<ReplicationStep, keyof typeof stepColumns>, 'kind'>;
 
-/** A failed step ends as CANCELLED if a later run only finishes its rollback. */
+/**
+ * Matches the steps that have failed. If a later run reopens a failed step only to finish its rollback, the step
+ * ends as CANCELLED, and `rejectedAt` holds the time of the failure.
+ */
 const hasFailed = {
   OR: [{ phase: 'FAILED' }, { phase: 'CANCELLED', rejectedAt: { not: null } }],
 } satisfies Prisma.ReplicationStepWhereInput;
@@ -99,14 +105,19 @@ function formatTargetKey({ clusterId, sourceVmid, targetNode, remoteClusterId }:
 
 type Work = Pick<ReplicationStep, 'kind' | 'phase'>;
 
-/** A step gives way to the next attempt at the same work. A finished copy also leaves nothing to update. */
+/**
+ * Returns whether a later step for the same original and target makes an earlier step irrelevant. That is so if the
+ * later step is another attempt of the same kind, or if the earlier step is an update and a new copy has finished
+ * since.
+ */
 function supersedes(later: Work, earlier: Work): boolean {
   return later.kind === earlier.kind || (earlier.kind === 'UPDATE' && later.phase === 'DONE');
 }
 
 function toFailedAttempt(step: ReplicationStep): FailedAttempt {
   const { kind, sourceVmid, sourceGeneration, remoteClusterId, runId } = step;
-  // The columns describe the rollback if that has failed too. Their message covers both errors.
+  // If the rollback has failed too, the step's `errorCode` is that of the rollback, and the original error is in
+  // `because`. The step's `errorMessage` covers both errors.
   const because = rollbackStateSchema.safeParse(parseJson(step.parameters)).data?.because;
   return {
     kind: kind === 'UPDATE' || kind === 'TRANSFER' ? kind : 'REPLICA',
@@ -123,7 +134,10 @@ function toFailedAttempt(step: ReplicationStep): FailedAttempt {
   };
 }
 
-/** Records how much free space a scanned cluster's storages have after the rollbacks of copies that ran out of space. */
+/**
+ * For each copy that ran out of space and was rolled back, stores the free space that the scan found with the
+ * failed step. See `measureAfterRollback`.
+ */
 export async function recordFreeSpaceAfterRollbacks({
   store,
   observation: { clusterId, at, storages },

@@ -11,7 +11,10 @@ interface NamedReplica {
 }
 
 export interface SurplusFacts {
-  /** Whether the node has the original itself or, under `sameName: merge`, a namesake (see `canReplaceReplica`). */
+  /**
+   * Whether the node has the original itself or, under `sameName: merge`, another original with the same name. Only
+   * an original that passes `canReplaceReplica` counts.
+   */
   readonly hasOriginal: boolean;
   readonly demand: AliasDemand | undefined;
   /** The VMIDs of the templates that have an alias or are about to get one. */
@@ -19,8 +22,8 @@ export interface SurplusFacts {
 }
 
 /**
- * Returns whether an original makes the replicas on its node unnecessary. One that the policy does not select may be a
- * tenant's, or may still be under test.
+ * Returns whether an original makes replicas on its own node unnecessary. An original that the policy does not
+ * select never does, because it may belong to a tenant or may still be under test.
  */
 export function canReplaceReplica(
   original: SelectableTemplate & { integrity: Integrity; withdrawal?: string },
@@ -29,15 +32,19 @@ export function canReplaceReplica(
   return original.integrity === 'VERIFIED' && !original.withdrawal && isSelectedTemplate(policy, original);
 }
 
-/** Returns how many replicas of an original a node needs: none next to the original and one elsewhere, or one per alias. */
+/**
+ * Returns how many replicas of an original a node needs. Without aliases, a node that has the original needs none,
+ * and any other node needs one. With aliases, a node needs one template per alias (see `AliasDemand`).
+ */
 export function countNeededReplicas({ hasOriginal, demand }: Omit<SurplusFacts, 'aliasHolders'>): number {
   const { count = 1, ownNode = 0 } = demand ?? {};
   return hasOriginal ? ownNode : Math.max(1, count);
 }
 
 /**
- * Lists the replicas that a node does not need. A replica that has an alias always stays, even if the database has lost
- * its family. Of the others, those that lookups prefer stay.
+ * Lists the replicas that a node does not need. A replica that has an alias is never surplus, even if the database
+ * has lost its family. If the node needs more replicas than those, the ones with the lowest VMIDs are kept, because
+ * lookups prefer them.
  *
  * @param replicas - The node's intact and current replicas of one original, sorted by VMID.
  */

@@ -1,6 +1,7 @@
 /**
- * Finds the promotions that a lost or restored database, or a renamed family, may lack. They are reported, and
- * never inferred.
+ * Finds the channels whose promotions the database may have forgotten, because the database was lost or restored
+ * from a backup, or because the family was renamed. Such a channel is reported, so that an administrator can
+ * promote the right version. This file never moves a channel to the version that Proxmox suggests.
  *
  * A promotion leaves traces in Proxmox: the channel's alias, and the tag `channel-<name>`. A template with either
  * one claims the channel for its disk content. A build ID (`buildId`) identifies disk content: an original and its
@@ -76,7 +77,8 @@ export function listDisputedChannels(
   const originals = templates.filter(({ isReplica, versionId }) => !isReplica && versionId !== null);
   const versionIds = new Map(originals.map((row) => [getBuildKey(row), row.versionId]));
   const claimants = templates.filter((row) => mayClaim(row, revoked));
-  // A family is at home in its `homeClusters`, or everywhere if that is undefined. Links bring it to the others.
+  // A home family is one whose originals are made in this cluster: its `homeClusters` include the cluster or are
+  // undefined. The templates of other families get here only over links.
   const homeFamilies = families.filter((family) => isAtHome(family, clusterId));
   return families.flatMap((family) => {
     const ownVersionIds = new Set(family.versions.map(({ id }) => id));
@@ -89,7 +91,8 @@ export function listDisputedChannels(
 }
 
 /**
- * Question 1: returns whether a template's name and tags count. A revoked or unsafe template loses them in any case.
+ * Question 1: returns whether a template's name and tags count as evidence of a promotion. Those of a revoked or
+ * unsafe template do not count, because such a template loses its alias and channel tags anyway.
  *
  * | Case     | Condition                            | Example                          | Counts |
  * | -------- | ------------------------------------ | -------------------------------- | ------ |
@@ -144,7 +147,10 @@ function listClaims(row: Claimant, facts: ClaimFacts): FamilyClaim[] {
   return toClaims(own, others); // No version
 }
 
-/** Returns whether a family that a link brings in leaves a template to a home family that also has its alias. */
+/**
+ * Returns whether a template's alias must be attributed to another family. That is so if `family` reaches the
+ * cluster only over a link, and a family whose originals are made in the cluster defines the same alias.
+ */
 function yieldsAlias(row: Claimant, { family, homeFamilies }: ClaimFacts): boolean {
   return (
     !homeFamilies.includes(family) && homeFamilies.some((home) => listAliasChannels(row, home).length > 0)
@@ -152,8 +158,9 @@ function yieldsAlias(row: Claimant, { family, homeFamilies }: ClaimFacts): boole
 }
 
 /**
- * Question 3: returns the dispute about a channel, if any. It considers and returns the claims that `selectClaims`
- * leaves. A claim agrees with the database only if it has a version and the channel points to that version.
+ * Question 3: returns the dispute about a channel, if any. Only the claims that `selectClaims` selects are
+ * considered and returned. A claim agrees with the database only if the claim has a version and the stored channel
+ * points to that version.
  *
  * | Case      | Condition                          | Example                                    | Disputed |
  * | --------- | ---------------------------------- | ------------------------------------------ | -------- |
@@ -178,9 +185,12 @@ function findDispute(
 }
 
 /**
- * Selects the claims to a channel that count. If one of the family's own claims `mayBeLost`, that shows where the
- * channel was, and only its own claims count. Otherwise all do. For example, while `deb` is on 12, the tag
- * `channel-stable` on a replica without a version is left out, because it may be another family's.
+ * Selects the claims to a channel that count. If a claim that certainly belongs to the family (`isOwn`) may come
+ * from a forgotten promotion (`mayBeLost`), that claim shows where the channel was, so only the family's own claims
+ * count. Otherwise all claims count.
+ *
+ * For example, while version 12 has the alias `deb`, the tag `channel-stable` on a replica without a version is
+ * ignored, because that replica may belong to another family.
  */
 function selectClaims(claims: readonly FamilyClaim[], history: History): readonly FamilyClaim[] {
   const own = claims.filter(({ isOwn }) => isOwn);
@@ -210,9 +220,9 @@ function listAliasChannels({ assignedName, node }: Claimant, { aliases }: Snapsh
 }
 
 /**
- * Lists the channels that a template's tags name, known to the family or not, except `latest`. Proxmox may change
- * the case of a tag, so the family's spelling takes precedence: `web;channel-beta` gives `Beta` if the family has
- * that channel, and otherwise `beta`.
+ * Lists the channels that a template's tags name, whether or not the family has such a channel. Omits `latest`.
+ * Proxmox may lowercase a tag (see `normalizeTag`), so the family's spelling takes precedence: `web;channel-beta`
+ * gives `Beta` if the family has that channel, and otherwise `beta`.
  */
 function listTagChannels({ tags }: Claimant, family: SnapshotFamily): string[] {
   if (!family.hasChannelTags) return [];

@@ -135,7 +135,10 @@ function isTimezone(zone: string): boolean {
 /** The origin of a policy. STORED policies are set through the API. */
 export type PolicySource = 'DEFAULT' | 'CLUSTERS_FILE' | 'STORED';
 
-/** The policy in effect for a cluster. Running `template-hub replicate pause` does not change `policy.paused`. */
+/**
+ * The policy in effect for a cluster. `policy.paused` does not reflect `template-hub replicate pause`, because that
+ * command stores its pause with the cluster and not in the policy.
+ */
 export interface EffectivePolicy {
   clusterId: string;
   policy: ReplicationPolicy;

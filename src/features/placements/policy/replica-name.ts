@@ -34,8 +34,10 @@ export function formatReplicaName(pattern: string, { name, node, vmid }: NamePar
 }
 
 /**
- * Converts a string to the DNS name format that Proxmox requires: dot-separated labels of letters, digits and
- * inner hyphens. Each run of invalid characters becomes one hyphen. The result may be empty.
+ * Converts a string to the DNS name format that Proxmox requires: dot-separated labels of letters, digits and inner
+ * hyphens. Each run of invalid characters becomes one hyphen. The result may be empty.
+ *
+ * @see The format `dns-name` in pve-common, `src/PVE/JSONSchema.pm`
  */
 export function sanitizeGuestName(name: string): string {
   return name

@@ -4,7 +4,7 @@ import { revocationTagPrefix } from '../../../inventory/revocations.ts';
 /** Prefix of the Proxmox tags that mark the templates that a channel points to. */
 export const channelTagPrefix = 'channel-';
 
-/** The tag format that Proxmox accepts. */
+/** The tag format that Proxmox accepts (`pve-tag` in pve-common, `src/PVE/JSONSchema.pm`), with a length limit. */
 const tag = z
   .string()
   .regex(
@@ -41,7 +41,11 @@ export const replicaTagsSchema = z
 
 export type ReplicaTags = z.output<typeof replicaTagsSchema>;
 
-/** Normalizes a tag for comparison. Proxmox lowercases tags by default. */
+/**
+ * Normalizes a tag for comparison. Proxmox lowercases tags unless the datacenter's `tag-style` is case-sensitive.
+ *
+ * @see `get_unique_tags` in pve-guest-common, `src/PVE/GuestHelpers.pm`
+ */
 export function normalizeTag(name: string): string {
   return name.toLowerCase();
 }

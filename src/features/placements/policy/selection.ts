@@ -30,7 +30,10 @@ export function isSelectedTemplate(policy: ReplicationPolicy, template: Selectab
   return findTemplateExclusion(policy, template, true) === undefined;
 }
 
-/** Returns what the lineage of templates needs to know about a policy. */
+/**
+ * Returns the two policy rules that lineage resolution needs: which originals are selected, and how replicas are
+ * named.
+ */
 export function toPolicyRules(policy: ReplicationPolicy): PolicyRules {
   return {
     isSelected: (original) => isSelectedTemplate(policy, original),

@@ -68,8 +68,9 @@ export function findUnknownPolicyNames(
 export const builtTemplates = '*-20??????.*';
 
 /**
- * Finds unknown templates in `templates.include`. Exclusions are not checked, because they may be meant for
- * another cluster. Nor is the pattern of cloud images, which the setup adds before the first build.
+ * Finds unknown templates in `templates.include`. Exclusions are not checked, because they may be meant for another
+ * cluster. The pattern `builtTemplates` is not checked either, because the setup adds it to the policy before the
+ * first cloud image has been built.
  */
 function findUnknownTemplates(
   { templates: { include } }: ReplicationPolicy,
