@@ -60,7 +60,8 @@ export async function adoptTemplate(
 }
 
 /**
- * Gives up the edits to a copy and queues the run that repairs it: in place if possible, otherwise with a new copy.
+ * Marks the manual edits to a copy as unwanted, and queues the run that repairs the copy. The run updates the copy
+ * in place if possible, and otherwise replaces it.
  *
  * @throws {JobError} `CLUSTER_NOT_FOUND`, `CLUSTER_UNREACHABLE`, `TEMPLATE_NOT_FOUND` or `INVALID_RUN_REQUEST`
  */
@@ -80,7 +81,8 @@ export async function restoreTemplate(
   if (exclusion) throw refuse(`${exclusion.message}. Undo the edits in Proxmox, or remove the copy.`);
   const source = row.isReplica ? clusterId : (row.sourceClusterId ?? clusterId);
   authorize?.(source);
-  // A replaced disk shows only once edited settings no longer hide it.
+  // A copy can have both edited settings and a replaced disk, but a scan reports only one of them. The first pass
+  // discards the edited settings. If the next scan then reports a replaced disk, the second pass discards that too.
   for (let edited: TemplateRow | undefined = row, pass = 0; edited && pass < 2; pass++) {
     const data = { ...giveUpEdits(edited, template.details), lastVerifiedAt: new Date(engine.clock.now()) };
     await engine.store.prisma.template.update({ where: { id: row.id }, data });
@@ -92,7 +94,8 @@ export async function restoreTemplate(
     assert(run);
     return run;
   } catch (error) {
-    // Otherwise a later run would discard the edits, although the request was rejected.
+    // Restore the previous columns. Otherwise a later run would discard the edits, although this request has
+    // failed.
     const { settingsBaseline, editDecision, originalBaseline, integrity, integrityCode, integrityDetail } =
       row;
     const data = {
@@ -147,7 +150,8 @@ async function updateGuest(
     ? markDescription(details?.description, signMarker(engine.store.vault, cluster.id, marker))
     : stripMarkers(details?.description);
   const regular = columns.name === template.name ? undefined : columns.name;
-  // An alias stays until its successor has it. The name reconciler then applies the regular name.
+  // If the template currently has an alias, do not rename it here, because the node would lose the alias. Record
+  // the new regular name in the notes. The name reconciler applies it once another template has the alias.
   const assigned = details?.assignedName;
   const keepsAlias = regular !== undefined && assigned !== undefined && isAliasName(assigned, vmid);
   const description = keepsAlias ? writeNameNote(marked, { vmid, regular, assigned }) : marked;
@@ -165,7 +169,8 @@ async function updateGuest(
     await updateGuestConfig(cluster.client, template, { set, digest: details?.digest });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    // The recommended role can neither rename a container nor set a tag that the datacenter restricts.
+    // The role that the documentation recommends for the Proxmox account can neither rename a container nor set a
+    // tag that the datacenter restricts, so the error asks the user to make these changes.
     const changes = [...(name ? [`the name ${name}`] : []), ...added.map((tag) => `the tag ${tag}`)].join(
       ', ',
     );

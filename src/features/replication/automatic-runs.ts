@@ -30,8 +30,9 @@ export async function recordDelivery(engine: ReplicationRuntime, clusterId: stri
 }
 
 /**
- * Returns a function that starts the outstanding work of this server's clusters, if anything has changed since its last
- * call. Each cluster's worker takes care of what only the passing of time makes due.
+ * Returns a function that queues runs for the outstanding work of this server's clusters. The function does nothing
+ * if the evaluation is unchanged since its last call. Work that becomes due only because time has passed is started
+ * by the cluster's worker instead (see `timers.ts`).
  */
 export function createWorkStarter(engine: ReplicationRuntime): () => Promise<void> {
   const seen = new WeakSet<Evaluation>();
@@ -49,7 +50,10 @@ export function createWorkStarter(engine: ReplicationRuntime): () => Promise<voi
   };
 }
 
-/** Returns the keys of the work that an automatic run must leave out if it is planned now (see `formatWorkKey`). */
+/**
+ * Marks the work that is not ready as postponed, and returns its keys (see `formatWorkKey`). An automatic run that
+ * is planned now must leave out that work.
+ */
 export function postponeUnreadyWork(engine: ReplicationRuntime, clusterId: string): Promise<Set<string>> {
   return withTrackedWork(engine, clusterId, async (memory) => {
     memory.tracked = postponeWork(memory.tracked, await readRunHistory(engine, clusterId));
@@ -102,7 +106,7 @@ function withTrackedWork<Result>(
   });
 }
 
-/** Reads what the interval and the schedule of a cluster are counted from. */
+/** Reads the times from which a cluster's next periodic run is computed: its last automatic run and cancellation. */
 export async function readRunHistory(
   { store, clock, intervals, startedAt }: ReplicationRuntime,
   clusterId: string,
@@ -115,7 +119,7 @@ export async function readRunHistory(
     select: { createdAt: true },
   });
   const { _max: latest } = await replicationRun.aggregate({
-    // A time in the future comes from a clock that was ahead.
+    // Ignore cancellations dated in the future, which were recorded by a clock that was ahead.
     where: { ...where, cancelRequestedAt: { lte: new Date(clock.now()) } },
     _max: { cancelRequestedAt: true },
   });

@@ -1,9 +1,15 @@
-/** Selects what a plan has found out from Proxmox, so that status can report it without calling Proxmox. */
+/**
+ * Converts the results of a plan to blockers that can be stored, so that the status can report them without
+ * querying Proxmox.
+ */
 import type { Reason } from '../../domain/reason.ts';
 import { isDerivable, type FoundBlocker } from '../placements/index.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 
-/** The warnings that a template's integrity status or the readiness monitor reports, for as long as their cause lasts. */
+/**
+ * The codes of the warnings that need not be stored, because a template's integrity status or the readiness monitor
+ * already reports the same problem for as long as it lasts.
+ */
 const reportedElsewhere: ReadonlySet<string> = new Set(['DISK_MISSING', 'SETTINGS_DRIFTED', 'POOL_UNSAFE']);
 
 /** Selects the warnings of a plan that the status must report. */
@@ -28,7 +34,10 @@ export function listPlanBlockers({ placements }: Plan): FoundBlocker[] {
   });
 }
 
-/** Lists the copies whose failure is lifted, so that status shows them as pending. Other failures stand until repeated. */
+/**
+ * Lists the failed copies that may be retried at once, because something that may have caused the failure has
+ * changed. The status shows them as pending. Any other failed copy is shown as failed until its next attempt.
+ */
 export function listLiftedFailures({ placements }: Pick<Plan, 'placements'>): FoundBlocker[] {
   const message = 'The next run will try the copy again';
   return placements.flatMap(({ sourceVmid: vmid, node, isLifted }) =>
@@ -36,7 +45,7 @@ export function listLiftedFailures({ placements }: Pick<Plan, 'placements'>): Fo
   );
 }
 
-/** Reports a removal that passed the gate but is blocked in Proxmox, for example by linked clones. */
+/** Describes a removal that the removal gate allows, but that is blocked in Proxmox, for example by linked clones. */
 export function toRemovalBlocker({
   vmid,
   node,

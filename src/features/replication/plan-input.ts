@@ -39,7 +39,7 @@ export async function readPlanInput(
   };
 }
 
-/** Reads the columns that identify a cluster's template rows, and its name. */
+/** Reads a cluster's ID and host, by which its template rows are found, and its name. */
 export function readClusterKey({ store }: Pick<ReplicationRuntime, 'store'>, id: string) {
   const select = { id: true, host: true, name: true };
   return store.prisma.cluster.findUniqueOrThrow({ where: { id }, select });

@@ -89,7 +89,10 @@ export async function removeReplicas(
   return { ...preview, run };
 }
 
-/** Lists the originals that a removal is about. The VMID of a deleted original is left out, because it will be reused. */
+/**
+ * Lists the VMIDs of the originals whose replicas are being removed, so that the policy can exclude them. A deleted
+ * original is omitted, because the exclusion would apply to the next template that gets its VMID.
+ */
 function listSources(
   { sourceVmids }: ReplicaSelection,
   selected: readonly RequestedRemoval[],
@@ -102,8 +105,11 @@ function listSources(
 }
 
 /**
- * A removal compares a replica's marker with its source. An outdated replica may be recorded under a rebuild of that
- * source, which has another VMID, so its source is read from the marker.
+ * Replaces the `sourceVmid` of each outdated replica with the source that its lineage marker names.
+ *
+ * A removal step deletes a replica only if the marker names the step's source. If the original was rebuilt under
+ * another VMID, the database may list the replica under the new VMID while the marker still names the old one, and
+ * the step would refuse the removal.
  */
 async function useMarkedSources(
   { client }: EngineCluster,

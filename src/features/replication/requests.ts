@@ -84,7 +84,8 @@ async function joinOrQueue(
     });
     // Another server may have started or extended the run since it was read.
     const asRead = { id: queued.id, startedAt: null, cancelRequestedAt: null, request: queued.request };
-    // The startup run postpones nothing, even if it joins an automatic run that was queued before the restart.
+    // A startup (BOOT) run must not postpone any work, whereas an automatic run does. If the startup request joins
+    // an automatic run that was queued before the restart, that run therefore becomes a BOOT run.
     const data = { request: joined, trigger: trigger === 'BOOT' ? trigger : queued.trigger };
     const { count } = await database.replicationRun.updateMany({ where: asRead, data });
     if (count === 1) return { ...queued, ...data };

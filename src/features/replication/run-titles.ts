@@ -1,11 +1,14 @@
-/** Names a run by what its steps do to which templates. */
+/** Derives a run's title, such as `windows-11 to 7 nodes`, from its steps. */
 import type { ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
 import type { Store } from '../../store/store.ts';
 
-/** The kinds of step that a title names. A run that copies also updates and removes, so the first kind present wins. */
+/**
+ * The kinds of step that a title can describe, in order of precedence. The title describes only the first group
+ * that occurs in the run. For example, a run that copies and also removes replicas is named after its copies.
+ */
 const titledKinds = [['REPLICA', 'TRANSFER'], ['UPDATE'], ['REMOVE']] as const;
 
-/** What the steps of one kind do in a run.  */
+/** A summary of a run's steps of one kind. */
 export interface RunWork {
   readonly kind: ReplicationStep['kind'];
   /** The names of the originals, by VMID. */
@@ -30,7 +33,7 @@ export function formatRunTitle(work: readonly RunWork[]): string | undefined {
   return `${subject} to ${targets}`;
 }
 
-/** The target of a link stays unnamed, because the reader may have no access to that cluster. */
+/** Describes where the steps work. A link's target is not named, because the reader may have no access to it. */
 function describeTargets(work: readonly RunWork[]): string {
   const nodes = [...new Set(work.flatMap((item) => item.nodes))];
   const own = nodes.length > 1 ? [`${nodes.length} nodes`] : nodes;
@@ -40,7 +43,8 @@ function describeTargets(work: readonly RunWork[]): string {
 /** Reads the titles of runs by run ID. Omits the runs that have none. */
 export async function readRunTitles(store: Store, runIds: readonly number[]): Promise<Map<number, string>> {
   const where = { runId: { in: [...new Set(runIds)] }, classId: null, kind: { in: titledKinds.flat() } };
-  // A run can have thousands of steps, and its title is sent with every progress event.
+  // Aggregate in the database, because a run can have thousands of steps and its title is sent with every progress
+  // event.
   const [sources, targets] = await Promise.all([
     store.prisma.replicationStep.groupBy({
       by: ['runId', 'kind', 'clusterId', 'sourceVmid'],
@@ -58,7 +62,8 @@ export async function readRunTitles(store: Store, runIds: readonly number[]): Pr
   });
   const byVmid = Map.groupBy(originals, ({ vmid }) => vmid);
   const findName = ({ clusterId, sourceVmid, _min: step }: (typeof sources)[number]) => {
-    // A younger or different template has only inherited the VMID.
+    // VMIDs are reused. A template is the step's source only if it was recorded before the step was created, and
+    // has the generation that the step expected.
     const existed = ({ createdAt, generation }: (typeof originals)[number]) =>
       Number(createdAt) <= Number(step.createdAt) && (step.sourceGeneration ?? generation) === generation;
     const original = byVmid.get(sourceVmid)?.findLast((row) => row.clusterId === clusterId && existed(row));

@@ -44,11 +44,14 @@ export interface ReplicatorOptions extends JobRuntimeOptions {
   intervals?: ReplicationIntervals;
   /** Whether to queue a run for each cluster at startup. Interrupted runs always resume. */
   runAtStart?: boolean;
-  /** Asked when an unchanged scan is about to stop early, so that tests can compare it with a full scan. */
+  /**
+   * Called before a scan skips its comparison with the database because nothing has changed. Returning false forces
+   * a full scan, so that tests can compare the results of both kinds.
+   */
   allowEarlyStop?: (clusterId: string) => boolean;
 }
 
-/** What other features contribute to a plan. */
+/** The functions through which other features, such as families and links, contribute to a plan. */
 export interface PlanningInputs {
   /**
    * Loads the family membership of templates, which determines whether one template may replace another
@@ -86,13 +89,13 @@ export interface ReplicationRuntime extends JobRuntime {
   stages: ScanStages;
 }
 
-/** A cluster's outstanding work, as this server has seen it change. */
+/** The in-memory state from which this server decides when a cluster's outstanding work starts a run. */
 export interface WorkMemory {
   readonly mutex: Limiter;
   tracked: readonly TrackedWork[];
-  /** The work that is stored as planned. */
+  /** The due work that is currently stored in the database, kept here to avoid writing an unchanged list. */
   dueWork: readonly DueWork[];
-  /** See `StartConditions`. */
+  /** Whether a build or a link has delivered a template since the last automatic run was queued. */
   hasDelivery: boolean;
 }
 
@@ -107,8 +110,9 @@ export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
 const maxConcurrentScans = 8;
 
 /**
- * Recording a new cluster takes seconds of this process's CPU time. With more transactions at once, all of them
- * exceed their time limit together, and none of the clusters is ever recorded.
+ * Maximum number of scans that are written to the database concurrently. Recording a new cluster takes seconds of
+ * this process's CPU time. If more transactions shared that CPU, they would all exceed their time limit, and none
+ * of the clusters would ever be recorded.
  */
 const maxConcurrentRecordings = 2;
 
@@ -147,7 +151,9 @@ export interface PlannerContext {
   observation: ClusterObservation;
   /** The templates and nodes that a manually requested run is limited to. */
   request?: PlanRequest;
-  /** See `PlanInput`. */
+  /**
+   * The keys of the copies and transfers that this automatic run must leave for a later run (see `formatWorkKey`).
+   */
   postponed?: ReadonlySet<string>;
   signal?: AbortSignal;
 }
@@ -184,7 +190,7 @@ export interface ScanOptions {
   lease?: Pick<Lease, 'guard'>;
   /** Whether a run will execute the plan. Other plans must not change anything in Proxmox. */
   isRun?: boolean;
-  /** The trigger of that run. An automatic run postpones the work that is not ready. */
+  /** The trigger of the run that will execute the plan. An automatic run postpones the work that is not ready. */
   trigger?: RunRow['trigger'];
   /** Limits concurrent scans. Defaults to the engine's limiter. */
   limiter?: Pick<Limiter, 'run'>;

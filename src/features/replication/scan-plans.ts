@@ -1,5 +1,7 @@
 /**
- * Turns an observation into a plan. A **draft** decides whether the observation is good enough, or must be confirmed.
+ * Turns an observation (the result of a scan) into a plan. A preliminary **draft** plan shows whether the
+ * observation can be used as it is, or must first be **confirmed** by querying each node. `app/scan-stages.ts`
+ * calls these functions in order.
  *
  * A plan's **work** is its copies (`steps`), updates and removals; nothing in this file executes it. A **blocker** says
  * why a copy or removal cannot proceed. `plan.blocker` stops the whole cluster, which is then unreachable, paused,
@@ -24,8 +26,9 @@ import type { ClusterPlan, GateDecision, ScanOptions } from './runtime.ts';
 import { getGuardedStore, prove } from './scan.ts';
 
 /**
- * A draft is an optimistic plan that stores nothing. It includes copies that wait after a failure or that may
- * not fit, such as a thin 100 GiB disk for 20 GiB of free space, because only `addCopyFacts` shows what is possible.
+ * Computes a draft: an optimistic plan that stores nothing. A draft includes the copies that are waiting after a
+ * failure, and those that may not fit, such as a thin 100 GiB disk on a storage with 20 GiB free. Whether they are
+ * possible is known only after `addCopyFacts` has queried Proxmox, which it does only for the work in a draft.
  */
 export async function computeDraft(
   options: ScanOptions,
@@ -36,8 +39,8 @@ export async function computeDraft(
 }
 
 /**
- * Plans a recorded scan and stores the pending removals. Stores nothing if the cluster is blocked, or if the caller has
- * passed any `options.policy`, as a dry run does to try one out.
+ * Computes the plan for a recorded scan, and stores the cluster's pending removals. Stores nothing if the whole
+ * cluster is blocked, or if `options.policy` is set, which a dry run uses to preview a policy.
  */
 export async function computeFinalPlan(
   options: ScanOptions,
@@ -51,7 +54,10 @@ export async function computeFinalPlan(
   return { plan, postponed };
 }
 
-/** Removals that the removal gate holds back, for example until they are approved, are deferred and are not work. */
+/**
+ * Computes a plan and applies the removal gate to it. The gate can hold back a removal, for example until someone
+ * approves it. Such a removal moves to `deferredRemovals` and does not count as work.
+ */
 async function computePlan(
   options: ScanOptions,
   sources: PlanSources,
@@ -60,14 +66,17 @@ async function computePlan(
   const input = await readPlanInput(options, sources);
   const plan = planReplication(input);
   if (plan.blocker !== undefined) return { plan };
-  // The gate sees the whole cluster, so that a series of narrow requests cannot bypass its limit.
+  // The gate requires approval for bulk removals. It is always given the removals of the whole cluster, so that a
+  // series of narrow requests cannot bypass that limit.
   const whole = coversCluster(request) ? plan : planReplication({ ...input, request: {} });
   const gate = await engine.planning.gateRemovals(cluster.id, listSelectedRemovals(whole));
   return { plan: deferRemovals(plan, gate.reasons), gate };
 }
 
 /**
- * Proxmox's cluster-wide lists lag by seconds, but asking each node costs requests. The first matching row applies.
+ * Returns whether an observation must be confirmed by querying each node, which costs extra requests. Proxmox's
+ * cluster-wide lists lag by about 10 s, because they rely on the statistics that pvestatd broadcasts (`$updatetime`
+ * in pve-manager, `PVE/Service/pvestatd.pm`). The first matching row applies.
  *
  * | Case                   | Confirm | Example                                                   |
  * | ---------------------- | ------- | --------------------------------------------------------- |
@@ -106,7 +115,10 @@ export async function confirm(
   return prove(options, confirmed);
 }
 
-/** Adds the privileges, host resources and sizes that show which copies of a draft are possible, if it has any. */
+/**
+ * Reads the privileges, host resources and disk sizes that determine which copies are possible, and adds them to
+ * the planning inputs. Makes no Proxmox requests if a draft has neither copies nor updates.
+ */
 export async function addCopyFacts(
   options: ScanOptions,
   { observation, policy }: PlanSources,
@@ -132,7 +144,10 @@ export async function addCopyFacts(
   };
 }
 
-/** Lists the other clusters that have the originals of the retired copies that a plan removes. */
+/**
+ * Lists the source clusters of the retired link copies that a plan removes, or whose replicas it removes. The
+ * caller scans those clusters first, because a link copy is the last copy if its original has lost a disk.
+ */
 export async function listSourceClusters(
   { engine, cluster }: ScanOptions,
   plan: Plan,
@@ -148,7 +163,10 @@ export async function listSourceClusters(
   return [...engine.clusters.values()].filter(({ id }) => rows.some((row) => row.sourceClusterId === id));
 }
 
-/** Returns whether a plan would change anything. A removal can be planned but blocked for months. */
+/**
+ * Returns whether executing a plan would change anything. Removals are checked in Proxmox, because a removal can
+ * appear in every plan for months while something, such as a linked clone, blocks it.
+ */
 export async function hasExecutableWork(
   { cluster: { client }, signal }: ScanOptions,
   plan: Plan,
@@ -172,7 +190,8 @@ export async function hasExecutableWork(
  * | A removal is pending             | yes  | A version was retired, and may have linked clones             |
  * | Otherwise                        | no   | Only a node that is off lacks a replica                       |
  *
- * @param refreshed - The evaluations that a refresh has dealt with. A cluster gets a new one when its state changes.
+ * @param refreshed - The evaluations for which the blockers have already been refreshed. A cluster gets a new
+ *   evaluation object whenever its state changes.
  */
 export async function needsRefresh(
   { engine, cluster }: ScanOptions,
@@ -191,7 +210,10 @@ function awaitsCopy({ lack, exclusion, nodeState }: NodePlacement): boolean {
   return isOpen && !exclusion && nodeState === 'ONLINE';
 }
 
-/** Replaces the cluster's blockers, except those of links. If a newer scan is recorded, drops the write without an error. */
+/**
+ * Replaces the cluster's stored blockers, except those of links. If a newer scan has been recorded in the meantime,
+ * stores nothing and does not throw.
+ */
 export async function storeBlockers(options: ScanOptions, { plan, observation }: ClusterPlan): Promise<void> {
   const { cluster, signal } = options;
   const removals = await partitionPlannedRemovals({ client: cluster.client, signal }, plan.removals);

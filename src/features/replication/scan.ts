@@ -55,8 +55,10 @@ export function getGuardedStore({ engine, lease }: ScanOptions): Store {
 }
 
 /**
- * Records a scan, or returns `isRecorded: false` if a newer one is already recorded. `unchangedIds` is set only if the
- * scan stops early. These template rows just get a new `lastVerifiedAt`, so neither families nor the policy are read.
+ * Records a scan, or returns `isRecorded: false` if a newer scan is already recorded.
+ *
+ * `scan.unchangedIds` is set if nothing has changed since the last full scan (see `inventory/early-stop.ts`). The
+ * template rows with these IDs then only get a new `lastVerifiedAt`, so the families and the policy are not read.
  */
 export async function record(options: ScanOptions, scan: ProvenScan): Promise<RecordSummary> {
   const { engine, cluster } = options;
@@ -73,7 +75,8 @@ export async function record(options: ScanOptions, scan: ProvenScan): Promise<Re
     recordObservation(store, observation, { host, name, now: engine.clock.now(), ...rules }),
   );
   if (!summary.isRecorded || !isReached(observation)) return summary;
-  // With several servers, the policy that counts is that of the server which scans and plans the cluster.
+  // Servers that share a database may have different clusters files. Store this server's policy, because the server
+  // that scans the cluster also plans its runs.
   await recordFilePolicies(store.prisma, [{ id: cluster.id, replication: engine.policies.get(cluster.id) }]);
   return summary;
 }

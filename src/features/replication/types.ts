@@ -227,7 +227,7 @@ export interface Replicator {
   removeReplicas(request: RemovalRequest): Promise<RemovalResult>;
   /** Accepts an unverified or modified copy, or makes it an original. @throws {JobError} */
   adoptTemplate(request: AdoptionRequest): Promise<TemplateRow>;
-  /** Gives up the edits to a copy, and returns the run that repairs it. @throws {JobError} */
+  /** Discards the manual edits to a copy, and returns the run that repairs the copy. @throws {JobError} */
   restoreTemplate(request: RestoreRequest): Promise<RunRow>;
   /** Queues a run whose steps the caller has planned. @throws {JobError} `INVALID_RUN_REQUEST` */
   submit(spec: RunSpec<StepSpec>): Promise<RunRow>;
@@ -263,7 +263,7 @@ export interface AdoptionRequest {
   vmid: number;
   /** Makes the template an original. */
   asOriginal?: boolean;
-  /** Makes an unverified template the replica that it claims to be. */
+  /** Accepts an unverified template as a replica of the original that it claims as its source. */
   asCopy?: boolean;
   /** The template's VMID, which confirms `asCopy`. */
   confirm?: string;

@@ -41,7 +41,10 @@ function countWatchedRows({ clusters }: ReplicationRuntime): number {
     .reduce((sum, { cache }) => sum + (cache.lastScan?.rows ?? 0), 0);
 }
 
-/** Watches a cluster whenever it is assigned to this server, until `signal` aborts. Does nothing without a scan timer. */
+/**
+ * Watches a cluster whenever it is assigned to this server, until `signal` aborts. Does nothing if periodic scans
+ * are disabled.
+ */
 export async function watchCluster(
   engine: ReplicationRuntime,
   cluster: EngineCluster,
@@ -61,12 +64,12 @@ export async function watchCluster(
       if ((await detectChange(client, { cache, turn, signal })) && tokens >= 1) {
         tokens -= 1;
         await scanIfAssigned(engine, cluster, signal);
-        // The scan may have made an image check due.
+        // Wake the cluster's worker, because the scan may have made a check for a new cloud image due.
         cluster.wakeSignal.notify();
       }
       failures = 0;
     } catch {
-      // The next periodic scan gets the same error, and reports it.
+      // The error is not logged here. If it persists, the next periodic scan gets the same error and reports it.
       failures += 1;
     }
   }

@@ -65,10 +65,14 @@ export function listOfflineNodes({ nodes }: ClusterObservation): ReadonlySet<str
 }
 
 /**
- * Selects the planned copies whose attempts in this run all failed on source nodes that are now offline. Each
- * copy needs a new step, because the failed step tracks its incomplete clone until the node returns. A clone
- * that is still reachable is left for the next run to resume or roll back. Also selects the copies for further
- * aliases, because a plan has only one step per placement.
+ * Selects the planned copies that need another step in the current run. There are two cases:
+ * - Every attempt in this run failed on a source node that is now offline. The failed step cannot be reused,
+ *   because it must track its incomplete clone until that node returns.
+ * - The node needs an additional replica for another alias. A plan has only one step per placement, so each
+ *   additional replica is added after the previous one is done.
+ *
+ * A copy is omitted if an earlier attempt has left a clone that is still reachable. The next run resumes that clone
+ * or rolls it back.
  */
 export async function findInterruptedCopies(
   context: ReplicationRunContext,
@@ -173,12 +177,15 @@ export function reopenStep(
     storages?: ClusterObservation['storages'];
   },
 ): Reopening {
-  // Block the placement until the guest can be inspected. A hidden guest may never become readable, so an
-  // explicit retry creates a copy with another VMID. If the source node is offline, another source takes over.
+  // The guest could not be inspected, so the step stays as it is, and `active` prevents a second copy for the same
+  // placement. There are two exceptions. If the source node is offline, a new step may copy from another source. A
+  // guest that is hidden from the account may never become readable, so an explicit retry may create a copy with
+  // another VMID.
   if (inspection === undefined) return { step, change: {}, active: !offline?.has(step.cloneSourceNode) };
   if (inspection.state === 'hidden') return { step, change: {}, active: request?.retry !== true };
   const ownership = classifyOwnership(inspection, step);
-  // Only the rollback deletes or reports the partial volumes that it has recorded.
+  // The step's guest is gone, so its VMID can be released. But if an earlier rollback has recorded partially copied
+  // volumes, the step must be rolled back again, because nothing else deletes or reports those volumes.
   if ((ownership === 'ABSENT' || ownership === 'FOREIGN') && !hasPartialVolumes(step))
     return { step, change: { vmid: null }, active: false };
   const finished =
@@ -186,7 +193,8 @@ export function reopenStep(
     inspection.state === 'present' &&
     inspection.config.template &&
     findUnconvertedDisk(inspection.config.disks, storages) === undefined;
-  // A scan never assigns a published base to a class, so one that its step did not register is rolled back.
+  // A complete template on the target node counts as done, and a scan records it. A class base that was published
+  // from a teacher's VM is the exception: only its step can assign it to the class, so it is rolled back.
   if (finished && inspection.address.node === step.targetNode && !isPublished(step))
     return { step, change: { ...doneColumns, bytesDone: step.bytesTotal }, active: false };
   const demand = findDemand(step, plan);
@@ -206,7 +214,8 @@ function resumeStep(
   // If the copy method has changed, only roll back. The newly planned step creates the replica.
   const shouldRetry = demand === 'PLANNED' && !hasMethodChanged(step, plan);
   const parameters = formatCloneState({ ...state, verdict: shouldRetry ? 'RETRY' : 'CANCEL', rounds: 0 });
-  // A step that only rolls back keeps the time of its failure, from which the wait counts, and copies no data.
+  // A step that is reopened only for its rollback copies no data. It keeps the time of its failure in `rejectedAt`,
+  // because the retry backoff is counted from that time.
   const failedAt = step.rejectedAt ?? (step.phase === 'FAILED' ? step.finishedAt : null);
   const retained = shouldRetry ? renew(step, plan) : { rejectedAt: failedAt, bytesTotal: 0n };
   const change = { ...reset, ...retained, phase: 'ROLLING_BACK', parameters } as const;
@@ -239,7 +248,8 @@ function findDemand(step: StepRow, { steps, placements }: Plan): 'PLANNED' | 'EX
   );
   if (placement === undefined) return 'EXCLUDED';
   const isUnneeded = placement.status === 'PRESENT' || placement.status === 'EXCLUDED';
-  // A rollback does not wait for the next attempt, because its guest may take the very space that the attempt needs.
+  // If the copy is blocked or waits for a retry, finish a pending rollback now instead of with the next attempt.
+  // The leftover guest may occupy the very space that the next attempt needs.
   const isHeldBack = placement.reason !== undefined && placement.reason.code !== 'NOT_REQUESTED';
   return isUnneeded || (isHeldBack && readCloneState(step).verdict !== undefined) ? 'EXCLUDED' : 'UNKNOWN';
 }

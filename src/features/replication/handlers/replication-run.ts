@@ -103,7 +103,10 @@ function saveBlockersOnly({ journal }: ReplicationRunContext, run: RunRow, plan:
   );
 }
 
-/** Signs the lineage markers that only the database proves, so that they remain valid if the database is lost. */
+/**
+ * Signs the lineage markers whose authenticity is so far known only from the database, so that the markers remain
+ * valid if the database is lost.
+ */
 async function signMarkers(
   { engine, cluster, lease, signal }: ReplicationRunContext,
   observation: ClusterObservation,
@@ -143,7 +146,8 @@ function findFailedRead(
 
 /**
  * Summarizes the requested copies and transfers that are blocked. The code is `NODE_OFFLINE` if all of them only
- * wait for a node, and otherwise `COPIES_BLOCKED`. A superseded version counts only if the request names it.
+ * wait for an offline node, and otherwise `COPIES_BLOCKED`. The copies of a version that `latest` has superseded
+ * are ignored, unless the request names the VMID of that version's original.
  */
 async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promise<PlanFailure | undefined> {
   const request = readManualRequest(run);
@@ -155,7 +159,7 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
   );
   const reasons = originals.flatMap((original) =>
     original.placements.flatMap(({ node, lack }) => {
-      // The policy asks for an outdated replica to be kept.
+      // OUTDATED_KEPT does not count as blocked, because the policy itself asks to keep the outdated replica.
       const isBlocked =
         lack?.status === 'BLOCKED' || (lack?.isBlocked && lack.reasonCode !== 'OUTDATED_KEPT');
       return isBlocked && !unneeded.has(original.vmid) && isRequested(request, { source: original, node })
@@ -178,7 +182,10 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
   };
 }
 
-/** Describes the first step that was dropped because its plan was outdated. The run has then not done all its work. */
+/**
+ * Returns the error of the first step that was cancelled because its source was deleted or changed after planning.
+ * A run with such a step has not done all of its work.
+ */
 async function findDroppedCopy(
   { store }: ReplicationRuntime,
   { id: runId }: RunRow,
@@ -251,8 +258,12 @@ async function planFollowUp(context: ReplicationRunContext, run: RunRow): Promis
 }
 
 /**
- * Removes the untracked clones that no copy needs. Proxmox writes a clone's marker last, so a clone that was still
- * being copied when the run was planned can only be recognized now.
+ * Plans the removal of untracked clones that no copy needs. This check is repeated at the end of a run, because a
+ * clone that was still being copied when the run was planned could not be recognized then: Proxmox starts a clone
+ * with a placeholder configuration, and writes the description, which holds the lineage marker, only after it has
+ * copied a disk.
+ *
+ * @see `clone_vm` in qemu-server, `src/PVE/API2/Qemu.pm`
  */
 async function planLateCloneRemovals(
   { engine: { store, random }, cluster: { client }, signal }: ReplicationRunContext,
@@ -332,7 +343,10 @@ async function runPlanners(
   return Promise.all(planning.planners.map((plan) => plan(plannerContext)));
 }
 
-/** Builds the removal steps. Blocked removals are left to status, and checked again by the next run. */
+/**
+ * Builds the removal steps. A blocked removal gets no step. It is reported in the status, and the next run checks
+ * it again.
+ */
 async function planRemovalSteps(
   { engine, cluster, signal }: ReplicationRunContext,
   removals: readonly PlannedRemoval[],
@@ -380,7 +394,7 @@ async function writePlannedRun(
   });
 }
 
-/** Selects the stored blockers of the copies that a run's plan covers. */
+/** Returns a predicate that matches the stored blockers of the copies within a run's requested scope. */
 function isRequestedCopy(run: RunRow) {
   const request = readManualRequest(run);
   return ({ subject, vmid = 0, node = '' }: Pick<FoundBlocker, 'subject' | 'vmid' | 'node'>) =>

@@ -87,7 +87,8 @@ function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: Adoption
       row,
       'The template is not marked as a replica of another template. Adopt it as an original or delete it.',
     );
-  // A clone inherits the marker too, so only a replica that is gone can have been restored under another VMID.
+  // The marker names the VMID of the replica that it was written for. If that replica still exists, this template
+  // is probably a clone that inherited the marker. It can be a restored backup only if that replica is gone.
   const named = rows.find(
     (other) => other.vmid === claimed?.vmid && other !== row && other.state !== 'MISSING',
   );
@@ -137,7 +138,8 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
       row,
       `Proxmox still lists the original template ${existing?.vmid ?? source}. Delete that template or, if its node is permanently lost, its configuration file in /etc/pve/nodes.`,
     );
-  // Policies, links and families select an original by its name and tags, which a replica does not have.
+  // Policies, links and families select an original by its name and tags. A replica does not have those, so the new
+  // original takes them from the lost one.
   const lost = originals.at(-1);
   const name = lost?.name ?? stripReplicaSuffix(row.name);
   const lineage = { isReplica: false, sourceVmid: null, sourceNode: null, sourceGeneration: null };

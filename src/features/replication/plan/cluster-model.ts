@@ -17,7 +17,7 @@ export interface ClusterModel {
   storages: StorageMap;
   /** The original templates and class base templates, sorted by VMID. */
   sources: PlanTemplate[];
-  /** See `groupSameNames`. */
+  /** Lists the other originals that have the same name and can be used instead of `source` (see `groupSameNames`). */
   listSameNames(source: PlanTemplate): readonly PlanTemplate[];
   /**
    * Replicas keyed by `source/node` and sorted by VMID. The source is undefined if another guest now has the
@@ -173,8 +173,8 @@ export interface PlanTemplate extends IntegrityResult {
 export type ObservedPlanTemplate = PlanTemplate & { observed: NonNullable<PlanTemplate['observed']> };
 
 /**
- * Returns whether a replica has its source's disk content. It does not if its generation is known to differ from the
- * source's, or if the source was turned into a regular guest or got a new disk after the copy was made.
+ * Returns whether a replica has the same disk content as its source. The result is false if their generations are
+ * known to differ, or if the source was turned into a regular guest or got a new disk after the copy was made.
  */
 export function isSameBuild({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
   if (isReopenedSince(source.row, row)) return false;

@@ -50,7 +50,10 @@ export function permitsUpdate(reason: Reason<ReasonCode> | undefined): boolean {
   return reason === undefined || copyOnly.includes(reason.code);
 }
 
-/** Returns the reason why no run repairs a replica or link copy, if its version or the policy rules that out. */
+/**
+ * Returns why no run will repair a replica or link copy, for example because its version is retired or the policy
+ * excludes its node. Returns undefined if neither the version nor the policy prevents a repair.
+ */
 export function findRepairExclusion(
   copy: Pick<TemplateRow, 'vmid' | 'node' | 'state' | 'isReplica' | 'sourceVmid'>,
   cluster: Pick<ClusterEvaluation, 'originals'> | undefined,
@@ -59,7 +62,8 @@ export function findRepairExclusion(
     ({ vmid }) => vmid === (copy.isReplica ? copy.sourceVmid : copy.vmid),
   );
   if (!original || copy.sourceVmid === null || copy.state === 'ORPHANED') return undefined;
-  // The policy of a link's target applies only to the link copy's replicas.
+  // For a link copy, only its version matters. This cluster's policy applies to the link copy's replicas, but not
+  // to the link copy itself.
   if (!copy.isReplica) return findVersionExclusion(original);
   const exclusion = original.placements.find(({ node }) => node === copy.node)?.exclusion;
   return permitsUpdate(exclusion) ? undefined : exclusion;
@@ -94,11 +98,16 @@ export function planReplicaUpdate(
 export interface UpdateDraft extends Omit<RetryDecision, 'basis'> {
   step: PlannedUpdate;
   copy: PlanTemplate;
-  /** Whether the update has failed so often that a new copy takes its place, as long as one is possible. */
+  /** Whether the update has failed so often that the copy should be replaced instead, if a new copy is possible. */
   prefersReplacement: boolean;
 }
 
-/** Proxmox can refuse for good to set an option that a clone inherits, such as one that only root may set. */
+/**
+ * After this many consecutive failures of an update, the copy is replaced instead. Proxmox permanently refuses to
+ * set some options for any account but root@pam, whereas a new clone inherits them from its source.
+ *
+ * @see The error "only root can set '<option>' config" in qemu-server, `src/PVE/API2/Qemu.pm`
+ */
 const failuresBeforeReplacement = 2;
 
 interface UpdateContext extends Pick<PlanInput, 'failures' | 'request'> {
@@ -108,7 +117,10 @@ interface UpdateContext extends Pick<PlanInput, 'failures' | 'request'> {
   now: number;
 }
 
-/** Plans the update of a replica or link copy. Returns undefined if only a new copy can have the settings. */
+/**
+ * Plans the in-place update of a replica or link copy. Returns undefined if the settings cannot be applied in
+ * place, so that a new copy is needed.
+ */
 export function draftUpdate(
   update: Parameters<typeof planUpdate>[0],
   { copy, linkTo, failures, request, now }: UpdateContext,

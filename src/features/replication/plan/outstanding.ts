@@ -1,4 +1,7 @@
-/** Lists the copies, updates, transfers and clean-ups that a cluster needs. `run-start.ts` decides when they start a run. */
+/**
+ * Lists the copies, updates, transfers and clean-ups that a cluster needs. `run-start.ts` decides when this work
+ * starts a run.
+ */
 import {
   findFailure,
   findRetryTime,
@@ -17,7 +20,11 @@ import { needsRepair, permitsUpdate } from './drift.ts';
 /** A copy, update or transfer that is needed, or the removal of a replica that is surplus or has been replaced. */
 export interface OutstandingWork {
   readonly target: WorkTarget;
-  /** Changes whenever the original is edited or moved, another unusable copy is in the way, or an alias moves. */
+  /**
+   * Identifies the state from which the work arises. It changes if the original is edited or moved, if the work
+   * concerns a different outdated or damaged copy, or if an alias moves. A change restarts the debounce and resets
+   * the repetition backoff (see `run-start.ts`).
+   */
   readonly fingerprint: string;
   /** Whether only the settings of an existing copy differ. */
   readonly isUpdate: boolean;
@@ -56,7 +63,11 @@ function fingerprintWork({ id, node, generation, configDigest }: EvaluatedOrigin
   return JSON.stringify([id, node, generation, configDigest, copy?.id]);
 }
 
-/** Tells one move of a channel from the next, so that a rollback does not count as work that keeps coming back. */
+/**
+ * Returns a string that changes whenever a channel moves to or from the original's version. As part of the work's
+ * fingerprint, it makes a copy after a channel's rollback count as new work, which the repetition backoff does not
+ * delay.
+ */
 function fingerprintChannels({ versionId }: EvaluatedOriginal, families: Evaluation['families']): string {
   return JSON.stringify(
     families.flatMap(({ channels }) => channels.filter((channel) => channel.versionId === versionId)),
@@ -64,9 +75,11 @@ function fingerprintChannels({ versionId }: EvaluatedOriginal, families: Evaluat
 }
 
 /**
- * Says whether some work is possible, and from when it may be tried again.
+ * Returns whether a copy, update or transfer is possible. If its last attempt has failed, also returns the earliest
+ * time of the retry, or 0 if the retry need not wait.
  *
- * @param findings - What the last plan has found about the work. PENDING means that the cause of the failure is gone.
+ * @param findings - The blockers that the last plan stored for the work. A blocker of kind PENDING means that the
+ *   cause of the last failure is gone.
  * @param now - In epoch milliseconds.
  */
 export function assessWork(
@@ -90,12 +103,18 @@ interface WorkContext extends Pick<Evaluation, 'built' | 'families'> {
   readonly now: number;
 }
 
-/** Returns whether Template Hub has built or transferred an original itself. Nobody is still working on such a template. */
+/**
+ * Returns whether Template Hub has built an original or transferred it over a link. Such a template is complete
+ * when it appears, so there is no need to wait for further edits.
+ */
 function isOwnTemplate({ sourceClusterId, buildId }: EvaluatedOriginal, built: Evaluation['built']): boolean {
   return sourceClusterId !== null || built.has(buildId ?? '');
 }
 
-/** An edit would have made the replicas outdated, so a current replica shows that the original has not been edited. */
+/**
+ * Returns whether any other node has a usable, verified replica of the original. If so, the original has not been
+ * edited since that copy was made, because an edit would have made the replica outdated.
+ */
 function hasCurrentReplica({ placements }: EvaluatedOriginal): boolean {
   return placements.some(
     ({ original, isUsable, integrity }) => !original && isUsable && integrity === 'VERIFIED',
@@ -136,12 +155,17 @@ function describeCopy(
 }
 
 /**
- * Lists the replicas that make a name ambiguous on their node. The target of such work is the replica's own VMID. Other
- * removals, such as those of orphans and retired versions, are not urgent and wait for any run.
+ * Lists the removals of surplus and replaced replicas. They are urgent enough to start a run, because such a
+ * replica can have the same name as another template on its node. The `target.vmid` of this work is the replica's
+ * VMID, not the original's.
+ *
+ * Other removals, such as those of orphans and retired versions, start no run. The next run makes them, whatever
+ * its trigger.
  */
 function listCleanUps(cluster: ClusterEvaluation): OutstandingWork[] {
   const { surplus, replaced, policy, nodes, blockers, isAvailable, isReplicating } = cluster;
-  // No run removes a legacy or an edited replica, or one that a channel needs.
+  // Skip the replicas that a run would not remove: those made by the legacy application (no source generation),
+  // those edited by hand, and those that represent a version of their own, which a channel may need.
   const removable = [...surplus, ...(policy.outdated === 'replace' ? replaced : [])].filter(
     ({ sourceGeneration, integrity, versionId }) =>
       sourceGeneration !== null && integrity !== 'MODIFIED' && versionId === null,
@@ -150,11 +174,11 @@ function listCleanUps(cluster: ClusterEvaluation): OutstandingWork[] {
     target: { vmid, node: node ?? undefined },
     fingerprint: String(id),
     isUpdate: false,
-    // Someone may still be moving guests.
+    // A replica may be surplus only for a moment, while someone is moving guests between nodes.
     needsDebounce: true,
     isPossible:
       isAvailable &&
-      // A run ends with the removal of what it has replaced.
+      // A run in progress removes the replicas that it has replaced before it ends, so no further run is needed.
       !isReplicating &&
       nodes.some(({ name, state }) => name === node && state === 'ONLINE') &&
       !blockers.some((blocker) => blocker.vmid === vmid),

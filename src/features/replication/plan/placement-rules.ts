@@ -150,7 +150,8 @@ function canCopy(vmid: number, target: string, { input, model }: PlanContext): b
 /** Finds a problem in the cluster that prevents a required copy. */
 function findCopyBlocker(pair: CopyCandidate, { input, model }: PlanContext): Reason<ReasonCode> | undefined {
   const { source, node } = pair;
-  // Replacing a replica requires a comparison with the source, so only first copies can do without it.
+  // While the source's node is offline, a replica can be cloned instead, but only for a node that has no replica
+  // yet. Replacing an existing replica requires a comparison with the source itself.
   const hasSubstitute =
     !model.replicas.has(formatPlacementKey(source.vmid, node)) &&
     listSubstitutes(source, { input, model }).length > 0;
@@ -166,7 +167,10 @@ export function isCurrentReplica(replica: PlanTemplate, source: PlanTemplate): b
   return isSameBuild(replica, source) && !needsRepair(replica);
 }
 
-/** The exclusions that stem from the policy. Families and classes remove their own copies. */
+/**
+ * The exclusions that come from the policy. Exclusions because of a version or a class are not listed, because
+ * families and classes remove their own copies.
+ */
 const policyExclusions = new Set<ReasonCode | undefined>([
   'EXCLUDED_NODE',
   'EXCLUDED_TEMPLATE',
@@ -207,7 +211,7 @@ export function isRequested(
   );
 }
 
-/** Why a run leaves out the work in `PlanInput.postponed`. */
+/** The reason reported for work that an automatic run leaves for a later run (see `PlanInput.postponed`). */
 export const postponedReason: Reason<ReasonCode> = {
   code: 'NOT_REQUESTED',
   message: 'The template has just changed, or its copy was cancelled, so a later run copies it',
@@ -225,7 +229,8 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
   }
   const lock = source.observed.lock ?? source.observed.details.lock;
   if (lock === undefined) return undefined;
-  // The command is not a remedy, because it must not be run during a backup.
+  // The unlock command appears only in the message, with its condition. It is not offered as a ready-made remedy,
+  // because it must not be run during a backup.
   const unlock = `${source.observed.kind === 'qemu' ? 'qm' : 'pct'} unlock ${source.vmid}`;
   return {
     code: 'SOURCE_LOCKED',
@@ -245,7 +250,10 @@ function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Re
   return { code: 'STORAGE_UNAVAILABLE', message, cause };
 }
 
-/** Names each group of originals that `sameName: merge` treats as one template, and its surplus replicas. */
+/**
+ * Returns one note for each group of originals that `sameName: merge` treats as one template. The note lists the
+ * originals and any surplus replicas of them.
+ */
 export function listSameNameNotes({ input, model }: PlanContext): string[] {
   if (input.policy.sameName !== 'merge') return [];
   const merged = model.sources.filter((source) => model.listSameNames(source).length > 0);

@@ -86,7 +86,10 @@ interface PlacementPlan {
   update?: PlannedUpdate;
 }
 
-/** Chooses between the update and the copy of a placement, if either is needed and possible now. */
+/**
+ * Plans the work for one placement: an in-place update, a new copy, or nothing. An update is preferred, unless it
+ * has failed repeatedly and a new copy is possible.
+ */
 function planPlacement(evaluation: PlacementEvaluation, context: PlanningContext): PlacementPlan {
   const { placement, update } = evaluation;
   if (!update) return planCopy(evaluation, context);

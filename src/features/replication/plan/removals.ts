@@ -86,7 +86,7 @@ function decideRemoval(
   return when && { removal: { ...removal, cause: 'REPLACED' }, when };
 }
 
-/** Returns whether this scan has confirmed that an orphan's original is gone for good. */
+/** Returns whether this scan has confirmed that an orphan's original is permanently gone. */
 function isSourceLost(
   { lineage: { sourceVmid = 0, sourceReused } }: PlanTemplate,
   kind: GuestKind,
@@ -99,7 +99,11 @@ function isSourceLost(
   return model.gone.has(sourceVmid) && !maySourceReappear(sourceVmid, kind, input);
 }
 
-/** Returns whether an original is retired, and was not kept when its family was removed. */
+/**
+ * Returns whether the copies of an original must be removed. If a removed family built the original, the
+ * administrator's choice to delete or keep its templates decides. Otherwise they are removed if the original's
+ * version is retired.
+ */
 function losesCopies(vmid: number, { retired, abandoned }: PlanInput): boolean {
   return abandoned?.get(vmid)?.isDiscarded ?? retired?.has(vmid) ?? false;
 }
@@ -119,7 +123,10 @@ function isSurplus(replica: PlanTemplate, source: PlanTemplate, { input, model }
   }).includes(replica);
 }
 
-/** Returns whether a node has the original, or a merged namesake, in a form that can take a replica's place. */
+/**
+ * Returns whether a node has an original that makes replicas unnecessary (see `canReplaceReplica`): `source` itself
+ * or, under `sameName: merge`, another original with the same name.
+ */
 function hasOriginal(source: PlanTemplate, node: string | null, { input, model }: PlanContext): boolean {
   const merged = input.policy.sameName === 'merge' ? model.listSameNames(source) : [];
   return [source, ...merged].some(
@@ -134,7 +141,10 @@ function decideLinkCopyRemoval(copy: PlanTemplate, context: PlanContext): Remova
   return removal && { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
 }
 
-/** Describes the removal of a copy that has a marker, is on an online node and is requested as `requestedVmid`. */
+/**
+ * Describes the removal of a copy. Returns undefined if the copy has no lineage marker, if its node is not online,
+ * or if the request does not cover `requestedVmid` on that node.
+ */
 function describeCopyRemoval(
   { observed, vmid, ...names }: PlanTemplate,
   requestedVmid: number,

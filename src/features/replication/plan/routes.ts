@@ -150,8 +150,11 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
 }
 
 /**
- * Returns whether a guest can be cloned directly to another node. For a VM, all of its storages must be
- * shared. For a container, only the target storage matters.
+ * Returns whether a guest can be cloned directly to another node. For a VM, all of its storages must be shared. For
+ * a container, only the target storage matters.
+ *
+ * @see `check_storage_access_clone` in qemu-server, `src/PVE/API2/Qemu.pm`, and `clone_vm` in pve-container,
+ *   `src/PVE/API2/LXC.pm`
  */
 function canCloneToTarget(request: RouteRequest): boolean {
   return request.source.kind === 'lxc' || isFullyShared(request);
@@ -178,8 +181,10 @@ function routeToSameStorages(
 }
 
 /**
- * Returns whether a disk can be migrated to a storage. Shared disks stay in place, and local disks are
- * transferred without conversion.
+ * Returns whether a disk can be migrated to a storage. Shared disks stay in place, and local disks are transferred
+ * without conversion.
+ *
+ * @see `volume_transfer_formats` in pve-storage, `src/PVE/Storage.pm`
  */
 function canMove({ storage, format }: CopiedDisk, to: ObservedStorage | undefined): boolean {
   if (!to) return false;

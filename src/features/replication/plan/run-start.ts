@@ -14,9 +14,11 @@
  * A schedule replaces the other three triggers. With an interval of 0, only a delivery starts a run. Nothing but a
  * delivery queues a run during a pause or quiet hours, and the queue holds that run back until they end.
  *
- * Work is ready once all of these have passed. Every automatic run postpones the copies that wait for the first two.
- * 1. The debounce, or "quiet minute": the original and the missing copy have been unchanged for a minute. A clone locks
- *    its source, and people and Packer keep editing a template after its conversion.
+ * Work is ready once all four waits below have ended. If an automatic run starts earlier for another reason, it
+ * leaves out ("postpones") the copies that are still in wait 1 or 2.
+ * 1. The debounce, or "quiet minute": the work's fingerprint has been unchanged for a minute. People and Packer
+ *    keep editing a template after its conversion, and their edits would fail while a clone holds the template's
+ *    lock (`clone_vm` in qemu-server, `src/PVE/API2/Qemu.pm`).
  * 2. One interval since someone cancelled a run, unless the original has changed since.
  * 3. The retry backoff, if the last attempt has failed (see `placements/retries.ts`).
  * 4. The repetition backoff, if the same work has already started a run and is still outstanding.
@@ -35,13 +37,20 @@ import type { OutstandingWork } from './outstanding.ts';
 export const automaticTriggers = ['CHANGE', 'RETRY', 'INTERVAL', 'SCHEDULE'] as const;
 
 const debounceMs = 60_000;
-/** An original that is edited without end is copied after this time anyway. */
+/** The upper limit of the debounce, so that an original that is edited continuously is still copied. */
 const maxDebounceMs = 30 * 60_000;
-/** Slows down work that a run neither does nor reports as blocked, or that is undone after each run: 1, 4, 16 minutes. */
+/**
+ * The wait before the same work may start another run: 1, 4, 16 minutes and so on. It prevents an endless series of
+ * runs if a run neither does the work nor reports it as blocked, or if something undoes the work after each run.
+ */
 const repetitionBackoff = { firstMs: 60_000, factor: 4, maxMs: 24 * 3_600_000 };
 /** How long finished work is remembered, so that the repetition backoff applies if it comes back. */
 const memoryMs = 3_600_000;
-/** A run that has just started may be doing the work. After this time it gets a successor, to which it can yield. */
+/**
+ * For this long after a run has started, ready work queues no further run, because the run in progress may be about
+ * to do that work. After this time, the work queues another run. The job engine lets that run go first if the run
+ * in progress is only waiting, for example for a retry (see `jobs/step-scheduler.ts`).
+ */
 const shortRunMs = 60_000;
 
 /** Outstanding work, with what a server remembers about it. */
@@ -50,7 +59,7 @@ export interface TrackedWork extends OutstandingWork {
   readonly since: number;
   /** When its fingerprint last changed. */
   readonly changedAt: number;
-  /** When the work was found done. */
+  /** When the server noticed that the work was no longer outstanding. Undefined while it is outstanding. */
   readonly endedAt?: number;
   /** The number of runs that the work has started since it last changed, and when it started the last one. */
   readonly starts: number;
@@ -72,18 +81,22 @@ export interface StartConditions {
   readonly unfinishedRuns: readonly { isReplication: boolean; isRunning: boolean; startedAt?: number }[];
   /** Whether a build or a link has delivered a template since the last automatic run was queued. */
   readonly hasDelivery: boolean;
-  /** After the loss of the database, retired versions look current until every cluster has been scanned. */
+  /**
+   * Whether any configured cluster has never been scanned. Outstanding work then starts no run, unless the policy
+   * has a schedule, because after a loss of the database retired versions look current until all clusters are
+   * scanned.
+   */
   readonly hasUnscannedCluster: boolean;
 }
 
 export interface StartDecision {
   /** Set if a run must be queued now. */
   readonly trigger?: (typeof automaticTriggers)[number];
-  /** The work that is ready, for which that run counts as a start. */
+  /** The work that is ready. If a run is queued, pass this list to `countStart`. */
   readonly ready: readonly TrackedWork[];
   /** The work that will start by itself, with its expected start. Omits work that has failed or keeps coming back. */
   readonly planned: readonly DueWork[];
-  /** When the decision changes if nothing else does, or Infinity. */
+  /** The next time at which the decision can change merely because time has passed, or Infinity. */
   readonly changesAt: number;
 }
 
@@ -140,7 +153,7 @@ export function findPeriodicRunTime(conditions: PeriodicConditions): number {
   return findNextRunTime(policy, { lastStartedAt, now, intervalMs }) ?? Infinity;
 }
 
-/** Returns when some possible work starts a run, or Infinity if it waits for a request. */
+/** Returns when the given work may start a run, or Infinity if it cannot start one automatically. */
 function findStartTime(work: TrackedWork, conditions: StartConditions, periodicAt: number): number {
   const { policy, intervalMs, hasUnscannedCluster } = conditions;
   const { isUpdate, changedAt, retryAt = -Infinity, starts, startedAt, isPostponed } = work;
@@ -168,13 +181,19 @@ function findCancellationEnd(
   return changedAt <= cancelledAt ? cancelledAt + intervalMs : -Infinity;
 }
 
-/** Returns from when ready work may queue a run. A replication run that has yet to be planned will see the work itself. */
+/**
+ * Returns the earliest time at which ready work may queue a run. Returns Infinity if a replication run is queued
+ * but not planned yet, because that run's plan will include the work.
+ */
 function findQueueTime(runs: StartConditions['unfinishedRuns']): number {
   if (runs.some(({ isReplication, startedAt }) => isReplication && startedAt === undefined)) return Infinity;
   return (runs.find(({ isRunning }) => isRunning)?.startedAt ?? -Infinity) + shortRunMs;
 }
 
-/** Returns whether work has started more runs than it should need. An update that turns out to need a copy takes two. */
+/**
+ * Returns whether work has started more runs than it should need. A copy needs one run. An update may need two, if
+ * the first run finds that the replica must be replaced instead.
+ */
 function isRecurring({ isUpdate, starts }: TrackedWork): boolean {
   return starts > (isUpdate ? 2 : 1);
 }
@@ -202,13 +221,16 @@ export function postponeWork(
   });
 }
 
-/** Updates what a server remembers, given the work that is outstanding at `now`. */
+/**
+ * Merges the work that is outstanding at `now` into the tracked work. Work that is no longer outstanding is kept
+ * for `memoryMs` if it has started a run.
+ */
 export function trackWork(
   before: readonly TrackedWork[],
   outstanding: readonly OutstandingWork[],
   now: number,
 ): TrackedWork[] {
-  // Times in the future come from a clock that was ahead.
+  // Forget entries dated in the future, which were recorded by a clock that was ahead.
   const plausible = before.filter(
     ({ changedAt, startedAt }) => !isInFuture(Math.max(changedAt, startedAt), now),
   );

@@ -83,7 +83,7 @@ interface Holder {
  * the same storages, and if its node has room for the temporary clone.
  *
  * @param siblings - The drafts that copy the same template.
- * @param context - Its ledger must contain the reservations of the whole plan.
+ * @param context - `context.ledger` must already contain the space reservations of the whole plan.
  */
 export function planSources(
   draft: StepDraft,
@@ -95,7 +95,8 @@ export function planSources(
   const { policy } = context.input;
   const others = listHolders(draft, siblings, context).flatMap(({ vmid, layout }): PlannedSource[] => {
     if (vmid === cloneSourceVmid || layout.node === target) return [];
-    // Only the planned source was measured. Its copies hold as much data on the same type of storage.
+    // The amount of written data is known only for the planned source. Assume that a copy holds the same amount if
+    // it is on the same type of storage.
     const disks = layout.disks.map((disk) => {
       const measured = draft.layout.disks.find(({ drive }) => drive === disk.drive);
       return {
@@ -153,7 +154,8 @@ function listHolders(
 }
 
 /**
- * Returns whether everything removed from the first copy during preparation is also removed from the second.
+ * Returns whether every drive and option that the first preparation removes is also removed by the second. If so, a
+ * copy made with the first still has everything that a copy made with the second needs, and can be its source.
  */
 function isSubset(lost: CopyPreparation, { detach, remove }: CopyPreparation): boolean {
   return (

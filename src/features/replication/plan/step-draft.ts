@@ -144,7 +144,14 @@ function planPool({ source, policy, model }: DraftRequest): ReturnType<typeof ch
   return { pool, warnings: pool === undefined ? [...warnings, ...listPoolWarnings(model)] : warnings };
 }
 
-/** An account that may create a guest may also create it in a pool, but it must be able to see the original's. */
+/**
+ * Warns if the account may not read any pool. Proxmox then hides which pool the original is in, so the replica
+ * cannot join that pool. Joining itself needs no extra privilege: an account that may create a guest may also
+ * create it in a pool.
+ *
+ * @see `GET /cluster/resources` in pve-manager, `PVE/API2/Cluster.pm`, and `clone_vm` in qemu-server,
+ *   `src/PVE/API2/Qemu.pm`
+ */
 function listPoolWarnings({ facts }: ClusterModel): Reason<WarningCode>[] {
   if (!facts?.permissions || facts.isRoot) return [];
   if (Object.values(facts.permissions).some((granted) => requiredTo.readPools in granted)) return [];
@@ -152,7 +159,12 @@ function listPoolWarnings({ facts }: ClusterModel): Reason<WarningCode>[] {
   return [{ code: 'POOL_NOT_ASSIGNED', message }];
 }
 
-/** A migration from ZFS sends only the data. Other storage sends the whole disk, including its zeros. */
+/**
+ * Estimates the bytes that a copy will occupy on its target and send between nodes. A migration from ZFS sends only
+ * the written data. A migration from other storage sends the whole disk, including its zeros.
+ *
+ * @see `volume_export` in pve-storage, `src/PVE/Storage/ZFSPoolPlugin.pm` and `src/PVE/Storage/Plugin.pm`
+ */
 function estimateCopy(route: CopyRoute, { node, disks }: CopySource, { storages }: ClusterModel) {
   const via = storages.find(node, route.clone.storage ?? '');
   const sent = disks.map(({ storage, size, written = size }) => {

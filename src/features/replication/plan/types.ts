@@ -65,7 +65,7 @@ export interface PlannedPlacement {
   node: string;
   status: PlannedPlacementStatus;
 
-  /** Whether the node has a current replica, but needs another for a further alias. */
+  /** Whether the node already has a current replica, but needs another because the version has several aliases. */
   isAdditional?: boolean;
   /** VMID of the original or replica on the node. */
   vmid?: number;
@@ -73,7 +73,7 @@ export interface PlannedPlacement {
   method?: CopyMethod | 'UPDATE';
   /** The reason no copy is planned. */
   reason?: Reason<ReasonCode>;
-  /** Whether the last attempt has failed, but something has changed that may have been the cause. */
+  /** Whether a failed copy or update may be retried at once, because a possible cause of the failure has changed. */
   isLifted?: boolean;
   /** Problems that do not prevent the planned copy. */
   warnings?: Reason<WarningCode>[];
@@ -118,10 +118,13 @@ export interface PlannedStep {
   /** The tags that replace the inherited ones. */
   tags?: readonly string[];
   name: string;
-  /** See `choosePool`. */
+  /** The resource pool in which to create the replica, if any (see `choosePool`). */
   pool?: string;
   bytes: number;
-  /** The bytes that the copy is expected to occupy, and to send between nodes. Nominal if its data is unknown. */
+  /**
+   * The bytes that the copy is expected to occupy (`space`) and to send between nodes (`traffic`). If the amount of
+   * data on a disk is unknown, the disk's full size is assumed.
+   */
   expected: { space: number; traffic: number };
   /** Bandwidth limit, in KiB/s. */
   bandwidthLimit?: number;
@@ -183,7 +186,10 @@ export interface Plan {
   placements: PlannedPlacement[];
   /** The copies to make, ordered from largest to smallest. */
   steps: PlannedStep[];
-  /** The provisioned size of the copies on each target storage, sorted by storage key (see `getStorageKey`). */
+  /**
+   * The bytes that the copies are expected to occupy on each target storage, sorted by storage key (see
+   * `getStorageKey`). If the amount of data on a disk is unknown, the disk's full size is assumed.
+   */
   storageUse: { storage: string; bytes: number }[];
   /** The drifted replicas to update in place. */
   updates: PlannedUpdate[];
@@ -192,7 +198,9 @@ export interface Plan {
   deferredRemovals: DeferredPlannedRemoval[];
   /** Warnings about the policy as a whole. */
   warnings: string[];
-  /** Says which originals count as one template. Unlike warnings, notes are not problems. */
+  /**
+   * Messages that say which originals count as one template under `sameName: merge`. They do not indicate problems.
+   */
   notes: string[];
   /** Outdated replicas to remove once the steps have created their replacements. */
   laterRemovals: PlannedRemoval[];
@@ -215,7 +223,7 @@ export interface PlanRow
   storageNames?: string | null;
   /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
-  /** The guest's creation time. Proxmox does not record it for containers. */
+  /** The guest's creation time, from `ctime` in a VM's `meta` option. Proxmox does not record it for containers. */
   builtAt: Date | null;
   kind?: Template['kind'];
   versionId?: number | null;
@@ -240,7 +248,7 @@ export interface PlanInput {
   abandoned?: ReadonlyMap<number, AbandonedBuild>;
   /** VMIDs of originals that get no new copies because their version is revoked. */
   revoked?: ReadonlySet<number>;
-  /** Keyed by the VMID of the original. */
+  /** The replicas that each original needs for its aliases, keyed by the VMID of the original. */
   aliases?: ReadonlyMap<number, AliasDemand>;
   /** VMIDs of the templates that have an alias or are about to get one. */
   aliasHolders?: ReadonlySet<number>;
