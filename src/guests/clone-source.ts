@@ -44,7 +44,8 @@ export async function readSource(context: StepContext, step: StepRow): Promise<C
   if (source.state === 'absent' || source.address.kind !== fromRowKind(step.guestKind))
     throw outdatedPlan(step, 'SOURCE_GONE', `Template ${getClonedVmid(step)} was deleted`);
   const { address, config } = source;
-  // A capture copies a regular guest. It checks that teacher VM itself, before and after the copy.
+  // A capture (the step that publishes a class's teacher VM) copies a regular guest, so the checks for templates do not
+  // apply. The capture's own phases check the teacher VM before and after the copy.
   if (!readCloneState(step).recipe.capture)
     await (clonesCopy(step) ? checkCopy : checkLineageSource)(context, step, source);
   return {
@@ -60,8 +61,8 @@ function getClonedVmid({ cloneSourceVmid, sourceVmid }: StepRow): number {
 
 /**
  * Builds the failure of a step whose plan no longer matches the cluster. The server plans replicas, transfers and
- * updates again by itself, so such a step is only dropped. The step of a class fails, because only a person can repeat
- * the request.
+ * updates again by itself, so such a step ends as CANCELLED and does not count as a failure. A step of a class fails
+ * instead, because only a person can repeat the request.
  *
  * @param change - Completes "… after the run was planned".
  */
@@ -96,7 +97,10 @@ export function describeCopy(
   );
 }
 
-/** Adds the settings baseline to the notes of a replica or link copy, and removes it from other clones. */
+/**
+ * Adds the settings baseline (a digest of the copy's settings, see `inventory/drift.ts`) to the notes of a replica or
+ * link copy. For a guest of a class, removes the baseline that it would inherit from its source.
+ */
 function noteBaseline(step: StepRow, { options }: GuestConfig, description = ''): string {
   if (step.classId !== null) return writeBaselineNote(description, undefined);
   const { remove, crossing } = readCloneState(step).recipe;
@@ -131,7 +135,8 @@ async function checkLineageSource(context: StepContext, step: StepRow, source: P
     (step.sourceGeneration !== null || (await isBaseOfClass(context, step, source)));
   if (!isPlanned)
     throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${address.vmid} was rebuilt or replaced`);
-  // A class base is exempt: its students depend on it, so it could not be replaced after a harmless task.
+  // Only link copies are checked for other users' tasks. A class base is not checked: student guests depend on it, so
+  // it could not be deleted and copied again, even if the task was harmless.
   if (marker?.kind === 'link-copy' && (await hasForeignTask(context, step, address))) {
     const message = `Cannot clone template ${address.vmid}: it is a copy, and another user has run a task that may have changed its disks. Check its task history in Proxmox, and delete it so that it is copied again.`;
     throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
@@ -139,8 +144,9 @@ async function checkLineageSource(context: StepContext, step: StepRow, source: P
 }
 
 /**
- * Identifies the source of a step that has no planned generation. Only a class plans such a step, for one of its own
- * base templates: one that no scan has read yet, or one that takes the place of a deleted original.
+ * Returns whether the source is a base template of the step's class. This check replaces the comparison of generations
+ * if the step has no planned generation. Only a class plans such a step, when it clones a base that no scan has read
+ * yet, or a base that takes the place of a deleted original.
  */
 async function isBaseOfClass(
   { store: { prisma } }: StepContext,
@@ -171,7 +177,8 @@ async function checkCopy(context: StepContext, step: StepRow, source: PresentGue
     (await isUnmodified(store, step, { address, config, marker })) &&
     !(await hasForeignTask(context, step, address));
   if (isIntact) return;
-  // A scan does not notice all of these changes, so the next plan could choose this source again.
+  // Give up instead of planning again. A scan does not notice all of the changes checked above, so the next plan could
+  // choose the same source again.
   const message = `Guest ${address.vmid} is no longer an unmodified copy of template ${step.sourceVmid}.`;
   throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
 }
@@ -196,12 +203,15 @@ async function isUnmodified(
     },
   });
   if (row === null || isReopenedSince(row, row)) return false;
-  // The row has no fingerprints until a scan has read the copy, and that scan may come after an edit.
+  // The row has no fingerprints until a scan has read the copy, and someone may have edited the copy before that scan.
+  // So prefer the fingerprints recorded by the step that created the copy, if the row has none or if that step belongs
+  // to the same run.
   const creator = await prisma.replicationStep.findFirst({
     where: { token: marker.token, runId: row.generation === null ? undefined : step.runId },
   });
   const known = (creator && readCloneState(creator).result) ?? row;
-  // Proxmox masks the password, so only the digest of the whole file reveals a change.
+  // Proxmox masks the cloud-init password (`vm_config` in qemu-server), so only the digest of the whole configuration
+  // file reveals a change.
   const hasSamePassword = !('cipassword' in config.options) || known.configDigest === config.digest;
   return (
     hasSamePassword && known.generation !== null && isPlannedGuest(guest, { generation: known.generation })
@@ -226,11 +236,11 @@ const readOnlyTaskTypes = new Set(['qmclone', 'vzclone', 'vzdump']);
 const clockToleranceMs = 60_000;
 
 /**
- * Returns whether another user has run a task that can change a copy since the copy was converted. On ZFS,
- * nothing else reveals an imported disk that has the name and size of the one that it replaced.
+ * Returns whether another user has run a task that can change a copy since the copy was converted. On ZFS, nothing else
+ * reveals an imported disk that has the name and size of the one that it replaced.
  *
- * @param copy.recordedAt - When the copy was first recorded, in epoch milliseconds. If `account` did not convert
- * the copy, as with a legacy replica, the last conversion before that time counts.
+ * @param copy.recordedAt - When the copy was first recorded, in epoch milliseconds. If `account` did not convert the
+ *   copy, as with a legacy replica, the last conversion before that time is taken as the copy's conversion.
  */
 export function includesForeignChange(
   tasks: readonly Pick<TaskStatus, 'type' | 'user' | 'startTime'>[],
@@ -247,7 +257,9 @@ export function includesForeignChange(
   const since = Math.max(0, ...trusted.map(({ startTime }) => startTime));
   return tasks.some((task) => {
     if (isOwn(task) || readOnlyTaskTypes.has(task.type)) return false;
-    // Start times have whole seconds, so the tasks that created the copy can tie with its conversion.
+    // Start times have whole seconds, so a task that helped to create the copy can have the same start time as the
+    // conversion. Such a task belongs to another user if `account` did not convert the copy, or if it is the tunnel
+    // that received a transfer. It counts as a change only if it started strictly later.
     const mayHaveCreated = own.length === 0 || task.type.endsWith('tunnel');
     return mayHaveCreated ? task.startTime > since : task.startTime >= since;
   });
@@ -265,8 +277,8 @@ export function clonesCopy({ cloneSourceVmid, sourceVmid }: StepRow): boolean {
 }
 
 /**
- * Checks a finished clone, whose source may have been replaced between `readSource` and the clone request. Later changes
- * to the source cannot affect the clone.
+ * Checks a finished clone, whose source may have been replaced between `readSource` and the clone request. Later
+ * changes to the source cannot affect the clone.
  *
  * @throws {StepFailure} `SOURCE_GONE`, `SOURCE_CHANGED`
  */
@@ -278,7 +290,8 @@ export async function verifyClone(context: StepContext, step: StepRow, clone: Gu
   const source = await readSource(context, step);
   if (hasOutdatedBaseline(step, clone.config, source.config))
     throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${source.address.vmid} was edited`);
-  // People may edit an original, but not a copy or a base template. Such an edit may have been undone since the clone.
+  // People may edit an original, but not a copy or a base template. Someone could have edited such a source before the
+  // clone and undone the edit since, so the clone's own content is checked as well.
   const isEditable = !clonesCopy(step) && step.kind !== 'CLASS_STUDENT';
   if (isEditable || hasExpectedContent(step, clone)) return;
   const message = `Guest ${getClonedVmid(step)} was changed while it was being cloned, so clone ${clone.address.vmid} is discarded.`;
@@ -286,8 +299,9 @@ export async function verifyClone(context: StepContext, step: StepRow, clone: Gu
 }
 
 /**
- * Returns whether a clone has inherited an edit that was made after its notes were written. A scan would take that
- * edit for a change to the copy.
+ * Returns whether the source was edited after the step had computed the baseline for the clone's notes, but before
+ * Proxmox cloned it. The clone then has the new settings and the old baseline, and a scan would wrongly conclude that
+ * someone has edited the copy.
  */
 function hasOutdatedBaseline(step: StepRow, clone: GuestConfig, source: GuestConfig): boolean {
   const noted = readBaselineNote(clone.description ?? '');
@@ -296,8 +310,9 @@ function hasOutdatedBaseline(step: StepRow, clone: GuestConfig, source: GuestCon
 }
 
 /**
- * Checks that a source is still on the node for which the server has chosen the storages and checked the free space.
- * A class follows its source, because nobody would plan its step again.
+ * Checks that the source is still on its planned node, because the storages were chosen and the free space was checked
+ * for that node. A step of a class is exempt and clones the source wherever it now is, because the server does not plan
+ * class steps again.
  *
  * @throws {StepFailure} `SOURCE_CHANGED`
  */

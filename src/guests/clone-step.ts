@@ -41,7 +41,10 @@ function avoidId(step: StepRow, { code, message }: StepFailure): { vmid: null; p
   return { vmid: null, parameters: formatCloneState({ ...state, avoid, advice }) };
 }
 
-/** The phases whose restarts count as attempts. Entering a later phase resets that count. */
+/**
+ * The phases in which a restart discards no completed work. Such a restart uses one of the step's `attempts`. A restart
+ * from a later phase also uses one of its `rounds`, because `attempts` is reset whenever the step enters a later phase.
+ */
 const firstPhases: readonly StepPhase[] = ['PLANNED', 'CLONING'];
 
 /** Increments the step's restart count if restarting would discard completed work. */

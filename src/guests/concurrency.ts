@@ -35,9 +35,12 @@ export interface ScheduleInput<Step extends Schedulable> {
 }
 
 /**
- * Selects the full clones to start now, and merges the chosen source into each. The copy between the least busy
- * nodes goes first. Ties go to the template with the fewest sources, because each copy adds a source, and then
- * to the largest backlog and the largest copy, so that a long copy does not delay the end of the run.
+ * Selects the full clones to start now, and merges the chosen source into each. Copies are preferred in this order:
+ *
+ * 1. The copy between the least busy nodes.
+ * 2. The template with the fewest sources, because each finished copy becomes another source.
+ * 3. The copy whose busiest node or storage has the most bytes left to copy.
+ * 4. The largest copy, so that a long copy does not start last and delay the end of the run.
  */
 export function selectFullClones<Step extends Schedulable>({
   ready,
@@ -112,8 +115,8 @@ function isWithinLimits(
 }
 
 /**
- * Returns whether two steps must not run at the same time. A container is locked while it is
- * cloned.
+ * Returns whether two steps must not run at the same time. Proxmox locks a container while cloning it (`clone_vm` in
+ * pve-container), so two steps cannot clone the same container at once.
  */
 function excludes(other: Schedulable, step: Schedulable): boolean {
   return step.guestKind === 'lxc' && other.cloneSourceVmid === step.cloneSourceVmid;
@@ -124,8 +127,8 @@ function comparePlacements(a: Schedulable, b: Schedulable): number {
 }
 
 /**
- * Maximum number of concurrent linked clones per storage. A higher limit would cause timeouts, because each
- * clone waits at most 10 seconds for the storage lock.
+ * Maximum number of concurrent linked clones per storage. A higher limit would cause timeouts, because each clone waits
+ * at most 10 seconds for the storage lock (`cluster_lock_storage` in pve-storage).
  */
 const maxLinkedClonesPerStorage = 4;
 

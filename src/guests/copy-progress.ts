@@ -19,8 +19,9 @@ export function isCopiedOnce({ cloneSourceNode, sourceNode, targetNode, paramete
 }
 
 /**
- * Converts the bytes copied by the current task to the step's progress, capped at `bytesTotal`. If the guest
- * is also migrated, the clone and the migration each count for half, unless the clone is linked.
+ * Converts the bytes copied by the current task to the step's progress, capped at `bytesTotal`. If the guest is also
+ * migrated, the clone and the migration each count for half. A linked clone copies no data, so in that case the
+ * migration counts for everything.
  */
 export function countDone(step: CopiedStep, copied: number): bigint {
   const isLinked = step.method === linkedMigration;

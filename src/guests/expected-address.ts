@@ -16,7 +16,8 @@ export function expectSource(step: StepRow): GuestLookup {
 
 function expectNode(step: StepRow): string | null {
   const { phase, upid, cloneSourceNode, targetNode } = step;
-  // A rollback can follow any phase, often because one of the nodes has failed.
+  // A rollback can follow any phase, often because a node has failed, so no node is expected. The whole cluster is
+  // searched instead.
   if (phase === 'ROLLING_BACK') return null;
   const isBeforeMigration =
     phase === 'CLONING' || phase === 'PREPARING' || (phase === 'MIGRATING' && upid === null);

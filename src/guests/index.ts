@@ -1,9 +1,9 @@
 /**
  * Durable operations on a Proxmox guest, shared by all features. `phases/` holds the building blocks of step handlers
- * (clone, configure, migrate, convert, start, register, roll back); each inspects the guest before it acts, so it is safe
- * to repeat after a crash. `preconditions/` holds the rules that planners check first. Every deletion goes through
+ * (clone, configure, migrate, convert, start, register, roll back); each inspects the guest before it acts, so it is
+ * safe to repeat after a crash. `preconditions/` holds the rules that planners check first. Every deletion goes through
  * `beginDeletion` in `removal/deletion.ts`. `leftovers/` finds, records and removes the guests that should no longer
- * exist; a feature decides only whether it can still use such a guest.
+ * exist; the feature modules decide only whether they can resume work on such a guest instead of removing it.
  */
 
 export { describeLineage } from './clone-source.ts';

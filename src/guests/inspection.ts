@@ -16,7 +16,8 @@ export interface PresentGuest {
   /** The lineage marker written for this guest. A marker copied from the clone source is ignored. */
   marker?: Marker;
   /**
-   * Whether this is the placeholder that Proxmox creates when a clone starts, without name, disks or marker.
+   * Whether this is the placeholder that Proxmox creates when a clone starts, without name, disks or marker (`clone_vm`
+   * in qemu-server).
    */
   stub: boolean;
 }
@@ -48,7 +49,8 @@ export async function inspectVmid(
     if (guest !== undefined) return guest;
   } catch (error) {
     if (!isProxmoxError(error) || getRetryAfterMs(error) > 0) throw error;
-    // A node's failure matters only if the guest is still there.
+    // The expected node may have failed after the guest left it. Rethrow only if the guest is still listed on that
+    // node.
     if ((await findGuest(client, vmid, signal))?.node === lookup.node) throw error;
   }
   return (await isVmidFree(client, vmid, signal)) ? { state: 'absent' } : searchCluster(client, vmid, signal);

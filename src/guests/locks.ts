@@ -1,4 +1,4 @@
-/** Tells a guest's lock that a running task will release from a stale one. */
+/** Distinguishes a stale lock on a guest from a lock that a running task will release. */
 import type { StepContext } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
@@ -11,7 +11,10 @@ import {
 } from './inspection.ts';
 import { cloneTypes } from './tasks.ts';
 
-/** The backup of a running container also takes a snapshot. */
+/**
+ * The locks that a backup can hold. They include the snapshot locks, because the backup of a running container takes a
+ * snapshot.
+ */
 const backupLocks: ReadonlySet<string | undefined> = new Set(['backup', 'snapshot', 'snapshot-delete']);
 
 /** Returns whether a running task on the guest's node may hold its lock. `source` is the VMID it was cloned from. */
@@ -19,7 +22,7 @@ export function mayHoldLock(
   { type, id }: Pick<TaskStatus, 'type' | 'id'>,
   { vmid, lock, source }: { vmid: number; lock: string; source?: number },
 ): boolean {
-  // A backup of several guests has no VMID, and locks each guest in turn.
+  // The task of a backup job that covers several guests has no VMID, and locks each guest in turn.
   if (id === undefined) return type === 'vzdump' && backupLocks.has(lock);
   // An open console is a task, too, but takes no lock.
   if (Number(id) === vmid) return !type.endsWith('proxy');

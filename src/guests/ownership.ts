@@ -97,12 +97,13 @@ function isReplaced(guest: Pick<PresentGuest, 'address' | 'config'>, step: Ownin
 }
 
 /**
- * Returns whether a user has taken over a guest that looks like an unfinished template. The evidence is a
- * snapshot, or base volumes that belong to the guest.
+ * Returns whether a user has taken over a guest that looks like an unfinished template. The evidence is a snapshot, or
+ * base volumes that belong to the guest.
  *
- * Proxmox sets a VM's template flag before it creates base volumes, so a VM that has them was once a finished
- * template and the database is out of date. This does not hold for containers, which can also get base
- * volumes from an interrupted conversion.
+ * Proxmox sets a VM's template flag before it creates base volumes (`template` in qemu-server). A VM with base volumes
+ * but no flag was therefore once a finished template, and the step's record is out of date. For a container the order
+ * is reversed (`template` in pve-container), so its base volumes may come from an interrupted conversion and prove
+ * nothing.
  */
 function isRepurposed({ address: { kind, vmid }, config }: PresentGuest, step: OwningStep): boolean {
   if (config.template || step.kind === 'REMOVE' || !readCloneState(step).recipe.convert) return false;
@@ -133,8 +134,8 @@ function isCloneStub({ stub, config, marker }: PresentGuest): boolean {
 }
 
 /**
- * Returns whether a clone has its own volume for every disk and cloud-init drive of its source. Proxmox adds
- * them to the configuration one by one.
+ * Returns whether a clone has its own volume for every disk and cloud-init drive of its source. Proxmox adds them to
+ * the configuration one by one (`clone_vm` in qemu-server), so an interrupted clone lacks some.
  */
 export function isComplete(copy: GuestConfig, source: GuestConfig): boolean {
   const originals = new Set(source.disks.map(({ volume }) => volume));
@@ -262,15 +263,18 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   if (inspection.state !== 'present' || !(await hasStaleLock(context, inspection))) return;
   const stub = inspection.address.kind === 'lxc' ? isCloneStub(inspection) : inspection.stub;
   const volumes = stub ? await findUnreferencedVolumes(context, step) : [];
-  // A resumed step may be in another phase than the one whose task left the lock. A clone is listed under its source.
+  // Find the task that left the lock, in order to quote its error. For a placeholder, this is the clone task, which
+  // Proxmox lists under the source's VMID (`holders`). Otherwise, search all tasks of the guest's own VMID, because a
+  // resumed step may be in a later phase than the one that started the task.
   const { node, vmid } = inspection.address;
   const tasks = stub ? holders : { nodes: [...new Set([node, ...holders.nodes])], vmid };
   throw staleLock({ ...inspection, stub }, volumes, await describeLastFailure(context, tasks));
 }
 
 /**
- * Returns a shell command that unlocks a guest only while it still has the given lock. A message can outlive its
- * guest, so a removal that follows with `&&` must not reach the next guest with this VMID.
+ * Returns a shell command that unlocks a guest only if it still has the given lock, and fails otherwise. Callers append
+ * `&& qm destroy …`. An administrator may run the command long after it was shown, when the VMID belongs to another
+ * guest, and the check keeps that guest from being destroyed.
  */
 export function formatUnlockCommand({ kind, vmid }: Pick<GuestAddress, 'kind' | 'vmid'>, lock = ''): string {
   const tool = kind === 'qemu' ? 'qm' : 'pct';

@@ -1,6 +1,6 @@
 /**
- * A VMID is only an address, and a plan may be hours old. Meanwhile, people delete, rebuild and replace guests. This is
- * the one check of whether the guest at a VMID is the guest that a step was planned for.
+ * Checks whether the guest at a VMID is still the guest that a step was planned for. A plan may be hours old, and in
+ * the meantime people can delete, rebuild or replace a guest under the same VMID.
  */
 import { fingerprintGeneration, fingerprintIdentity } from '../inventory/lineage/generation.ts';
 import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
@@ -12,7 +12,10 @@ export interface PlannedGuest {
   readonly identity?: string;
   /** A result of `fingerprintGeneration`, which covers the identity and the disks. */
   readonly generation?: string | null;
-  /** Whether the guest must be a template. The disks of any other guest can change while its generation does not. */
+  /**
+   * Whether the guest must be a template. A matching generation is not enough for a regular guest, because the data on
+   * its disks can change without changing the generation.
+   */
   readonly isTemplate?: true;
 }
 

@@ -12,9 +12,12 @@ import { canReplaceSource } from './source-selection.ts';
 import { copiesViaLink, formatCloneState, linkedCopy, readCloneState } from './step-state.ts';
 
 /**
- * Wraps a phase that depends on the source or its node. If the copy must start again, the source is recorded as
- * failed so that the next attempt uses another. A permanent failure is final only if the step cloned the
- * original or has no other source. A refused linked clone is first replaced by a full clone.
+ * Wraps a phase that depends on the source or its node, so that a step can switch to another source after a failure.
+ *
+ * - If Proxmox refuses a linked clone or its migration, the step starts again with a full clone.
+ * - If the copy must start again, the source is recorded as failed, so that the next attempt uses another one.
+ * - After a permanent failure, the step is rolled back and tries another source. It fails only if it has cloned the
+ *   original or has no other source.
  */
 export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
   return async (context, step) => {
@@ -40,7 +43,10 @@ export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
 }
 
 const refusalCodes: ReadonlySet<string> = new Set(['LINKED_CLONE_UNSUPPORTED', 'TRANSFER_UNSUPPORTED']);
-/** Errors that count as a refusal with unknown wording once they are final. */
+/**
+ * Generic error codes. Proxmox may refuse a linked clone with a message that Template Hub does not recognize, so these
+ * errors also count as a refusal once they will no longer be retried.
+ */
 const unclassifiedCodes: ReadonlySet<string> = new Set([
   'TASK_FAILED',
   'MIGRATION_ABORTED',
@@ -55,7 +61,10 @@ function findRefusal(context: StepContext, step: StepRow, error: unknown): StepF
   return isUnexplained || refusalCodes.has(failure.code) ? failure : undefined;
 }
 
-/** Switches the step and its sources to full clones and starts the rollback. One write keeps a crash from separating the two. */
+/**
+ * Switches the step and its sources to full clones and starts the rollback. Both changes are saved in one write, so
+ * that a crash cannot leave one without the other.
+ */
 async function fallBackToFullClone(
   context: StepContext,
   step: StepRow,

@@ -39,7 +39,7 @@ export interface CloneStepSpec {
   replacesVmid?: number;
   /** Bytes to copy, used for progress and scheduling. */
   bytes?: bigint;
-  /** What the attempt was planned from, serialized by `formatBasis`. */
+  /** The circumstances on which the plan for this attempt was based, serialized by `formatBasis`. */
   basis?: string;
   recipe: CloneOptionsInput;
 }

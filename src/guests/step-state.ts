@@ -1,4 +1,6 @@
-/** The JSON in the `parameters` column of clone and update steps. Stored steps use these keys, so do not rename them. */
+/**
+ * The JSON in the `parameters` column of clone and update steps. Stored steps use these keys, so do not rename them.
+ */
 import { z } from 'zod';
 import { vmidSchema } from '../domain/vmid.ts';
 import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '../jobs/index.ts';
@@ -7,7 +9,7 @@ const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
 
 /** The method of a copy that migrates a linked clone in place of a full one (see `isLinkedCloneIndependent`). */
 export const linkedMigration = 'LINKED_MIGRATE';
-/** The method of such a linked clone that stays on its source's node. */
+/** The method of a copy that is also a linked clone in place of a full one, but stays on its source's node. */
 export const linkedCopy = 'LINKED_COPY';
 
 /** Returns whether a step or route makes a linked clone in place of a full one. */
@@ -50,7 +52,10 @@ export type SourceRoute = z.output<typeof sourceRouteSchema>;
  * under `recipe` in the step's `parameters` JSON, so that any server can resume the step.
  */
 export const cloneOptionsSchema = z.object({
-  /** Whether to create a full copy instead of a linked clone. With `linkedMigration`, the migration makes it. */
+  /**
+   * Whether to create a full copy instead of a linked clone. This is also true for `linkedMigration`, where the clone
+   * is linked and the migration turns it into a full copy.
+   */
   full: z.boolean().default(true),
   ...routeOptions,
   pool: z.string().optional(),
@@ -94,7 +99,10 @@ export const cloneOptionsSchema = z.object({
     .optional(),
   /** Token of the step that creates the source guest. */
   sourceStep: z.string().optional(),
-  /** Whether the step publishes a class's teacher VM, which is `cloneSourceVmid`, as `sourceGeneration`. */
+  /**
+   * Whether the step is a capture, which publishes a class's teacher VM as a base template. `cloneSourceVmid` is then
+   * the teacher VM, and `sourceGeneration` identifies the publication (see `formatPublishedGeneration`).
+   */
   capture: z.boolean().optional(),
   /** The templates that the step can clone, the planned source first. By default, the source is fixed. */
   sources: z.array(sourceRouteSchema).optional(),
@@ -133,13 +141,17 @@ const diskWriteSchema = z.object({
   bytes: z.number().optional(),
   /** In KiB/s. */
   bandwidthLimit: z.number().optional(),
-  /** The deadline for the next check, in epoch milliseconds. Set while an unconfirmed write could fill a pool. */
+  /**
+   * The time by which the pools must be read again, in epoch milliseconds. If it is missed, a pool could have been full
+   * unnoticed, and the copy is rejected. Set only if the write could fill a pool, and until `PoolWatch.confirm` accepts
+   * it.
+   */
   checkBy: z.number().optional(),
 });
 
 export type DiskWrite = z.output<typeof diskWriteSchema>;
 
-/** The volumes with the step's VMID that no guest uses. Each is an error until a scan finds that it is gone. */
+/** The volumes with the step's VMID that no guest uses. Each is reported as an error until a scan finds it gone. */
 export const leftVolumesSchema = z.array(
   z.object({
     clusterId: z.string(),
@@ -169,18 +181,26 @@ const cloneStateSchema = z.object({
   /** Identity of a class guest, which survives snapshot rollbacks (see `fingerprintMachine`). */
   machine: z.string().optional(),
   write: diskWriteSchema.optional(),
-  /** The volumes that the rollback may delete, and whether it has requested their holder (see `volume-holder.ts`). */
+  /**
+   * The partial volumes that the rollback may delete, and whether it has requested the temporary VM through which it
+   * deletes them (see `phases/volume-holder.ts`).
+   */
   partial: z
     .object({
       volumes: z.array(z.object({ node: z.string(), volume: z.string(), ctime: z.number().optional() })),
       isRequested: z.boolean(),
-      /** The error with which that request failed. */
+      /** The error with which the request for the temporary VM failed. */
       error: z.string().optional(),
     })
     .optional(),
   /** The error that kept the rollback from checking which volumes its task had created. */
   proofError: z.string().optional(),
-  /** Whether a capture must start the teacher VM again, how often it was started before, and whether it stayed off. */
+  /**
+   * The state of the teacher VM during a capture:
+   * - `mustStart`: whether the VM was running and must be started again.
+   * - `starts`: how often it had been started before the copy. A higher count later reveals a start during the copy.
+   * - `isCaptured`: whether the VM is confirmed to have stayed off during the copy.
+   */
   teacher: z
     .object({ mustStart: z.boolean(), starts: z.int(), isCaptured: z.boolean().optional() })
     .optional(),

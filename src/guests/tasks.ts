@@ -69,7 +69,10 @@ export async function awaitTask(
   }
 }
 
-/** Stops a task, unless it has ended or no longer exists, the account may not stop it, or this attempt has already done so. */
+/**
+ * Stops a task. Does nothing if the task has ended or no longer exists, if the account may not stop it, or if the
+ * current attempt has already sent the stop request.
+ */
 export async function abortTask({ client, signal }: StepContext, upid: string): Promise<void> {
   try {
     await ignoreProxmoxError(stopTask(client, upid, { signal }), 'TASK_NOT_FOUND', 'FORBIDDEN');
@@ -82,8 +85,9 @@ export async function abortTask({ client, signal }: StepContext, upid: string): 
 }
 
 /**
- * Converts the bytes that a task has copied to the step's total progress and transfer rate. Records nothing unless
- * the task is active or has copied more than is known, because a resumed step reads the log from its start.
+ * Converts the bytes that a task has copied to the step's total progress and transfer rate. Records progress only if
+ * the task shows new activity or has copied more than the step has stored. A resumed step reads the log from its start,
+ * and the old lines must not count as new progress.
  */
 function createProgressRecorder(
   { progress, clock }: StepContext,

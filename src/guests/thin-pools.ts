@@ -22,19 +22,28 @@ import { readTaskHistory } from './tasks.ts';
 /** The default of the kernel's `no_space_timeout`. A pool that is full for less time loses nothing. */
 const noSpaceTimeoutMs = 60_000;
 const minPollIntervalMs = 2_000;
-/** The time needed for the next reading and for stopping the task. */
+/** The time needed to read a pool's usage once more and then stop the task. */
 const reactionMs = 15_000;
 /** The longest time that written data stays in the page cache, where the pool's usage does not show it. */
 const cacheMs = 35_000;
 /** The longest time between two polls of a task. */
 const pollMs = 5_000;
-/** A copy that reports a higher rate is taken to be skipping zeros. In KiB/s, like a bandwidth limit. */
+/**
+ * The highest plausible rate of real writes, in KiB/s like a bandwidth limit. A copy that reports a higher rate is
+ * assumed to be skipping zeros, which take no space.
+ */
 const maxWriteRate = 512 * 1024;
-/** Short enough that no pool can stay full for `noSpaceTimeoutMs` between two readings. */
+/**
+ * The maximum age of a reading (one query of a pool's usage). It is short enough that no pool can stay full for
+ * `noSpaceTimeoutMs` between two readings.
+ */
 const maxReadingAgeMs = noSpaceTimeoutMs / 2;
-/** How fast the pool's other guests are taken to fill it: 2 GiB/s. */
+/** The assumed worst-case rate at which other guests fill the pool: 2 GiB/s. */
 const foreignBytesPerMs = 2 ** 31 / 1000;
-/** A chunk has at least 64 KiB, and its mapping takes 16 bytes in a tree that may be half empty. */
+/**
+ * The fewest data bytes that one byte of pool metadata can map. A chunk has at least 64 KiB, and its mapping takes 16
+ * bytes in a tree that may be half empty: 65,536 / (2 × 16) = 2,048.
+ */
 const dataPerMetadataByte = 2048;
 
 /** The bytes that a task's log has reported at a poll, and the time of the poll in epoch milliseconds. */
@@ -44,9 +53,12 @@ export interface SentSample {
 }
 
 /**
- * Estimates the most bytes that a copy would still add to a pool's usage if it were stopped after the next reading:
- * those in the page cache, and those that it writes until then. Sent bytes include zeros, which take no space, so
- * only the last 35 seconds count. A copy whose log shows no rate is taken to write as fast as it may.
+ * Estimates by how many bytes, at most, a copy would still increase a pool's usage if it were stopped after the next
+ * reading. These are the bytes in the page cache, plus those written until the task stops.
+ *
+ * The estimate is based on the rate of about the last 35 seconds (`cacheMs`), not on the total that the log reports,
+ * because that total includes zeros, which take no space. If the log shows no rate yet, the copy is assumed to write at
+ * the highest rate allowed.
  *
  * @param samples - Every poll of the task, oldest first.
  */
@@ -54,7 +66,8 @@ export function estimatePendingBytes(
   samples: readonly SentSample[],
   { bytes = Infinity, bandwidthLimit = Infinity }: Pick<DiskWrite, 'bytes' | 'bandwidthLimit'>,
 ): number {
-  // The log may be silent for 30 seconds, so the rate is measured between changes, starting at the last zero.
+  // The log may be silent for 30 seconds, so the rate is measured only between samples in which `sent` changed. Of the
+  // initial samples with `sent` = 0, the last one is kept as the starting point.
   const changes = samples.filter(({ sent }, index) => sent !== samples[index + (sent === 0 ? 1 : -1)]?.sent);
   const last = changes.at(-1);
   const first = changes.findLast(({ at }) => at <= (last?.at ?? 0) - cacheMs) ?? changes[0];
@@ -81,9 +94,11 @@ interface PoolLoad {
 }
 
 /**
- * Returns the part of a pool that is full or about to be. Its data space must stay above the reserve and hold the
- * pending bytes. Both parts also keep the space that they need to continue their visible growth until a task is
- * stopped: at least 1% or 1 GiB, whichever is less, and at most 5%.
+ * Returns the part of a pool (`data` or `metadata`) that is full or about to be, or undefined if both have room.
+ *
+ * The free data space must exceed both the policy's reserve and the pending bytes. In addition, each part needs a
+ * safety margin: the space that it would use, at its growth rate since the previous reading, in the time needed to stop
+ * a task. The margin is at least 1% of the part or 1 GiB, whichever is less, and at most 5%.
  */
 export function findPoolShortage(
   usage: ThinPoolUsage,
@@ -106,10 +121,11 @@ interface PoolReading {
 }
 
 /**
- * Returns whether a new reading of a pool could matter. It cannot if the last one is less than 30 seconds old, and
- * shows room above the reserve for all copies in full and for what other guests could write until a task is stopped.
+ * Returns whether a pool's usage must be read again. The reading can be skipped if the last one is less than 30 seconds
+ * old and proves that the pool cannot run full. For that, the free space above the reserve must hold the full size of
+ * all copies, plus everything that other guests could write before a task can be stopped.
  *
- * @param load.writes - Every copy to the pool. One of unknown size could fill it.
+ * @param load.writes - Every copy to the pool. If the size of a copy is unknown, a reading is always due.
  */
 export function isReadingDue(
   last: PoolReading | undefined,
@@ -120,7 +136,7 @@ export function isReadingDue(
   const { data, metadata } = last.usage;
   const room = Math.min(
     data.size - data.used - getReserveBytes(data.size, load.reservePercent),
-    // The last tenth covers the margin that `findPoolShortage` requires.
+    // Count only 90% of the metadata space. The other 10% covers the safety margin of `findPoolShortage`.
     metadata?.size ? (0.9 * metadata.size - metadata.used) * dataPerMetadataByte : Infinity,
   );
   const copied = load.writes.reduce((sum, { bytes = Infinity }) => sum + bytes, 0);
@@ -221,8 +237,9 @@ export class PoolWatch {
   };
 
   /**
-   * Checks the pools after the write. A pool that has space now may have been full earlier, so the copy is also
-   * rejected if nothing is recorded about the write, or if it could have filled the pool while it was not watched.
+   * Checks the pools after the write. A pool that has space now may have been full earlier. The copy is therefore also
+   * rejected if the step has no record of the write, or if the write could have filled a pool and a reading was missed
+   * (see `checkBy`).
    *
    * @throws {StepFailure} `STORAGE_FULL` or `INCOMPLETE_COPY`
    */
@@ -232,7 +249,8 @@ export class PoolWatch {
       return await this.#confirm(step, guest);
     } catch (error) {
       if (!(error instanceof StepFailure) || readCloneState(step).recipe.convert) throw error;
-      // A restored database can resume the step of a class guest that is already in use.
+      // After the database is restored from a backup, this step may resume for a class guest that is long finished and
+      // in use. A guest that has been started is therefore accepted, so that it is not rolled back.
       const { starts } = await readTaskHistory(this.#client, guest.address, { signal: this.#context.signal });
       if (starts.length > 0) return step;
       throw error;
@@ -243,7 +261,8 @@ export class PoolWatch {
     const recorded = this.#write;
     const write =
       recorded?.node === node && recorded.clusterId === this.#client.clusterId ? recorded : undefined;
-    // A migration starts only after the check of its source has passed.
+    // The recorded write is a migration to another node, so this guest is the clone that was being migrated. That clone
+    // had already passed this check before the migration started.
     if (write === undefined && recorded?.phase === 'MIGRATING') return step;
     const pools = write?.pools ?? (await this.#findPools(listTargetStorages(config)));
     if (pools.length === 0) return step;
@@ -301,7 +320,11 @@ export class PoolWatch {
     });
   }
 
-  /** A reading may be `cacheMs` old, so someone may just have freed the space. A second reading must confirm a shortage. */
+  /**
+   * Checks the pools before a write. The usage that Proxmox reports can be `cacheMs` old, so it may not show that space
+   * has just been freed. After a shortage, this method therefore waits that long, and fails only if a second reading
+   * confirms it.
+   */
   async #checkBeforeWrite(write: DiskWrite): Promise<ThinPoolUsage[]> {
     const load = { reservePercent: await this.#readReservePercent(write) };
     try {

@@ -123,7 +123,7 @@ function computeUpdate(
   const unchanged = Object.entries(withoutAppendedDrives(copy.options)).filter(
     ([key]) => !keys.includes(key),
   );
-  // The old baseline in the notes must not influence the new one.
+  // Blank the description, because `readSettings` consults the old baseline in it (see `withoutAppendedDrives`).
   const settings = readSettings(Object.fromEntries([...unchanged, ...changed, ['description', '']]));
   const description = writeBaselineNote(copy.description ?? '', settings);
   return {

@@ -1,4 +1,8 @@
-/** Decides which VMID a new guest gets. Other tools store VMIDs, so a stale one must not select another image. */
+/**
+ * Decides which VMID a new guest gets. VMIDs are handed out in rotation, so that a freed VMID is reused as late as
+ * possible. Other tools store the VMIDs of templates, and a stored VMID should fail rather than select a different
+ * image.
+ */
 import { z } from 'zod';
 import { defaultVmidRange } from '../domain/defaults.ts';
 import type { VmidRange } from '../domain/vmid.ts';
@@ -15,11 +19,15 @@ async function readCursors(database: Database, id: string) {
   return { stored: row.lastVmids, cursors: z.record(z.string(), z.int()).parse(JSON.parse(row.lastVmids)) };
 }
 
-/** Returns the VMID that was last used in a range or, without a record, that of the highest copy in it. */
+/**
+ * Returns the VMID that was last used in a range. If none is recorded, returns the highest VMID of a copy in that
+ * range.
+ */
 export async function readLastVmid(database: Database, clusterId: string, { first, last }: VmidRange) {
   const { cursors } = await readCursors(database, clusterId);
   if (cursors[first] !== undefined) return cursors[first];
-  // The row of a built image looks like that of any original, so every template in the default range counts.
+  // Built images also take their VMIDs from a range, but their rows look like those of any other original. So every
+  // template from the start of the default range upwards counts too.
   const OR = [
     { isReplica: true },
     { sourceClusterId: { not: null } },
@@ -33,7 +41,8 @@ export async function readLastVmid(database: Database, clusterId: string, { firs
 export async function recordVmid(database: Database, id: string, range: VmidRange, vmid: number) {
   for (;;) {
     const { stored, cursors } = await readCursors(database, id);
-    // A VMID just below the last one belongs to a slower step. One far below it means that the range has wrapped.
+    // Do not move the cursor back for a VMID that is slightly below it: a slower concurrent step is recording that VMID
+    // late. A VMID that is more than half the range below it means that allocation has wrapped around.
     const behind = (cursors[range.first] ?? 0) - vmid;
     if (behind >= 0 && behind <= (range.last - range.first) / 2) return;
     const data = { lastVmids: JSON.stringify({ ...cursors, [range.first]: vmid }) };

@@ -37,9 +37,10 @@ export async function findUnreferencedVolumes(context: StepContext, step: StepRo
 }
 
 /**
- * Returns whether a task provably created a volume: it is on the local storage of the node that the task wrote to,
- * it is not older than the task, and the task's log reports its creation. The log does not name the storage, so only
- * the age rules out a namesake. If the target's clock is behind, the proof may therefore fail.
+ * Returns whether a task provably created a volume: it is on the local storage of the node that the task wrote to, it
+ * is not older than the task, and the task's log reports its creation. The log does not name the storage, so only the
+ * creation time rules out an older volume with the same name on another storage. If the target node's clock is behind,
+ * a volume of the task may look too old, and the result is false.
  */
 export function wasCreatedBy(
   { node, volume, shared, ctime = 0 }: Pick<ListedVolume, 'node' | 'volume' | 'shared' | 'ctime'>,
@@ -52,7 +53,7 @@ export function wasCreatedBy(
   return !shared && node === task.target && ctime >= task.startTime && task.log.some(reportsCreation);
 }
 
-/** More lines than a task writes before it creates its last volume. */
+/** How many lines of a task's log are searched. A task creates its last volume well within this limit. */
 const maxLogLines = 5000;
 
 /**
@@ -84,7 +85,8 @@ export function markProven(
 
 /**
  * Returns the options that add volumes to a VM as unused disks, so that Proxmox deletes them with the VM. Deleting a
- * volume directly needs `Datastore.Allocate`, which allows deleting every volume on the storage.
+ * volume directly needs `Datastore.Allocate`, which allows deleting every volume on the storage (`delete` in
+ * pve-storage's `API2/Storage/Content.pm`).
  *
  * @param existing - The VM's current options, which are not overwritten.
  */
@@ -138,8 +140,9 @@ export async function findLeftoverVolumes(
 }
 
 /**
- * Records the unused volumes with a step's VMID, and warns about them. Only the status has the command that
- * deletes them: a step's message stays, and a later guest with the same VMID gets disks with the same names.
+ * Records the unused volumes with a step's VMID, and warns about them. The warning refers to `template-hub status`
+ * instead of giving the command that deletes them. A step's message is kept unchanged, and a later guest with the same
+ * VMID gets disks with the same names, so a command in an old message could delete that guest's disks.
  */
 export function addLeftVolumes<State extends { advice?: Advice; leftVolumes?: LeftVolume[] }>(
   state: State,

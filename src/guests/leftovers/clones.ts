@@ -16,7 +16,7 @@ import { publishName, type Naming } from '../phases/convert.ts';
 import { toRemoveStepSpec, type RemoveStepSpec } from '../step-spec.ts';
 import { readTaskHistory } from '../tasks.ts';
 
-/** A scan of a cluster, with the means to inspect its guests. */
+/** The result of a cluster scan, with the client and the store that are needed to inspect its guests. */
 export interface LeftoverScan {
   client: ProxmoxClient;
   store: Store;
@@ -79,7 +79,10 @@ export async function findLeftoverTransfers(
   );
 }
 
-/** Renames the copies that became templates just before their step failed or the database was lost. */
+/**
+ * Gives finished copies their regular names if they are still named as incomplete. This happens if the step failed, or
+ * the database was lost, between the conversion to a template and the renaming.
+ */
 export async function publishLeftoverNames(scan: LeftoverScan & Naming): Promise<void> {
   for (const { kind, node, vmid, name, template } of scan.observation.guests) {
     if (!template || !isIncompleteName(name)) continue;
@@ -103,7 +106,8 @@ export function toCloneRemoval({ address, config, marker }: MarkedClone, random:
 /**
  * Finds stopped clones with a proven marker that no step tracks.
  *
- * @param settle - Decides what the failed inspection of an incomplete guest means. Other unreadable guests are skipped.
+ * @param settle - Wraps the inspection of each guest that is named as incomplete, and either ignores or rethrows its
+ *   error. Any other guest that cannot be read is always skipped.
  */
 async function findAbandonedClones(
   scan: LeftoverScan,
@@ -130,7 +134,8 @@ async function findAbandonedClones(
   return clones.filter(({ marker }) => {
     const step = steps.find(({ token }) => token === marker.token);
     if (step === undefined) return true;
-    // A replica step that has ended still tracks its guest for as long as it keeps the VMID.
+    // A guest is abandoned once its step has ended. The exception is a replica step that still has its `vmid` set: a
+    // later run reopens that step, which then deals with the guest.
     return (
       finalPhases.some((phase) => phase === step.phase) && (marker.kind !== 'replica' || step.vmid === null)
     );
@@ -148,10 +153,11 @@ export function isTransferClone(guest: GuestInspection): guest is TransferClone 
 }
 
 /**
- * Returns whether a guest is a finished replica that a user turned into a regular guest, rather than an
- * incomplete copy. The evidence is a snapshot, protection that was not inherited, a start or conversion task,
- * or base volumes (Proxmox sets a VM's template flag before creating them). A container's base volumes may
- * come from an interrupted conversion, but the container is kept as a precaution.
+ * Returns whether a guest is a finished replica that a user turned into a regular guest, rather than an incomplete
+ * copy. The evidence is a snapshot, protection that was not inherited, a start or conversion task, or base volumes
+ * (`template` in qemu-server sets a VM's template flag before it creates them, so a VM that has them was once a
+ * template). A container's base volumes may come from an interrupted conversion, but the container is kept as a
+ * precaution.
  *
  * @throws {ProxmoxError} If the node is unreachable.
  */
@@ -159,7 +165,7 @@ async function wasFinished(
   { client, observation, signal }: LeftoverScan,
   { address, config, marker }: MarkedClone,
 ): Promise<boolean> {
-  // The conversion of this clone has failed halfway.
+  // A marked clone with the template flag still has plain disks (see `isMarkedClone`): its conversion failed halfway.
   if (config.template) return false;
   if (config.parent !== undefined || hasOwnBase(config.disks, address.vmid)) return true;
   if (config.protection && !inheritsProtection(marker.source, observation)) return true;

@@ -1,6 +1,7 @@
 /**
- * The `LeftoverGuest` table, which only this file writes. A guest is either pending removal, which every run
- * attempts, or reported, which leaves the decision to an administrator.
+ * Reads and writes the `LeftoverGuest` table. No other file writes to it. A row has one of two states:
+ * - PENDING_REMOVAL: every run tries to remove the guest.
+ * - UNKNOWN: the guest is only reported, and an administrator decides what to do with it.
  */
 import type { LeftoverGuest } from '../../../prisma/generated/sqlite/client.ts';
 import type { Reason } from '../../domain/reason.ts';

@@ -14,8 +14,8 @@ import { deleteLeftoverRecord, recordDiscovery, reportLeftover, type LeftoverGue
 import { updateLeftVolumes } from './volumes.ts';
 
 /**
- * Withdraws the reports that no longer apply, and reports guests that are still locked after an interrupted
- * clone or transfer. Only root can clear such a lock, so the report includes the command.
+ * Withdraws the reports that no longer apply, and reports guests that are still locked after an interrupted clone or
+ * transfer. Only root can clear such a lock (`update_vm_api` in qemu-server), so the report includes the command.
  */
 export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Promise<void> {
   const { store, observation } = scan;
@@ -34,7 +34,8 @@ export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Prom
   const locked = guests.filter(({ lock, node }) => copyLocks.has(lock) && online.has(node));
   if (locked.length === 0) return;
   const claimed = await readClaimedVmids(store.prisma, clusterId);
-  // A failed replica keeps its VMID, but its problem disappears once the placement is outdated or not wanted.
+  // A replica step that failed on a stale lock still claims its VMID. Its failure is shown only while the replica is
+  // current and wanted, but the lock remains after that. So treat the VMID as unclaimed, and report the lock here.
   const where = { clusterId, kind: 'REPLICA', phase: 'FAILED', errorCode: 'STALE_LOCK' } as const;
   for (const { vmid } of await store.prisma.replicationStep.findMany({ where, select: { vmid: true } }))
     if (vmid !== null) claimed.delete(vmid);
@@ -44,13 +45,14 @@ export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Prom
     if (!isReported && guest.lock === 'clone' && claimed.has(guest.vmid)) continue;
     const diagnose = guest.lock === 'create' ? diagnoseStub : diagnoseClone;
     const diagnosis = await ignoreProxmoxError(diagnose(scan, guest));
-    // The VMID may now belong to another guest, so withdraw the advice to remove it.
+    // The reported lock is no longer stale. The VMID may even belong to another guest by now, so withdraw the report,
+    // which advises removing the guest.
     if (isReported && diagnosis === 'NONE') await withdraw(guest.vmid);
     if (!isReported && typeof diagnosis === 'object') await reportLock(scan, guest, diagnosis, now);
   }
 }
 
-/** Returns whether a reported guest has since been attached to a class, resumed, removed, or freed of its stale lock. */
+/** Returns whether a reported guest has since been attached to a class, resumed, removed, or unlocked. */
 async function isResolved(
   { store, client, observation, signal }: LeftoverScan,
   { clusterId, vmid, role, reasonCode }: LeftoverGuestRow,
@@ -90,7 +92,10 @@ type LockDiagnosis = StaleLock | 'NONE' | 'UNKNOWN';
 /** Lock types used by clones and transfers. */
 const copyLocks: ReadonlySet<string | undefined> = new Set(['clone', 'create', 'migrate']);
 
-/** Types of the Proxmox task that receives a remote migration on the target node. */
+/**
+ * Types of the Proxmox task that receives a remote migration on the target node (`mtunnel` in qemu-server and
+ * pve-container).
+ */
 export const tunnelTaskTypes = ['qmtunnel', 'vzmtunnel', 'vztunnel'];
 
 /**
@@ -104,8 +109,9 @@ async function diagnoseStub(scan: LeftoverScan, guest: ObservedGuest): Promise<L
   const tasks = await listNodeTasks(client, node, { source: 'all', vmid, signal });
   const guestTasks = tasks.filter(({ id, type }) => id === String(vmid) && !type.endsWith('destroy'));
   const [last] = guestTasks.toSorted((a, b) => b.startTime - a.startTime);
-  // Container clones also use this lock, but their task is listed under the source VMID. Old tasks also
-  // expire.
+  // No task is listed under this VMID. A container clone also has a `create` lock (`clone_vm` in pve-container), and
+  // its task is listed under the source's VMID. For a VM, the task may have expired from the history, so the cause of
+  // the lock is unknown.
   if (last === undefined) return kind === 'lxc' ? diagnoseClone(scan, guest) : 'UNKNOWN';
   if (!tunnelTaskTypes.includes(last.type) || guestTasks.some(({ running }) => running)) return 'NONE';
   // The guest list lags, so the transfer may have completed since the scan.
@@ -133,7 +139,10 @@ async function diagnoseClone(scan: LeftoverScan, guest: ObservedGuest): Promise<
   return { reason, halfMade: false, role };
 }
 
-/** Returns the role of a marked clone that belongs to a transfer, or to a replica whose step has given up on its lock. */
+/**
+ * Returns TRANSFER if a transfer created the guest, REPLICA if it is a replica whose step failed with `STALE_LOCK`, and
+ * otherwise undefined.
+ */
 async function findStoppedCopy({ store }: LeftoverScan, guest: PresentGuest): Promise<StaleLock['role']> {
   const { marker } = guest;
   if (isTransferClone(guest)) return 'TRANSFER';

@@ -1,4 +1,7 @@
-/** The volumes that steps have left behind (see `addLeftVolumes`). They are reported until a scan finds them gone. */
+/**
+ * Tracks the volumes that steps have left behind (see `addLeftVolumes`). Each volume is reported until a scan finds
+ * that it was deleted or that a guest uses it.
+ */
 import { canListVolumes } from '../../inventory/scan/volumes.ts';
 import { finalPhases } from '../../jobs/index.ts';
 import { hasVolume, listGuestDisks } from '../../proxmox/endpoints/storages.ts';

@@ -64,7 +64,9 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
   const { journal, client, store, signal } = context;
   let state = readCloneState(step);
   const range = state.recipe.vmids ?? defaultVmidRange;
-  // Nothing is cloned from these guests, and the class plan counts on them taking the lowest free VMIDs.
+  // Student and teacher guests take the lowest free VMIDs, as the class plan expects. Other guests avoid recently used
+  // VMIDs so that tools do not clone the wrong image (see `vmids.ts`), which is no concern for guests that are not
+  // templates.
   const isMachine = step.kind === 'CLASS_STUDENT' || step.kind === 'CLASS_TEACHER';
   for (;;) {
     const own = await findOwnVmid(context, step, state);
@@ -125,12 +127,14 @@ async function filterUnreported(
 
 async function resolveSource(context: StepContext, step: StepRow): Promise<Partial<StepRow>> {
   const token = readCloneState(step).recipe.sourceStep;
-  // The scheduler has chosen these values, but has not stored them.
+  // The scheduler may have chosen a source and set these values on the row in memory only (see `assignSource`).
+  // Returning them makes the caller store them.
   const { cloneSourceVmid, cloneSourceNode, method, parameters } = step;
   if (token === undefined) return { cloneSourceVmid, cloneSourceNode, method, parameters };
   const sourceStep = await context.store.prisma.replicationStep.findUnique({ where: { token } });
   if (sourceStep?.phase === 'DONE' && sourceStep.vmid !== null) {
-    // A copy of another base keeps the original as its source.
+    // A class base that is cloned from another base keeps the class's original as its lineage source (`sourceVmid`).
+    // Only the guest to clone changes.
     if (step.kind === 'CLASS_BASE')
       return { cloneSourceVmid: sourceStep.vmid, cloneSourceNode: sourceStep.targetNode };
     return {
@@ -163,8 +167,8 @@ export async function takeVmid(database: Database, client: ProxmoxClient, choice
 }
 
 /**
- * Returns the next VMID after the last one used that is free and unreserved. Proxmox does not reserve the VMID
- * until it receives the clone request.
+ * Returns the next VMID after the last one used that is free and unreserved. Proxmox does not reserve the VMID until it
+ * receives the clone request (`nextid` in pve-manager only checks it).
  *
  * @throws {StepFailure} `NO_FREE_VMID`
  */
@@ -176,7 +180,8 @@ async function pickVmid(database: Database, client: ProxmoxClient, choice: VmidC
   for (const vmid of listVmidsAfter(range, lastUsed)) {
     if (reserved.has(vmid) || avoid.includes(vmid) || listed?.has(vmid)) continue;
     if (await isVmidFree(client, vmid, signal)) return vmid;
-    // The first candidate is usually free. If not, one list saves a request for each further guest in the range.
+    // The first candidate is usually free. If it is not, fetch the guest list once and skip the VMIDs in it, instead of
+    // sending one request for each VMID that is in use.
     listed ??= await listVmids(client, signal);
   }
   const message = `No VMID is free between ${range.first} and ${range.last}. Configure a wider vmidRange.`;

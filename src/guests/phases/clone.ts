@@ -82,7 +82,8 @@ async function acknowledge(context: StepContext, step: StepRow, inspection: Pres
 
 function withFingerprint(step: StepRow, guest: PresentGuest): string {
   const state = readCloneState(step);
-  // The identity of a class VM changes whenever a snapshot is rolled back.
+  // `fingerprintIdentity` includes the vmgenid, which changes whenever a class VM is rolled back to a snapshot. A guest
+  // that does not become a template therefore gets `fingerprintMachine`, which omits the vmgenid.
   const identity = state.recipe.convert ? fingerprintIdentity(guest.config.options) : undefined;
   const machine = state.recipe.convert ? undefined : fingerprintMachine(guest.config.options);
   return formatCloneState({ ...state, made: fingerprintGuest(guest), identity, machine });
@@ -104,7 +105,8 @@ async function startClone(
   const classKey = await readClassKey(context.store.prisma, step);
   const request = { ...describeClone(step, source, context.store.vault, classKey), name, signal };
   const storages = listTargetStorages(source.config, request.storage);
-  // A linked clone needs no space, but Proxmox copies its TPM state, which a full pool would damage.
+  // A linked clone needs no space, so its size counts as 0. The pool is still checked, because Proxmox makes a full
+  // copy of the TPM state (`clone_vm` in qemu-server), and a full pool would damage that copy.
   const bytes = request.full ? undefined : 0;
   const node = request.target ?? source.address.node;
   if (readCloneState(step).recipe.full) await watch.begin(step, { node, storages, bytes });
@@ -114,7 +116,10 @@ async function startClone(
   return journal.writeStep(step, { upid, cloneSourceNode: source.address.node, bytesDone: 0n });
 }
 
-/** A future template gets its regular name at once only if the account could not rename it later. */
+/**
+ * Chooses the name for the clone request. A future template gets a temporary name (see `toIncompleteName`) and is
+ * renamed after its conversion. If the account lacks the privilege to rename it, it gets its regular name at once.
+ */
 async function chooseName(
   { client, signal }: Pick<StepContext, 'client' | 'signal'>,
   step: StepRow,
@@ -225,9 +230,15 @@ async function checkComplete(context: StepContext, step: StepRow, inspection: Pr
 }
 
 /**
- * Returns whether an unmarked clone placeholder could belong to this step. Returns false if the source has not
- * been cloned since the step started, or if a VM's task failed, because that task removes the placeholder that it made.
- * A container's placeholder is made by the request, and outlasts a task that fails early.
+ * Returns whether an unmarked clone placeholder at the step's VMID could belong to this step.
+ *
+ * - If the step has no task result, the placeholder can be its own only if the source was cloned since the step
+ *   started.
+ * - If the step's VM clone failed, the placeholder is not its own, because a failed task removes the placeholder that
+ *   it made (`clone_vm` in qemu-server).
+ * - If the step's container clone failed, the placeholder can be its own. Proxmox creates it before the task starts
+ *   (`clone_vm` in pve-container), so it remains if the task fails early.
+ *
  * A false positive is harmless, because the step never modifies a placeholder.
  */
 function mayOwnStub(context: StepContext, step: StepRow, result: TaskResult | undefined): Promise<boolean> {

@@ -42,7 +42,8 @@ export async function configurePhase(
     await apply(others);
     logger.warn({ vmid: address.vmid }, `A copy keeps its inherited tags: ${error.message}`);
   });
-  // Proxmox applies the options of one request in random order, so the ejection could override the boot order.
+  // Restore the boot order in a separate request. Proxmox applies the options of one request in random order
+  // (`update_vm_api` in qemu-server), so ejecting an ISO in the same request could overwrite the boot order.
   if (bootOrder !== undefined && canSetBootOrder(config.options, bootOrder))
     await ignoreProxmoxError(
       updateGuestConfig(client, address, { set: { boot: bootOrder }, signal }),
@@ -53,7 +54,10 @@ export async function configurePhase(
   return context.journal.writeStep(step, { ...transition, parameters, upid: null, attempts: 0 });
 }
 
-/** Returns the `boot` option if ejecting the drives changes it. Proxmox appends every CD drive that a request sets. */
+/**
+ * Returns the current `boot` option if ejecting the drives in `detach` would change it. Proxmox appends every CD drive
+ * that a request sets to the boot order, even an empty one (`update_vm_api` in qemu-server).
+ */
 function findBootOrderToRestore(
   options: GuestConfig['options'],
   detach: readonly string[],
@@ -62,7 +66,10 @@ function findBootOrderToRestore(
   return devices.length > 0 && detach.some((drive) => !devices.includes(drive)) ? options['boot'] : undefined;
 }
 
-/** Proxmox refuses an order with a missing device, and deletes `bootdisk` when it gets an order. */
+/**
+ * Returns whether the boot order can be set without an error or a side effect. Proxmox rejects a boot order that names
+ * a missing device, and deletes the `bootdisk` option when a boot order is set (`update_vm_api` in qemu-server).
+ */
 function canSetBootOrder(options: GuestConfig['options'], boot: string): boolean {
   return !('bootdisk' in options) && listBootDevices(boot).every((device) => device in options);
 }
@@ -98,7 +105,10 @@ export function computeChange(
   return { set, remove: [...new Set(remove)] };
 }
 
-/** Returns whether an option already has `value`. Like Proxmox, ignores the order and case of tags. */
+/**
+ * Returns whether an option already has `value`. Ignores the order and case of tags, because Proxmox by default sorts
+ * them and converts them to lowercase.
+ */
 function isSet(
   { options, tags }: Pick<GuestConfig, 'options' | 'tags'>,
   key: string,

@@ -18,7 +18,7 @@ import { nextPhase, readCloneState } from '../step-state.ts';
 import { awaitTask, describeTaskFailure, earliestTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 
 export interface Naming {
-  /** Returns the name that a template must have in place of its regular name, if any. */
+  /** Returns the name that a template must have in Proxmox, such as an alias, or undefined for its regular name. */
   readonly assignName?: (guest: { name: string; node: string; vmid: number }) => Promise<string | undefined>;
 }
 
@@ -34,7 +34,8 @@ export async function convertPhase(context: StepContext & Naming, step: StepRow)
   if (guest === undefined) return step;
   const missing = `guest ${guest.address.vmid} is not a template`;
   if (result === undefined) {
-    // A conversion takes no visible lock, so only the task list shows one whose UPID was lost.
+    // The step may have started a conversion and crashed before it stored the UPID. A conversion sets no `lock` option
+    // (`template` in qemu-server), so only the task list shows that one is running.
     const earlier = await findLastConversion(context, step, guest);
     if (earlier?.running) return context.journal.writeStep(step, { upid: earlier.upid });
     if (!guest.config.template) return startConversion(context, step, guest);
@@ -44,7 +45,8 @@ export async function convertPhase(context: StepContext & Naming, step: StepRow)
 }
 
 /**
- * Returns a template whose conversion has ended, if every disk that can be a base volume is one.
+ * Checks that a conversion has turned every disk into a base volume, and returns the guest. Disks on storages that have
+ * no base volumes are exempt. If a plain disk is left, waits for the conversion task before deciding.
  *
  * @throws {StepFailure} `INCOMPLETE_COPY` with the error of the conversion's task. The step is rolled back.
  */
@@ -69,7 +71,10 @@ export async function requireConverted(
   throw new StepFailure('roll-back', { ...failure, code: 'INCOMPLETE_COPY', message });
 }
 
-/** Gives a finished template its name. If that is forbidden, a later run tries again. */
+/**
+ * Replaces the temporary name of a finished template with `name`, or with the name that `assignName` returns. If the
+ * account may not rename the guest, the temporary name stays, and a later run tries again.
+ */
 export async function publishName(
   { client, signal, assignName }: Naming & { client: StepContext['client']; signal?: AbortSignal },
   guest: PresentGuest,
@@ -106,7 +111,8 @@ async function bindMarker(
   if (formatMarker(bound) === formatMarker(marker)) return;
   const description = markDescription(config.description, bound);
   const change = { set: { description }, digest: config.digest, signal };
-  // Without VM.Config.Options, the database is the only proof. Later runs log the missing signature.
+  // If the account lacks VM.Config.Options, the marker stays as it is, and only the database proves where the copy came
+  // from. Later runs try to sign the marker, and log their failure.
   await ignoreProxmoxError(updateGuestConfig(client, address, change), 'FORBIDDEN');
 }
 
@@ -145,8 +151,8 @@ async function startConversion(context: StepContext, step: StepRow, guest: Prese
 }
 
 /**
- * Finds the UPID of a container conversion, which Proxmox does not return. Returns null if the conversion has
- * completed without a visible task.
+ * Finds the UPID of a container conversion, which Proxmox does not return (`template` in pve-container). Returns null
+ * if the conversion has completed without a visible task.
  *
  * @throws {StepFailure} `NO_EFFECT`
  */

@@ -43,8 +43,11 @@ export async function migratePhase(context: StepContext, step: StepRow): Promise
 }
 
 /**
- * Proxmox renames a migrated volume if an interrupted migration has left one with the same name on the target.
- * It recognizes a cloud-init drive only by its name, so a renamed drive is an ordinary CD.
+ * Fails the step if the migration has renamed the guest's cloud-init drive. Proxmox renames a migrated volume if the
+ * target already has one with the same name, for example from an interrupted migration. It recognizes a cloud-init
+ * drive only by its name, so a renamed drive becomes an ordinary CD drive.
+ *
+ * @see `sync_offline_local_volumes` and `drive_is_cloudinit` in qemu-server
  */
 function assertCloudInitDriveKept({ address: { vmid, node }, config }: PresentGuest): void {
   if (!config.disks.some(({ cdrom, volume }) => cdrom && volume?.includes(`vm-${vmid}-disk-`))) return;

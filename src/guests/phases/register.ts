@@ -183,7 +183,10 @@ async function saveTemplate(
   await database.templateChange.create({ data: { ...change, kind, detail } });
 }
 
-/** Returns when the data was read from the original. A copy of a copy is as old as its source. */
+/**
+ * Returns when the copy's data was read from the original. A copy that was cloned from another copy inherits the time
+ * of that copy.
+ */
 async function readCopyTime(database: Database, step: StepRow): Promise<Date | null> {
   if (!clonesCopy(step)) return step.startedAt;
   const where = { clusterId: step.clusterId, vmid: step.cloneSourceVmid ?? step.sourceVmid };

@@ -56,7 +56,10 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
   return finishRollback(context, step, addLeftVolumes(state, left));
 }
 
-/** A scan records a copy as soon as it is a complete template, even if its step then rolls back. */
+/**
+ * Deletes the template row of a copy that the rollback has removed. The row can exist although the step never finished,
+ * because a scan records a copy as soon as it is a complete template.
+ */
 function withdrawCopy({ journal, clock }: StepContext, step: StepRow): Promise<void> {
   const deleted = { now: new Date(clock.now()), only: { isReplica: true, state: 'PRESENT' } } as const;
   return journal.transaction((database) => recordDeletedTemplate(database, step, deleted));
@@ -98,8 +101,8 @@ async function removeOwn(
       message: describeSurvival(guest.address.vmid, result),
     });
   }
-  // Protection is inherited from the source until PREPARING clears it. After that, only a user can have set
-  // it.
+  // A clone inherits its source's protection flag, and PREPARING clears it. Until then, the deletion may clear the flag
+  // too (`halfMade`). After PREPARING, only a user can have set the flag, so it blocks the deletion.
   const halfMade = !readCloneState(step).prepared;
   const recorded = await reportContainerVolumes(context, await recordPartialVolumes(context, step));
   return beginDeletion(context, recorded, { guest, stop: true, halfMade });

@@ -1,8 +1,13 @@
 /**
- * A stopped migration leaves partial volumes on the target node, while its guest stays on the source node. Once the
- * rollback has deleted that guest, it creates a holder on the target: a VM with the same VMID and nothing but those
- * volumes, which it then deletes too. Proxmox lets a VM refer to the volumes of its own VMID without further
- * privileges, and a failed creation deletes only the volumes that it allocated.
+ * Deletes the partial volumes that a stopped migration leaves on the target node. The guest itself stays on the source
+ * node, so deleting the guest does not delete them, and deleting a volume directly needs the far-reaching privilege
+ * `Datastore.Allocate`.
+ *
+ * Once the rollback has deleted the guest, it therefore creates a "holder" on the target node: a VM with the same VMID
+ * that has nothing but those volumes. Deleting the holder then deletes the volumes. Proxmox lets a VM refer to the
+ * volumes of its own VMID without further privileges, and a failed creation deletes only the volumes that it allocated.
+ *
+ * Only "proven" volumes are deleted: those that the step's own task is known to have created (see `wasCreatedBy`).
  *
  * @see `check_volume_access` in pve-storage, and `create_vm` and `destroy_vm` in qemu-server
  */
@@ -26,8 +31,9 @@ import {
 } from '../volumes.ts';
 
 /**
- * Records the proven volumes before the step's guest is deleted, because the deletion replaces the step's UPID. If the
- * proof cannot be read, records that error instead: the rollback then keeps the volumes, and reports them with it.
+ * Records the partial volumes that the step's task provably created. Call this before deleting the step's guest: the
+ * proof needs the task's log, and the deletion overwrites the task's UPID in the step. If the volumes or the log cannot
+ * be read, records the error instead. The rollback then keeps the volumes, and reports them together with that error.
  */
 export async function recordPartialVolumes(context: StepContext, step: StepRow): Promise<StepRow> {
   const record = (change: Partial<CloneState>) =>
@@ -43,8 +49,9 @@ export async function recordPartialVolumes(context: StepContext, step: StepRow):
 }
 
 /**
- * Reports a container's unused volumes on storages without the content type `images`. Once the container is deleted,
- * Proxmox no longer lists them, and no VM can hold them.
+ * Reports a container's unreferenced volumes on storages without the content type `images`. This must happen before the
+ * container is deleted, because Proxmox no longer lists them afterwards (`list_volumes` in pve-storage). A holder
+ * cannot delete them, because a VM cannot use such a storage.
  */
 export async function reportContainerVolumes(context: StepContext, step: StepRow): Promise<StepRow> {
   const found =
@@ -58,8 +65,9 @@ export async function reportContainerVolumes(context: StepContext, step: StepRow
 }
 
 /**
- * Requests the holder of the recorded volumes that are unchanged. The step's VMID must be free. The request is not
- * repeated once it has ended, however it ends. The rollback then reports the volumes that remain.
+ * Asks Proxmox to create the holder VM for those of the recorded volumes that have not been replaced since. The step's
+ * VMID must be free. Once the request has succeeded or failed, it is not repeated, and the rollback reports any volumes
+ * that remain.
  *
  * @returns Undefined if there is nothing to request.
  */
@@ -81,7 +89,8 @@ export async function requestHolder(context: StepContext, step: StepRow): Promis
     pool: state.recipe.pool,
     ...toUnusedDisks(volumes),
   };
-  // After a crash, the holder must not look like a guest that survived the last task.
+  // Clear the UPID of the guest's destroy task first. Otherwise, a step that resumes after a crash would find that UPID
+  // and the holder, and conclude that the guest had survived its deletion.
   const idle = await journal.writeStep(step, { upid: null });
   const { upid, error } = await createVm(client, place, { set, signal }).then(
     (started) => ({ upid: started, error: undefined }),
@@ -97,7 +106,10 @@ function describeRefusal({ logger, signal }: StepContext, error: unknown): strin
   return describeException(error).message;
 }
 
-/** Returns whether a guest is the step's unlocked holder. Anyone can copy a marker, so it must have no other disk. */
+/**
+ * Returns whether a guest is the step's holder VM and is unlocked. The marker is not enough, because anyone can copy
+ * it. Every disk of the guest must also be one of the recorded volumes, attached as an unused disk.
+ */
 export function isHolder(inspection: GuestInspection, step: Pick<StepRow, 'token' | 'parameters'>): boolean {
   if (inspection.state !== 'present' || inspection.marker?.token !== step.token) return false;
   const { address, config } = inspection;

@@ -106,7 +106,10 @@ export const findMissingPrivileges: Rule = ({ guest, source, facts: targetFacts 
     }));
 };
 
-/** Proxmox refuses to migrate a guest to a node that has no device for one of its mappings. */
+/**
+ * Proxmox refuses to migrate a guest to a node that has no device for one of its mappings (`prepare` in qemu-server's
+ * `QemuMigrate.pm`).
+ */
 export const findUnmappedMigration: Rule = (input) => {
   const { node, source } = input;
   if (!source?.migrates) return [];
@@ -169,8 +172,8 @@ export function lacksGuestPrivilege(
 
 export const findMissingBridges: Rule = ({ guest, node, purpose, facts }) => {
   const bridges = facts.bridges.get(node);
-  // Proxmox lists only the bridges that the account may use.
-  // An empty list proves nothing, except that a build would fail.
+  // Proxmox lists only the bridges that the account may use, so an empty list does not prove that a bridge is missing.
+  // A build is still blocked, because it would fail whether the bridge is missing or may not be used.
   if (!guest || !bridges || (bridges.size === 0 && purpose !== 'build')) return [];
   return guest.needs.networkDevices
     .filter(({ bridge }) => !bridges.has(bridge))
@@ -212,7 +215,7 @@ export const findOldQemu: Rule = ({ guest, node, facts }) => {
 export const findMissingCpuFlags: Rule = ({ guest, node, facts }) => {
   const cpu = guest?.needs.cpu;
   const available = facts.cpuFlags.get(node);
-  // Every x86-64 CPU has SSE2, so a list without it proves nothing.
+  // Every x86-64 CPU has SSE2. A list without that flag is not a usable list of x86-64 flags, so the check is skipped.
   if (!cpu || !available?.has('sse2')) return [];
   const missing = cpu.flags.filter((flag) => !available.has(flag));
   if (missing.length === 0) return [];
@@ -220,13 +223,16 @@ export const findMissingCpuFlags: Rule = ({ guest, node, facts }) => {
   return [{ code: 'CPU_UNSUPPORTED', message }];
 };
 
-/** Only a VM that uses KVM requires CPU flags. For other VMs, the node's flags are not read. */
+/**
+ * Reports a node without hardware virtualization. The rule applies only to a VM that requires CPU flags: only a VM that
+ * uses KVM requires any, and the node's flags are not read for other VMs.
+ */
 export const findMissingKvm: Rule = ({ guest, node, facts }) => {
   if (!guest?.needs.cpu?.flags.length || !lacksKvm(facts.cpuFlags.get(node))) return [];
   return [{ code: 'KVM_UNAVAILABLE', message: `Node ${node} has no hardware virtualization (KVM)` }];
 };
 
-/** Proxmox refuses to start a VM that has more CPUs than its node has threads. */
+/** Proxmox refuses to start a VM that has more CPUs than its node has threads (`config_to_command` in qemu-server). */
 export const findTooFewCpus: Rule = ({ guest, node, status }) => {
   const [needed, available] = [guest?.needs.cpus, status?.cpus];
   if (!needed || !available || needed <= available) return [];

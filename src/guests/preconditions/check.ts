@@ -44,7 +44,7 @@ const preconditions: readonly Precondition[] = [
   { find: findUnmappedMigration, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
   { find: findLostIso, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
   { find: findUnusableStorages, copy: 'block', transfer: 'block', start: 'block', build: 'block' },
-  // Unlike a migration within a cluster, a remote migration fails without the bridge.
+  // Unlike a migration within a cluster, a remote migration fails without the bridge (`mtunnel` in qemu-server).
   { find: findMissingBridges, copy: 'warn', transfer: 'block', start: 'block', build: 'block' },
   { find: findMissingFiles, copy: 'warn', transfer: 'warn', start: 'block', build: 'warn' },
   { find: findMissingMappings, copy: 'warn', transfer: 'warn', start: 'block', build: 'warn' },

@@ -1,4 +1,7 @@
-/** ACL entries are never copied. These rules choose a copy's pool, and report how its permissions differ. */
+/**
+ * A copy does not inherit the ACL entries of its original (`clone_vm` in qemu-server), so different people may have
+ * access to the two. These rules choose a copy's pool, and report how its permissions differ from the original's.
+ */
 import type { Reason } from '../../domain/reason.ts';
 import type { VmidRange } from '../../domain/vmid.ts';
 import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
@@ -18,8 +21,11 @@ interface OriginalSource extends Omit<Original, 'pool'> {
 }
 
 /**
- * Returns the location that says who is meant to use an original. A link copy belongs in the policy's pool, but
- * joining it takes a further privilege. If it is in no pool, nobody has chosen to withhold it from that pool's users.
+ * Returns the VMID and pool whose permissions define who is meant to use an original.
+ *
+ * A link copy acts as an original in its cluster, and belongs in the policy's pool. It may still be in no pool, because
+ * adding it to one needs a further privilege. Nobody has then chosen to hide it from the pool's users, so it is treated
+ * as a member of the policy's pool.
  */
 export function locateOriginal(
   { vmid, name, observed, row }: OriginalSource,
@@ -34,8 +40,9 @@ export interface PoolChoice {
 }
 
 /**
- * Chooses the policy's pool, else the original's, else none. A pool is out of the question if it gives anything to
- * someone who is denied the original, or if that cannot be checked.
+ * Chooses the pool for the copies of an original: the policy's pool, otherwise the original's pool, otherwise none. A
+ * pool is skipped if it would give someone a privilege on the copies that they lack on the original, or if the account
+ * may not read the permissions to check that.
  */
 export function choosePool(
   facts: Pick<ClusterFacts, 'access' | 'permissions' | 'isRoot'>,
@@ -45,7 +52,8 @@ export function choosePool(
   const { access } = facts;
   if (wanted === undefined || access === undefined) return { pool: wanted, warnings: [] };
   const copies = `Copies of ${original.name} (${original.vmid})`;
-  // A copy is never moved later, so a passing failure must not decide its pool.
+  // A copy is never moved to another pool later. So after a temporary failure to read the permissions, wait instead of
+  // falling back to another pool.
   if (access === 'unavailable')
     return blockedBy('POOL_UNSAFE', `${copies} wait until the permissions on pool ${wanted} can be read`);
   const safe = access === 'forbidden' ? [undefined] : listSafePools(access, original, wanted);
@@ -66,7 +74,12 @@ export function choosePool(
       };
 }
 
-/** Lists the pools that expose no more than no pool does. One that exposes less, through NoAccess, comes first. */
+/**
+ * Lists the safe choices among the wanted pool, the original's pool and no pool (undefined). The exposure of a choice
+ * is the set of privileges that accounts would have on a copy but lack on the original. A pool is safe if it adds
+ * nothing to the exposure of a copy in no pool. The smallest exposure comes first: a pool can reduce it through
+ * NoAccess entries.
+ */
 function listSafePools(access: GuestAccess, original: Original, wanted: string): (string | undefined)[] {
   const findExposure = (pool?: string) =>
     new Set(access.listExcess({ pool }, original).map(({ account, privilege }) => `${account} ${privilege}`));
@@ -75,7 +88,10 @@ function listSafePools(access: GuestAccess, original: Original, wanted: string):
     .sort((a, b) => findExposure(a).size - findExposure(b).size);
 }
 
-/** Names the grants on an original that a replica lacks, and those who can use only the replica. */
+/**
+ * Warns about grants that apply to an original but not to its replica, and about accounts that can use the replica but
+ * not the original.
+ */
 export function listAccessWarnings(
   { access }: Pick<ClusterFacts, 'access'>,
   original: Original,

@@ -27,7 +27,7 @@ interface PreparationInput extends TargetCluster {
   migration: 'none' | 'local' | 'remote';
   /** The facts of the target's cluster. `isRoot` refers to the account that creates the clone. */
   facts: ClusterFacts;
-  /** The storages of the target's cluster. `shared` means shared with the source. */
+  /** The storages of the target's cluster. Here, a storage's `shared` flag means that the source can reach it too. */
   storages: StorageMap;
 }
 

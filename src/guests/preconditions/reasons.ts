@@ -54,7 +54,10 @@ export type ReasonCode =
   | 'VERSION_REVOKED'
   | 'OUTDATED_KEPT';
 
-/** Machine-readable codes for problems that do not prevent a copy. What blocks one purpose can warn another. */
+/**
+ * Machine-readable codes for problems that do not prevent a copy. They include every `ReasonCode`, because a problem
+ * such as a missing bridge blocks the start of a guest, but is only a warning for a copy.
+ */
 export type WarningCode =
   | ReasonCode
   | 'NO_DISK'
@@ -68,7 +71,10 @@ export type WarningCode =
   | 'HOOK_SCRIPT_REMOVED'
   | 'OVERCOMMITTED';
 
-/** Returns whether the node's CPU keeps a guest from starting. Unlike a bridge or a file, it cannot be added later. */
+/**
+ * Returns whether the node's CPU keeps a guest from starting. Unlike a missing bridge or file, this cannot be fixed by
+ * configuring the node.
+ */
 export function isCpuProblem({ code }: Reason): boolean {
   return code === 'CPU_UNSUPPORTED' || code === 'TOO_FEW_CPUS';
 }

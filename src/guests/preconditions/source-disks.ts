@@ -82,7 +82,9 @@ export function listSpaceUses(
 ): SpaceUse[] {
   return disks.map(({ storage: from, size, written }) => {
     const to = storage ?? from;
-    // Compressed data grows on other storage, and a ZFS stream carries the reservation of a thick volume.
+    // The copy is known to take only the source's written bytes if both storages are thin. ZFS adds two limits: its
+    // written bytes are compressed, so the data grows on another storage type, and the copy of a thick ZFS volume keeps
+    // the reservation of the full size.
     const keepsSize =
       isThinStorage(from) && isThinStorage(to) && (from.type !== 'zfspool' || to.type === 'zfspool');
     const data = keepsSize && written !== undefined ? Math.min(written, size || written) : undefined;
@@ -108,7 +110,7 @@ export function isLinkedCloneIndependent(
   nodes: readonly Pick<ObservedNode, 'name' | 'version'>[],
 ): boolean {
   const version = nodes.find(({ name }) => name === source.node)?.version ?? '';
-  // Proxmox creates a new cloud-init drive for every clone.
+  // Proxmox creates a new cloud-init drive for every clone (`clone_disk` in qemu-server).
   const disks = source.disks.filter(({ cloudinit }) => !cloudinit);
   return (
     source.kind === 'qemu' &&

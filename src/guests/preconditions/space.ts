@@ -123,7 +123,8 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
   const needed = isTooFull ? total('data') : bytes;
   const needs = `The copies planned for storage ${key} need ${formatBytes(needed)}, but only ${formatBytes(free)} is free${reserve}`;
   const block = (overcommitAdvice?: string): SpaceCheckResult => {
-    // The shortfall is unknown below the reserve, and for disks that may stay thin.
+    // Name the missing bytes only if they are known. They are unknown if the storage is already within its reserve
+    // (`free` is then 0 and does not show by how much), or if the disks may need less than their nominal size.
     const shortfall = free > 0 && !overcommitAdvice ? `at least ${formatBytes(needed - free)}` : 'some space';
     const advice =
       overcommitAdvice && !isLow ? overcommitAdvice : `Free ${shortfall} or choose another storage`;
@@ -133,7 +134,8 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
   };
   // A pool that has reached its reserve takes no copy, even if the source reports no data.
   if (!thin || isTooFull || free === 0) return block();
-  // Data that fits twice leaves room for the error of an estimate, and needs no warning.
+  // Warn about overcommitment only if the estimated data needs more than half of the free space. Below that, the copies
+  // fit even if the estimate is far too low.
   const accept = (message: string): SpaceCheckResult => ({
     warnings: 2 * (total('data') + total('unknown')) <= free ? [] : [{ code: 'OVERCOMMITTED', message }],
     balance: next,

@@ -13,7 +13,7 @@ export interface StorageMap {
   all(node: string): ObservedStorage[];
   /** Whether the scan found a storage with this name on any node. */
   isSeen(name: string): boolean;
-  /** Lists a node's storages that accept disks of this guest kind, the storage of its guests first. */
+  /** Lists a node's storages that accept disks of this guest kind, in order of preference (see `sortByPreference`). */
   usable(node: string, kind: GuestKind): readonly ObservedStorage[];
 }
 
@@ -39,10 +39,16 @@ export function createStorageMap(storages: readonly ObservedStorage[]): StorageM
   };
 }
 
-/** The directory storage that the setup creates for downloads. If it allows disks, that is only for conversions. */
+/**
+ * The directory storage that the setup creates for downloads. It may also allow guest disks, but only to hold a
+ * temporary clone whose disk format is converted. It receives templates only if it is chosen by name.
+ */
 export const stagingStorage = 'template-hub';
 
-/** Its content types. With `images`, a template on ZFS can be converted there for nodes with other storage. */
+/**
+ * The content types of the staging storage. `images` lets a template on ZFS be cloned there first, so that it can then
+ * be migrated to a node without ZFS.
+ */
 export const stagingContent = 'import,iso,images';
 
 /** Lists the storages of a node that may receive a template: the one that is `named`, or all in order of preference. */
@@ -69,11 +75,13 @@ function sortByPreference(node: string, all: readonly ObservedStorage[]): Observ
     const onAllNodes = candidates.filter(({ name }) => name === storage.name);
     const isFile = isFileStorage(storage.type);
     return [
-      // A local template can be cloned to a NAS, but a template on a NAS not to another node's local storage.
+      // Rank a NAS last if every node has local storage. A local template can be cloned to the NAS, but a template on
+      // the NAS cannot be cloned to another node's local storage (`clone_vm` in qemu-server).
       !(storage.shared && isFile && hasLocalEverywhere),
       storage.guests ?? 0,
       onAllNodes.reduce((sum, { guests = 0 }) => sum + guests, 0),
-      // Without guests to go by: Ceph is installed for them, and the installer creates block storage for them.
+      // If the guest counts do not decide, guess from the storage type. Ceph is usually installed to hold guests, and
+      // so is the local block storage that the Proxmox installer creates.
       storage.type === 'rbd',
       supportsLinkedClones(storage),
       !storage.shared,
@@ -149,7 +157,10 @@ export type VolumeFormat = 'raw' | 'qcow2' | 'vmdk' | 'subvol';
 const blockTypes = new Set(['lvmthin', 'lvm', 'btrfs', 'rbd']);
 const thinTypes = new Set(['dir', 'nfs', 'cifs', 'btrfs', 'lvmthin', 'rbd']);
 
-/** Returns whether a storage supports linked clones of VMs. A plugin does, unless Proxmox has denied it. */
+/**
+ * Returns whether a storage supports linked clones of VMs. An unknown storage type (a third-party plugin) is assumed to
+ * support them, unless Proxmox's feature check has reported otherwise (`canLink`).
+ */
 export function supportsLinkedClones({ type, canLink }: Pick<ObservedStorage, 'type' | 'canLink'>): boolean {
   return getLinkedCloneSupport(type, 'qemu') ?? canLink ?? true;
 }
@@ -175,9 +186,9 @@ export interface VolumeMigration {
 }
 
 /**
- * Returns whether an offline migration can move a local volume between two storage types. Migration never
- * changes a volume's format, so non-raw images can move only between file storages, and ZFS volumes only
- * between ZFS pools.
+ * Returns whether an offline migration can move a local volume between two storage types. Migration never changes a
+ * volume's format, so non-raw images can move only between file storages, and ZFS volumes only between ZFS pools. See
+ * `volume_transfer_formats` in pve-storage.
  */
 export function canMigrateVolume({ from, format, to }: VolumeMigration): boolean {
   if (from === 'zfspool' || to === 'zfspool') return from === to;

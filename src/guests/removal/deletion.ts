@@ -27,11 +27,12 @@ export interface Deletion {
 }
 
 /**
- * Starts a task that stops or deletes a guest, and records its UPID. This is the only function that deletes
- * guests. The caller must have verified the lineage marker.
+ * Starts a task that stops or deletes a guest, and records its UPID. This is the only function that deletes guests. The
+ * caller must have verified the lineage marker.
  *
- * All blockers are checked first, so a guest is stopped only if it can also be deleted. Quorum is required,
- * because without it Proxmox would delete the disks but keep the configuration.
+ * All blockers are checked first, so a guest is stopped only if it can also be deleted. Quorum is required, because
+ * without it Proxmox would delete the disks but keep the configuration (`destroy_vm` in qemu-server deletes the disks
+ * first).
  *
  * @throws {StepFailure} `NO_QUORUM`, `NO_EFFECT`, `STATE_CHANGED`, or the code of the blocker.
  */
@@ -67,8 +68,10 @@ export async function beginDeletion(
 }
 
 /**
- * The checks before a deletion can take many requests, and Proxmox accepts no digest with a stop or delete request. The
- * guest is therefore identified once more. If it was replaced, the next attempt inspects the VMID again.
+ * Checks once more that the VMID still belongs to the inspected guest. The checks before a deletion can take many
+ * requests, and the guest could be replaced during that time. Proxmox cannot guard against this, because stop and
+ * delete requests accept no configuration digest (`vm_stop` and `destroy_vm` in qemu-server). After a failure, the next
+ * attempt inspects the VMID again.
  */
 async function assertNotReplaced(
   { client, signal }: StepContext,
@@ -80,7 +83,10 @@ async function assertNotReplaced(
   throw new StepFailure('retry', { code: 'STATE_CHANGED', message });
 }
 
-/** A node that has lost contact with the others still answers, but from an outdated copy of the configuration. */
+/**
+ * Checks that the cluster has quorum and that the guest's node is an online member. A node that has lost contact with
+ * the others still responds, but from an outdated copy of the configuration.
+ */
 async function checkQuorum({ client, signal }: StepContext, { node }: GuestAddress): Promise<void> {
   const { quorate, members } = await getClusterStatus(client, { signal });
   if (quorate && !members.some(({ name, online }) => name === node && !online)) return;

@@ -12,8 +12,9 @@ interface ClusterAccess {
 }
 
 /**
- * Storage types on which every clone that needs a base volume names it in its volume ID. A linked clone on
- * LVM-thin does not need its base: it stays intact if the base is deleted, and Proxmox allows the deletion.
+ * Storage types on which every clone that needs a base volume names it in its volume ID. A linked clone on LVM-thin
+ * does not need its base: it stays intact if the base is deleted, and Proxmox allows the deletion
+ * (`volume_is_base_and_used` in pve-storage).
  */
 const transparentStorageTypes: ReadonlySet<string | undefined> = new Set([
   'dir',
@@ -28,7 +29,11 @@ const transparentStorageTypes: ReadonlySet<string | undefined> = new Set([
   'lvmthin',
 ]);
 
-/** Returns whether a clone could need a volume without naming it. Raw clones on btrfs are as independent as on LVM-thin. */
+/**
+ * Returns whether a volume's storage is "opaque": a linked clone could depend on the volume without naming it in its
+ * own volume ID. Raw volumes on btrfs are not opaque, because their clones are snapshots that survive the deletion of
+ * the base, as on LVM-thin.
+ */
 function isOpaque(storageType: string | undefined, volume = ''): boolean {
   return storageType === 'btrfs' ? !volume.endsWith('.raw') : !transparentStorageTypes.has(storageType);
 }

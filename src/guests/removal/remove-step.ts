@@ -38,7 +38,12 @@ export interface RemovalHooks {
    * @throws {StepFailure} If the original must be kept.
    */
   authorizeOriginal(context: StepContext, step: StepRow, original: RetiredOriginal): Promise<GuestAddress>;
-  /** Applies the removal gate before a stop or delete request. @throws {StepFailure} If the guest must be kept. */
+  /**
+   * Checks again, just before a stop or delete request, that the guest may still be removed (see `authorizeRemoval` in
+   * `features/removals`).
+   *
+   * @throws {StepFailure} If the guest must be kept.
+   */
   passGate(context: StepContext, step: StepRow, guest: PresentGuest): Promise<void>;
   onFailed(context: StepContext, step: StepRow, code: string): Promise<void>;
   readonly onRemoved: readonly ResultWriter[];
@@ -121,8 +126,8 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
 }
 
 /**
- * Prevents the removal of a guest that another step is cloning. Proxmox does not lock the source of a VM
- * clone.
+ * Prevents the removal of a guest that another step is cloning. Proxmox sets no `lock` option on the source of a VM
+ * clone (`clone_vm` in qemu-server), so the guest's configuration does not show this.
  */
 async function checkNotBeingCloned({ store }: StepContext, step: StepRow): Promise<void> {
   const vmid = requireVmid(step);
@@ -195,7 +200,8 @@ async function matchesFingerprint(
   guest: PresentGuest,
 ): Promise<boolean> {
   if (guest.config.template || !hasFingerprint(guest, readRemoveOptions(step).fingerprint)) return false;
-  // A container that a later reset has created has the same fingerprint.
+  // If a later reset has created this container again, the new container has the same fingerprint. So the match counts
+  // only if no later step has finished with this VMID.
   const { clusterId, vmid, id } = step;
   return (
     (await store.prisma.replicationStep.count({
