@@ -1,7 +1,11 @@
 /**
- * While a template has an alias or is withdrawn, its notes keep its regular name, which is the name that Template
- * Hub works with. The note names the VMID and the assigned name, so it applies neither to a clone nor after a manual
- * rename. Any owner can write such a note, so `proveObservation` discards it unless the guest's origin is proven.
+ * Template Hub sometimes renames a template in Proxmox: to give it an alias, or to withdraw it so that nobody clones it
+ * by name. The new name is its "assigned name". Its "regular name", which Template Hub continues to work with, is then
+ * kept in a line of its notes.
+ *
+ * That line includes the VMID and the assigned name, so it does not apply to a clone that inherits the notes, or after
+ * a manual rename. Any guest owner can write such a line, so `proveObservation` discards it unless the guest's origin
+ * is proven.
  */
 import type { Template } from '../../prisma/generated/sqlite/client.ts';
 import type { Database } from '../store/database.ts';
@@ -19,7 +23,8 @@ interface NamedConfig {
 /** Returns the regular name in a guest's notes, if Template Hub has assigned the guest's current name. */
 export function readNameNote(vmid: number, { name, description = '' }: NamedConfig): string | undefined {
   const [, owner, regular = '', assigned] = nameLine.exec(description) ?? [];
-  // Proxmox allows only host names, so scripts do not expect to have to quote a guest's name.
+  // Accept only a valid host name, because the notes are untrusted. Proxmox allows no other guest names (the `dns-name`
+  // format in pve-common), so scripts that use our results may not quote them.
   const isValid = regular.split('.').every((label) => hostNameLabel.test(label));
   return isValid && Number(owner) === vmid && assigned === name ? regular : undefined;
 }
@@ -29,7 +34,10 @@ export function readRegularName(vmid: number, config: NamedConfig): string | und
   return readNameNote(vmid, config) ?? config.name;
 }
 
-/** Returns the name that Proxmox shows, and that users must therefore see. `Template.proxmoxName` is its SQL form. */
+/**
+ * Returns the name that Proxmox shows, which is the name to show to users. The column `Template.proxmoxName` holds the
+ * same value for use in queries.
+ */
 export function getProxmoxName(template: { name: string; assignedName?: string | null }): string {
   return template.assignedName ?? template.name;
 }
@@ -42,7 +50,7 @@ export function hasUnknownOrigin({
   return integrity === 'UNVERIFIED' && integrityCode !== 'RESTORED';
 }
 
-/** Returns a template under the name that Proxmox shows. */
+/** Discards the regular name that a template's notes claim, so that the name in Proxmox counts as its regular name. */
 export function ignoreNameNote(template: ObservedTemplate): ObservedTemplate {
   const { details } = template;
   if (details?.assignedName === undefined) return template;

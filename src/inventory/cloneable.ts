@@ -1,7 +1,11 @@
 /**
- * The rules that decide whether a template can be cloned. `findCloneRefusal` judges the template itself, and names,
- * plans and removals depend on it. `findCloneObstacle` judges whether Proxmox can clone it on a node at present. An
- * obstacle may pass, so it changes only what is offered and reported, and never what is copied, renamed or removed.
+ * The rules that decide whether a template can be cloned. There are two kinds:
+ *
+ * - A refusal (`findCloneRefusal`) concerns the template itself, for example because it is revoked or modified. Naming,
+ *   planning and removal all depend on it.
+ * - An obstacle (`findCloneObstacle`) means that Proxmox cannot clone the template on a certain node right now, for
+ *   example because a node is offline. Obstacles may be temporary, so they affect only what lookups return and what is
+ *   reported, and never what is copied, renamed or removed.
  */
 import type { Node, Storage, Template } from '../../prisma/generated/sqlite/client.ts';
 import type { Reason } from '../domain/reason.ts';
@@ -11,7 +15,10 @@ import { areShared, hasHostDisk, readCloneStorages } from './shared-storage.ts';
 
 interface CloneFacts extends Pick<Template, 'state' | 'integrity' | 'isReplica'> {
   readonly isRevoked?: boolean;
-  /** Whether a replica is wanted for the version that it carries, rather than as a copy of its rebuilt original. */
+  /**
+   * Whether the caller wants the replica for the family version that it contains. Such a replica stays usable when it
+   * is OUTDATED, that is, after its original was rebuilt.
+   */
   readonly isCarrier?: boolean;
 }
 

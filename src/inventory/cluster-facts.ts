@@ -111,7 +111,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   };
 }
 
-/** Adds `access`, which every plan needs that puts a copy into a pool. */
+/** Adds the `access` field (who may use which guest). Every plan that puts a copy into a pool needs it. */
 export async function addGuestAccess(
   client: ProxmoxClient,
   facts: ClusterFacts,
@@ -136,7 +136,8 @@ async function listFiles(client: ProxmoxClient, key: string, signal?: AbortSigna
 }
 
 /**
- * Returns those of the storages that do not exist. Excludes storages that may only be hidden.
+ * Returns those of the named storages that certainly do not exist. A storage that the account lacks the privilege to
+ * see is not returned, because it may only be hidden.
  *
  * @throws {ProxmoxError} If a request fails.
  */
@@ -153,7 +154,10 @@ export async function findMissingStorages(
   return candidates.filter((name) => privileges.get(name)?.has(requiredTo.readStorages));
 }
 
-/** Reads the nodes of each mapping. A mapping that does not exist has none, unless it may only be hidden. */
+/**
+ * Reads the nodes that provide each resource mapping. An unlisted mapping gets an empty set if the account would be
+ * allowed to see it, because it then does not exist. Otherwise, it may only be hidden, and is omitted as unknown.
+ */
 async function readMappings(
   request: FactsRequest,
   { mappings }: FactQueries,

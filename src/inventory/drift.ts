@@ -71,8 +71,9 @@ export function toComparedCopy({ settings, disks, description }: TemplateDetails
 const noBaseline = { settingsBaseline: null, editDecision: null, originalBaseline: null } as const;
 
 /**
- * Returns the columns that give up the edits to a MODIFIED copy, so that a run repairs it. Edited settings then
- * count as DRIFTED until they change again. A copy with a replaced disk counts as DISK_MISSING.
+ * Returns the columns that discard the edits to a MODIFIED copy, so that a run repairs it. A copy with edited settings
+ * then counts as DRIFTED, and its settings are overwritten unless someone edits them again first. A copy with a
+ * replaced disk counts as DISK_MISSING, and is replaced.
  */
 export function giveUpEdits({ integrityCode }: DriftRow, { settings }: TemplateDetails): BaselineColumns {
   const editDecision = integrityCode === 'DISK_REPLACED' ? 'DISCARDED' : 'RESTORING';
@@ -206,7 +207,8 @@ function findExpectation(vmid: number, context: DriftContext): Expectation | und
   const source = templatesByVmid.get(sourceVmid);
   if (sourceReused || !source?.isRead || !source.details) return undefined;
   if (sourceGeneration !== undefined && sourceGeneration !== source.details.generation) return undefined;
-  // The replicas of a stale or edited link copy follow the original in the other cluster.
+  // If the source is a link copy that is itself drifted, edited or damaged, compare its replicas with the original in
+  // the other cluster instead.
   if (lineages.get(sourceVmid)?.origin && checkDrift(source, context))
     return findExpectation(sourceVmid, context);
   return describeExpectation(source.details, { source: rows.get(sourceVmid), copy: row });
@@ -220,7 +222,11 @@ export function describeExpectation(
   return expectPassword(toComparedCopy(source), findPasswordChange(source, rows.source), rows.copy);
 }
 
-/** Makes a copy differ if it was created before its source's password was last changed. */
+/**
+ * Returns the expected state of a copy, taking the cloud-init password into account. Passwords cannot be compared,
+ * because Proxmox masks them. If the copy was created before its source's password last changed (`changedAt`), a dummy
+ * `cipassword` value is expected instead, so that the comparison reports a difference.
+ */
 export function expectPassword({ settings, disks }: Expectation, changedAt: Date | null, copy?: DriftRow) {
   const copiedAt = copy?.copiedAt ?? copy?.createdAt;
   const hasOldPassword = changedAt !== null && copiedAt !== undefined && copiedAt < changedAt;
@@ -228,8 +234,8 @@ export function expectPassword({ settings, disks }: Expectation, changedAt: Date
 }
 
 /**
- * Returns when a change of the cloud-init password was last noticed. Proxmox masks the password, so the only
- * evidence is a configuration file that changed although no visible option did.
+ * Returns when a change of the cloud-init password was last noticed. Proxmox masks the password (`vm_config` in
+ * qemu-server), so the only evidence is a configuration file that changed although no visible option did.
  */
 function findPasswordChange(
   { visibleDigest, digest, readAt }: TemplateDetails,
@@ -254,7 +260,8 @@ export function compareCopy(
   if (drift?.integrity === 'DISK_MISSING' || row?.editDecision === 'ACCEPTING') return drift;
   if (!isSameMachine(copy, row)) return drift;
   if (row.integrityCode === 'DISK_REPLACED') return replacedDisk;
-  // An added disk is reported as an edit, which can be undone.
+  // Adding a disk changes both the settings and the generation. Report that as an ordinary edit, which can be undone,
+  // rather than as a replaced disk.
   if (drift?.integrity === 'MODIFIED' && row.generation !== copy.generation) return drift;
   return hasReplacedDisk(copy, node, row) ? replacedDisk : drift;
 }
@@ -280,7 +287,8 @@ function hasReplacedDisk(
 ): boolean {
   if (row.node !== node || !row.generation) return false;
   if (row.diskCreatedAt && diskCreatedAt > row.diskCreatedAt.getTime()) return true;
-  // Undoing a reported edit, such as an added disk, changes the generation too.
+  // A changed generation or storage counts only if the copy was intact at the last scan. Otherwise, the change may be
+  // someone undoing a reported edit, such as an added disk.
   return (
     isIntact(row) && (row.generation !== generation || row.storageNames !== listStorageNames(disks).join(','))
   );
@@ -340,7 +348,9 @@ function checkBaseline(copy: TemplateDetails, row: DriftRow | undefined): Drift 
     return keepStored(row, 'DRIFTED');
   const stored = keepStored(row, 'MODIFIED') ?? keepStored(row, 'DISK_MISSING');
   if (stored !== undefined || baseline === undefined) return stored;
-  // A restored database has an older baseline than the notes. Notes can be edited, so they cannot verify the copy.
+  // The settings match the baseline in the notes but not the one in the database. This happens if the copy was updated
+  // and the database was then restored from an older backup. Anyone can edit the notes, so the copy counts as DRIFTED
+  // rather than VERIFIED.
   if (readBaselineNote(copy.description) === digestSettings(copy.settings))
     return { integrity: 'DRIFTED', integrityDetail: 'The copy has not been compared since its last update' };
   return { integrity: 'MODIFIED', integrityDetail: 'The copy was modified after it was created' };

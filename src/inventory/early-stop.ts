@@ -1,8 +1,13 @@
 /**
- * Decides whether a scan can skip proving and recording its templates. That work depends on the observation, the
- * database and the keys. If none of them has changed since a full scan *began*, that scan had nothing to write, and
- * neither has this one. Work that depends on usage, the time or further requests belongs in a scan listener, which
- * is never skipped.
+ * Decides whether a scan can stop early, that is, skip verifying the lineage of its templates (`proveObservation`) and
+ * recording them.
+ *
+ * The result of that work depends only on the observation, the database and the secret keys. Suppose that none of them
+ * has changed since the last full scan *began*. That scan then wrote nothing, because its own writes would count as
+ * changes, and the current scan would write nothing either.
+ *
+ * Work that also depends on usage figures, the time or further requests belongs in a scan listener, which is never
+ * skipped.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { digest } from '../lib/digest.ts';
@@ -34,16 +39,23 @@ interface FullScan {
   readonly at: number;
   /** The digests of the observation and of the stored inputs. */
   readonly inputs: string;
-  /** The position in the change feed up to which nothing concerns the cluster. */
+  /** The position in the database's change feed up to which no change is known to affect this cluster. */
   cursor: string;
   readonly verifiedIds: readonly number[];
   readonly readProof: () => ProofChanges;
 }
 
-/** Limits the effect of a write that bypasses the triggers of the change feed. */
+/**
+ * The longest time between two full scans. The change feed is filled by database triggers, and this limits how long a
+ * write that bypasses them can go unnoticed.
+ */
 const maxAgeMs = 24 * 3_600_000;
 
-/** @param isAllowed - Asked when a scan is about to stop early. */
+/**
+ * Creates an `EarlyStop`, which remembers the last full scan of each cluster.
+ *
+ * @param isAllowed - Called when a scan is about to stop early. Returning false forces a full scan.
+ */
 export function createEarlyStop(isAllowed: (clusterId: string) => boolean = () => true): EarlyStop {
   const fullScans = new Map<string, FullScan>();
   return async (context, scanned, record) => {
@@ -76,7 +88,10 @@ export function createEarlyStop(isAllowed: (clusterId: string) => boolean = () =
   };
 }
 
-/** Every field counts unless it is blanked here, so a new field can cost time but cannot be overlooked. */
+/**
+ * Hashes an observation, after blanking the fields that do not affect the recorded templates. All other fields are
+ * included by default. A newly added field can therefore cause needless full scans, but never a missed change.
+ */
 function digestObservation(observation: ClusterObservation): string {
   const { nodes, storages, guests, templates } = observation;
   return digest({
@@ -87,15 +102,17 @@ function digestObservation(observation: ClusterObservation): string {
     guests: guests.map((guest) => ({ ...guest, running: false })),
     templates: templates.map((template) => ({
       ...template,
-      // The configuration's digest stands for its large parts, whose order also varies between reads.
+      // The large fields are blanked because `details.digest` already covers them, and because their order varies
+      // between reads.
       details: { ...template.details, readAt: 0, description: 0, marker: 0, settings: 0, disks: 0, needs: 0 },
     })),
   });
 }
 
 /**
- * Digests the stored inputs that the change feed does not cover. Returns undefined if a template has a time after
- * the start of the scan, because what a scan does with such a row depends on the clock.
+ * Digests the stored inputs that the change feed does not cover. Returns undefined, which prevents an early stop, if a
+ * template row has a timestamp later than the start of the scan. How a scan treats such a row depends on the current
+ * time.
  */
 async function digestStoredInputs(
   store: Store,
@@ -113,17 +130,21 @@ async function digestStoredInputs(
   return digest([cluster, count, shared, await readDatabaseId(store), vault.listKeyNames()]);
 }
 
-/** Above this number of changed rows, a scan does not look for those that concern its cluster. */
+/** If more rows than this have changed, a full scan runs without checking which clusters they belong to. */
 const maxChanges = 10_000;
 
-/** Returns whether any process has changed a row of a cluster, of one that shares templates with it, or of none. */
+/**
+ * Returns whether any process has changed a row that could affect the scan of cluster `id`. That is a row of this
+ * cluster, a row of a cluster that exchanges templates with it over a link, or a row that belongs to no cluster.
+ */
 async function hasChangedRows(
   { prisma, changes }: Store,
   id: string,
   range: { after: string; until: string },
 ): Promise<boolean> {
   const entries = await changes.read({ ...range, limit: maxChanges });
-  // Every scan writes its cluster's row, and the timer adds runs that have nothing to do.
+  // Ignore cluster and run rows, which change all the time: every scan updates its cluster's row, and the timer adds
+  // runs even if there is nothing to do.
   const changed = entries?.filter(({ kind }) => kind !== 'Cluster' && kind !== 'ReplicationRun');
   if (!changed || changed.some(({ clusterId }) => (clusterId ?? id) === id)) return true;
   if (changed.length === 0) return false;
@@ -136,7 +157,10 @@ async function hasChangedRows(
   return relations.some((count) => count > 0);
 }
 
-/** Proves an observation, and tells whether the result depends on an answer that the observation does not hold. */
+/**
+ * Calls `proveObservation`, and reports whether it sent further requests to Proxmox. If it did, the result depends on
+ * more than the observation, and must not be reused.
+ */
 async function prove(context: ProofContext, scanned: ClusterObservation) {
   let hasAskedProxmox = false;
   const call: ProxmoxClient['call'] = (request) => {

@@ -1,4 +1,8 @@
-/** Keeps an entry with its cluster, even if one of its hosts leaves or belongs to another one. */
+/**
+ * Ensures that the requests for one configured cluster always reach the same Proxmox cluster. An "entry" is a cluster's
+ * entry in the clusters file, and may list several hosts. One of those hosts may leave the cluster, or may belong to a
+ * different cluster. Each entry therefore has a stored identity, and hosts that do not match it are not used.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { Clock } from '../lib/clock.ts';
@@ -45,8 +49,9 @@ function conflict(a: string | undefined, b: string | undefined): boolean {
 }
 
 /**
- * Returns whether a cluster can have turned into `later` without leaving nodes behind. A single node may create or join
- * any cluster. Several nodes may get new addresses or a new CA, but only together.
+ * Returns whether a changed identity (`later`) can still describe the same cluster, rather than a host that has left
+ * it. A standalone node may create or join any cluster. A cluster of several nodes may get new addresses or a new CA,
+ * but must keep its name and at least two of its members. Returns true if either status is unknown.
  */
 export function canBecome({ status }: HostIdentity, { status: later }: HostIdentity): boolean {
   if (!status || !later || status.members.length <= 1) return true;
@@ -55,8 +60,9 @@ export function canBecome({ status }: HostIdentity, { status: later }: HostIdent
 }
 
 /**
- * Returns the identity of an entry, given the answers of its hosts. The entry stays with any host that matches the
- * stored identity. If none does, only the host that reported that identity can report a change.
+ * Chooses an entry's identity from the identities that its hosts report (`answers`). The first one that matches the
+ * stored identity wins. If none matches, a new identity is accepted only from the host that reported the stored one,
+ * and only if `canBecome` allows the change. Otherwise, the stored identity is kept.
  */
 export function chooseIdentity(stored: HostIdentity, answers: readonly HostIdentity[]): HostIdentity {
   return (
@@ -66,7 +72,7 @@ export function chooseIdentity(stored: HostIdentity, answers: readonly HostIdent
   );
 }
 
-/** Says what to do about a host that is not in its entry's cluster. `endpoint` is formatted. */
+/** Builds the advice for a host that is not in its entry's cluster. `endpoint` is a result of `formatEndpoint`. */
 export function describeForeignHost(endpoint: string, reference: HostIdentity): string {
   if (endpoint !== reference.endpoint)
     return `${endpoint} is not in the same cluster as ${reference.endpoint}. Remove it from the entry's hosts. To give it its own entry, then run "template-hub init" for it`;
@@ -75,7 +81,10 @@ export function describeForeignHost(endpoint: string, reference: HostIdentity): 
 
 const referenceSchema = hostIdentitySchema.extend({ foreign: z.array(z.string()).default([]) });
 
-/** An entry's identity, with the host that reported it, and the endpoints of the hosts that were refused. */
+/**
+ * An entry's stored identity. `endpoint` is the host that reported it (the reference host), and `foreign` lists the
+ * hosts that were rejected because they belong to another cluster.
+ */
 export type ReferenceHost = z.output<typeof referenceSchema>;
 
 /** Parses `Cluster.referenceHost`. */
@@ -96,7 +105,8 @@ export async function readReferenceHost(
 }
 
 /**
- * Returns what to store after a host has answered. A matching host takes over from a reference host that has left.
+ * Returns the identity to store after a host has reported its own (`answer`). If the reference host has left the
+ * cluster, a host that still matches the identity becomes the new reference host.
  *
  * @param others - The answers of the entry's other hosts, if they were asked.
  */
@@ -117,8 +127,9 @@ function applyAnswer(
 }
 
 /**
- * Stores what the answer of a listed host means for its entry, and returns it. While the database fails, `known` takes
- * its place, so that running tasks can still be followed.
+ * Updates an entry's stored identity with the identity that one of its hosts has reported, and returns the result. If
+ * the database cannot be read, the identity in memory (`known`) is used, so that running tasks can still be polled
+ * during a database outage.
  */
 async function recordAnswer(
   store: Pick<Store, 'prisma'>,
@@ -174,7 +185,8 @@ export function createHostGuard(
         const isTrusted =
           !reference ||
           (reference.endpoint === endpoint && !isSuspect && !reference.foreign.includes(endpoint));
-        // The response to the request itself says more about an HTTP error.
+        // The identity request got an HTTP error. If there is no reason to doubt this host, let the caller's request
+        // proceed, because its own response describes the error better.
         if (isTrusted && error instanceof TransportError && error.code === 'UNIDENTIFIED') return undefined;
         throw error;
       });
@@ -193,7 +205,7 @@ export function createHostGuard(
       reference ??= await readReferenceHost(store, entry);
       if (reference) await check(request);
       const response = await transport(request).catch((error: unknown) => {
-        // Another machine may have the address when it answers again.
+        // Check the identity again after a connection failure, because another machine may have taken over the address.
         checkedAt = -Infinity;
         throw error;
       });
@@ -218,8 +230,9 @@ function listNames(identity: HostIdentity | undefined): string[] | undefined {
 }
 
 /**
- * Asks a host for its identity, with the credentials of `request`. Returns undefined if they are missing, as in a
- * login, or rejected. The request itself then gets no access either.
+ * Asks a host for its identity, with the credentials of `request`. Returns undefined if `request` has no credentials
+ * (it is a login) or if the host rejects them. In both cases, `request` itself cannot read or change any guest on that
+ * host.
  *
  * @throws {TransportError} In the `connect` phase, because `request` has not been sent.
  */
@@ -235,7 +248,8 @@ async function identify(
       if (!(error instanceof TransportError)) throw error;
       throw new TransportError({ phase: 'connect', code: error.code, message: error.message });
     });
-    // Only a missing privilege or endpoint is a lasting reason to know less about a host.
+    // A missing privilege (403) or API endpoint (404, 501) is permanent, so continue with a partial identity. The
+    // caller handles 401. Any other error may be temporary, and must not weaken the check.
     if ([200, 401, 403, 404, 501].includes(response.status)) return response;
     const message = `cannot identify the host's cluster: HTTP ${response.status}`;
     throw new TransportError({ phase: 'connect', code: 'UNIDENTIFIED', message });

@@ -23,9 +23,9 @@ import { toRowKind, type TemplateRow } from './template-rows.ts';
 const comparedSchema = z.object({
   settings: z.record(z.string(), z.string()),
   disks: z.array(z.string()),
-  /** Of a copy: the lines that Template Hub wrote in its notes about its settings. */
+  /** Set for a copy: the lines that Template Hub wrote in the copy's notes about its settings. */
   description: z.string().default(''),
-  /** Of an original: its network cards, and see `listEquivalentGenerations`. */
+  /** Set for an original: its network cards, and in `generations` the result of `listEquivalentGenerations`. */
   cards: z.array(z.object({ key: z.string(), bridge: z.string() })).default([]),
   generations: z.array(z.string()).default([]),
 });
@@ -85,7 +85,7 @@ export interface LinkCopy {
   buildId: string | null | undefined;
   /** Undefined until the copy is recorded. */
   times?: CopyTimes;
-  /** The `ctime` that it has inherited from its original, in epoch milliseconds. */
+  /** The creation time (`ctime`) that the copy has inherited from its original, in epoch milliseconds. */
   builtAt?: number;
 }
 
@@ -116,8 +116,9 @@ export function findLinkedOriginal(
 }
 
 /**
- * Returns the build ID of a link copy's original if the copy must take it. After a database loss, the two may be
- * recorded under different ones of the original's equivalent generations.
+ * Returns the build ID that a link copy must take over from its original, or undefined to keep its own. An original can
+ * have several equivalent generations (see `listEquivalentGenerations`). After a database loss, the original and the
+ * copy may each be recorded with a different one as their build ID, although they are the same build.
  */
 export function findLinkedBuildId(
   copy: LinkCopy,

@@ -38,7 +38,10 @@ export interface ObservedStorage {
   type: string;
   shared: boolean;
   content: string[];
-  /** Whether Proxmox allows linked clones. Asked only for a type that is unknown and holds a template. */
+  /**
+   * Whether Proxmox allows linked clones. Set only for a storage of an unknown type that holds a template (see
+   * `checkStoragePlugins`).
+   */
   canLink?: boolean;
   /** Whether the node can reach the storage and reports current statistics for it. */
   active: boolean;
@@ -95,7 +98,10 @@ export interface TemplateDetails {
   /** The disks whose volumes do not exist, for display. Null if the check failed, undefined if it has not run. */
   missingDisks?: string[] | null;
   settings: Settings;
-  /** Digest of all options as Proxmox shows them. Set only if one of them, the cloud-init password, is masked. */
+  /**
+   * Digest of all options as Proxmox shows them, with the cloud-init password masked. Set only if the template has such
+   * a password. If `digest` changes while this value does not, the password was changed.
+   */
   visibleDigest?: string;
   /** Total size of the disks that a full clone copies. */
   diskBytes: number;
@@ -150,7 +156,7 @@ export interface ObservedTemplate {
 
 /** The row of an original in the source cluster of a link. */
 export interface LinkedOriginal extends Template {
-  /** Its generation and the equivalent ones. */
+  /** The original's generation, followed by its equivalent generations (see `listEquivalentGenerations`). */
   generations: string[];
   /** The settings and disk keys that its copies have after the link's bridge mapping. */
   expected: { settings: Settings; disks: string[] };

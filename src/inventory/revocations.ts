@@ -1,6 +1,7 @@
 /**
- * A revocation belongs to a build, so it applies to every copy, whatever its name, family or version. People revoke
- * the builds of a version. A scan adds the builds that prove to be revoked: see `findUnrecordedRevocation`.
+ * A revocation belongs to a build, so it applies to every copy of that build, whatever its name, family or version.
+ * Users revoke a version, which revokes its builds. A scan also records the revocations that it finds evidence for in
+ * the cluster (see `findUnrecordedRevocation`).
  */
 import type { RevokedBuild, Template } from '../../prisma/generated/sqlite/client.ts';
 import { splitNames } from '../proxmox/lenient-schemas.ts';
@@ -16,16 +17,17 @@ export function getBuildKey({ buildId, id }: Build): string {
 }
 
 /**
- * Returns whether a revocation is in effect at `now` (epoch milliseconds). The `revokesLater` columns cache the
- * answer for queries that have no clock.
+ * Returns whether a revocation is in effect at `now` (epoch milliseconds). Database queries that do not know the
+ * current time use the `revokesLater` column instead, which is true while a revocation is still in the future.
  */
 export function isRevoked({ revokedFrom }: Pick<RevokedBuild, 'revokedFrom'>, now: number): boolean {
   return revokedFrom !== null && revokedFrom.getTime() <= now;
 }
 
 /**
- * Returns the columns of a build that is revoked from a given time or, if `revokedFrom` is null, no longer revoked.
- * Undoing or postponing a revocation invalidates its tags, whose dates may be in the future.
+ * Returns the columns of a build that is revoked from a given time or, if `revokedFrom` is null, no longer revoked. If
+ * a revocation is undone or postponed, the tags that record it must stop counting. Tags dated up to `unrevokedAt` are
+ * ignored, so that time is set no earlier than the old start of the revocation, which may be in the future.
  */
 export function changeRevocation(stored: RevocationTimes | undefined, revokedFrom: Date | null, now: number) {
   const { revokedFrom: before = null, unrevokedAt = null } = stored ?? {};
@@ -76,8 +78,8 @@ function readRevocationTag(guest: RevocableGuest, stored: RevocationTimes | unde
 }
 
 /**
- * Computes a guest's revocation tag, and the tags that it replaces. An existing tag stays until the revocation is
- * undone, even if the database does not know of it.
+ * Computes the revocation tag that a guest should have (`wanted`), and the tags that Template Hub may replace or remove
+ * (`own`). An existing tag stays until the revocation is undone, even if the database has no record of that revocation.
  */
 export function computeRevocationTags(guest: RevocableGuest, stored: RevocationTimes | undefined) {
   const from = findEarliest([readRevocationTag(guest, stored), stored?.revokedFrom]);
@@ -90,8 +92,9 @@ export function computeRevocationTags(guest: RevocableGuest, stored: RevocationT
 type ScannedTemplate = RevocableGuest & Build & Pick<Template, 'versionId' | 'isReplica'>;
 
 /**
- * Returns the time from which a template's build is revoked, if that is earlier than the database knows. The proof
- * is the template's own tag, or the machine ID of a revoked original, which a restored backup keeps.
+ * Returns the time from which a template's build is revoked, if the database has no such revocation or only a later
+ * one. There are two kinds of evidence: the template's own revocation tag, or a machine ID equal to that of a revoked
+ * original, which shows that the template is a restored backup of that original.
  */
 export function findUnrecordedRevocation(
   template: ScannedTemplate,

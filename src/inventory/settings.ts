@@ -27,8 +27,9 @@ export function readSettings(options: Options): Settings {
 }
 
 /**
- * Undoes a side effect of ejecting an ISO: Proxmox appends the drive to the boot order. Empty CD drives are dropped
- * from the end of the order only if that gives exactly the settings that the copy's notes record.
+ * Returns a copy's options without a side effect of ejecting an ISO: Proxmox appends the emptied drive to the boot
+ * order (`update_vm_api` in qemu-server). Empty CD drives are dropped from the end of the boot order only if the result
+ * matches the baseline in the copy's notes exactly, so that a real edit is not hidden.
  */
 export function withoutAppendedDrives(options: Options): Options {
   const baseline = readBaselineNote(options['description'] ?? '');

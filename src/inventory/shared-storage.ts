@@ -1,6 +1,7 @@
 /**
- * The rule for "shared": Proxmox clones a guest to another node only if every attached volume is on shared storage.
- * That includes ISO images and cloud-init drives, but not unused volumes or empty and physical CD drives.
+ * The rule for "shared": Proxmox clones a guest to another node only if every attached volume is on shared storage
+ * (`check_storage_access_clone` in qemu-server). That includes ISO images and cloud-init drives, but not unused volumes
+ * or empty and physical CD drives.
  */
 import { isHostDisk, type Disk } from '../proxmox/guests/disks.ts';
 import { splitNames } from '../proxmox/lenient-schemas.ts';
@@ -11,20 +12,27 @@ export function listCloneStorages(disks: readonly Disk[]): string[] {
   return [...new Set(disks.flatMap(({ storage, unused }) => (unused ? [] : (storage ?? []))))].sort();
 }
 
-/** Reads the stored result of `listCloneStorages`. Until it is scanned, a row of 0.4.0 has only its disks' storages. */
+/**
+ * Reads the stored result of `listCloneStorages`. A row written by release 0.4.0 lacks that column until its next scan,
+ * so the storages of its disks are used instead.
+ */
 export function readCloneStorages(
   row: { cloneStorageNames?: string | null; storageNames?: string | null } | undefined,
 ): string[] {
   return splitNames(row?.cloneStorageNames ?? row?.storageNames ?? '');
 }
 
-/** Returns whether the stored result of `listCloneStorages` shows a disk of the host beside ordinary ones. */
+/**
+ * Returns whether a row describes a template with a passed-through host disk. `listCloneStorages` returns no storages
+ * for such a template, so `cloneStorageNames` is empty although `storageNames` lists those of its ordinary disks.
+ */
 export function hasHostDisk(row: { cloneStorageNames: string | null; storageNames: string | null }): boolean {
   return row.cloneStorageNames === '' && Boolean(row.storageNames);
 }
 
 /**
- * Returns whether all storages of a clone are shared, or undefined if there are none or an unknown one would decide.
+ * Returns whether all of the named storages are shared. Returns undefined if the list is empty, or if a storage is
+ * unknown and all others are shared.
  *
  * @param find - Looks up a storage on the node in question.
  */

@@ -1,4 +1,7 @@
-/** Adds what a plan needs and a scan does not read: whether ZFS is sparse, the data on disks, and where guests are. */
+/**
+ * Adds the storage details that planners need but scans do not read: whether a ZFS storage is sparse, how much data
+ * each disk holds, and how many guests use each storage.
+ */
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getVolumeUsage, listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
@@ -59,8 +62,9 @@ export async function readSizes<Subject extends SizeSubject>(
 }
 
 /**
- * Assumes the best results of `readSizes` and `countGuests`, so that a draft plan includes every copy that may turn out
- * to fit: disks are empty, and guests are where the most space is.
+ * Fills in optimistic values in place of `readSizes` and `countGuests`, without sending requests. Disks are assumed to
+ * be almost empty, and the storage with the most free space is assumed to hold the most guests, so that it is
+ * preferred. A draft plan based on these values includes every copy that may turn out to fit.
  */
 export function assumeSmallestSizes(observation: ClusterObservation): ClusterObservation {
   const byNode = Map.groupBy(observation.templates, ({ node }) => node);
@@ -89,8 +93,9 @@ function listMeasurable({ node, name, type, active }: ObservedStorage, templates
 }
 
 /**
- * Sets `guests` on the storages of each node that has several for guest disks. Templates and our unfinished copies
- * do not count, because they would confirm our own choice. Omits what cannot be read.
+ * Counts the guests on each storage (`guests`), for nodes that have more than one storage for guest disks. The counts
+ * guide the choice of a storage for copies. Templates and incomplete copies are not counted, because Template Hub's
+ * earlier choices would otherwise reinforce themselves. A listing that fails counts as empty.
  */
 export async function countGuests(
   client: ProxmoxClient,

@@ -54,9 +54,9 @@ export async function findServable(
 const attachedReplica: Prisma.TemplateWhereInput = { ...whereReplica, state: { not: 'ORPHANED' } };
 
 /**
- * Lists the templates that have a name in Proxmox or as their regular name, and the replicas of originals with that
- * regular name, sorted by ID. Class templates do not count as replicas, and a published base never answers to the
- * name of an original.
+ * Lists the templates that match a name, sorted by ID. A template matches if `name` is its name in Proxmox or its
+ * regular name (see `assigned-name.ts`), or if it is a replica of an original with that regular name. Class templates
+ * do not count as replicas. If an original has the name, bases published from a teacher VM are excluded.
  */
 export async function findTemplatesByName(
   prisma: Database,
@@ -151,7 +151,10 @@ async function toDistribution(
   };
 }
 
-/** Prefers an original in a configured cluster, because an imported cluster may merely have another ID. */
+/**
+ * Prefers an original in a configured cluster. A cluster that exists only in imported data may be the same Proxmox
+ * cluster under another ID.
+ */
 async function chooseOriginal(
   prisma: Database,
   originals: readonly ServableTemplate[],

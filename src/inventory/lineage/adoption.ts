@@ -7,7 +7,10 @@ import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 
-/** Returns whether a template has replaced a lost original, which gives it the build ID of another guest. */
+/**
+ * Returns whether a template is a former replica that was adopted in place of a lost original. It has kept that
+ * original's build ID, whereas the build ID of any other original equals its own generation.
+ */
 export function isAdoptedOriginal(row: RoleColumns & Pick<TemplateRow, 'buildId' | 'generation'>): boolean {
   if (getTemplateRole(row) !== 'original') return false;
   return row.buildId !== null && row.generation !== null && row.buildId !== row.generation;

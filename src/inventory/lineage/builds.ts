@@ -43,7 +43,8 @@ export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): 
     depth < maxDepth &&
     (recorded === undefined || recorded === readGeneration(sourceVmid, context));
   const inherited = hasSource ? resolveBuildId(sourceVmid, context, depth + 1) : undefined;
-  // A guest that was recorded as an original before it was adopted has its own generation as its build ID.
+  // Ignore a stored build ID that equals the copy's own generation. It dates from when the guest was recorded as an
+  // original, before it was adopted as a copy.
   const kept = stored === generation ? undefined : stored;
   const buildId = inherited ?? kept ?? marked ?? sourceGeneration ?? generation;
   return (origin && findLinkedBuildId({ origin, buildId }, context.originals)) ?? buildId;
@@ -54,8 +55,12 @@ function readGeneration(vmid: number, { templatesByVmid, rows }: BuildContext): 
 }
 
 /**
- * Reads the build IDs of the copies that a cluster sent over links. After a lost database, a copy may be recorded,
- * and its build revoked, after the original's generation was chosen. Call it in the transaction that records the scan.
+ * Reads the build IDs of the copies that a cluster has sent over links. An original with equivalent generations (see
+ * `listEquivalentGenerations`) must take the build ID that its link copies have, or a revocation of that build would
+ * miss it.
+ *
+ * Call this in the transaction that records the scan. After a database loss, a scan of the other cluster may record a
+ * link copy, and revoke its build, after this scan has already chosen the original's generation.
  */
 export async function readLinkedBuildIds(
   database: Pick<Database, 'template'>,

@@ -1,6 +1,6 @@
 /**
- * Recognizes a conversion that stopped halfway. Proxmox sets a VM's template flag first and then turns each disk into
- * a base volume, so any storage error in between leaves a template with plain disks.
+ * Recognizes a conversion that stopped halfway. Proxmox sets a VM's template flag first and then turns each disk into a
+ * base volume (`template` in qemu-server), so any storage error in between leaves a template with plain disks.
  */
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { getLinkedCloneSupport } from '../../proxmox/storage-types.ts';
@@ -12,10 +12,11 @@ export function listPlainDisks(disks: readonly Disk[]): Disk[] {
 }
 
 /**
- * Finds a plain disk that a conversion must have turned into a base volume. Proxmox silently skips the disks on
- * storages without base volumes, such as thick LVM.
+ * Finds a disk that a conversion should have turned into a base volume, but did not. Proxmox silently skips the disks
+ * on storages without base volumes, such as thick LVM (`template_create` in qemu-server), so those disks do not count.
  *
- * @param options.hasSucceeded - Whether the conversion's task succeeded. It decides for a storage of an unknown type.
+ * @param options.hasSucceeded - Whether the conversion's task succeeded. On a storage of an unknown type, a plain disk
+ *   counts only if the task failed.
  */
 export function findUnconvertedDisk(
   disks: readonly Disk[],

@@ -6,8 +6,9 @@ import type { Disk } from '../../proxmox/guests/disks.ts';
 type HashedConfig = Pick<GuestConfig, 'options' | 'disks'>;
 
 /**
- * The sizes that count for firmware disks, in bytes. Their content has a fixed size, which a migration writes to
- * the configuration. Creation, cloning and `qm rescan` write the size of the volume instead.
+ * The fixed sizes, in bytes, with which the EFI and TPM disks are hashed. Their configured size is not stable. A
+ * migration writes the size of their content to the configuration (`config_update_local_disksizes` in qemu-server),
+ * whereas creation, cloning and `qm rescan` write the size of the volume, which depends on the storage.
  */
 const firmwareSizes = { efidisk0: 528 * 1024, tpmstate0: 4 * 2 ** 20 };
 
@@ -15,12 +16,13 @@ const firmwareSizes = { efidisk0: 528 * 1024, tpmstate0: 4 * 2 ** 20 };
 const otherEfiSizes = [128 * 1024, 2 ** 20, 4 * 2 ** 20, undefined];
 
 /**
- * Computes a template's generation: a 16-digit hexadecimal hash of its identity (UUID, vmgenid and creation
- * time, or a container's MAC addresses) and its disks and their sizes. Rebuilding the template changes the
- * hash; migrating, renaming and retagging do not.
+ * Computes a template's generation: a 16-digit hexadecimal hash of its identity (UUID, vmgenid and creation time, or a
+ * container's MAC addresses) and its disks and their sizes. Rebuilding the template changes the hash; migrating,
+ * renaming and retagging do not.
  *
- * @param recorded - A stored generation. It is returned if it is one of `listEquivalentGenerations`, so always
- * pass the value that the result is compared with.
+ * @param recorded - A stored generation. A template with firmware disks has several equivalent generations (see
+ *   `listEquivalentGenerations`), and if `recorded` is one of them, it is returned. When you compare the result with a
+ *   stored generation, always pass that generation here.
  */
 export function fingerprintGeneration(
   kind: GuestKind,

@@ -22,7 +22,10 @@ export interface Lineage {
   sourceVmid?: number;
   /** The generation hash that the source template had when it was copied, if known. */
   sourceGeneration?: string;
-  /** Set for a class's templates, even if the class is lost. Only `classKey` or a row identifies the class. */
+  /**
+   * Set for a class's templates, even if the database no longer has the class. Do not look up the class by this ID
+   * alone, because a new database can reuse it. Use `classKey` or the template's row.
+   */
   classId?: number;
   classKey?: string;
   /** Whether the guest has a lineage marker that was written for it rather than inherited by cloning. */

@@ -46,9 +46,9 @@ export interface LineageInput {
 }
 
 /**
- * Resolves the lineage of every template and row, keyed by VMID. Uses the guest's marker if it has one,
- * otherwise its database row, and otherwise the legacy naming convention for replicas. All remaining
- * templates are originals. A template's `proof` excludes the sources that are not proven.
+ * Resolves the lineage of every template and row, keyed by VMID. Uses the guest's marker if it has one, otherwise its
+ * database row, and otherwise the legacy naming convention for replicas. All remaining templates are originals. A
+ * marker, row or name is used only if the template's `proof` accepts it as evidence (see `LineageProof.basis`).
  */
 export function resolveLineage({
   templates,
@@ -66,8 +66,9 @@ export function resolveLineage({
   const missing = rows.flatMap(({ vmid, state }) => (state === 'MISSING' ? vmid : []));
   const goneVmids = new Set([...gone, ...missing].filter((vmid) => !templatesByVmid.has(vmid)));
   for (const row of rows) {
-    // A deleted copy is nobody's source. Only the chains of the legacy application, which recorded no
-    // generations, lead through one.
+    // Skip the rows of deleted copies, because no template can have such a copy as its source. Legacy rows, which have
+    // no source generation, are kept: the legacy application made replicas of replicas, and such a chain may lead
+    // through a deleted one.
     if (!goneVmids.has(row.vmid) || row.sourceGeneration === null)
       lineages.set(row.vmid, lineageFromRow(row));
   }
@@ -106,9 +107,11 @@ export function resolveLineage({
 }
 
 /**
- * Finds the source of a replica whose link copy was deleted, damaged or replaced: the link copy that has the same
- * build, whatever its VMID. The replica is outdated, because the original may have been edited between two transfers
- * of one build, unless its own link copy has merely lost a disk.
+ * Finds the source of a replica whose link copy was deleted, damaged or replaced. The new source is a link copy of the
+ * same build, whatever its VMID. Returns undefined if the replica needs no new source or there is none.
+ *
+ * The replica then counts as outdated, because the original may have been edited between two transfers of the same
+ * build. The exception is a link copy that has merely lost a disk: its replicas stay current.
  */
 function followLinkCopy(vmid: number, linkCopies: LinkCopyIndex, index: LineageIndex): Lineage | undefined {
   const { templates, rows, lineages } = index;
@@ -142,7 +145,10 @@ function indexLinkCopies(index: LineageIndex): LinkCopyIndex {
   return byBuild;
 }
 
-/** Prefers the guest's row, because earlier releases could write a link copy's generation as its replica's build. */
+/**
+ * Returns a template's build ID. The row takes precedence over the marker, because earlier releases could write a wrong
+ * build ID into the marker of a link copy's replica: the link copy's generation.
+ */
 function readBuildId(vmid: number, { templates, rows }: LineageIndex): string | undefined {
   const details = templates.get(vmid)?.details;
   const row = rows.get(vmid);
@@ -181,7 +187,8 @@ function isSourceReused(vmid: number, lineage: Lineage, index: LineageIndex): bo
     if (!sourceRow?.generation || sourceRow.generation === generation) return false;
     if (isSuccessor(identifyRow(sourceRow), current, findFamily)) return false;
   }
-  // By default, a replica is named after its source, which survives the loss of the database.
+  // The rows do not settle the question, so fall back to the copy's name. By default, it is `<source name>-replica`,
+  // which still reveals the source's name after the database is lost.
   const copy = identify(vmid, index);
   const name = copy.name.replace(/^(.*)-replica(?:-.+)?$/, '$1');
   return !isSuccessor({ ...copy, vmid: source.vmid, name }, current, findFamily);

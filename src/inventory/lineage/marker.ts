@@ -69,7 +69,7 @@ export const registeredToken = 'registered';
  */
 export const legacyToken = 'legacy';
 
-/** Proxmox's limit for guest descriptions, in characters. */
+/** Proxmox's limit for guest descriptions, in characters (`description` in qemu-server's configuration schema). */
 export const maxDescriptionLength = 8192;
 
 const markerLine =

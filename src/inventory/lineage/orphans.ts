@@ -32,14 +32,19 @@ export function followRebuilds(index: LineageIndex): Map<number, Lineage> {
     const originals = byKind.get(replica?.kind) ?? [];
     const lost = replica && describeLostSource(replica, { lineage, originals }, index);
     const rebuild = lost && findRebuild(lost, originals, findFamily);
-    // A template that is not replicated would withdraw the replicas without ever replacing them.
+    // Follow the rebuild only if the policy replicates it. Otherwise, the replicas would be withdrawn as outdated and
+    // never replaced.
     if (rebuild && policyRules.isSelected(rebuild))
       followed.set(vmid, { ...lineage, sourceVmid: rebuild.vmid });
   }
   return followed;
 }
 
-/** Class templates keep their content. A legacy replica has no generation by which it could count as outdated. */
+/**
+ * Returns whether a replica has lost its original and could follow a rebuild. Class templates are excluded, because
+ * they keep their content. So are legacy replicas, because without a source generation they could never be recognized
+ * as outdated.
+ */
 function hasLostSource(lineage: Lineage, { gone }: LineageIndex): boolean {
   const { role, classId, sourceVmid = 0, sourceGeneration, sourceReused } = lineage;
   if (role !== 'replica' || classId !== undefined || sourceGeneration === undefined) return false;
@@ -52,16 +57,22 @@ function isUsableOriginal(template: LineageTemplate, { lineages, rows, trust }: 
   const { role, marked, origin } = lineages.get(vmid) ?? {};
   const integrity = rows.get(vmid)?.integrity;
   if (role !== 'original' || proof?.problem) return false;
-  // The trust rule of the source cluster applies to a link copy, and its row has the result.
+  // A link copy is subject to the trust rule of its source cluster, and the result is stored in its row's `integrity`.
+  // Other originals are checked against this cluster's rule.
   if (origin ? integrity === 'UNTRUSTED' : !marked && !isTrusted(trust, template)) return false;
   if (details === undefined) return integrity === 'VERIFIED';
   return details.disks.some(isCopiedDisk) && !details.missingDisks?.length;
 }
 
 /**
- * Describes the lost original of a replica. Its row is overwritten if its VMID is reused, and may have been lost with the
- * database. The original was then at least as old as the replica, and its name is that of the rebuild that an earlier
- * scan has accepted, or else the name from which the policy derives the replica's.
+ * Describes the lost original of a replica, so that its rebuild can be searched for. Returns undefined if the
+ * original's name cannot be determined.
+ *
+ * The original's own row is used if it still exists. That row may have been overwritten when the VMID was reused, or
+ * lost with the database. In that case, the description is reconstructed:
+ * - The age is that of the replica, because the original was at least as old.
+ * - The name is that of the rebuild that an earlier scan accepted. Failing that, it is the name of an existing original
+ *   from which the policy would derive this replica's name.
  */
 function describeLostSource(
   replica: LineageTemplate,

@@ -1,6 +1,7 @@
 /**
- * A published base is a copy of a class's teacher VM. Its source VMID still names the class's original, but its
- * source generation and its build ID name the publication, so it never counts as a copy of that original.
+ * A class can publish its teacher VM: the VM is copied to new base templates for the students, called published bases.
+ * The source VMID of such a base is still that of the class's original. Its source generation and its build ID identify
+ * the publication instead, so it never counts as a copy of that original.
  */
 import { hash } from 'node:crypto';
 

@@ -4,12 +4,14 @@ import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { Marker } from './marker.ts';
 
 /**
- * Gives each template that has equivalent generations the one under which it is already known, so that markers,
- * build IDs, promotions and revocations still refer to it. The template's row decides. Without a row, the
- * template's copies decide, and then its own notes and tags.
+ * A template with EFI or TPM disks has several equivalent generations (see `listEquivalentGenerations`). This function
+ * gives each such template the generation under which it is already known, so that markers, build IDs, promotions and
+ * revocations still refer to it. It looks for that generation first in the template's row, then in the markers and rows
+ * of its copies, and finally in its own notes and tags.
  *
  * @param database - Undefined if there is no database yet.
- * @param isSigned - Signed markers take precedence, because anyone can write an unsigned one.
+ * @param isSigned - Returns whether a marker has a valid signature. Signed markers take precedence, because anyone can
+ *   write an unsigned one.
  */
 export async function keepRecordedGenerations(
   database: Pick<Database, 'template'> | undefined,
@@ -58,8 +60,9 @@ export async function keepRecordedGenerations(
 }
 
 /**
- * Searches for a generation in the marker of an adopted original, in the encoded record of a built image, and in a
- * revocation tag, which has only the first eight digits.
+ * Returns whether a template's notes and tags (`text`) mention a generation. It can appear in the marker of an adopted
+ * original, in the base64-encoded provenance record of a built image, or in a revocation tag. Only the first eight
+ * digits are compared, because a revocation tag has no more.
  */
 function mentions(text: string, generation: string): boolean {
   const record = /template-hub-image: v1 ([\w-]+)/.exec(text)?.[1] ?? '';

@@ -4,12 +4,13 @@
  *
  * | The original is gone, and                      | Its copies are | Example                                      |
  * | ---------------------------------------------- | -------------- | -------------------------------------------- |
- * | `keep` retains it beside its family's next one | orphans        | `web-7` is deleted, and `web-8` is built     |
+ * | its family has `keep`, and the version differs | orphans        | `web-7` is deleted, and `web-8` is built     |
  * | its VMID has a template of its name or family  | outdated       | `packer build -force`                        |
  * | a newer original has its name                  | outdated       | `noble` was 9000, and is now 9001            |
  * | otherwise                                      | orphans        | Only an older `noble` is left                |
  *
- * Only a trusted template is a rebuild. An outdated copy is removed only once its node has the new template.
+ * The first row that matches applies. `keep` is a family's retention rule. Only a trusted template counts as a rebuild.
+ * An outdated copy is removed only once its node has the new template.
  */
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
@@ -64,9 +65,12 @@ export type DatedTemplate = TemplateIdentity & Age;
 /**
  * Returns the rebuild of a lost original under another VMID: the newest original that has its name and is newer.
  *
- * A template is newer if it was discovered later. Between templates that one scan discovered, such as the first scan
- * after the loss of the database, the `ctime` decides. An earlier `ctime` is the sign of an old backup, unless the
- * template has inherited it from another original, such as a cloud image.
+ * A template is newer if a scan discovered it later. If the same scan discovered both, as the first scan after a
+ * database loss does, the creation time in the configuration (`ctime`) decides.
+ *
+ * A candidate whose `ctime` is earlier than the lost original's is probably a restored old backup, and is rejected. It
+ * is accepted if an original with another name has the same `ctime`: the candidate was then probably cloned from that
+ * original, such as a cloud image, and inherited the time.
  *
  * @param originals - The cluster's trusted and intact originals of the same guest type, sorted by VMID.
  */
@@ -103,13 +107,13 @@ export function readAge({ discoveredAt, createdAt, builtAt }: AgeColumns): Age {
   return { discoveredAt: (discoveredAt ?? createdAt)?.getTime() ?? Infinity, builtAt: builtAt?.getTime() };
 }
 
-/** Returns whether a scan has found another template than the one that the row of its VMID describes. */
+/** Returns whether a scan has found a new template: its VMID has no row, or the row describes a different guest. */
 export function isNewlyDiscovered(
   { details }: Pick<ObservedTemplate, 'details'>,
   row: AgeColumns | undefined,
 ): boolean {
   if (row === undefined) return true;
   if (details === undefined || !row.generation || row.generation === details.generation) return false;
-  // Resizing a disk changes the generation too.
+  // A new generation alone does not prove a new guest, because resizing a disk also changes it. The machine ID decides.
   return details.machineId === undefined || details.machineId !== row.machineId;
 }

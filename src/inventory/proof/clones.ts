@@ -1,6 +1,6 @@
 /**
- * Tells a user's clone from a restored backup. Both have the notes of another guest, and with them its lineage marker.
- * A clone is an ordinary original, whichever copy it was cloned from. A backup stays unverified.
+ * Distinguishes a user's clone from a restored backup. Both have the notes of another guest, and with them its lineage
+ * marker. A clone is an ordinary original, whichever copy it was cloned from. A backup stays unverified.
  */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
@@ -10,10 +10,12 @@ import type { LineageProof, ObservedTemplate } from '../observation.ts';
 import type { Claim, EvidenceRow } from './rules.ts';
 
 /**
- * Returns whether a template has inherited its marker, and has an identity of its own. Cloning gives a guest a new UUID
- * or new MAC addresses, which a restore keeps. Content that a teacher has published needs an administrator's consent.
+ * Returns whether a template with an inherited marker looks like a clone rather than a restored backup. Cloning gives a
+ * guest a new UUID or new MAC addresses (`clone_vm` in qemu-server and pve-container), whereas a restore keeps them.
+ * Always false for a clone of content that a teacher has published, because that content may become an original only
+ * with an administrator's consent.
  *
- * @param isShared - Returns whether another template has, or had, a machine ID.
+ * @param isShared - Returns whether another template has, or once had, the given machine ID.
  */
 export function hasOwnIdentity(
   { marker, inherited, identity }: Claim,
@@ -28,7 +30,10 @@ export function hasOwnIdentity(
   );
 }
 
-/** Returns whether a template came out of a backup as it is, rather than being converted afterwards. */
+/**
+ * Returns whether the last of a VMID's restore, conversion and destroy tasks is a restore. If so, the template came
+ * straight from a backup. A guest that was restored and converted afterwards does not count.
+ */
 export function endsWithRestore(tasks: readonly Pick<TaskStatus, 'type' | 'startTime'>[]): boolean {
   const last = tasks
     .filter(({ type }) => /^(?:qm|vz)(?:restore|template|destroy)$/.test(type))
@@ -40,8 +45,10 @@ export function endsWithRestore(tasks: readonly Pick<TaskStatus, 'type' | 'start
 export type GuestOrigin = 'clone' | 'backup';
 
 /**
- * Asks a template's node whether it was restored. This recognizes the backup of a copy that no row remembers, and one
- * that `qmrestore --unique` has given a new UUID. Returns undefined if the node does not answer.
+ * Checks the task history of a template's node to find out whether the template is a clone or a restored backup. This
+ * recognizes two cases that the machine ID cannot: the backup of a copy that has no row any more, and a backup that got
+ * a new UUID from `qmrestore --unique` (`restore_update_config_line` in qemu-server). Returns undefined if the request
+ * fails.
  */
 export async function findOrigin(
   client: ProxmoxClient,
@@ -52,14 +59,20 @@ export async function findOrigin(
   return tasks && (endsWithRestore(tasks) ? 'backup' : 'clone');
 }
 
-/** The guest may be a user's own template, so unlike one with `restoredProof`, it keeps its name. */
+/**
+ * The proof for a backup that only the task history reveals. The guest may be a user's own template, so Template Hub
+ * does not rename it, as it does a template with `restoredProof`.
+ */
 export const backupProof: LineageProof = {
   basis: 'none',
   problem: 'It was restored from the backup of a guest with a lineage marker',
   problemCode: 'RESTORE_LOGGED',
 };
 
-/** Returns whether an earlier scan has recognized a backup. The task log forgets, and stays behind in a migration. */
+/**
+ * Returns whether an earlier scan has recognized a backup. The stored result is needed because old tasks expire from
+ * the history, and because the history stays on the old node when a guest migrates.
+ */
 export function isKnownBackup({ generation }: Claim, row: EvidenceRow | undefined): boolean {
   return row?.generation === generation && row.integrityCode === 'RESTORE_LOGGED';
 }

@@ -157,6 +157,7 @@ async function pinStoppedGuest(
 function toPin(claim: Claim): string | undefined {
   const { marker, template, name } = claim;
   if (marker?.kind === 'teacher' || marker?.kind === 'student') return undefined;
-  // `legacySource` is not enough, because the name of an original on an offline node is unknown.
+  // Test the name instead of `claim.legacySource`. That field is set only if an original with a matching name is found,
+  // and the name of an original on an offline node may be unknown.
   return marker || (template && name.includes('-replica-')) ? hashClaim(claim) : undefined;
 }

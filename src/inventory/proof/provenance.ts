@@ -39,11 +39,12 @@ const signingPurpose = 'image provenance';
 const recipePurpose = 'image recipe';
 
 /**
- * Returns the recipe hash for notes and the API. It is keyed, because a plain hash would let readers test guesses of
- * the cloud-config. The database keeps the plain hash, so that a lost or rotated key causes no rebuild.
+ * Returns the form of a recipe hash that appears in notes and in the API. This form is keyed with the secret key,
+ * because a plain hash would let readers check guesses about the cloud-config, which may contain secrets. The database
+ * keeps the plain hash, so that a lost or rotated key causes no rebuild.
  */
 export function publishRecipeHash(vault: Vault, stored: string): string {
-  // A build that was recovered from its notes has only the keyed hash.
+  // A hash of 32 characters is already keyed. A build that was recovered from its notes has only that form.
   if (stored.length === 32) return stored;
   return vault.createSigner(recipePurpose).sign(stored) ?? 'unavailable';
 }
@@ -53,7 +54,10 @@ export function isKeyedRecipeHash(vault: Vault, stored: string, recipeHash: stri
   return vault.createSigner(recipePurpose).verify(recipeHash, stored) !== undefined;
 }
 
-/** Returns notes that describe a build to a reader, followed by the record. Without a secret key, the record is unsigned. */
+/**
+ * Returns notes that describe a build to a reader, followed by the record. Without a secret key, the record is
+ * unsigned.
+ */
 export function formatProvenance(vault: Vault, build: Provenance): string {
   const recipeHash = publishRecipeHash(vault, build.recipeHash);
   const record = Buffer.from(JSON.stringify(provenanceSchema.parse({ ...build, recipeHash }))).toString(

@@ -1,6 +1,7 @@
 /**
- * Recognizes the restored backups of the templates that Template Hub made. Their disks cannot be verified, but they
- * bring back a name and tags that Template Hub gave out, so it takes those away.
+ * Recognizes the restored backups of templates that Template Hub created. The disks of such a backup cannot be
+ * verified, yet the restore brings back the name and tags that Template Hub had assigned, and users would clone it by
+ * those. Template Hub therefore removes that name and those tags.
  */
 import type { Database } from '../../store/database.ts';
 import type { LineageProof, TemplateDetails } from '../observation.ts';
@@ -17,7 +18,7 @@ export const restoredProof: LineageProof = {
 export interface OwnTemplates {
   /** See `readBuiltIds`. */
   readonly built: ReadonlySet<string>;
-  /** The `fingerprintMachine` values of its builds, replicas and link copies, including deleted ones. */
+  /** The `fingerprintMachine` values of Template Hub's builds, replicas and link copies, including deleted ones. */
   readonly machines: ReadonlySet<string | undefined>;
 }
 
@@ -32,7 +33,7 @@ export async function readOwnMachines(
     select: { machineId: true, sourceGeneration: true, buildId: true, integrityCode: true },
   });
   const own = rows.filter(
-    // A restore in place overwrites the lineage in the row.
+    // A row that is already marked RESTORED counts too, because a restore under the same VMID has cleared its lineage.
     (row) =>
       row.sourceGeneration !== null || built.has(row.buildId ?? '') || row.integrityCode === 'RESTORED',
   );
@@ -44,7 +45,10 @@ export function isAccepted({ generation }: Claim, row: Evidence['row']): boolean
   return row?.generation === generation && row.integrity !== 'UNVERIFIED';
 }
 
-/** Returns whether a template without proven lineage is a restored backup, under any VMID, of one that Template Hub made. */
+/**
+ * Returns whether a template without proven lineage is a restored backup, under any VMID, of a template that Template
+ * Hub made.
+ */
 export function isRestored(
   {
     machineId,

@@ -1,4 +1,7 @@
-/** Decides which lineage claims are proven. A guest's owner can write any name and any notes. */
+/**
+ * Decides which lineage claims are proven. A claim is what a guest's notes or name say about its origin. Claims need
+ * proof, because a guest's owner can write any name and any notes.
+ */
 import { createHash } from 'node:crypto';
 import { getTemplateRole, roleColumns } from '../../domain/template-role.ts';
 import { formatOriginalToken } from '../lineage/adoption.ts';
@@ -96,12 +99,15 @@ export function isMarkerProven(claim: Claim, evidence: Evidence): boolean {
   if ((marker.guest ?? identity) !== identity) return false;
   if (evidence.key && marker.guest !== undefined) return true;
   if ((step?.identity ?? identity) !== identity) return false;
-  // The clone request is signed before the guest has an identity, so that signature does not prove a template.
+  // The marker in a clone request is signed before the new guest exists, so that signature does not cover the guest's
+  // identity (`marker.guest`). It is enough for a regular guest, but not for a template.
   if (evidence.key && !template) return true;
   if (evidence.pin === hashClaim(claim)) return true;
 
   if (step?.sourceVmid !== marker.source) return false;
-  // The token of a finished step is public, because every clone of the guest inherits it.
+  // Anyone can learn the token of a finished step, because every clone of its guest inherits the marker. The token is
+  // therefore enough only while the step is unfinished, or if the step recorded the guest's identity, which was
+  // compared above.
   const isTokenEnough = !step.isDone || step.identity !== undefined;
   if (step.vmid === null) return !template && isTokenEnough;
   return step.vmid === vmid && (isTokenEnough || !template || !copyKinds.has(marker.kind));

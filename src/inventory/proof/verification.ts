@@ -55,7 +55,10 @@ export async function proveObservation(
   return applyEvidence({ ...observation, originals }, { loaded, pins, own, origins });
 }
 
-/** Lists the new templates that have inherited a marker, and that nothing shows to be a backup of another template. */
+/**
+ * Lists the new templates that have inherited a marker and show no sign of being a restored backup. Their task history
+ * decides whether they are clones (see `findOrigin`).
+ */
 function listPossibleClones(
   { templates }: ClusterObservation,
   { loaded, own }: Pick<ClusterEvidence, 'loaded' | 'own'>,
@@ -150,7 +153,8 @@ function applyEvidence(
   );
   const hasProvenOrigin = ({ vmid, details }: ObservedTemplate) => {
     const found = evidence.get(vmid);
-    // The row's build ID lets a built template that was just modified still be renamed, to give up its alias.
+    // Include the row's build ID. A built template that was just modified has a new generation, but must still count as
+    // built by Template Hub, so that it can be renamed and lose its alias.
     const ids = [details?.generation, ...(details?.equivalentGenerations ?? []), found?.row?.buildId];
     return (
       restored.has(vmid) ||
@@ -161,7 +165,8 @@ function applyEvidence(
   const named = scanned.templates.map((template) =>
     template.details?.assignedName && !hasProvenOrigin(template) ? ignoreNameNote(template) : template,
   );
-  // A name is also a claim, so the claims are listed again with the names that count.
+  // A name can be a claim too (`<name>-replica-<node>`), so list the claims again now that unproven name notes are
+  // discarded.
   const observation = { ...scanned, templates: named };
   const cases = new Map(
     listClaims(observation).map((claim) => [claim.vmid, { steps: [], ...evidence.get(claim.vmid), claim }]),
@@ -241,7 +246,8 @@ async function loadEvidence(
     return row && isCopy(row) ? row.generation !== generation : marker !== undefined;
   });
   const steps = await readSteps(prisma, clusterId, unrecorded);
-  // A step that finished after the first read would otherwise look like the step of a removed template.
+  // Read the rows again. If a step finished between the two queries above, it would be DONE without a template row,
+  // which looks as if its template had been removed.
   const rows = steps.length === 0 ? known : await readRows(prisma, clusterId, claims);
   const signer = createMarkerSigner(vault);
   return claims.map((claim) => ({

@@ -43,7 +43,8 @@ export function toTemplateColumns(
     imported: false,
     missingSince: null,
     discoveredAt: isNewlyDiscovered(template, row) ? new Date(context.observation.at) : undefined,
-    // A migration recreates the volumes, and a new generation has other ones.
+    // Clear the disks' creation time if the template has moved or has a new generation, because it then has different
+    // volumes.
     diskCreatedAt:
       row?.node === node && (!details || row.generation === details.generation) ? undefined : null,
     ...toLineageColumns(lineage, row, context),
@@ -120,7 +121,8 @@ function toStorageColumns(
   const isShared = areShared(names, (name) =>
     storages.find((storage) => storage.node === node && storage.name === name),
   );
-  // While a storage is not visible, the stored answer stands unless it was about other storages.
+  // If a storage is not visible, `isShared` is undefined. The stored value is then kept (undefined), unless the
+  // template has moved to other storages, in which case it is cleared (null).
   const hasChanged = row !== undefined && readCloneStorages(row).join() !== names.join();
   return {
     storageNames: listStorageNames(disks).join(','),

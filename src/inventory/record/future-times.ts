@@ -4,10 +4,12 @@ import type { TemplateRow } from '../template-rows.ts';
 type Times = Partial<Record<'lastVerifiedAt' | 'reopenedAt' | 'passwordChangedAt', Date>>;
 
 /**
- * Moves the times that a clock that was ahead left in a row back to the start of a scan. Otherwise, the row would be
- * newer than every scan, and every new copy of it would be outdated.
+ * Corrects the timestamps in a row that lie in the future because the server's clock was once ahead. They are moved
+ * back to the start of the scan (`at`). Otherwise, the row would count as newer than every scan, and every new copy of
+ * the template would count as outdated.
  *
- * @param rows - All rows of the cluster. A copy that predates a change of its original still does so afterwards.
+ * @param rows - All rows of the cluster. The time of a change is never moved to before a copy that predates the change,
+ *   so that such a copy stays outdated.
  * @returns The columns to update.
  */
 export function rewindFutureTimes(

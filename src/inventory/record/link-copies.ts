@@ -45,7 +45,8 @@ export function toComparedSettings(
   const { role, origin, sourceVmid = 0 } = context.lineages.get(vmid) ?? {};
   if (!details) return null;
   if (origin ?? (role === 'replica' && context.lineages.get(sourceVmid)?.origin)) {
-    // No change of the original repairs such a copy.
+    // Store nothing for an unverified or damaged copy. Otherwise, a later comparison with the original's settings could
+    // mark it as VERIFIED.
     const isBroken = Boolean(proof?.problem) || hasDamagedDisk({ ...template, details }, context);
     return isBroken ? null : JSON.stringify(toComparedCopy(details));
   }
@@ -101,9 +102,10 @@ function compareWithOriginal(row: TemplateRow, linkCopy: TemplateRow, original: 
   const expected = expectPassword(original.expected, original.passwordChangedAt, linkCopy);
   const compared = compareRow(linkCopy, expected);
   if (row === linkCopy) return compared;
-  // A replica of an earlier build does not follow these settings, so no update would ever clear a mark.
+  // Skip a replica of an earlier build. It never receives the current settings, so it would stay DRIFTED forever.
   if (row.state !== 'PRESENT') return {};
-  // Replicas follow their link copy while it is served, which includes its accepted edits.
+  // While the link copy is VERIFIED, its replicas are compared with it, including any edits that were accepted on it.
+  // Otherwise, they are compared with the original.
   if (compared.integrity !== 'VERIFIED' || linkCopy.comparedSettings === null)
     return compareRow(row, expected);
   const served = parseComparedSettings(linkCopy.comparedSettings);
@@ -137,7 +139,7 @@ export async function recordLinkCopies(
   await store.transaction(async ({ template, templateChange }) => {
     for (const { row, columns: data } of changes) {
       const { id, vmid, proxmoxName: name, node, state, integrity, comparedSettings, editDecision } = row;
-      // A scan or step that has changed the row since it was read knows better.
+      // Skip the row if a scan or step has changed it since it was read, because that change is based on newer data.
       const where = { id, state, integrity, comparedSettings, editDecision };
       const { count } = await template.updateMany({ where, data });
       if (count === 0) continue;

@@ -94,7 +94,7 @@ async function recordResources(
   await recordStorages(database, observation);
   if (unchangedIds) {
     const at = new Date(observation.at);
-    // A step may have verified a row since the comparison.
+    // A step may have set a later `lastVerifiedAt` since the scan found the rows unchanged. Do not move that time back.
     await markVerified(database, unchangedIds, at, sql`COALESCE(last_verified_at <= ${at}, TRUE)`);
     return { ...emptyResult, verifiedIds: unchangedIds };
   }
@@ -117,7 +117,7 @@ async function recordResources(
   const created = await writeRows(database, diff, new Date(observation.at));
   await unassignVersions(database, diff);
   if (created.size + diff.updates.length > 0) await recordRevocations(database, observation.clusterId, now);
-  // A planned removal concerns one guest, not the next one that gets its VMID.
+  // Drop the pending removals of rebuilt templates. Each was planned for the previous guest with that VMID.
   const replaced = diff.changes.flatMap(({ kind, vmid }) => (kind === 'REBUILT' ? vmid : []));
   for (const vmids of chunk(replaced))
     await database.pendingRemoval.deleteMany({
@@ -148,7 +148,10 @@ async function readRemovedVmids(
   return changes.map(({ vmid }) => vmid);
 }
 
-/** Reads what a cluster's template rows depend on in other tables. A scan stops early only if this is unchanged. */
+/**
+ * Reads the data from other tables that affects how a cluster's templates are recorded. A scan may skip recording them
+ * (see `early-stop.ts`) only if this data is unchanged.
+ */
 export async function readRecordInputs(database: Database, clusterId: string) {
   const orderBy = { id: 'asc' } as const;
   return {

@@ -209,7 +209,8 @@ function computeState({
   const source = templatesByVmid.get(sourceVmid);
   const generation = source?.isRead === true ? source.details?.generation : undefined;
   if (generation === undefined) {
-    // A rebuild under another VMID may be on a node that is off.
+    // The source could not be read, for example because its node is off. It may be a rebuild under another VMID, so
+    // compare with its recorded generation.
     const recorded = source && existingRows.get(sourceVmid)?.generation;
     if (recorded && sourceGeneration !== undefined && recorded !== sourceGeneration) return 'OUTDATED';
     return row?.state === 'OUTDATED' || row?.state === 'ORPHANED' ? row.state : 'PRESENT';

@@ -9,7 +9,7 @@ export type ListedGuest = Pick<
   'kind' | 'vmid' | 'node' | 'name' | 'template' | 'tags' | 'lock' | 'cores' | 'memory' | 'diskSize'
 >;
 
-/** What a scan has seen, as far as `detectChange` compares it. */
+/** The parts of a scan's result that `detectChange` compares with the cluster's current state. */
 export interface ScanSummary {
   /** The length of the resource list, which determines the cost of a poll. */
   readonly rows: number;
@@ -28,12 +28,18 @@ export interface TemplateCache {
   guests: GuestCache;
   /** Start of the last scan that read the configurations that were due, in epoch milliseconds. */
   scannedAt?: number;
-  /** Undefined if no scan has reached the cluster, the last one has not, or it is known to be out of date. */
+  /**
+   * The summary of the last scan. Undefined before the first scan, if the last scan could not reach the cluster, or if
+   * a change has been detected since.
+   */
   lastScan?: ScanSummary;
-  /** The number of scans in progress. The timer and the watch start no further one. */
+  /** The number of scans in progress. While it is above 0, neither the timer nor change detection starts a scan. */
   activeScans: number;
   listings: VolumeListings;
-  /** The findings in the database that contradicted the cached volume checks before the last scan. */
+  /**
+   * Keys (see `toFindingKey`) of the template rows that contradicted the cached volume checks before the last scan.
+   * They are remembered so that the same contradiction triggers only one new check.
+   */
   disputed: ReadonlySet<string>;
   /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
   free: Set<number>;
@@ -41,7 +47,10 @@ export interface TemplateCache {
   taken: Set<number>;
   /** The Proxmox version of each online node, and when it was fetched (in epoch milliseconds). */
   versions: Map<string, { version: string; readAt: number }>;
-  /** The feature check's answer for each storage plugin, and the configuration digest of the template asked. */
+  /**
+   * For each storage of an unknown type: whether it supports linked clones, and the configuration digest of the
+   * template with which that was checked (see `checkStoragePlugins`).
+   */
   plugins: Map<string, { digest: string; canLink: boolean }>;
 }
 

@@ -68,8 +68,9 @@ async function readGuestCached(row: GuestResource, options: GuestReadOptions): P
 }
 
 /**
- * Returns whether the guest list shows no change. A template flag that is missing or differs from the cached value
- * counts as one. That flag lags by about 10 s.
+ * Returns whether a guest's entry in the resource list still matches the cached configuration. A template flag that is
+ * missing, or differs from the cached one, counts as a mismatch. The list updates that flag only about every 10 s
+ * (`pvestatd` in pve-manager).
  */
 function matchesRow(cached: CachedGuest, row: ListedGuest): boolean {
   return row.template === (cached.details !== undefined) && cached.fingerprint === fingerprintRow(row);
@@ -93,7 +94,8 @@ export async function readGuest(
   const readAt = client.clock.now();
   const read = {
     fingerprint,
-    // A copy is renamed just after its conversion, and the lagging guest list would keep the old name cached.
+    // Strip the `incomplete-` prefix. A copy is renamed just after its conversion, but the resource list shows that
+    // late, so a temporary name that was read in between would stay in the cache.
     name: toRegularName(readRegularName(row.vmid, config) ?? `VM ${row.vmid}`, row.vmid),
     tags: config.tags,
     builtAt: readBuildTime(config.options),

@@ -7,8 +7,9 @@ import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
 
 /**
- * Sets `canLink` on the storages of unknown types. Proxmox answers only for a guest, so the check uses a template
- * on the storage. It is repeated when that template changes or the request failed.
+ * Sets `canLink` on the storages of unknown types, such as third-party plugins. Proxmox reports support for linked
+ * clones only for a guest, not for a storage (`vm_feature` in qemu-server), so the check uses a template on the
+ * storage. The check is repeated if that template changes or the request failed.
  */
 export async function checkStoragePlugins(
   observation: ClusterObservation,
@@ -19,7 +20,8 @@ export async function checkStoragePlugins(
   );
   for (const name of new Set(plugins.map((storage) => storage.name))) {
     const candidates = observation.templates.filter((template) => isDecidedBy(name, template));
-    // A disk that was moved after the conversion is no base volume, and fails the check on any storage.
+    // Prefer a template whose disks are all base volumes. A disk that was moved after the conversion is not a base
+    // volume, and would fail the check on any storage.
     const template = candidates.find(({ details }) => details?.linkedClones) ?? candidates[0];
     if (!template?.details || cache.plugins.get(name)?.digest === template.details.digest) continue;
     const canLink = await ignoreProxmoxError(hasCloneFeature(client, template, { signal }));

@@ -58,7 +58,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
   const status = await requestStatus(client, signal);
   const failure = findConnectionFailure(status);
   const giveUp = (reason?: Reason) => {
-    // The cluster may return with other disks.
+    // Disks may change while the cluster is unreachable, so list the volumes again once it is back.
     cache.listings.expire();
     cache.lastScan = undefined;
     return describeUnreachable(clusterId, at, reason);
@@ -90,7 +90,8 @@ function expireChanged({ known, cache }: ObserveOptions): void {
       configDigest !== undefined && configDigest !== guests.get(vmid)?.details?.digest,
   );
   guests.expire(changed.map(({ vmid }) => vmid));
-  // Integrity depends on more than volumes, so a disagreement can last. Each finding is checked only once.
+  // Check the volumes again if a row contradicts the cached check. A row's integrity depends on more than its volumes,
+  // so the contradiction can persist. Each one therefore triggers only one new check.
   const disputed = known.filter((row) => isDisputed(row, guests.get(row.vmid)?.details));
   guests.expire(disputed.filter((row) => !cache.disputed.has(toFindingKey(row))).map(({ vmid }) => vmid));
   cache.disputed = new Set(disputed.map(toFindingKey));
@@ -117,7 +118,8 @@ async function observeGuests(
   const known = new Set(options.known.map(({ vmid }) => vmid));
   pruneCache(cache, guests);
   const isExpected = ({ vmid, template }: GuestResource) => template !== false || known.has(vmid);
-  // The list's name and template flag lag by about 10 s, so a copy that looks incomplete may be finished.
+  // The list's name and template flag lag by about 10 s (`pvestatd` in pve-manager), so a copy that looks incomplete
+  // may be finished.
   const candidates = guests.filter((row) => isExpected(row) || isIncompleteName(row.name));
   // A configuration that was cached before the conversion would hide a new template.
   for (const { vmid, template } of candidates) if (template === false) cache.guests.delete(vmid);
@@ -125,7 +127,7 @@ async function observeGuests(
   const nodes = await readNodeVersions(observeNodes(resources, lists.status), { client, cache, signal });
   const online = new Set(nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
   const gap = { from: cache.scannedAt, to: at, periodMs: maxAgeMs };
-  // These guests miss their turns, so they are read when their node returns.
+  // Guests on offline nodes miss their periodic rereads. Expire them, so that they are read when their node returns.
   cache.guests.expire(guests.filter(({ node }) => !online.has(node)).map(({ vmid }) => vmid));
   const storages = resources.storages.filter(({ node, available }) => available && online.has(node));
   expireVolumeChecks(cache, { guests: candidates, storages, gap });
@@ -134,7 +136,8 @@ async function observeGuests(
     candidates.filter(({ node }) => online.has(node)),
     readOptions,
   );
-  // A copy that really is incomplete may be moving to another node, so a failed read of it means nothing.
+  // Keep a guest that was read only because of its temporary name only if it turned out to be a template. An incomplete
+  // copy may be migrating, so a failure to read it is not a failure of the scan.
   const read = results.filter((result) => isExpected(result.row) || result.read?.details);
   const readVmids = new Set(read.map(({ row }) => row.vmid));
   const markerSources = new Set(listMarkerSources(read));

@@ -1,11 +1,14 @@
 /**
- * When a scan repeats a request although nothing shows a change. Proxmox has no signal for an edited configuration or a
- * deleted volume. All times are in epoch milliseconds.
+ * Decides when a scan reads a configuration or lists a storage again, although the resource list shows no change. This
+ * is needed because the list does not reveal most edits or a deleted volume. All times are in epoch milliseconds.
  */
 import type { StorageVolume } from '../../proxmox/endpoints/storages.ts';
 
 const rereadPeriodMs = 10 * 60_000;
-/** On file storage, a listing starts `qemu-img` for every disk of every guest. */
+/**
+ * The time between two listings of a storage's volumes. It is long because, on file storage, a listing runs `qemu-img`
+ * for every disk of every guest (`list_images` in pve-storage's `Plugin.pm`).
+ */
 const listingPeriodMs = 3_600_000;
 
 /** The multiples of this number, modulo 1, are evenly spread, also for VMIDs in steps of 10 or 100. */
@@ -20,17 +23,27 @@ export interface ScanGap {
   periodMs?: number;
 }
 
-/** Returns whether a guest's configuration is due. Each VMID has its own moment in the period, to spread the reads. */
+/**
+ * Returns whether a guest's configuration must be read again. Each VMID has its own fixed offset within the period,
+ * which spreads the reads over time. A read is due if that offset was passed between the two scans.
+ */
 export function isRereadDue(vmid: number, gap: ScanGap): boolean {
   return includesMoment(gap, (vmid * goldenRatio) % 1);
 }
 
-/** Returns whether failed listings are due. They share a moment, so that a hanging storage does not delay every scan. */
+/**
+ * Returns whether failed volume listings must be retried. All of them are retried together, once per period, so that a
+ * hanging storage delays one scan per period instead of every scan.
+ */
 export function isRetryDue(gap: ScanGap): boolean {
   return includesMoment(gap, 0);
 }
 
-/** @param phase - The position of the moment in each period, from 0 to 1. */
+/**
+ * Returns whether a moment that recurs once per period falls between two scans.
+ *
+ * @param phase - The position of the moment in each period, from 0 to 1.
+ */
 function includesMoment({ from, to, periodMs = rereadPeriodMs }: ScanGap, phase: number): boolean {
   if (from === undefined || Math.abs(to - from) >= periodMs) return true;
   return Math.floor(from / periodMs - phase) !== Math.floor(to / periodMs - phase);
@@ -38,11 +51,14 @@ function includesMoment({ from, to, periodMs = rereadPeriodMs }: ScanGap, phase:
 
 /** Tracks when the volumes of a cluster's storages must be listed again. */
 export class VolumeListings {
-  /** When each storage that the last scan could reach was last due. */
+  /** When a listing of each storage was last due. Contains only the storages that the last scan could reach. */
   #listedAt = new Map<string, number>();
   readonly #forPlans = new Map<string, { at: number; volumes: StorageVolume[] }>();
 
-  /** Returns those of the reachable storages that are new, have returned or were last due an hour ago. */
+  /**
+   * Returns the reachable storages that must be listed now, and records them as listed. A storage is due if it is new,
+   * was unreachable in the last scan, or was last due at least an hour ago.
+   */
   takeDue(reachable: readonly string[], now: number): Set<string> {
     const kept = reachable.flatMap((key) => {
       const at = this.#listedAt.get(key);
@@ -55,7 +71,10 @@ export class VolumeListings {
     return due;
   }
 
-  /** Returns whether a scan that starts now would rely on a listing from another time. The clock may have gone back. */
+  /**
+   * Returns whether a scan that starts at `now` would reuse a cached listing. Listings dated after `now` count too,
+   * because the clock may have been set back.
+   */
   hasReusable(now: number): boolean {
     return [...this.#listedAt.values()].some((at) => at !== now && isRecent(at, now));
   }
@@ -66,7 +85,10 @@ export class VolumeListings {
     this.#forPlans.clear();
   }
 
-  /** Keeps a listing that a plan needs for up to an hour, because a blocked copy is planned after every scan. */
+  /**
+   * Returns a volume listing for a planner, and caches it for up to an hour. A blocked copy is planned again after
+   * every scan, and would otherwise cause a new listing each time.
+   */
   async reuse(key: string, now: number, list: () => Promise<StorageVolume[]>): Promise<StorageVolume[]> {
     for (const [other, { at }] of this.#forPlans) if (!isRecent(at, now)) this.#forPlans.delete(other);
     const entry = this.#forPlans.get(key) ?? { at: now, volumes: await list() };

@@ -5,8 +5,9 @@ import type { TemplateDetails } from '../observation.ts';
 import { isUnsignedBuild } from '../proof/provenance.ts';
 
 /**
- * Returns whether a template that is still named as incomplete lacks a base volume or a build's signature. A build
- * is signed last, and would until then pass for someone's original.
+ * Returns whether a template that is still named as incomplete is really unfinished: a disk is not yet a base volume,
+ * or it is a built image without its signed provenance record. A build adds that record last. Until then, the template
+ * would be mistaken for a user's original.
  */
 export function isUnfinished(
   { vmid, name = '' }: { vmid: number; name?: string },

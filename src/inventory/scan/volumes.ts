@@ -144,7 +144,8 @@ async function findMissingDisks(
   check: VolumeCheck,
 ): Promise<string[] | undefined> {
   const copied = disks.filter(isCopiedDisk);
-  // Otherwise, every scan would list the template's other storages for as long as one is away.
+  // Postpone the whole check until all of the template's storages are available. An incomplete result cannot be cached,
+  // so every scan would otherwise list the available storages again.
   if (!copied.every((disk) => findListableStorage(template, disk, check))) return undefined;
   const missing: string[] = [];
   for (const disk of copied) {
@@ -202,7 +203,8 @@ export async function hasLostDisk(
     const { storage, volume } = disk;
     if (!storage || !volume || !(await ignoreProxmoxError(isConfirmedAbsent({ node }, disk, options))))
       continue;
-    // A storage does not list the disks of a type that it no longer allows.
+    // Ask for the volume itself, because a listing omits the disks whose content type the storage no longer allows
+    // (`volume_list` in pve-storage).
     const exists = await ignoreProxmoxError(hasVolume(client, { node, storage, volume }, { signal }));
     if (exists === false) return true;
   }

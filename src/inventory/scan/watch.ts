@@ -9,7 +9,8 @@ import type { ClusterObservation } from '../observation.ts';
 import { fingerprintRow, type ScanSummary, type TemplateCache } from './cache.ts';
 
 /**
- * Ignores usage figures, guests that are not templates, and the guests that Template Hub is still working on.
+ * Hashes the parts of the resource list whose change requires a scan. Ignores usage figures, guests that are not
+ * templates, and the guests that Template Hub is still working on.
  *
  * @param gone - The VMIDs of lost originals. Any guest that takes one of them counts, because it may be their rebuild.
  */
@@ -69,7 +70,7 @@ export async function detectChange(
     last.vmids.some((vmid) => !listed.has(vmid));
   const original = last.originals[turn % last.originals.length];
   if (original === undefined) return isListChanged;
-  // A template that is gone shows in the list, and scans report one that cannot be read.
+  // A failed read can be ignored: a deleted template is detected through the list, and scans report unreadable ones.
   const config = await ignoreProxmoxError(getGuestConfig(client, original, { signal }));
   if (config === undefined || config.digest === original.digest) return isListChanged;
   cache.guests.expire([original.vmid]);
