@@ -1,10 +1,14 @@
 /**
- * Defines what moves a run's `advancedAt`, from which a stall is measured: a step finishes or reaches its next
- * phase, or a task reports something new (`Journal.writeProgress`). Time in the queue does not count.
+ * Defines when a run's `advancedAt` is updated. That column holds the time of the run's last progress, and is used to
+ * detect stalled runs. A run makes progress when a step finishes or enters its next phase, or when a task reports
+ * something new (`Journal.writeProgress`). Time that the run spends in the queue does not count toward a stall.
  */
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
 
-/** Returns whether a step has made progress by entering its phase. Repeating failed work is no progress. */
+/**
+ * Returns whether a step has made progress by entering its current phase. A step that still has an error code is
+ * repeating failed work, which does not count. `QUIET_HOURS` is exempt, because it marks a wait rather than a failure.
+ */
 export function isAdvance(step: Pick<StepRow, 'phase' | 'errorCode'>): boolean {
   if (isFinal(step)) return true;
   if (step.phase === 'PLANNED' || step.phase === 'ROLLING_BACK') return false;

@@ -1,6 +1,7 @@
 /**
- * Keeps a phase from repeating anything unnoticed. An attempt lasts until the step fails or changes its phase. Within
- * it, each write is sent at most once, and each wait is stored on the step.
+ * Keeps a phase handler from looping unnoticed. An attempt lasts until the step fails or changes its phase. Within one
+ * attempt, each write request to Proxmox is sent at most once: repeating it fails the attempt, so that backoff and the
+ * limit on attempts apply. The reason for each wait is stored on the step, so that users can see it.
  */
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { encodeForm, type Call } from '../proxmox/http/call.ts';
@@ -10,10 +11,13 @@ import { guardClient } from './lease.ts';
 import type { StepRow } from './rows.ts';
 import { StepFailure } from './step-failure.ts';
 
-/** The code of the failure that replaces a repeated write. */
+/** The code of the failure that is thrown instead of sending the same write request a second time. */
 export const repeatedWriteCode = 'REQUEST_REPEATED';
 
-/** Identifies a write. The digest only guards against concurrent edits, so it does not make a write a new one. */
+/**
+ * Builds the key by which a repeated write request is recognized. The `digest` parameter is omitted, because it only
+ * guards against concurrent edits: the same change with a newer digest is still a repetition.
+ */
 function identifyWrite(clusterId: string, { method, path, parameters }: Call<unknown>): string {
   return `${clusterId} ${method} ${path}?${encodeForm({ ...parameters, digest: undefined })}`;
 }
@@ -22,7 +26,10 @@ function identifyWrite(clusterId: string, { method, path, parameters }: Call<unk
 export class Attempt {
   readonly #writes = new Set<string>();
   readonly #step: Pick<StepRow, 'id'>;
-  /** The value of the step's `waitingFor` column, which every other update of the step clears. */
+  /**
+   * Mirrors the step's `waitingFor` column, so that an unchanged reason is not written again. Any other update of the
+   * step clears the column, and therefore this field too.
+   */
   #waitingFor: string | null;
 
   constructor(step: Pick<StepRow, 'id' | 'waitingFor'>) {

@@ -1,4 +1,4 @@
-/** How the engine treats an exception that no handler has turned into a failure. */
+/** Classifies and describes the exceptions that a handler has not converted to a `StepFailure`. */
 import { z } from 'zod';
 import type { Reason } from '../domain/reason.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
@@ -7,8 +7,8 @@ import { isDatabaseUnavailable, readDriverMessage } from '../store/errors.ts';
 import { LeaseLostError } from './lease.ts';
 
 /**
- * Returns whether an error only means that this server cannot work at the moment. The work is then resumed from
- * its stored state. Every other exception uses an attempt.
+ * Returns whether an error only means that this server cannot work at the moment. The work is then resumed from its
+ * stored state. Every other exception counts as a failed attempt.
  */
 export function isInterruption(error: unknown, signal: AbortSignal): boolean {
   return signal.aborted || error instanceof LeaseLostError || isDatabaseUnavailable(error);

@@ -16,9 +16,9 @@ export interface JobHandlers {
 }
 
 /**
- * Advances a step and returns its updated row. After a crash, the engine calls the handler of the stored
- * phase again. A handler must therefore check the state in Proxmox before it acts, and record its intent
- * before each request. Sending a write again uses an attempt (see `Attempt`).
+ * Advances a step and returns its updated row. After a crash, the engine calls the handler of the stored phase again. A
+ * handler must therefore check the state in Proxmox before it acts, and record its intent before each request. If a
+ * handler repeats a write request, the request is not sent and the attempt fails (see `Attempt`).
  *
  * @throws {StepFailure} Its `action` determines whether the engine retries, rolls back or fails the step.
  */
@@ -53,9 +53,15 @@ export interface StepHandler {
   ): number;
   /** Returns whether the step is just waiting for a long Proxmox task, so that other runs can proceed. */
   isDetached?(step: StepRow): boolean;
-  /** Names what a step leaves besides its own guest if its rollback does not finish, in whole sentences. */
+  /**
+   * Describes what else may remain, besides the step's own guest, if its rollback does not finish: for example, a
+   * build's test clone and downloaded files. Returns whole sentences, which are appended to the step's error message.
+   */
   describeRemains?(database: Database, step: StepRow): Promise<string>;
-  /** Resets the handler's state before a failed step returns to PLANNED. The step fails if `rounds` exceeds the limit. */
+  /**
+   * Resets the handler's state before a failed step returns to PLANNED. The step fails instead if the returned `rounds`
+   * exceeds `StepSettings.rounds`.
+   */
   restart?(step: StepRow, failure: StepFailure): { rounds: number; change: StepChange };
 }
 
@@ -90,11 +96,17 @@ export interface RunHandler {
   retry?(run: RunRow, trigger: ManualTrigger): Promise<RunRow>;
   /** Throws if the run's steps must not move to a new run. Returns the new run's idempotency key, if any. */
   checkRetry?(database: Database, run: RunRow): Promise<string | undefined>;
-  /** Describes the required work that a run without failures could not plan. The run is then BLOCKED, with this error. */
+  /**
+   * Called for a run that would otherwise succeed. Returns the reason why some required work could not be planned, if
+   * any. The run then ends as BLOCKED, with that reason as its error.
+   */
   findBlocked?(run: RunRow): Promise<PlanFailure | undefined>;
   /** Called inside the transaction that marks the run as finished. Must be idempotent. */
   onFinished?(database: Database, run: RunRow): Promise<void>;
-  /** Returns whether a failed run will be repeated and needs no event yet. Called in the same transaction. */
+  /**
+   * Returns whether a failed run will be repeated, so that its failure needs no webhook event yet. Called in the
+   * transaction that marks the run as finished.
+   */
   isTolerated?(database: Database, run: RunRow): Promise<boolean>;
 }
 
@@ -148,7 +160,7 @@ export interface StepResources extends Pick<ClusterScheduler, 'readReservePercen
   signal: AbortSignal;
 }
 
-/** The dependencies of a phase handler. Its client is already guarded. */
+/** The dependencies of a phase handler. `client` is already wrapped as described for `guardClient`. */
 export interface StepContext extends StepResources {
   /**
    * Wraps the client of another cluster. A write then fails if the lease may have expired, or with

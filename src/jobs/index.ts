@@ -1,8 +1,8 @@
 /**
  * The durable job engine. A run is a queued unit of work on one cluster and consists of steps. A step advances through
- * phases that are stored in the database, so any server can resume it after a crash. This module owns leases, scheduling,
- * retries, cancellation and progress. It implements no step or run kinds: each kind implements an interface from `handlers.ts`
- * and is registered in `app/job-services.ts`.
+ * phases that are stored in the database, so any server can resume it after a crash. This module owns leases,
+ * scheduling, retries, cancellation and progress. It implements no step or run kinds: each kind implements an interface
+ * from `handlers.ts` and is registered in `app/job-services.ts`.
  */
 
 export { repeatedWriteCode } from './attempt.ts';

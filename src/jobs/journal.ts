@@ -151,7 +151,7 @@ export function createProgressTracker({ journal, clock, logger }: ProgressTracke
       await journal.writeProgress(entries);
     } catch (error) {
       if (error instanceof LeaseLostError) lost = error;
-      // The next update supersedes the lost one.
+      // Other errors are only logged, because the next progress update replaces the one that was not saved.
       else logger.warn({ err: error }, 'Failed to save step progress');
     } finally {
       writing = undefined;

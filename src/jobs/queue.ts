@@ -52,7 +52,10 @@ export async function findNextRun(
   return runnable.find(({ kind }) => runPriorities[kind] === 'URGENT') ?? runnable[0];
 }
 
-/** A build lets other runs pass while its guest boots, but the next run of its family needs its result. */
+/**
+ * Returns whether a run must wait for an earlier, unfinished run of the same template family. A build lets other runs
+ * go first while its guest boots, but the next run of its own family needs the build's result.
+ */
 function followsBuild(
   { id, family, startedAt, cancelRequestedAt }: RunRow,
   unfinished: readonly RunRow[],
@@ -103,7 +106,10 @@ export function isRunnable(
   return !isDeferred && (!isYielding || runPriorities[kind] !== 'BACKGROUND' || hasActiveSteps);
 }
 
-/** Upper bounds for how long a step waits before a retry, and for the end of quiet hours. */
+/**
+ * The longest plausible waits for a retry and for the end of quiet hours (`maxQuietMs`). A stored time that is further
+ * in the future is ignored, because it must come from an incorrect clock.
+ */
 export const maxBackoffMs = 30 * 60_000;
 const maxQuietMs = 8 * 24 * 60 * 60_000;
 
@@ -117,13 +123,17 @@ export function isDue(
 
 /** How long a rollback's task may be silent before other work stops waiting for it. */
 const rollbackPatienceMs = 60_000;
-/** The task of a resumed rollback may have ended long ago. The step gets this long to find out. */
+/**
+ * How long a resumed rollback may poll its task before the task counts as silent. The task may have ended long ago, and
+ * the step needs a moment to find that out.
+ */
 const resumptionMs = 10_000;
 
 /**
- * Returns whether a step is a rollback that cannot advance, because it waits for a lock, a retry or a silent task.
- * That wait may never end, so such a step holds neither a concurrency slot nor its cluster. Any other rollback goes
- * first, because it frees space.
+ * Returns whether a step is a rollback that cannot advance, because it waits for a lock, for a retry, or for a task
+ * that reports no progress. Such a wait may never end, so the step does not count toward the concurrency limits, and
+ * other runs on the cluster may go first. A rollback that can advance does count, and other work waits for it, because
+ * it frees storage space.
  *
  * @param resumedAt - When this server began to execute the step's run, in epoch milliseconds.
  */

@@ -40,7 +40,10 @@ export async function executeRun(context: RunContext, run: RunRow): Promise<RunR
   }
 }
 
-/** An exception outside the steps uses one of the run's attempts. After the last attempt, the run fails. */
+/**
+ * Executes the run, and repeats it with a backoff after an exception that no step has handled. After the last attempt,
+ * the run fails.
+ */
 async function executeWithRetries(context: RunContext, run: RunRow, cancelled: AbortSignal): Promise<RunRow> {
   const { clock, logger, random, step: settings } = context.engine;
   for (let attempt = 1; ; attempt += 1) {
@@ -67,8 +70,8 @@ async function executeOnce(context: RunContext, run: RunRow, cancelled: AbortSig
 }
 
 /**
- * Tries to stop the tasks that a run's steps would otherwise let finish, such as a deletion. A hung task may hold the
- * lock of its storage, which every other copy needs.
+ * Tries to stop the Proxmox tasks of a run whose cancellation has stalled. This includes the tasks that a cancellation
+ * normally lets finish, such as a deletion. A hung task may hold the lock of its storage, which every other copy needs.
  */
 async function stopTasks(context: RunContext, run: RunRow): Promise<void> {
   const { engine, cluster, lease, signal } = context;
@@ -81,7 +84,10 @@ async function stopTasks(context: RunContext, run: RunRow): Promise<void> {
   }
 }
 
-/** Fails a run's unfinished steps and finishes it, skipping whatever throws, so that the cluster becomes free. */
+/**
+ * Fails a run's unfinished steps and finishes the run, so that the cluster is free for other runs. Errors are logged
+ * and skipped. If finishing the run throws, it is finished again without the run handler's callbacks.
+ */
 async function abandonRun(context: RunContext, run: RunRow, reason: Reason): Promise<RunRow> {
   const { engine, journal, signal } = context;
   const skip = (error: unknown) => {
@@ -115,7 +121,8 @@ async function planWithRetries(
   if (await hasSteps(context, run)) return undefined;
   for (let attempt = 1; ; attempt += 1) {
     const failure = await planOnce(context, run);
-    // The stored error is visible before the last attempt, and determines the outcome after a restart.
+    // Store the error after every attempt, or clear an earlier one. Users then see it while planning is still being
+    // retried, and `finish` can derive the run's outcome from it even after a restart of the server.
     if (failure !== undefined || attempt > 1 || run.errorCode !== null)
       await context.journal.writeRun(run, {
         errorCode: failure?.code ?? null,
@@ -206,8 +213,8 @@ async function writeEvent(database: Database, run: RunRow & Finished, at: Date):
 export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancelled: boolean): RunOutcome {
   const done = steps.filter(({ phase }) => phase === 'DONE').length;
   if (cancelled) return done > 0 && done === steps.length ? 'SUCCEEDED' : 'CANCELLED';
-  // In a run that was not cancelled, a CANCELLED step had an outdated plan, or has removed a guest that an earlier run
-  // left behind.
+  // In a run that was not cancelled, a CANCELLED step is no failure. Either its plan was outdated, or it only removed a
+  // guest that an earlier run had left behind.
   if (steps.every(({ phase }) => phase === 'DONE' || phase === 'CANCELLED')) return 'SUCCEEDED';
   return done > 0 ? 'PARTIAL' : 'FAILED';
 }
@@ -223,7 +230,7 @@ export function findRunEvent({
   isTolerated,
 }: Finished): HubEventKind | undefined {
   const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
-  // These runs only decline work, for a reason that has already been reported.
+  // A run with one of these codes has only declined to do its work, for a reason that has already been reported.
   const isDeclined = ['PREVIOUSLY_FAILED', 'IMAGE_REVOKED', 'DEFINITION_UNCONFIRMED'].includes(
     errorCode ?? '',
   );

@@ -30,8 +30,8 @@ export interface JobIntervals {
   /** How often a waiting worker, run or caller checks whether it can continue. Default: 5 s. */
   pollMs?: number;
   /**
-   * How often to look for what other processes have written: runs, settings and heartbeats.
-   * Must be well below `leaseMs`, because the same loop renews the heartbeat. Default: `pollMs`.
+   * How often to poll the database for the runs, settings and heartbeats that other processes have written. Must be
+   * well below `leaseMs`, because this server's heartbeat is renewed at the same interval. Default: `pollMs`.
    */
   databasePollMs?: number;
   /** How long a lease or server heartbeat remains valid without renewal. Default: 25 s. */

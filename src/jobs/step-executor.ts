@@ -194,8 +194,12 @@ interface FailingStep<Context = StepContext> {
 }
 
 /**
- * Begins the rollback after a failure. A rollback may hand a nearly finished guest back to a later phase. If the step
- * then fails again, it has used a round and waits. After the last round it fails, and the guest stays for a later run.
+ * Begins the rollback after a failure.
+ *
+ * A rollback may decide to keep a nearly finished guest, and return the step to a later phase instead of deleting the
+ * guest. The step's `verdict` is then still set. If such a step fails again, it could loop forever, so each further
+ * rollback counts as a round and starts after a backoff. After the last round the step fails, and its guest stays for a
+ * later run.
  */
 async function rollBackFailure(
   failing: FailingStep,
@@ -237,8 +241,8 @@ async function failStep(failing: FailingStep, change: ErrorColumns & { vmid?: nu
 }
 
 /**
- * Fails a step that the engine can neither execute nor roll back. Does not read the step's parameters, which may be
- * the cause. The VMID stays in the row, so that a later run removes the guest.
+ * Fails a step that the engine can neither execute nor roll back. Does not read the step's parameters, because invalid
+ * parameters may be why the step cannot run. The VMID stays in the row, so that a later run removes the guest.
  */
 export async function abandonStep(
   { engine, journal }: Pick<RunContext, 'engine' | 'journal'>,
@@ -252,7 +256,11 @@ export async function abandonStep(
   return journal.writeStep(step, { phase: 'FAILED', upid: null, finishedAt, ...reason });
 }
 
-/** Adds what a step that has claimed a VMID leaves without a rollback. The step must fail even if that is unknown. */
+/**
+ * Appends the handler's description of what the step leaves behind (`describeRemains`) to the error message, if the
+ * step has claimed a VMID. An error in that handler is only logged, because the step must be marked as failed in any
+ * case.
+ */
 async function includeRemains<Change extends ErrorColumns>(
   { context, step, handler }: FailingStep<Pick<StepResources, 'store' | 'logger'>>,
   change: Change,
@@ -286,7 +294,10 @@ function includeAdvice<Change extends ErrorColumns>(step: StepRow, change: Chang
   return advice === undefined ? change : { ...change, errorMessage: `${change.errorMessage} ${advice}` };
 }
 
-/** Says which guest a failed rollback leaves, after the error that caused the rollback, if there was one. */
+/**
+ * Builds the error message of a failed rollback: the error that caused the rollback, if there was one, then the guest
+ * that remains, and then the rollback's own error.
+ */
 function includeRollbackCause<Change extends ErrorColumns>(step: StepRow, change: Change): Change {
   const { because } = readRollbackState(step);
   const guest = step.vmid === null ? 'guest' : `guest ${step.vmid}`;

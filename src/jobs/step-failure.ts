@@ -11,7 +11,8 @@ import type { StepRow } from './rows.ts';
  * - `new-vmid`: return to PLANNED and allocate another VMID.
  * - `roll-back`: remove the incomplete guest, then restart.
  * - `give-up`: remove the incomplete guest, then fail.
- * - `replan`: remove the incomplete guest, then end as CANCELLED. The plan was outdated, so this is not a failed attempt.
+ * - `replan`: remove the incomplete guest, then end as CANCELLED. The plan was outdated, so this is not a failed
+ *   attempt.
  * - `leave`: fail and leave the guest for an administrator.
  */
 export type FailureAction = 'retry' | 'restart' | 'new-vmid' | 'roll-back' | 'give-up' | 'replan' | 'leave';
@@ -29,7 +30,10 @@ export class StepFailure extends HubError {
   declare readonly code: StepFailureCode;
   readonly action: FailureAction;
   readonly detail: string | undefined;
-  /** `reason.cause` is a fact about the cluster, whereas `cause` is the underlying error. */
+  /**
+   * The full reason. Note that `reason.cause` is structured data about the problem in the cluster, such as the affected
+   * storage, whereas this error's own `cause` is the underlying exception.
+   */
   readonly reason: FailureReason;
 
   constructor(action: FailureAction, reason: FailureReason, cause?: unknown) {
@@ -107,7 +111,7 @@ function isReadRequest({ method, path }: ProxmoxError): boolean {
  * Converts a request error to a step failure. Retrying is safe because each phase inspects the guest first.
  */
 export function toFailure(error: ProxmoxError): StepFailure {
-  // A failed read is no verdict on the step's work.
+  // A failed read is always retried, because it does not show that the step's work is impossible.
   const mayPass = error.retryable !== 'never' || isTransient(error) || isReadRequest(error);
   const action = mayPass ? 'retry' : 'give-up';
   const { code, message, clusterId, serverMessage } = error;

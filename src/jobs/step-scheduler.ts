@@ -58,7 +58,8 @@ export async function executeSteps(
         context.cluster.deferredRuns.set(run.id, new Date(until));
         return false;
       }
-      // A cancelled run ignores its deferral, so it would be resumed and suspended again in a tight loop.
+      // Do not suspend a cancelled run. The queue ignores the deferral of a cancelled run (see `isRunnable`), so the
+      // run would be resumed and suspended again in a tight loop.
       if (remaining.state === 'DETACHED' && !cancelled.aborted && (await hasWaitingRun(context, run))) {
         const { clock, intervals } = context.engine;
         context.cluster.deferredRuns.set(run.id, new Date(clock.now() + intervals.pollMs));
@@ -77,7 +78,7 @@ export async function executeSteps(
 /** How long a cancelled run waits without progress for its rollbacks and other uninterruptible phases. */
 const cancellationGraceMs = 15 * 60_000;
 
-/** The reason for which a cancelled run gives up its unfinished steps. */
+/** Thrown when a cancelled run has made no progress for `cancellationGraceMs`. Its unfinished steps then fail. */
 export class CancellationStalled extends HubError {}
 
 /** Ensures that cancelling frees the cluster even if a task cannot be stopped. @throws {CancellationStalled} */
@@ -180,7 +181,8 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
   const backingOff = steps.filter(
     (step) => !isFinal(step) && step.phase !== 'PLANNED' && !active.has(step.id),
   );
-  // The resources that were assigned to a step are not stored until it leaves PLANNED.
+  // The resources that a concurrency group assigns to a step, such as its source, are not stored until the step leaves
+  // PLANNED. Until then, use the row in memory, which has them.
   const working = steps
     .filter(({ id }) => active.has(id))
     .map((step) => (step.phase === 'PLANNED' ? (active.get(step.id) ?? step) : step));
@@ -197,7 +199,10 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
     );
 }
 
-/** Fails the steps that cannot be scheduled even alone, so that the others proceed. Rethrows if there are none. */
+/**
+ * Handles an exception that was thrown while selecting the steps to start. Finds the responsible steps by scheduling
+ * each one alone, and fails them so that the others can proceed. Rethrows the exception if no single step causes it.
+ */
 async function abandonUnschedulable(
   execution: Execution,
   open: readonly StepRow[],
@@ -224,7 +229,10 @@ function isSchedulable(handlers: JobHandlers, step: StepRow, limits: Concurrency
   }
 }
 
-/** Handles an exception outside a step's phases, where no attempt can be counted and no rollback begun. */
+/**
+ * Fails a step after an exception outside its phase handlers, for example from invalid stored parameters. The usual
+ * recovery by a retry or a rollback is not possible there.
+ */
 async function abandonAfterException(
   { context, signal }: Execution,
   { id }: StepRow,

@@ -8,8 +8,8 @@ const rollbackOutcomeSchema = z.enum(['RETRY', 'FAIL', 'CANCEL']);
 export type RollbackOutcome = z.output<typeof rollbackOutcomeSchema>;
 
 /**
- * Warnings to report when a step finishes, by topic. A phase that is repeated replaces the warning of its topic.
- * Steps of release 0.3 stored one text.
+ * Warnings to report when a step finishes, keyed by topic, so that a repeated phase replaces its earlier warning
+ * instead of adding a second one. Release 0.3 stored a single string, which is read as the topic `earlier`.
  */
 export const adviceSchema = z.union([
   z.record(z.string(), z.string()),
@@ -28,7 +28,7 @@ export function formatAdvice(advice: Advice = {}): string | undefined {
  * and are preserved.
  */
 export const rollbackStateSchema = z.looseObject({
-  /** The outcome of the rollback. Stored steps use this key. */
+  /** How the step continues after the rollback. Stored steps use this key, so do not rename it. */
   verdict: rollbackOutcomeSchema.optional(),
   /** The original failure that triggered the rollback. */
   because: z
@@ -41,7 +41,7 @@ export const rollbackStateSchema = z.looseObject({
     .optional(),
   /** Number of times the step was rolled back and restarted. */
   rounds: z.int().default(0),
-  /** Warnings to report when the step finishes, in whatever way. */
+  /** Warnings to report when the step finishes, whether it succeeds, fails or is cancelled. */
   advice: adviceSchema.optional(),
 });
 

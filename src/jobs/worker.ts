@@ -43,7 +43,8 @@ async function runWorker(engine: Engine, cluster: EngineCluster, signal: AbortSi
       const nextDueAt = hasTimers ? await engine.scheduler.runTimers(cluster, signal) : Infinity;
       // Another server may have taken the cluster over during a scan.
       const isAssigned = hasTimers && cluster.isAssigned();
-      // Only the server that received a policy change knows that the plan must be refreshed.
+      // A policy change is handled even if the cluster is assigned to another server, because only the server that
+      // received the change knows that the plan must be refreshed.
       const worked = (isAssigned || cluster.hasNewPolicy) && (await processNextRun(engine, cluster, signal));
       failures = 0;
       if (worked) continue;
@@ -88,7 +89,10 @@ async function processNextRun(engine: Engine, cluster: EngineCluster, signal: Ab
   }
 }
 
-/** Keeps the cluster's timers going during `work`, which can take hours. A scan that is in progress is not interrupted. */
+/**
+ * Keeps the cluster's timers running during `work`, which can take hours. A scan that is in progress is not
+ * interrupted.
+ */
 async function withTimers(
   engine: Engine,
   { cluster, signal }: Pick<RunContext, 'cluster' | 'signal'>,
