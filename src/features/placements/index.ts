@@ -151,6 +151,6 @@ export {
   type RetryDecision,
 } from './retries.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
-export { recordFreeSpaceAfterRollbacks } from './steps.ts';
+export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
 export { canReplaceReplica, countNeededReplicas, listSurplusReplicas } from './surplus.ts';
 export { channelName, type DisputedChannel } from './unconfirmed.ts';

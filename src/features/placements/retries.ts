@@ -42,6 +42,11 @@ const basisSchema = z.object({
    * (`--retry`). Forced attempts do not lengthen the backoff.
    */
   forced: z.int().optional(),
+  /**
+   * The time of the step's failure in epoch milliseconds, once a run has found that its copy is not needed. A step that
+   * is retried and fails again has another time, so that failure counts.
+   */
+  forgottenFailureAt: z.number().optional(),
 });
 
 export type PlanBasis = z.output<typeof basisSchema>;

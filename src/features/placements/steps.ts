@@ -75,22 +75,24 @@ export async function readOpenSteps(
         .get(formatTargetKey(step))
         ?.some((other) => (other._max.id ?? 0) > step.id && supersedes(other, step)),
   );
-  const latestIds = new Set(latest.map(({ id }) => id));
   const ended = latest.filter(({ phase }) => phase === 'FAILED' || phase === 'CANCELLED');
   const first = ended.reduce((lowest, { id }) => Math.min(lowest, id), Infinity);
   const failed =
     ended.length === 0
       ? []
       : await replicationStep.findMany({ where: { ...where, ...hasFailed, id: { gte: first } } });
+  const forgottenIds = new Set(failed.filter(isForgotten).map(({ id }) => id));
+  const current = latest.filter(({ id }) => !forgottenIds.has(id));
+  const currentIds = new Set(current.map(({ id }) => id));
   return new Map(
-    [...Map.groupBy(latest, ({ clusterId }) => clusterId)].map(([clusterId, own]) => [
+    [...Map.groupBy(current, ({ clusterId }) => clusterId)].map(([clusterId, own]) => [
       clusterId,
       {
         steps: own.flatMap(({ kind, phase, ...step }) =>
           kind === 'UPDATE' ? [] : { ...step, phase: phase === 'CANCELLED' ? 'FAILED' : phase },
         ),
         failures: failed
-          .filter((step) => step.clusterId === clusterId && latestIds.has(step.id))
+          .filter((step) => step.clusterId === clusterId && currentIds.has(step.id))
           .map(toFailedAttempt),
       },
     ]),
@@ -114,6 +116,37 @@ function supersedes(later: Work, earlier: Work): boolean {
   return later.kind === earlier.kind || (earlier.kind === 'UPDATE' && later.phase === 'DONE');
 }
 
+/** Returns when a failed step failed, in epoch milliseconds. */
+function findFailureTime({ rejectedAt, finishedAt, createdAt }: ReplicationStep): number {
+  return (rejectedAt ?? finishedAt ?? createdAt).getTime();
+}
+
+function isForgotten(step: ReplicationStep): boolean {
+  return parseBasis(step.basis).forgottenFailureAt === findFailureTime(step);
+}
+
+/**
+ * Ends the warning and the wait of the failed copies that are no longer needed, such as those of a retired version.
+ * Nothing retries such a copy, so its error would otherwise come back when the copy is needed again, long after its
+ * cause was fixed. A step that has left a guest stays failed until that guest is removed.
+ */
+export async function forgetUnneededFailures(
+  database: Database,
+  clusterId: string,
+  unneeded: readonly { sourceVmid: number; node: string }[],
+): Promise<void> {
+  if (unneeded.length === 0) return;
+  const keys = new Set(unneeded.map(({ sourceVmid, node }) => `${sourceVmid} ${node}`));
+  const steps = await database.replicationStep.findMany({
+    where: { clusterId, kind: 'REPLICA', vmid: null, ...hasFailed },
+  });
+  for (const step of steps) {
+    if (!keys.has(`${step.sourceVmid} ${step.targetNode}`) || isForgotten(step)) continue;
+    const basis = formatBasis({ ...parseBasis(step.basis), forgottenFailureAt: findFailureTime(step) });
+    await database.replicationStep.update({ where: { id: step.id }, data: { basis } });
+  }
+}
+
 function toFailedAttempt(step: ReplicationStep): FailedAttempt {
   const { kind, sourceVmid, sourceGeneration, remoteClusterId, runId } = step;
   // If the rollback has failed too, the step's `errorCode` is that of the rollback, and the original error is in
@@ -126,7 +159,7 @@ function toFailedAttempt(step: ReplicationStep): FailedAttempt {
     ...(remoteClusterId === null ? { node: step.targetNode } : { linkTo: remoteClusterId }),
     cloneSourceNode: step.cloneSourceNode ?? undefined,
     runId,
-    failedAt: (step.rejectedAt ?? step.finishedAt ?? step.createdAt).getTime(),
+    failedAt: findFailureTime(step),
     code: because?.errorCode ?? step.errorCode ?? 'STEP_FAILED',
     message: step.errorMessage ?? 'The step failed',
     cause: parseCause(step.errorCause ?? because?.errorCause),

@@ -1,10 +1,12 @@
 /** Tests that a failed copy waits before it is tried again, and what ends the wait. */
 import { afterEach, describe, expect, test } from 'vitest';
+import { listProblems } from '../../../src/features/status/index.ts';
 import {
   createTestEnvironment,
   type TestEnvironment,
   type TestServer,
 } from '../../support/environment/environment.ts';
+import { withLowVmids } from '../../support/low-vmids.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
 
 let environment: TestEnvironment | undefined;
@@ -88,6 +90,27 @@ describe('a migration that fails with an unrecognized error', () => {
     const acl = { path: '/mapping', id: 'hub@pve', role: 'PVEMappingUser' };
     await lab.simulator.control({ do: 'set-acl', cluster: clusterId, acl });
     expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+  });
+
+  test('is forgotten once a run finds that the copy is not needed', async () => {
+    const { lab, server } = await open();
+    await breakMigrations(lab, unknownError);
+    await startupRun(lab, server);
+    await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
+    const setExcluded = (names: string[]) =>
+      lab.drive(
+        server.replicator.setPolicy({
+          clusterId,
+          policy: withLowVmids({ templates: { exclude: { names } } }),
+        }),
+      );
+    await setExcluded(['*']);
+    await runOnce(lab, server, { retry: true });
+    await setExcluded([]);
+    const problems = await listProblems(lab.store, lab.clock);
+    expect(problems.filter(({ message }) => message.includes('flux capacitor'))).toEqual([]);
+    await runOnce(lab, server);
+    expect(await planLine(lab, server)).toBeUndefined();
   });
 
   test('is not retried after a server restart', async () => {

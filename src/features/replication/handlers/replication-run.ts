@@ -22,6 +22,7 @@ import { createToken } from '../../../lib/token.ts';
 import { chunk } from '../../../store/chunk.ts';
 import {
   createAliasAvoider,
+  forgetUnneededFailures,
   readClusterEvaluation,
   savePlanBlockers,
   type FoundBlocker,
@@ -383,6 +384,11 @@ async function writePlannedRun(
     await database.replicationStep.deleteMany({ where: { token: { in: tokens } } });
     for (const data of chunk(rows)) await database.replicationStep.createMany({ data });
     await recount(database, run.id);
+    // A copy on demand is also excluded until someone requests it, but the failure of that request must stay visible.
+    const unneeded = plan.placements.filter(
+      ({ status, reason }) => status === 'EXCLUDED' && reason?.code !== 'ON_DEMAND',
+    );
+    await forgetUnneededFailures(database, clusterId, unneeded);
     const skipped = plan.placements.filter(({ reason }) => reason !== undefined);
     const found = [
       ...listPlanBlockers(plan),
