@@ -38,7 +38,7 @@ describe('a running VM without VM.PowerMgmt', () => {
     const { code, stderr } = await scenario.hub('class', 'reset', '1', '1', '--yes');
     expect(code).toBe(1);
     expect(stderr).toMatch(
-      /VM\.PowerMgmt.*\n.*\n +pveum role add TemplateHubClasses .*\n +pveum role add TemplateHubStudent .*\n +pveum acl modify \/ -user 'hub@pve' -role TemplateHubClasses,TemplateHubStudent$/m,
+      /VM\.PowerMgmt.*\n.*\n +pveum role add TemplateHub .*\n +pveum role add TemplateHubClasses .*\n +pveum role add TemplateHubStudent .*\n +pveum acl modify \/ -user 'hub@pve' -role TemplateHub,TemplateHubClasses,TemplateHubStudent$/m,
     );
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
     await grant('VM.PowerMgmt VM.Config.Network');

@@ -14,8 +14,8 @@ test('fetchServerCertificate returns the certificate without sending an HTTP req
   closers.push(server.close);
   const certificate = await fetchServerCertificate({ host: '127.0.0.1', port: server.port });
   expect(certificate).toMatchObject({
-    subject: 'CN=Raw server',
-    issuer: 'CN=Raw server',
+    subject: 'CN=Test',
+    issuer: 'CN=Test',
     sha256: server.sha256,
   });
   expect(certificate.pem).toContain('BEGIN CERTIFICATE');
