@@ -14,6 +14,7 @@ export const gateTests = {
     'cli/commands/serve/start-and-stop.',
     'docs/api-examples.',
     'features/replication/{happy-path,service}.',
+    'features/status/headline.',
     'features/classes/operations/registration.',
     'graphql/schema/templates/{lookups,queries}.',
   ],

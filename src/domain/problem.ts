@@ -89,11 +89,16 @@ export function getDiscriminator({ key, clusterId }: Pick<Problem, 'key' | 'clus
     .join('/');
 }
 
+/** Returns whether a problem is an error or a warning that nobody has acknowledged. */
+export function needsAction({ severity, acknowledged }: Pick<Problem, 'severity' | 'acknowledged'>): boolean {
+  return severity !== 'INFO' && !acknowledged;
+}
+
 /** Returns the highest severity among the problems that need action, or `OK` if there are none. */
 export function computeOverallState(
   problems: readonly Pick<Problem, 'severity' | 'acknowledged'>[],
 ): 'OK' | 'WARNING' | 'ERROR' {
-  const open = new Set(problems.flatMap(({ severity, acknowledged }) => (acknowledged ? [] : severity)));
+  const open = new Set(problems.filter(needsAction).map(({ severity }) => severity));
   if (open.has('ERROR')) return 'ERROR';
   return open.has('WARNING') ? 'WARNING' : 'OK';
 }

@@ -22,6 +22,11 @@ export interface ContextOptions {
   readonly audit?: AuditLog;
   /** Whether to skip the page size, cost and work limits. Enable this option only for trusted queries. */
   readonly unlimited: boolean;
+  /**
+   * Set for a CLI command in offline mode, for which no scan is overdue. An offline server does not need this option,
+   * because it records in the database that it does not scan.
+   */
+  readonly expectsNoScans?: boolean;
   /** The origin (mutation or CLI command) to record on any run that this request starts. */
   readonly trigger: ManualTrigger;
   /** Identifies the request in logs and masked errors. */

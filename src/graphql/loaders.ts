@@ -167,6 +167,7 @@ interface LoaderOptions {
   readonly services: Services;
   readonly clock: Clock;
   readonly budget: Budget;
+  readonly expectsNoScans?: boolean;
 }
 
 export function createLoaders(options: LoaderOptions): Loaders {
@@ -202,7 +203,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
       return new Map(overdue.map(({ clusterId }) => [clusterId ?? '', true]));
     }, false),
     problems: createLoader<string, Problem[]>(async (ids) => {
-      const load = async (id: string) => [id, await listProblems(store, clock, id || undefined)] as const;
+      const load = async (id: string) => [id, await readProblems(options, id || undefined)] as const;
       return new Map(await Promise.all([...new Set(ids)].map(load)));
     }, []),
     measures: createLoader<string, unknown>(async (ids) => {
@@ -241,6 +242,14 @@ export function createLoaders(options: LoaderOptions): Loaders {
       null,
     ),
   };
+}
+
+async function readProblems(
+  { store, clock, expectsNoScans }: LoaderOptions,
+  clusterId?: string,
+): Promise<Problem[]> {
+  const problems = await listProblems(store, clock, clusterId);
+  return expectsNoScans ? problems.filter(({ code }) => code !== 'SCAN_OVERDUE') : problems;
 }
 
 const maxMoves = 100;

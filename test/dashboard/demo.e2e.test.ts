@@ -28,7 +28,7 @@ test("the demo's first screen says that it is a demo, and shows a copy in progre
   });
 
   await page.goto(await address.promise);
-  await page.locator('.verdict').waitFor();
+  await page.locator('.headline').waitFor();
   const cell = page.locator('.cell.state-IN_PROGRESS', { hasText: 'from pve' }).first();
   expect(await cell.evaluate((element) => element.getBoundingClientRect().bottom + scrollY)).toBeLessThan(
     720,

@@ -48,7 +48,7 @@ describe('the live dashboard', () => {
   test('shows a cluster becoming unreachable and recovering', async () => {
     const page = await dashboard.open('/clusters');
     const card = page.locator('tr', { hasText: 'beta' });
-    await card.getByText('Degraded').waitFor();
+    await card.getByText('2 of 3 nodes online').waitFor();
     await dashboard.simulator.control({
       do: 'fault-on',
       cluster: 'beta',
@@ -57,7 +57,7 @@ describe('the live dashboard', () => {
     });
     await card.getByText('Unreachable').first().waitFor();
     await dashboard.simulator.control({ do: 'fault-off', cluster: 'beta', id: 'dead' });
-    await card.getByText('Degraded').waitFor();
+    await card.getByText('2 of 3 nodes online').waitFor();
     await page.context().close();
   });
 

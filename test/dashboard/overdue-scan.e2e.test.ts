@@ -20,8 +20,8 @@ test('the overview shows an overdue scan as a problem and on its cluster, and cl
   const page = await dashboard.open('/');
   await page.locator('.problems').getByText('Scan overdue').waitFor();
   await page.locator('.tag.warn', { hasText: 'Last scanned' }).waitFor();
-  expect(await page.locator('.verdict.bad').count()).toBe(1);
-  expect(await page.locator('.verdict').textContent()).not.toContain('Every node');
+  expect(await page.locator('.headline.bad').count()).toBe(1);
+  expect(await page.locator('.headline').textContent()).toBe('Scan overdue');
 });
 
 test('the overview claims no success while the database is not writable', async () => {
@@ -31,5 +31,5 @@ test('the overview claims no success while the database is not writable', async 
   await page.locator('.problems').getByText('Database not writable').waitFor();
   const problem = page.locator('.problems > li', { hasText: 'Database not writable' });
   expect(await problem.getByRole('link').getAttribute('href')).toBe('/settings');
-  expect(await page.locator('.verdict.bad').count()).toBe(1);
+  expect(await page.locator('.headline.bad').count()).toBe(1);
 });

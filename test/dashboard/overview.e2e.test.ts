@@ -13,18 +13,18 @@ describe('overview', () => {
   });
   afterAll(() => dashboard.close());
 
-  const state = () => page.locator('.verdict .tag').innerText();
+  const headline = () => page.locator('.headline h1').innerText();
   const problem = (text: string) => page.locator('.problems > li').filter({ hasText: text });
   const confirm = () => page.getByRole('dialog').locator('button.primary').click();
 
-  test('shows the verdict and the problems even if the matrix cannot be loaded', async () => {
+  test('shows the headline and the problems even if the matrix cannot be loaded', async () => {
     const other = await dashboard.open('/runs');
     await other.route(/query\+Originals/, (route) =>
       route.fulfill({ json: { errors: [{ message: 'Failed' }] } }),
     );
     await other.getByRole('link', { name: 'Overview' }).click();
     await other.locator('.problems > li').filter({ hasText: 'beta3' }).waitFor();
-    expect(await other.locator('.verdict').count()).toBe(1);
+    expect(await other.locator('.headline').count()).toBe(1);
     expect(await other.locator('.matrix').count()).toBe(0);
     await other.close();
   });
@@ -36,16 +36,17 @@ describe('overview', () => {
     await problem('paused').waitFor({ state: 'detached' });
   });
 
-  test('an acknowledged problem leaves the overall state, but not the answer about cloning', async () => {
-    await expect.poll(state).toBe('Warnings');
+  test('an acknowledged problem is replaced in the headline by a plain fact', async () => {
+    await expect.poll(headline).toBe('Node offline (beta3 in beta)');
     await problem('beta3').getByRole('button', { name: 'Acknowledge' }).click();
     await page.getByLabel('Until').fill(`${new Date().getFullYear() + 1}-06-01`);
     await confirm();
-    await expect.poll(state).toBe('Healthy');
-    expect(await page.locator('.verdict.good').count()).toBe(0);
+    await expect.poll(headline).toMatch(/^\d+ templates on \d+ nodes; beta3 is off$/);
+    expect(await page.locator('main').innerText()).not.toMatch(/Needs attention|Degraded/);
+    expect(await page.locator('.headline.good').count()).toBe(0);
     await page.getByText('1 acknowledged problem').click();
     await problem('Acknowledged until').getByRole('button', { name: 'Reopen' }).click();
-    await expect.poll(state).toBe('Warnings');
+    await expect.poll(headline).toBe('Node offline (beta3 in beta)');
     expect(dashboard.violations).toEqual([]);
   });
 });

@@ -74,7 +74,7 @@ const loadTransport = () => import('../../webhooks/transport.ts');
 /** Creates an API client that uses only the database and needs no cluster credentials. */
 async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promise<ApiClient> {
   const environment = overrideEnvironment(context.environment, options);
-  const { databaseUrl, webhookAllowedHosts, secretKeys, publicUrl } = loadStoreConfig({
+  const { databaseUrl, webhookAllowedHosts, secretKeys, publicUrl, offline } = loadStoreConfig({
     environment,
     folder: context.folder,
   });
@@ -104,7 +104,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
     problems: createProblemService({ store, clock }),
     tokens: createTokenService({ store, clock }),
   };
-  return createLocalApi({ store, services, clock, close: () => store.close() });
+  return createLocalApi({ store, services, clock, offline, close: () => store.close() });
 }
 
 /**

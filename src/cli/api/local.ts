@@ -17,9 +17,11 @@ export function createLocalApi(options: {
   store: Store;
   services: Services;
   clock: Clock;
+  /** Whether the command runs in offline mode. */
+  offline?: boolean;
   close: () => Promise<void>;
 }): ApiClient {
-  const { store, services, clock, close } = options;
+  const { store, services, clock, offline, close } = options;
   const yoga = createGraphqlYoga({ schema: createSchema(), introspection: true });
   const server = createServerState({ store, clock });
   const audit = createAuditLog({ store, clock, logger: silentLogger });
@@ -34,6 +36,7 @@ export function createLocalApi(options: {
         clientAddress: null,
         audit,
         unlimited: true,
+        expectsNoScans: offline,
         trigger: 'COMMAND',
         requestId: randomUUID(),
       });

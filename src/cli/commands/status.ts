@@ -1,26 +1,25 @@
 import type { Command } from 'commander';
-import { loadStoreConfig } from '../../config/loader.ts';
-import { computeOverallState } from '../../domain/problem.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
-import { formatRelative, getStateLabel, pluralize } from '../output/format.ts';
+import { formatRelative, formatSeconds, getStateLabel, pluralize } from '../output/format.ts';
 import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
-import { overrideEnvironment } from '../settings.ts';
 
 export function registerStatus(command: Command, context: CliContext): void {
   command.option('--cluster <id>', 'filter by cluster');
   addApiOptions(command).action(async (options: ClusterOptions) => {
-    const problems = await fetchProblems(options, context);
+    const { headline, problems } = await withApi(options, context, (api) =>
+      api.request(statusDocument, { clusterId: options.cluster }),
+    );
     if (options.json) writeJson(context.stdout, problems);
-    else if (problems.length === 0) writeBlocks(context, ['No problems found.']);
-    else {
-      const hint = ['', 'To keep a problem out of the state, run: template-hub problem acknowledge <key>'];
-      const isOk = computeOverallState(problems) === 'OK';
-      writeBlocks(context, [...describeStatus(problems, true), ...(isOk ? [] : hint)]);
-    }
+    else
+      writeBlocks(context, [
+        ...describeHeadline(headline, context.clock.now()),
+        ...(problems.length > 0 ? ['', ...describeStatus(problems, true)] : []),
+      ]);
     if (!options.json && options.server === undefined)
       writeBlocks(context, await describeDataAge(options, context));
     const errors = problems.filter(
@@ -28,6 +27,24 @@ export function registerStatus(command: Command, context: CliContext): void {
     ).length;
     if (errors > 0) throw new CommandFailed('CHECKS_FAILED', `Found ${pluralize(errors, 'error')}`);
   });
+}
+
+/** Formats the dashboard's headline, followed by the progress or the start of its copies. */
+function describeHeadline(
+  { text, percent, estimatedEndAt, startsAt }: ResultOf<typeof statusDocument>['headline'],
+  now: number,
+): Block[] {
+  const formatTimeUntil = (time: string) => formatSeconds((Date.parse(time) - now) / 1000);
+  const lines: Block[] = [[styled('bold', text)]];
+  if (percent !== null) {
+    const remaining = estimatedEndAt === null ? '' : `, ${formatTimeUntil(estimatedEndAt)} left`;
+    lines.push(`${Math.floor(percent)}% done${remaining}.`);
+  }
+  if (startsAt !== null)
+    lines.push(
+      `Starts by itself ${Date.parse(startsAt) > now ? `in ${formatTimeUntil(startsAt)}` : 'soon'}.`,
+    );
+  return lines;
 }
 
 const scansDocument = graphql(`
@@ -56,8 +73,14 @@ async function describeDataAge(options: ClusterOptions, context: CliContext): Pr
   });
 }
 
-const problemsDocument = graphql(`
+const statusDocument = graphql(`
   query ($clusterId: String) {
+    headline(clusterId: $clusterId) {
+      text
+      percent
+      estimatedEndAt
+      startsAt
+    }
     problems(clusterId: $clusterId) {
       key
       kind
@@ -79,7 +102,7 @@ const problemsDocument = graphql(`
   }
 `);
 
-export type ProblemView = ResultOf<typeof problemsDocument>['problems'][number];
+export type ProblemView = ResultOf<typeof statusDocument>['problems'][number];
 
 /**
  * Fetches the status summary. Call this after closing the API client that did the work, because closing it waits
@@ -87,17 +110,9 @@ export type ProblemView = ResultOf<typeof problemsDocument>['problems'][number];
  */
 export async function fetchProblems(options: ClusterOptions, context: CliContext): Promise<ProblemView[]> {
   const { problems } = await withApi(options, context, (api) =>
-    api.request(problemsDocument, { clusterId: options.cluster }),
+    api.request(statusDocument, { clusterId: options.cluster }),
   );
-  return problems.filter(({ code }) => code !== 'SCAN_OVERDUE' || !isOffline(options, context));
-}
-
-/** Returns whether a command expects no scans. Unlike a server, it does not record that in the database. */
-function isOffline(options: ClusterOptions, { environment, folder }: CliContext): boolean {
-  return (
-    options.server === undefined &&
-    loadStoreConfig({ environment: overrideEnvironment(environment, options), folder }).offline
-  );
+  return problems;
 }
 
 /** Selects a cluster's problems, including those that are not specific to any cluster. */
@@ -106,33 +121,37 @@ export function selectProblems(problems: readonly ProblemView[], id: string): Pr
 }
 
 /** Formats problems with one heading for each cluster or family. */
-export function describeStatus(problems: readonly ProblemView[], showKeys = false): Block[] {
+export function describeStatus(problems: readonly ProblemView[], offersAcknowledgement = false): Block[] {
   return [...Map.groupBy(problems, ({ clusterId, subject }) => clusterId ?? subject)].flatMap(
     ([name, group]) => [
       [styled('bold', name), `: ${summarizeProblems(group)}`],
-      ...describeProblems(group, showKeys),
+      ...describeProblems(group, offersAcknowledgement),
     ],
   );
 }
 
-/** Counts problems by kind, as in `2 blocked; 1 outdated`. What is neither pending nor needs action is a note. */
+/** Counts problems by kind, as in `2 blocked; 1 outdated`. */
 export function summarizeProblems(problems: readonly ProblemView[]): string {
-  const kinds = [
-    ...Map.groupBy(problems, ({ kind, severity }) =>
-      severity === 'INFO' && kind !== 'PENDING' ? 'note' : kind,
-    ),
-  ];
-  return kinds
-    .map(([kind, { length }]) =>
-      kind === 'note' ? pluralize(length, kind) : `${length} ${getStateLabel(kind)}`,
+  return [...Map.groupBy(problems, categorize)]
+    .map(([category, { length }]) =>
+      category === 'note' || category === 'problem'
+        ? pluralize(length, category)
+        : `${length} ${getStateLabel(category)}`,
     )
     .join('; ');
+}
+
+/** Returns the kind under which a problem is counted, or a plain noun if the kind would mislead. */
+function categorize({ kind, severity }: ProblemView): ProblemView['kind'] | 'note' | 'problem' {
+  if (severity === 'INFO' && kind !== 'PENDING') return 'note';
+  // This kind collects unrelated problems, so its name tells the reader nothing.
+  return kind === 'DEGRADED' ? 'problem' : kind;
 }
 
 const marks = { ERROR: styled('red', '✗'), WARNING: styled('yellow', '!'), INFO: styled('yellow', '–') };
 
 /** Formats each problem as a title, a message and its commands. Commands are not wrapped, so they can be copied. */
-export function describeProblems(problems: readonly ProblemView[], showKeys = false): Block[] {
+export function describeProblems(problems: readonly ProblemView[], offersAcknowledgement = false): Block[] {
   return problems.flatMap(({ key, severity, title, nodes, message, commands, alternative, acknowledged }) => [
     createNote(
       marks[acknowledged ? 'INFO' : severity],
@@ -141,8 +160,16 @@ export function describeProblems(problems: readonly ProblemView[], showKeys = fa
     createNote(' ', message),
     ...describeCommands(commands),
     ...(alternative ? describeAlternative(alternative.commands) : []),
-    ...(showKeys && severity !== 'INFO' ? [['  ', styled('dim', `Key: ${key}`)]] : []),
+    ...(offersAcknowledgement && severity !== 'INFO' ? [describeAcknowledgement(key, acknowledged)] : []),
   ]);
+}
+
+/** Offers the command that acknowledges a problem, or that withdraws its acknowledgement. */
+function describeAcknowledgement(key: string, isAcknowledged: boolean): Block {
+  const [purpose, command] = isAcknowledged
+    ? ['To reopen it', 'unacknowledge']
+    : ['To leave it as it is', 'acknowledge'];
+  return createNote(' ', `${purpose}: template-hub problem ${command} ${quoteShell(key)}`);
 }
 
 function describeAlternative(commands: readonly string[]): Block[] {

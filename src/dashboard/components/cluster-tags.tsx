@@ -5,11 +5,15 @@ import { Age } from './time.tsx';
 
 type ClusterSummary = Pick<
   ClusterRow,
-  'status' | 'lastErrorCode' | 'paused' | 'quorate' | 'lastScanAt' | 'scanOverdue'
+  'status' | 'lastErrorCode' | 'paused' | 'quorate' | 'lastScanAt' | 'scanOverdue' | 'nodes'
 >;
 
-export function nameClusterStatus({ status, lastErrorCode }: ClusterSummary): string {
-  return (status === 'UNREACHABLE' ? nameRefusal(lastErrorCode) : undefined) ?? nameState(status);
+export function nameClusterStatus({ status, lastErrorCode, nodes }: ClusterSummary): string {
+  if (status === 'UNREACHABLE') return nameRefusal(lastErrorCode) ?? nameState(status);
+  if (status !== 'DEGRADED') return nameState(status);
+  // State the fact, and leave the judgement to the problems. Lost quorum has a badge of its own.
+  if (lastErrorCode !== null) return 'Partly scanned';
+  return `${nodes.filter(({ state }) => state === 'ONLINE').length} of ${nodes.length} nodes online`;
 }
 
 /** Renders badges for the cluster status and for paused replication, lost quorum or stale data. */

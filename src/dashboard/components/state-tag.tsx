@@ -4,7 +4,7 @@ import { nameState } from '../../domain/state-names.ts';
 const colors: Readonly<Record<string, readonly string[]>> = {
   good: ['DELIVERED', 'DONE', 'ONLINE', 'ORIGINAL', 'PRESENT', 'READY', 'SUCCEEDED'],
   busy: ['BUILDING', 'REPLICATING', 'RUNNING', 'STARTED'],
-  warn: ['BLOCKED', 'DEGRADED', 'GONE', 'MISSING', 'ORPHANED', 'OUTDATED', 'PARTIAL'],
+  warn: ['BLOCKED', 'GONE', 'MISSING', 'ORPHANED', 'OUTDATED', 'PARTIAL'],
   bad: ['DENIED', 'FAILED', 'OFFLINE', 'REVOKED', 'UNREACHABLE'],
 };
 

@@ -5,10 +5,9 @@ import { useEffect, useRef } from 'preact/hooks';
 import { Toasts } from '../components/toasts.tsx';
 import { activeRuns } from '../live/active-runs.ts';
 import { connectionStatus, dataUpdatedAt, type ConnectionStatus } from '../live/connection.ts';
-import type { RunRow } from '../live/fragments.ts';
 import { isReadOnly, session, signOut } from '../live/session.ts';
 import { isLoopbackHost } from '../live/urls.ts';
-import { formatDateTime, formatRate, pluralize } from '../texts/format.ts';
+import { formatDateTime, pluralize } from '../texts/format.ts';
 import { scheme, type ColorScheme } from './color-scheme.ts';
 import { KeyboardShortcuts, overlay } from './shortcuts.tsx';
 import { Drawer, Sidebar } from './sidebar.tsx';
@@ -85,13 +84,9 @@ export function Layout({ children }: { children: ComponentChildren }) {
 function ActiveRunsLink() {
   const runs = activeRuns.state.value.data?.filter(({ status }) => status === 'RUNNING') ?? [];
   if (runs.length === 0) return null;
-  const sum = (read: (run: RunRow) => number) => runs.reduce((all, run) => all + read(run), 0);
-  const rate = sum(({ bytesPerSecond }) => bytesPerSecond ?? 0);
-  const left = sum(({ stepsTotal, stepsDone, stepsFailed }) => stepsTotal - stepsDone - stepsFailed);
   return (
     <a class="running tag busy" href="/runs">
-      {pluralize(runs.length, 'run')}, {pluralize(left, 'step')} left
-      {rate > 0 && <span>, {formatRate(rate)}</span>}
+      {pluralize(runs.length, 'active run')}
     </a>
   );
 }

@@ -7,6 +7,7 @@ export { createProblemService, requireProblem, type ProblemService } from './ack
 export { isBuildFailing, readSourceHealth, type SourceHealth } from './builds.ts';
 export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export { readEditedRuleProblems } from './edited-link-rules.ts';
+export { computeHeadline, type Headline } from './headline.ts';
 export { readHubProblems, readOverdueScans } from './hub.ts';
 export { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 export { listProblems } from './summary.ts';

@@ -29,6 +29,7 @@ import './runs/progress.ts';
 import './runs/types.ts';
 import './server/activity.ts';
 import './server/types.ts';
+import './status/headline.ts';
 import './status/mutations.ts';
 import './status/types.ts';
 import './status/usage.ts';

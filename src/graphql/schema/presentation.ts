@@ -17,7 +17,7 @@ const rootFields = {
     families family resolveTemplate
     links
     viewer apiTokens auditEvents webhooks server servers node
-    placementCounts rosterPreview imagePresets listingDelays`,
+    headline placementCounts rosterPreview imagePresets listingDelays`,
   Mutation: `replicate registerClassTemplate
     cancelReplicationRun retryReplicationRun pauseReplication resumeReplication setReplicationPolicy resetReplicationPolicy
     removeReplicas approveRemovals adoptTemplate restoreTemplate
@@ -36,6 +36,7 @@ const experimental = "Experimental: sending a family's versions over a link.";
 
 /** The sentences that end the descriptions of some root fields. */
 const notes: Readonly<Partial<Record<string, string>>> = {
+  headline: forOwnClients,
   placementCounts: forOwnClients,
   rosterPreview: forOwnClients,
   imagePresets: forOwnClients,

@@ -195,7 +195,7 @@ test('a transfer into a full storage is no problem of its own', async () => {
   expect(run).toMatchObject({ code: 1, stdout: expect.stringContaining('pvesm list local-lvm') });
   expect((await lab.hub('link', 'plan', '--json')).stdout).toContain('NO_SPACE');
   const { stdout } = await lab.hub('status');
-  expect(stdout.match(/(?<=Key: )\S+/g)).toEqual(['edge/storage-local-lvm/STORAGE_LOW']);
+  expect(stdout.match(/(?<=problem acknowledge )\S+/g)).toEqual(['edge/storage-local-lvm/STORAGE_LOW']);
 });
 
 const deliverySchema = z.object({

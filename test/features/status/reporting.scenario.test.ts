@@ -61,7 +61,7 @@ describe('status reporting', () => {
     );
     expect(await lab.hub('status')).toMatchObject({
       code: 0,
-      stdout: expect.stringMatching(/^No problems found\.\nNo server is scanning lab.*\n$/),
+      stdout: expect.stringMatching(/^1 template on 2 nodes\nNo server is scanning lab.*\n$/),
     });
   });
 

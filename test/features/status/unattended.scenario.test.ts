@@ -39,7 +39,10 @@ test('without a server, status gives the age of its data, and old data is an err
     expect(result).toMatchObject({ code: 1, stdout: expect.stringMatching(/30\s+days/) });
     expect(result.stdout).not.toMatch(/.{81}/);
   }
-  expect(await lab.ahead(720 * hour, ['status'], { OFFLINE: 'true' })).toMatchObject({ code: 0 });
+  expect(await lab.ahead(720 * hour, ['status'], { OFFLINE: 'true' })).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^1 template on 2 nodes\n/),
+  });
 });
 
 test.each([

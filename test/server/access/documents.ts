@@ -42,6 +42,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
   problems: () => '{ problems { kind code clusterId nodes vmid message commands } }',
   storageUsage: () => '{ storageUsage { clusterId originalBytes replicaBytes classBytes plannedBytes } }',
+  headline: () => '{ headline { state text } }',
   placementCounts: () => '{ placementCounts { clusterId status count } }',
   replicationRun: ({ runId }) =>
     `{ replicationRun(id: ${runId}) { clusterId steps { name } cluster { name } } }`,

@@ -106,7 +106,8 @@ function Facts({ cluster }: { cluster: ClusterView }) {
   return (
     <dl class="facts">
       <Fact name="State">
-        {statusSince === null ? (
+        {/* The number of online nodes may have changed since the cluster became DEGRADED. */}
+        {statusSince === null || cluster.status === 'DEGRADED' ? (
           nameClusterStatus(cluster)
         ) : (
           <>

@@ -1,19 +1,16 @@
-import { CircleAlert, CircleCheck, CircleEllipsis } from 'lucide-preact';
 import { ChangeList } from '../../components/change-line.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
 import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { activeRuns } from '../../live/active-runs.ts';
-import type { PlacementCount } from '../../live/coverage.ts';
 import { changeFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useLiveQuery, useQuery, type QueryState } from '../../live/queries.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
 import { originalsQuery, type Originals } from '../templates/originals.ts';
 import { TemplateMatrix } from '../templates/template-matrix.tsx';
-import { problemFields, ProblemsCard, type Problem } from './problems.tsx';
+import { Headline, headlineFields } from './headline.tsx';
+import { problemFields, ProblemsCard } from './problems.tsx';
 import { StorageCard } from './storage.tsx';
-import { reachVerdict } from './verdict.ts';
 import './overview.css';
 
 const overviewDocument = graphql(
@@ -23,10 +20,8 @@ const overviewDocument = graphql(
         clusterId
         name
       }
-      placementCounts {
-        status
-        cloneable
-        required
+      headline {
+        ...HeadlineRow
       }
       problems {
         ...ProblemRow
@@ -38,10 +33,10 @@ const overviewDocument = graphql(
       }
     }
   `,
-  [changeFields, problemFields],
+  [changeFields, headlineFields, problemFields],
 );
 
-/** The home page: a verdict, the problems, the matrix of templates by nodes, and then storage and recent changes. */
+/** The home page: the headline, the problems, the matrix of templates by nodes, and then storage and recent changes. */
 export function OverviewPage() {
   usePageTitle('Overview');
   const { state, refetch } = useLiveQuery(originalsQuery);
@@ -62,9 +57,9 @@ function Overview({ originals }: { originals: QueryState<Originals> & { refetch(
     <>
       <div class="summary">
         <QueryResult result={result}>
-          {({ clusters, placementCounts, problems }) => (
+          {({ clusters, headline, problems }) => (
             <>
-              <VerdictLine counts={placementCounts} problems={problems} />
+              <Headline {...headline} />
               <ProblemsCard clusters={clusters} problems={problems} />
             </>
           )}
@@ -83,37 +78,5 @@ function Overview({ originals }: { originals: QueryState<Originals> & { refetch(
         </div>
       )}
     </>
-  );
-}
-
-const stateClasses = { ERROR: 'bad', WARNING: 'warn', INFO: 'busy', OK: 'good' };
-const stateLabels = { OK: 'Healthy', INFO: 'Pending', WARNING: 'Warnings', ERROR: 'Errors' };
-
-const answers = {
-  yes: { text: 'Every node can clone its templates', Icon: CircleCheck },
-  soon: { text: 'Copying templates to the nodes that need them', Icon: CircleEllipsis },
-  no: { text: 'Not every node can clone its templates', Icon: CircleAlert },
-  unknown: { text: 'It is unknown whether every node can clone its templates', Icon: CircleAlert },
-  empty: { text: 'No templates found yet', Icon: CircleEllipsis },
-};
-
-function VerdictLine({
-  counts,
-  problems,
-}: {
-  counts: readonly PlacementCount[];
-  problems: readonly Problem[];
-}) {
-  const isRunning = activeRuns.state.value.data?.some(({ status }) => status === 'RUNNING') ?? false;
-  const { answer, state, details } = reachVerdict(counts, problems, isRunning);
-  const { text, Icon } = answers[answer];
-  const color = answer === 'yes' ? 'good' : state === 'OK' ? 'busy' : stateClasses[state];
-  return (
-    <header class={`verdict ${color}`}>
-      <Icon />
-      <h1>{text}</h1>
-      <span class="details">{details.join(' ')}</span>
-      <span class={`tag ${stateClasses[state]}`}>{stateLabels[state]}</span>
-    </header>
   );
 }

@@ -1,5 +1,6 @@
 import { parse } from '@0no-co/graphql.web';
 import { useState } from 'preact/hooks';
+import { needsAction } from '../../../domain/problem.ts';
 import { ActionButton } from '../../actions/action.tsx';
 import { TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
@@ -59,9 +60,8 @@ const firstProblems = 3;
 /** Lists the problems that need action, and folds away the acknowledged ones. Pending work is left out. */
 export function ProblemsCard({ clusters, problems }: ProblemsProps) {
   const [limit, setLimit] = useState(firstProblems);
-  const open = problems.filter(({ severity, acknowledged }) => severity !== 'INFO' && !acknowledged);
+  const open = problems.filter(needsAction);
   const known = problems.filter(({ acknowledged }) => acknowledged);
-  if (open.length + known.length === 0) return null;
   const renderList = (list: readonly Problem[]) => (
     <ul class="problems">
       {list.map((problem) => (
@@ -74,22 +74,24 @@ export function ProblemsCard({ clusters, problems }: ProblemsProps) {
     </ul>
   );
   return (
-    <Card
-      title={open.length > 0 ? `Needs attention (${formatNumber(open.length)})` : 'No action is required'}
-    >
-      {renderList(open.slice(0, limit))}
-      {open.length > limit && (
-        <button type="button" onClick={() => setLimit(limit * 10)}>
-          Show more ({formatNumber(open.length - limit)})
-        </button>
+    <>
+      {open.length > 0 && (
+        <Card title={`Needs attention (${formatNumber(open.length)})`}>
+          {renderList(open.slice(0, limit))}
+          {open.length > limit && (
+            <button type="button" onClick={() => setLimit(limit * 10)}>
+              Show more ({formatNumber(open.length - limit)})
+            </button>
+          )}
+        </Card>
       )}
       {known.length > 0 && (
-        <details>
+        <details class="acknowledged">
           <summary>{pluralize(known.length, 'acknowledged problem')}</summary>
           {renderList(known)}
         </details>
       )}
-    </Card>
+    </>
   );
 }
 
@@ -155,7 +157,7 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
       {chosen && <RemedySheet problem={problem} action={chosen} onClose={close} />}
       {dialog === 'acknowledge' && (
         <FormSheet title={title} onClose={close} start="Acknowledge" action={acknowledge}>
-          <p>The problem will not affect the overall state unless it gets worse or recurs.</p>
+          <p>The problem stays out of the headline and notifications unless it gets worse or recurs.</p>
           <TextField name="until" type="date" label="Until (optional)" value={day} change={setDay} />
         </FormSheet>
       )}

@@ -1,4 +1,5 @@
 import type { Problem, Remedy } from '../../../domain/problem.ts';
+import type { GraphqlContext } from '../../context.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
@@ -120,9 +121,23 @@ builder.queryField('problems', (t) =>
     description:
       'Lists the problems found by the last scan and run, most severe first. Examples are blocked or pending operations and modified, unverified or duplicate templates.',
     complexity: expensiveFieldCost,
-    resolve: async (_parent, args, { prisma, loaders }) => {
-      await requireCluster(prisma, args);
-      return loaders.problems.load(args.clusterId ?? '');
-    },
+    resolve: (_parent, args, context) => loadProblems(args, context),
   }),
 );
+
+/**
+ * Loads the problems for a root field. The load starts before anything is awaited, so that `problems` and `headline`
+ * in one request share a batch of the loader, and with it the same list.
+ *
+ * @throws {RequestError} `CLUSTER_NOT_FOUND`
+ */
+export async function loadProblems(
+  args: { readonly clusterId?: string | null },
+  { prisma, loaders }: GraphqlContext,
+): Promise<Problem[]> {
+  const [problems] = await Promise.all([
+    loaders.problems.load(args.clusterId ?? ''),
+    requireCluster(prisma, args),
+  ]);
+  return problems;
+}

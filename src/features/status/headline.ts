@@ -1,0 +1,192 @@
+/** Sums up the status in one sentence, with which both the dashboard and `template-hub status` begin. */
+import { needsAction, type Problem } from '../../domain/problem.ts';
+import { actsAsOriginal } from '../../domain/template-role.ts';
+import { getProxmoxName } from '../../inventory/assigned-name.ts';
+import { estimateRunEnd, measureRun, type RunRow } from '../../jobs/index.ts';
+import type { ClusterEvaluation, EvaluatedOriginal, NodePlacement } from '../placements/index.ts';
+import type { RunWait } from '../replication/index.ts';
+
+export interface Headline {
+  /** `OK` means that nothing is lacking. `INFO` means that something is, but that nobody has to act. */
+  readonly state: 'ERROR' | 'WARNING' | 'COPYING' | 'PLANNED' | 'INFO' | 'OK';
+  /** One sentence without a final period. It may contain names from Proxmox. */
+  readonly text: string;
+  /** The progress from 0 to 100, in the state `COPYING`. */
+  readonly percent?: number;
+  /** When the copies should end, in epoch milliseconds. Only in the state `COPYING`, once there is an estimate. */
+  readonly estimatedEndAt?: number;
+  /** When the first copy starts, in epoch milliseconds. Only in the state `PLANNED`, if the time is known. */
+  readonly startsAt?: number;
+}
+
+/** A replication run in the status `RUNNING`, with the reason why it is not progressing, if any. */
+type StartedRun = Parameters<typeof estimateRunEnd>[0] &
+  Pick<RunRow, 'clusterId'> & { readonly wait: Pick<RunWait, 'reason'> | null };
+
+export interface HeadlineFacts {
+  /** Most severe first, as `listProblems` returns them. */
+  readonly problems: readonly Problem[];
+  readonly clusters: readonly ClusterEvaluation[];
+  readonly runs: readonly StartedRun[];
+  /** The time in epoch milliseconds. */
+  readonly now: number;
+}
+
+/**
+ * Returns the first of these that applies:
+ * 1. The worst problem that needs action: `Storage full (pve3)`.
+ * 2. The copies in progress: `Copying debian-13 to pve2, pve3`.
+ * 3. The planned copies: `debian-13 is waiting to be copied to pve2, pve3`.
+ * 4. The inventory, and whatever is lacking: `32 templates on 7 nodes; pve7 is off`.
+ */
+export function computeHeadline(facts: HeadlineFacts): Headline {
+  return (
+    describeWorstProblem(facts) ??
+    describeCopying(facts) ??
+    describePlanned(facts) ??
+    describeInventory(facts)
+  );
+}
+
+function describeWorstProblem({ problems, clusters }: HeadlineFacts): Headline | undefined {
+  const worst = problems.find(needsAction);
+  if (!worst) return undefined;
+  const { severity, title, nodes, clusterId } = worst;
+  const location = [formatNodes(nodes), clusters.length > 1 && clusterId].filter(Boolean).join(' in ');
+  return {
+    state: severity === 'ERROR' ? 'ERROR' : 'WARNING',
+    text: location === '' ? title : `${title} (${location})`,
+  };
+}
+
+/** A run that waits for one of these reasons copies nothing, although it has started. */
+const haltReasons: ReadonlySet<RunWait['reason']> = new Set(['PAUSED', 'QUIET_HOURS', 'NO_SERVER']);
+
+function describeCopying({ clusters, runs, now }: HeadlineFacts): Headline | undefined {
+  const working = runs.filter(({ wait }) => wait === null || !haltReasons.has(wait.reason));
+  const busyClusters = clusters.filter(({ id }) => working.some(({ clusterId }) => clusterId === id));
+  // A copy whose start lies in the future belongs to a later run.
+  const copies = busyClusters.flatMap(listPendingCopies).filter(({ startsAt }) => (startsAt ?? now) <= now);
+  if (copies.length === 0) return undefined;
+  const [templates, targets] = [formatTemplates(copies), formatTargets(copies)];
+  const text = copies.every(({ isUpdate }) => isUpdate)
+    ? `Updating ${templates} on ${targets}`
+    : `Copying ${templates} to ${targets}`;
+  const copying = working.filter((run) =>
+    copies.some(({ original }) => original.clusterId === run.clusterId),
+  );
+  // Clusters work in parallel, so the slowest run determines the progress.
+  const ends = copying.flatMap((run) => estimateRunEnd(run, now) ?? []);
+  return {
+    state: 'COPYING',
+    text,
+    percent: Math.min(...copying.map(measureRun)),
+    estimatedEndAt: ends.length === copying.length ? Math.max(...ends) : undefined,
+  };
+}
+
+function describePlanned({ clusters }: HeadlineFacts): Headline | undefined {
+  const copies = clusters.flatMap(listPendingCopies);
+  if (copies.length === 0) return undefined;
+  const verb = listOriginals(copies).length === 1 ? 'is' : 'are';
+  const action = copies.every(({ isUpdate }) => isUpdate) ? 'updated on' : 'copied to';
+  const [firstStart] = copies.flatMap(({ startsAt }) => startsAt ?? []).sort((a, b) => a - b);
+  return {
+    state: 'PLANNED',
+    text: `${formatTemplates(copies)} ${verb} waiting to be ${action} ${formatTargets(copies)}`,
+    startsAt: firstStart,
+  };
+}
+
+/** While one of these problems exists, even if it is acknowledged, the inventory describes the past. */
+const staleDataCodes = new Set(['SCAN_OVERDUE', 'SCANS_BEHIND', 'DATABASE_NOT_WRITABLE']);
+
+function describeInventory({ clusters, problems }: HeadlineFacts): Headline {
+  const originals = clusters.flatMap((cluster) => cluster.originals.filter(actsAsOriginal));
+  const nodes = clusters.flatMap((cluster) => cluster.nodes);
+  const offline = nodes.flatMap(({ name, state }) => (state === 'OFFLINE' ? name : []));
+  const unknown = nodes.flatMap(({ name, state }) => (state === 'UNKNOWN' ? name : []));
+  const inventory =
+    originals.length === 0
+      ? 'No templates found yet'
+      : `${pluralize(originals.length, 'template')} on ${pluralize(nodes.length - offline.length, 'node')}`;
+  const exceptions = [
+    offline.length > 0 && `${formatNodes(offline)} ${offline.length === 1 ? 'is' : 'are'} off`,
+    unknown.length > 0 && `the state of ${formatNodes(unknown)} is unknown`,
+    describeUncloneable(originals),
+    problems.some(({ code }) => staleDataCodes.has(code)) && 'this may be out of date',
+  ].filter((clause) => typeof clause === 'string');
+  const isComplete =
+    originals.length > 0 && exceptions.length === 0 && problems.every(({ severity }) => severity === 'INFO');
+  return { state: isComplete ? 'OK' : 'INFO', text: [inventory, ...exceptions].join('; ') };
+}
+
+/** Names the templates that an online node needs but cannot clone, for example because no server is running. */
+function describeUncloneable(originals: readonly EvaluatedOriginal[]): string | undefined {
+  const copies = originals.flatMap((original) =>
+    original.placements
+      .filter(({ required, cloneable, nodeState }) => required && !cloneable && nodeState === 'ONLINE')
+      .map((placement) => toCopy(original, placement)),
+  );
+  if (copies.length === 0) return undefined;
+  // Several templates may each be lacking on different nodes.
+  const targets = listOriginals(copies).length === 1 ? formatTargets(copies) : 'some nodes';
+  return `${formatTemplates(copies)} cannot be cloned on ${targets}`;
+}
+
+/** A copy of an original that a node or a linked cluster lacks. */
+interface Copy {
+  readonly original: EvaluatedOriginal;
+  /** Null for a transfer over a link. */
+  readonly node: string | null;
+  /** Whether the node already has an outdated replica. */
+  readonly isUpdate: boolean;
+  /** When the server will start the copy, in epoch milliseconds. Null if that is unknown or a run has the step. */
+  readonly startsAt: number | null;
+}
+
+function toCopy(original: EvaluatedOriginal, { node, lack, startsAt }: NodePlacement): Copy {
+  return { original, node, isUpdate: lack?.unusable !== undefined, startsAt };
+}
+
+/** Lists the copies that are in a run, and the replicas for which the server will start a run by itself. */
+function listPendingCopies({ originals }: ClusterEvaluation): Copy[] {
+  return originals.filter(actsAsOriginal).flatMap((original) => {
+    const replicas = original.placements
+      .filter(({ status, isOnItsWay }) => isOnItsWay || status === 'WAITING')
+      .map((placement) => toCopy(original, placement));
+    const transfer = { original, node: null, isUpdate: false, startsAt: null };
+    return original.transfersTo.length > 0 ? [...replicas, transfer] : replicas;
+  });
+}
+
+function listOriginals(copies: readonly Copy[]): EvaluatedOriginal[] {
+  return [...new Set(copies.map(({ original }) => original))];
+}
+
+function formatTemplates(copies: readonly Copy[]): string {
+  const originals = listOriginals(copies);
+  const [first] = originals;
+  return first && originals.length === 1 ? getProxmoxName(first) : pluralize(originals.length, 'template');
+}
+
+/** Names the nodes of some copies. A link's target is not named, because the reader may have no access to it. */
+function formatTargets(copies: readonly Copy[]): string {
+  // Nodes in different clusters can have the same name.
+  const nodes = new Map(copies.map(({ original, node }) => [`${original.clusterId} ${node}`, node]));
+  const names = [...nodes.values()].filter((node) => node !== null);
+  const usesLink = copies.some(({ node }) => node === null);
+  return [formatNodes(names), usesLink && 'linked clusters'].filter(Boolean).join(' and ');
+}
+
+const maxListedNodes = 3;
+
+/** Returns `pve2, pve3`, or a count such as `7 nodes` if the list would be long or would repeat a name. */
+function formatNodes(names: readonly string[]): string {
+  const isReadable = names.length <= maxListedNodes && new Set(names).size === names.length;
+  return isReadable ? names.toSorted().join(', ') : pluralize(names.length, 'node');
+}
+
+function pluralize(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}
