@@ -117,7 +117,7 @@ const removalHooks: RemovalHooks = {
   // 1. The guest is inspected.
   isClaimed: isAttached,
   // 2. The last checks run just before the stop and delete requests.
-  passGate: async (context, step, guest) => {
+  assertRemovable: async (context, step, guest) => {
     await authorizeRemoval(context, step, guest);
     await assertNotRestored(context, step, guest);
     await saveStudentIdentity(context, step, guest);

@@ -13,10 +13,10 @@ import {
 import { recordRecovery } from '../features/removals/index.ts';
 import {
   addCopyFacts,
-  announce,
+  emitScanEvents,
   computeDraft,
   computeFinalPlan,
-  confirm,
+  confirmWithNodes,
   getGuardedStore,
   hasExecutableWork,
   hasWork,
@@ -24,10 +24,10 @@ import {
   listSourceClusters,
   needsConfirmation,
   needsRefresh,
-  observe,
-  prove,
+  readObservation,
+  verifyLineage,
   readPolicy,
-  record,
+  recordScan,
   storeBlockers,
   type ClusterPlan,
   type RecordedScan,
@@ -85,8 +85,8 @@ export function createScanStages(options: ScanStageOptions, links: LinkContext):
 
 function scanOnce(scan: Scan): Promise<ClusterObservation> {
   return withSpan({ name: 'scan', about: { cluster: scan.cluster.id } }, async () => {
-    const observation = await prove(scan, await observe(scan));
-    announce(scan, observation, await recordEverywhere(scan, { observation }));
+    const observation = await verifyLineage(scan, await readObservation(scan));
+    emitScanEvents(scan, observation, await recordEverywhere(scan, { observation }));
     return observation;
   });
 }
@@ -100,7 +100,7 @@ function scanAndRefresh(scan: Scan): Promise<ClusterObservation> {
   return withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () =>
     engine.withEarlyStop(
       { ...engine, client: cluster.client, signal },
-      await observe(scan),
+      await readObservation(scan),
       async (proven) => {
         const { observation } = proven;
         const summary = await recordEverywhere(scan, proven);
@@ -112,7 +112,7 @@ function scanAndRefresh(scan: Scan): Promise<ClusterObservation> {
           });
         }
         // The announcement comes last, so that nobody sees new facts with old blockers.
-        announce(scan, observation, summary);
+        emitScanEvents(scan, observation, summary);
         return summary;
       },
     ),
@@ -128,11 +128,12 @@ async function scanAndPlan(scan: Scan): Promise<ClusterPlan> {
   const { engine, cluster, request, isRun, signal } = scan;
   if (request !== undefined) expireCache(cluster.cache);
   const updateDatabase = async (observation: ClusterObservation) => {
-    announce(scan, observation, await recordEverywhere(scan, { observation }));
+    emitScanEvents(scan, observation, await recordEverywhere(scan, { observation }));
     // A run also waits for names, so that it can remove replaced holders of aliases.
     await scan.reconcile(isRun ? 'names' : 'families');
   };
-  const attempt = async () => plan(scan, await prove(scan, await observe(scan)), updateDatabase);
+  const attempt = async () =>
+    plan(scan, await verifyLineage(scan, await readObservation(scan)), updateDatabase);
   // Decided before the scan, because a concurrent scan can expire or renew the listings that this one has used.
   const reusesListings = cluster.cache.listings.hasReusable(engine.clock.now());
   const first = await attempt();
@@ -155,7 +156,7 @@ async function scanAndPlan(scan: Scan): Promise<ClusterPlan> {
 async function recordEverywhere(scan: Scan, proven: ProvenScan): Promise<RecordSummary> {
   const { engine, cluster, listeners, signal } = scan;
   const { observation } = proven;
-  const summary = await record(scan, proven);
+  const summary = await recordScan(scan, proven);
   if (summary.isRecorded && isReached(observation))
     await runStage(engine, { stage: 'records', clusterId: cluster.id, signal }, () =>
       unlessScanSuperseded(getGuardedStore(scan), observation, async (store) => {
@@ -211,7 +212,7 @@ async function plan(
     // Unlike the draft, this plan saw the updated rows and found work, which must be confirmed like any other.
     // For example, recording a new version of a family can retire the old one, whose replicas are then removed.
   }
-  const observation = await confirm(options, unconfirmed, draft);
+  const observation = await confirmWithNodes(options, unconfirmed, draft);
   await updateDatabase(observation);
   const sources = await addCopyFacts(options, { observation, policy });
   return { observation, policy, ...(await computeFinalPlan(options, sources)) };

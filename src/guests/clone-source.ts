@@ -1,5 +1,5 @@
 import { getAccountUser } from '../domain/account.ts';
-import { fingerprintGeneration, isReopenedSince } from '../inventory/lineage/generation.ts';
+import { fingerprintGeneration, mayHaveChangedSinceCopy } from '../inventory/lineage/generation.ts';
 import { markDescription, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
@@ -18,14 +18,14 @@ import type { Vault } from '../lib/vault.ts';
 import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
-import { expectSource } from './expected-address.ts';
+import { getSourceLookup } from './expected-address.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from './inspection.ts';
 import { isPlannedGuest } from './planned-guest.ts';
 import { digestContent } from './preconditions/content.ts';
 import { readCloneState, requireVmid, formatCloneState } from './step-state.ts';
 
 /** The current state of the guest to clone. */
-export interface CopySource {
+export interface SourceGuest {
   address: GuestAddress;
   config: GuestConfig;
   /** Identifies the content version of the source guest. Recorded in the copy's lineage marker. */
@@ -38,8 +38,8 @@ export interface CopySource {
  *
  * @throws {StepFailure} `SOURCE_GONE`, `SOURCE_CHANGED`
  */
-export async function readSource(context: StepContext, step: StepRow): Promise<CopySource> {
-  const source = await inspectVmid(context.client, expectSource(step), context.signal);
+export async function readSource(context: StepContext, step: StepRow): Promise<SourceGuest> {
+  const source = await inspectVmid(context.client, getSourceLookup(step), context.signal);
   if (source.state === 'hidden') throw new StepFailure('give-up', describeHidden(getClonedVmid(step)));
   if (source.state === 'absent' || source.address.kind !== fromRowKind(step.guestKind))
     throw outdatedPlan(step, 'SOURCE_GONE', `Template ${getClonedVmid(step)} was deleted`);
@@ -87,12 +87,12 @@ function isPlannedByServer({ kind }: StepRow): boolean {
 /** Builds the new guest's description from the note, the source's description and the lineage marker. */
 export function describeCopy(
   step: StepRow,
-  { config, generation }: CopySource,
+  { config, generation }: SourceGuest,
   { note, vault, classKey }: { note?: string; vault: Vault; classKey?: string },
 ): string {
   const text = note === undefined ? config.description : `${note}\n\n${config.description ?? ''}`;
   return markDescription(
-    noteBaseline(step, config, text),
+    withBaselineNote(step, config, text),
     signMarker(vault, step.clusterId, describeLineage(step, generation, classKey)),
   );
 }
@@ -101,7 +101,7 @@ export function describeCopy(
  * Adds the settings baseline (a digest of the copy's settings, see `inventory/drift.ts`) to the notes of a replica or
  * link copy. For a guest of a class, removes the baseline that it would inherit from its source.
  */
-function noteBaseline(step: StepRow, { options }: GuestConfig, description = ''): string {
+function withBaselineNote(step: StepRow, { options }: GuestConfig, description = ''): string {
   if (step.classId !== null) return writeBaselineNote(description, undefined);
   const { remove, crossing } = readCloneState(step).recipe;
   const kept = Object.fromEntries(
@@ -183,7 +183,7 @@ async function checkCopy(context: StepContext, step: StepRow, source: PresentGue
   throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
 }
 
-type Guest = Pick<CopySource, 'address' | 'config'>;
+type Guest = Pick<SourceGuest, 'address' | 'config'>;
 
 /** Compares a copy with the step's expected content and with the copy's last verified state. */
 async function isUnmodified(
@@ -202,7 +202,7 @@ async function isUnmodified(
       passwordChangedAt: null,
     },
   });
-  if (row === null || isReopenedSince(row, row)) return false;
+  if (row === null || mayHaveChangedSinceCopy(row, row)) return false;
   // The row has no fingerprints until a scan has read the copy, and someone may have edited the copy before that scan.
   // So prefer the fingerprints recorded by the step that created the copy, if the row has none or if that step belongs
   // to the same run.
@@ -305,7 +305,8 @@ export async function verifyClone(context: StepContext, step: StepRow, clone: Gu
  */
 function hasOutdatedBaseline(step: StepRow, clone: GuestConfig, source: GuestConfig): boolean {
   const noted = readBaselineNote(clone.description ?? '');
-  const toBaseline = (config: GuestConfig) => readBaselineNote(noteBaseline(step, config, clone.description));
+  const toBaseline = (config: GuestConfig) =>
+    readBaselineNote(withBaselineNote(step, config, clone.description));
   return noted !== undefined && toBaseline(clone) !== noted && toBaseline(clone) === toBaseline(source);
 }
 
@@ -316,7 +317,7 @@ function hasOutdatedBaseline(step: StepRow, clone: GuestConfig, source: GuestCon
  *
  * @throws {StepFailure} `SOURCE_CHANGED`
  */
-export function assertSourceNotMoved(step: StepRow, { address: { vmid, node } }: CopySource): void {
+export function assertSourceNotMoved(step: StepRow, { address: { vmid, node } }: SourceGuest): void {
   if (isPlannedByServer(step) && node !== (step.cloneSourceNode ?? step.sourceNode ?? node))
     throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${vmid} was moved to ${node}`);
 }

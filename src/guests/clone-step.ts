@@ -16,7 +16,7 @@ export const cloneStepTraits: Omit<StepHandler, 'phases'> = {
   concurrencyGroup: (step) => (readCloneState(step).recipe.full ? fullCloneGroup : linkedCloneGroup),
   restart: (step, failure) => {
     const { rounds, change } = nextRound(step);
-    return { rounds, change: { ...(failure.action === 'new-vmid' && avoidId(step, failure)), ...change } };
+    return { rounds, change: { ...(failure.action === 'new-vmid' && avoidVmid(step, failure)), ...change } };
   },
 };
 
@@ -33,7 +33,7 @@ export const cloneStepPhases = {
  * Releases the step's VMID and prevents the step from choosing it again. If a leftover volume caused the
  * conflict, that volume is reported when the step finishes.
  */
-function avoidId(step: StepRow, { code, message }: StepFailure): { vmid: null; parameters: string } {
+function avoidVmid(step: StepRow, { code, message }: StepFailure): { vmid: null; parameters: string } {
   const state = readCloneState(step);
   const avoid = step.vmid === null ? state.avoid : [...state.avoid, step.vmid];
   const advice =

@@ -49,10 +49,10 @@ export function selectFullClones<Step extends Schedulable>({
 }: ScheduleInput<Step>): (Step & Partial<Pick<SourceChoice, 'route'>>)[] {
   const load = measureLoad([...ready, ...running]);
   let candidates = ready
-    .map((step) => ({ step, holders: step.sources?.length ?? 1, backlog: peakLoad(step, load) }))
+    .map((step) => ({ step, sourceCount: step.sources?.length ?? 1, backlog: peakLoad(step, load) }))
     .sort(
       (a, b) =>
-        a.holders - b.holders ||
+        a.sourceCount - b.sourceCount ||
         b.backlog - a.backlog ||
         b.step.bytes - a.step.bytes ||
         comparePlacements(a.step, b.step),
@@ -110,7 +110,7 @@ function isWithinLimits(
     count(({ cloneSourceNode }) => cloneSourceNode === step.cloneSourceNode) < limits.perSource &&
     count(({ targetNode }) => targetNode === step.targetNode) < limits.perTarget &&
     step.storages.every((key) => count(({ storages }) => storages.includes(key)) < limits.perStorage) &&
-    !active.some((other) => excludes(other, step))
+    !active.some((other) => conflictsWith(other, step))
   );
 }
 
@@ -118,7 +118,7 @@ function isWithinLimits(
  * Returns whether two steps must not run at the same time. Proxmox locks a container while cloning it (`clone_vm` in
  * pve-container), so two steps cannot clone the same container at once.
  */
-function excludes(other: Schedulable, step: Schedulable): boolean {
+function conflictsWith(other: Schedulable, step: Schedulable): boolean {
   return step.guestKind === 'lxc' && other.cloneSourceVmid === step.cloneSourceVmid;
 }
 
@@ -139,9 +139,9 @@ export function selectLinkedClones<Step extends Schedulable>({
 }: Omit<ScheduleInput<Step>, 'limits'>): Step[] {
   const active: Schedulable[] = [...running];
   return ready.filter((step) => {
-    const same = (key: string) => active.filter(({ storages }) => storages.includes(key)).length;
-    const locked = active.some((other) => excludes(other, step));
-    if (locked || step.storages.some((key) => same(key) >= maxLinkedClonesPerStorage)) return false;
+    const countOnStorage = (key: string) => active.filter(({ storages }) => storages.includes(key)).length;
+    const locked = active.some((other) => conflictsWith(other, step));
+    if (locked || step.storages.some((key) => countOnStorage(key) >= maxLinkedClonesPerStorage)) return false;
     active.push(step);
     return true;
   });

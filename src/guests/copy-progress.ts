@@ -23,7 +23,7 @@ export function isCopiedOnce({ cloneSourceNode, sourceNode, targetNode, paramete
  * migrated, the clone and the migration each count for half. A linked clone copies no data, so in that case the
  * migration counts for everything.
  */
-export function countDone(step: CopiedStep, copied: number): bigint {
+export function computeBytesDone(step: CopiedStep, copied: number): bigint {
   const isLinked = step.method === linkedMigration;
   if (isLinked && step.phase !== 'MIGRATING') return 0n;
   const copies = isLinked || isCopiedOnce(step) ? 1n : 2n;
@@ -34,8 +34,8 @@ export function countDone(step: CopiedStep, copied: number): bigint {
 }
 
 /** Returns the step's progress in bytes once the clone has completed. */
-export function countCloned(step: CopiedStep): bigint {
-  return countDone({ ...step, phase: 'CLONING' }, Number(step.bytesTotal));
+export function computeBytesAfterClone(step: CopiedStep): bigint {
+  return computeBytesDone({ ...step, phase: 'CLONING' }, Number(step.bytesTotal));
 }
 
 type DiskProgress = Pick<TaskProgress, 'transferred' | 'total'>;
@@ -46,7 +46,7 @@ type DiskProgress = Pick<TaskProgress, 'transferred' | 'total'>;
  *
  * @returns A function that adds a progress report for the current disk and returns the total bytes copied.
  */
-export function createCopySum(): (disk: DiskProgress) => number {
+export function createByteCounter(): (disk: DiskProgress) => number {
   let before = 0;
   let last: DiskProgress = { transferred: 0 };
   return (disk) => {

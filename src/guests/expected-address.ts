@@ -5,16 +5,16 @@ import type { GuestLookup } from './inspection.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
 
 /** Returns where a step expects the guest that it creates or removes, once its current task has ended. */
-export function expectOwnGuest(step: StepRow): GuestLookup {
-  return toLookup(step, requireVmid(step), expectNode(step));
+export function getOwnGuestLookup(step: StepRow): GuestLookup {
+  return toLookup(step, requireVmid(step), getExpectedNode(step));
 }
 
 /** Returns where a step expects the guest that it clones. */
-export function expectSource(step: StepRow): GuestLookup {
+export function getSourceLookup(step: StepRow): GuestLookup {
   return toLookup(step, step.cloneSourceVmid ?? step.sourceVmid, step.cloneSourceNode ?? step.sourceNode);
 }
 
-function expectNode(step: StepRow): string | null {
+function getExpectedNode(step: StepRow): string | null {
   const { phase, upid, cloneSourceNode, targetNode } = step;
   // A rollback can follow any phase, often because a node has failed, so no node is expected. The whole cluster is
   // searched instead.

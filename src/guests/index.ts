@@ -9,8 +9,8 @@
 export { describeLineage } from './clone-source.ts';
 export { cloneStepPhases, cloneStepTraits } from './clone-step.ts';
 export { fullCloneGroup } from './concurrency.ts';
-export { countCloned } from './copy-progress.ts';
-export { expectOwnGuest, expectSource } from './expected-address.ts';
+export { computeBytesAfterClone } from './copy-progress.ts';
+export { getOwnGuestLookup, getSourceLookup } from './expected-address.ts';
 export {
   describeHidden,
   inspectProvenVmid,
@@ -154,18 +154,18 @@ export {
   requireVmid,
   type CloneOptionsInput,
   type CloneState,
-  type LeftVolume,
+  type LeftoverVolume,
   type SourceRoute,
 } from './step-state.ts';
 export {
   abortTask,
   awaitTask,
   describeTaskFailure,
-  earliestTask,
-  describeSurvival,
+  getEarliestTaskTime,
+  describeFailedRemoval,
   failWithoutEffect,
   findRunningTasks,
-  hasCloned,
+  hasCloneStarted,
   hasRunningTask,
   isRetryableTask,
   isSuccess,
@@ -174,7 +174,7 @@ export {
 export { describePoolShortage, findPoolShortage, listTargetStorages, PoolWatch } from './thin-pools.ts';
 export { createUpdateStepHandler, type RemoteCopyAccess } from './update-step.ts';
 export {
-  addLeftVolumes,
+  addLeftoverVolumes,
   findLeftoverVolumes,
   findUnreferencedVolumes,
   findPartialVolumes,
@@ -182,4 +182,4 @@ export {
   toUnusedDisks,
 } from './volumes.ts';
 export { listVmidsAfter, readLastVmid, recordVmid } from './vmids.ts';
-export { readLeftVolumes } from './leftovers/volumes.ts';
+export { readLeftoverVolumes } from './leftovers/volumes.ts';

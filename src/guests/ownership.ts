@@ -10,7 +10,7 @@ import { getGuestStatus } from '../proxmox/endpoints/guests.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { hasOwnBase } from '../proxmox/guests/disks.ts';
 import { describeLineage } from './clone-source.ts';
-import { expectOwnGuest } from './expected-address.ts';
+import { getOwnGuestLookup } from './expected-address.ts';
 import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
 import { hasStaleLock } from './locks.ts';
 import { readClassKey } from './marked-class.ts';
@@ -18,7 +18,7 @@ import { isPlannedGuest } from './planned-guest.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
 import {
   describeLastFailure,
-  earliestTask,
+  getEarliestTaskTime,
   hasRunningTask,
   readTaskHistory,
   type TaskFilter,
@@ -37,7 +37,7 @@ export async function findOwnGuest(
   taskTypes: readonly string[],
 ): Promise<PresentGuest | undefined> {
   const vmid = requireVmid(step);
-  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
+  const inspection = await inspectVmid(context.client, getOwnGuestLookup(step), context.signal);
   if (inspection.state === 'hidden') throw new StepFailure('retry', describeHidden(vmid));
   const ownership = classifyOwnership(inspection, step);
   if (ownership === 'OURS' && inspection.state === 'present') {
@@ -165,7 +165,7 @@ export async function detectManualStart(
   if (config.template || !readCloneState(step).recipe.convert) return undefined;
   const [{ status }, { starts }] = await Promise.all([
     getGuestStatus(client, address, { signal }),
-    readTaskHistory(client, address, { since: earliestTask(step), signal }),
+    readTaskHistory(client, address, { since: getEarliestTaskTime(step), signal }),
   ]);
   if (status !== 'running' && starts.length === 0) return undefined;
   const { vmid, node } = address;
@@ -207,7 +207,7 @@ export async function checkRepurposed(
   if (!config.template && !halfMade)
     return notManaged('it was created as a template but is now a regular guest');
   const history = await readTaskHistory(client, address, { signal });
-  const wasStarted = config.template ? wasStartedBetween(history) : history.starts.length > 0;
+  const wasStarted = config.template ? wasStartedAfterConversion(history) : history.starts.length > 0;
   return wasStarted ? notManaged('it was created as a template but has since been started') : undefined;
 }
 
@@ -215,7 +215,7 @@ export async function checkRepurposed(
  * Returns whether the guest was started after its first conversion to a template. Earlier starts may belong
  * to another guest that had the same VMID and has left the node.
  */
-function wasStartedBetween({ starts, conversions }: TaskHistory): boolean {
+function wasStartedAfterConversion({ starts, conversions }: TaskHistory): boolean {
   return starts.some((start) => conversions.some((conversion) => conversion < start));
 }
 
@@ -259,7 +259,7 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   await context.waitFor(`the task that has locked guest ${requireVmid(step)}`);
   if (wasRunning || (await hasRunningTask(context, holders))) return;
   // The task may have finished and released the lock since the guest was inspected.
-  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
+  const inspection = await inspectVmid(context.client, getOwnGuestLookup(step), context.signal);
   if (inspection.state !== 'present' || !(await hasStaleLock(context, inspection))) return;
   const stub = inspection.address.kind === 'lxc' ? isCloneStub(inspection) : inspection.stub;
   const volumes = stub ? await findUnreferencedVolumes(context, step) : [];
@@ -268,7 +268,7 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   // resumed step may be in a later phase than the one that started the task.
   const { node, vmid } = inspection.address;
   const tasks = stub ? holders : { nodes: [...new Set([node, ...holders.nodes])], vmid };
-  throw staleLock({ ...inspection, stub }, volumes, await describeLastFailure(context, tasks));
+  throw toStaleLockFailure({ ...inspection, stub }, volumes, await describeLastFailure(context, tasks));
 }
 
 /**
@@ -285,7 +285,7 @@ export function formatUnlockCommand({ kind, vmid }: Pick<GuestAddress, 'kind' | 
  * Builds the failure for a stale lock, including the commands that resolve it. A clone placeholder must also
  * be destroyed manually, because it has no marker and does not reference its partially written volumes.
  */
-function staleLock(
+function toStaleLockFailure(
   { address, config, stub }: PresentGuest,
   volumes: readonly UnreferencedVolume[],
   taskFailure: string | undefined,

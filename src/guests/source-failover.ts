@@ -9,7 +9,7 @@ import {
 import { ProxmoxError } from '../proxmox/errors.ts';
 import { clonesCopy } from './clone-source.ts';
 import { canReplaceSource } from './source-selection.ts';
-import { copiesViaLink, formatCloneState, linkedCopy, readCloneState } from './step-state.ts';
+import { usesLinkedClone, formatCloneState, linkedCopy, readCloneState } from './step-state.ts';
 
 /**
  * Wraps a phase that depends on the source or its node, so that a step can switch to another source after a failure.
@@ -24,7 +24,7 @@ export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
     try {
       return await phase(context, step);
     } catch (failure) {
-      const refusal = copiesViaLink(step) && findRefusal(context, step, failure);
+      const refusal = usesLinkedClone(step) && findRefusal(context, step, failure);
       if (refusal) return fallBackToFullClone(context, step, refusal);
       if (!(failure instanceof StepFailure) || !canReplaceSource(step)) throw failure;
       const { action } = failure;
@@ -78,7 +78,7 @@ async function fallBackToFullClone(
     await context.store.prisma.replicationStep.findUniqueOrThrow({ where: { id: step.id } }),
   );
   const sources = state.recipe.sources?.map((route) =>
-    copiesViaLink(route) ? { ...route, method: nameFullMethod(route.method, route) } : route,
+    usesLinkedClone(route) ? { ...route, method: nameFullMethod(route.method, route) } : route,
   );
   const recipe = { ...state.recipe, sources };
   // Earlier restarts must not use up the full clone's rounds. A step falls back only once.

@@ -13,7 +13,7 @@ export const linkedMigration = 'LINKED_MIGRATE';
 export const linkedCopy = 'LINKED_COPY';
 
 /** Returns whether a step or route makes a linked clone in place of a full one. */
-export function copiesViaLink({ method }: { method: string | null }): boolean {
+export function usesLinkedClone({ method }: { method: string | null }): boolean {
   return method === linkedMigration || method === linkedCopy;
 }
 
@@ -165,7 +165,7 @@ export const leftVolumesSchema = z.array(
   }),
 );
 
-export type LeftVolume = z.output<typeof leftVolumesSchema>[number];
+export type LeftoverVolume = z.output<typeof leftVolumesSchema>[number];
 
 const cloneStateSchema = z.object({
   ...rollbackStateSchema.shape,

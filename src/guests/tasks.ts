@@ -17,7 +17,7 @@ import { findFailureReason } from '../proxmox/tasks/failure-reason.ts';
 import { waitForTask, type TaskProgress, type TaskResult } from '../proxmox/tasks/polling.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import { withSpan } from '../telemetry/tracing.ts';
-import { countDone, createCopySum, createRateMeter } from './copy-progress.ts';
+import { computeBytesDone, createByteCounter, createRateMeter } from './copy-progress.ts';
 
 /**
  * Waits for a Proxmox task to finish and records its progress on the step. The outcome may be `unknown`.
@@ -31,7 +31,7 @@ export async function awaitTask(
   onPoll?: (sent: number) => Promise<void>,
 ): Promise<TaskResult> {
   const { client, progress, signal } = context;
-  const addDisk = createCopySum();
+  const addDisk = createByteCounter();
   const record = createProgressRecorder(context, step);
   let sent = 0;
   const onProgress = (disk: TaskProgress) => {
@@ -97,7 +97,7 @@ function createProgressRecorder(
   let known = step.bytesDone;
   return (sent, isActive) => {
     const isMeasured = sent > 0 && step.bytesTotal > 0n;
-    const bytesDone = isMeasured ? countDone(step, sent) : known;
+    const bytesDone = isMeasured ? computeBytesDone(step, sent) : known;
     if (!isActive && bytesDone <= known) return;
     known = bytesDone;
     const now = clock.now();
@@ -136,7 +136,7 @@ export function describeTaskFailure(result: TaskResult): FailureReason<ProxmoxEr
     code: failure?.code ?? 'TASK_UNEXPECTED',
     message: `The ${nameTask(upid)} ${how}: ${reason}`,
     cause: findCause(failure?.code, reason),
-    detail: describeEnd(result),
+    detail: formatTaskOutput(result),
   };
 }
 
@@ -153,14 +153,14 @@ export function failWithoutEffect(
 ): never {
   if (isSuccess(result)) {
     const message = `The ${nameTask(result.upid)} reported success but had no effect: ${missing}`;
-    throw new StepFailure('retry', { code: 'NO_EFFECT', message, detail: describeEnd(result) });
+    throw new StepFailure('retry', { code: 'NO_EFFECT', message, detail: formatTaskOutput(result) });
   }
   const reason = describeTaskFailure(result);
   throw new StepFailure(isRetryableTask(result) ? 'retry' : otherwise, reason);
 }
 
 /** Says that a guest has survived its removal, and why, if the task reported an error. */
-export function describeSurvival(vmid: number, result: TaskResult | undefined): string {
+export function describeFailedRemoval(vmid: number, result: TaskResult | undefined): string {
   const reason = result && !isSuccess(result) ? ` ${describeTaskFailure(result).message}` : '';
   return `Guest ${vmid} still exists after an attempt to remove it.${reason}`;
 }
@@ -180,7 +180,7 @@ function nameTask(upid: string): string {
  * Formats the exit status and log. Strips control characters, because the text is untrusted and may reach a
  * terminal.
  */
-function describeEnd({ upid, exitStatus, logTail }: TaskResult): string {
+function formatTaskOutput({ upid, exitStatus, logTail }: TaskResult): string {
   const lines = [`${upid} ended with: ${exitStatus}`, ...logTail];
   return lines.map((line) => line.replaceAll(/\p{Cc}+/gu, ' ').trimEnd()).join('\n');
 }
@@ -314,7 +314,7 @@ export function cloneTaskFilter(step: StepRow): TaskFilter {
 }
 
 /** Returns the earliest possible start time of the step's tasks, in epoch seconds. */
-export function earliestTask({ startedAt }: Pick<StepRow, 'startedAt'>): number {
+export function getEarliestTaskTime({ startedAt }: Pick<StepRow, 'startedAt'>): number {
   return Math.max(0, Math.floor((startedAt?.getTime() ?? 0) / 1000) - clockSkewSeconds);
 }
 
@@ -322,8 +322,8 @@ export function earliestTask({ startedAt }: Pick<StepRow, 'startedAt'>): number 
  * Returns whether any task has begun cloning the source since the step started. If so, a clone placeholder at
  * the step's VMID may belong to the step.
  */
-export async function hasCloned({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
-  const since = earliestTask(step);
+export async function hasCloneStarted({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
+  const since = getEarliestTaskTime(step);
   const vmid = cloneSourceVmid(step);
   const lists = cloneSourceNodes(step).map((node) =>
     listNodeTasks(client, node, { source: 'all', vmid, since, signal }),

@@ -134,13 +134,13 @@ export function isReadingDue(
 ): boolean {
   if (last === undefined || now < last.at || now - last.at >= maxReadingAgeMs) return true;
   const { data, metadata } = last.usage;
-  const room = Math.min(
+  const freeBytes = Math.min(
     data.size - data.used - getReserveBytes(data.size, load.reservePercent),
     // Count only 90% of the metadata space. The other 10% covers the safety margin of `findPoolShortage`.
     metadata?.size ? (0.9 * metadata.size - metadata.used) * dataPerMetadataByte : Infinity,
   );
   const copied = load.writes.reduce((sum, { bytes = Infinity }) => sum + bytes, 0);
-  return room <= copied + foreignBytesPerMs * (cacheMs + now - last.at + reactionMs);
+  return freeBytes <= copied + foreignBytesPerMs * (cacheMs + now - last.at + reactionMs);
 }
 
 /** The latest reading of each pool, which the steps of a server share. */

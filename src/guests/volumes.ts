@@ -6,7 +6,7 @@ import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import type { Database } from '../store/database.ts';
 import { hasLeftVolumes } from '../store/history-pruner.ts';
-import { expectOwnGuest } from './expected-address.ts';
+import { getOwnGuestLookup } from './expected-address.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
 import { parseStorageKey } from './preconditions/storage.ts';
 import {
@@ -14,13 +14,13 @@ import {
   readCloneState,
   readVolumeState,
   requireVmid,
-  type LeftVolume,
+  type LeftoverVolume,
 } from './step-state.ts';
 
 /** A volume that is named after a VMID but not referenced by a guest configuration. */
-export type UnreferencedVolume = Pick<LeftVolume, 'node' | 'volume'>;
+export type UnreferencedVolume = Pick<LeftoverVolume, 'node' | 'volume'>;
 
-export interface ListedVolume extends LeftVolume, StorageLocation {
+export interface ListedVolume extends LeftoverVolume, StorageLocation {
   /** The creation time in epoch seconds, if the storage reports it. */
   ctime?: number;
 }
@@ -32,7 +32,7 @@ export interface ListedVolume extends LeftVolume, StorageLocation {
 export async function findUnreferencedVolumes(context: StepContext, step: StepRow): Promise<ListedVolume[]> {
   const volumes = await emptyIfForbidden(() => listVolumes(context, step, requireVmid(step)));
   if (volumes.length === 0) return [];
-  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
+  const inspection = await inspectVmid(context.client, getOwnGuestLookup(step), context.signal);
   return volumes.filter((volume) => !isUsed(volume, inspection));
 }
 
@@ -116,7 +116,7 @@ export async function findConflictingVolumes(
   context: StepContext,
   step: StepRow,
   vmid: number,
-): Promise<LeftVolume[]> {
+): Promise<LeftoverVolume[]> {
   return (await ignoreProxmoxError(listVolumes(context, step, vmid))) ?? [];
 }
 
@@ -127,7 +127,7 @@ export async function findConflictingVolumes(
 export async function findLeftoverVolumes(
   { client, signal }: Pick<StepContext, 'client' | 'signal'>,
   { address: { node, vmid }, config: { disks } }: PresentGuest,
-): Promise<LeftVolume[]> {
+): Promise<LeftoverVolume[]> {
   const storages = new Set(disks.flatMap(({ storage }) => storage ?? []));
   const referenced = new Set(disks.map(({ volume }) => volume));
   return emptyIfForbidden(async () => {
@@ -144,9 +144,9 @@ export async function findLeftoverVolumes(
  * instead of giving the command that deletes them. A step's message is kept unchanged, and a later guest with the same
  * VMID gets disks with the same names, so a command in an old message could delete that guest's disks.
  */
-export function addLeftVolumes<State extends { advice?: Advice; leftVolumes?: LeftVolume[] }>(
+export function addLeftoverVolumes<State extends { advice?: Advice; leftVolumes?: LeftoverVolume[] }>(
   state: State,
-  volumes: readonly LeftVolume[],
+  volumes: readonly LeftoverVolume[],
 ): State {
   if (volumes.length === 0) return state;
   const leftVolumes = mergeVolumes(state.leftVolumes, volumes);
@@ -159,9 +159,9 @@ export function addLeftVolumes<State extends { advice?: Advice; leftVolumes?: Le
  * Records the volumes of unknown origin that made a step skip a free VMID, and warns about them. The command in
  * the warning does nothing once a guest has the VMID.
  */
-export function addSkippedVolumes<State extends { advice?: Advice; skippedVolumes?: LeftVolume[] }>(
+export function addSkippedVolumes<State extends { advice?: Advice; skippedVolumes?: LeftoverVolume[] }>(
   state: State,
-  volumes: readonly LeftVolume[],
+  volumes: readonly LeftoverVolume[],
 ): State {
   if (volumes.length === 0) return state;
   const skippedVolumes = mergeVolumes(state.skippedVolumes, volumes);
@@ -173,7 +173,7 @@ export function addSkippedVolumes<State extends { advice?: Advice; skippedVolume
   return { ...state, advice: { ...state.advice, skippedVolumes: text }, skippedVolumes };
 }
 
-function mergeVolumes(recorded: readonly LeftVolume[] | undefined, found: readonly LeftVolume[]) {
+function mergeVolumes(recorded: readonly LeftoverVolume[] | undefined, found: readonly LeftoverVolume[]) {
   const all = [...(recorded ?? []), ...leftVolumesSchema.parse(found)];
   return [...new Map(all.map((item) => [`${item.clusterId} ${item.node} ${item.volume}`, item])).values()];
 }
@@ -192,11 +192,11 @@ export async function readRecordedVolumes({ replicationStep }: Database) {
 }
 
 /** Removes the records of volumes that no longer exist from finished steps. */
-export async function withdrawVolumes(
+export async function deleteVolumeRecords(
   database: Database,
-  isGone: (volume: LeftVolume) => boolean,
+  isGone: (volume: LeftoverVolume) => boolean,
 ): Promise<void> {
-  const keep = (volumes?: LeftVolume[]) => volumes?.filter((volume) => !isGone(volume));
+  const keep = (volumes?: LeftoverVolume[]) => volumes?.filter((volume) => !isGone(volume));
   for (const { id, phase, state, volumes } of await readRecordedVolumes(database)) {
     if (!finalPhases.includes(phase) || !volumes.some(isGone)) continue;
     const kept = { leftVolumes: keep(state.leftVolumes), skippedVolumes: keep(state.skippedVolumes) };
@@ -211,14 +211,14 @@ export async function withdrawVolumes(
  *
  * @throws {ProxmoxError} If such records exist and the step's storages cannot be listed.
  */
-export async function withdrawDeletedVolumes(context: StepContext, step: StepRow): Promise<void> {
+export async function forgetDeletedVolumes(context: StepContext, step: StepRow): Promise<void> {
   const vmid = requireVmid(step);
-  const hasVmid = (volume: LeftVolume) => volume.clusterId === step.clusterId && volume.vmid === vmid;
+  const hasVmid = (volume: LeftoverVolume) => volume.clusterId === step.clusterId && volume.vmid === vmid;
   const recorded = await readRecordedVolumes(context.store.prisma);
   if (!recorded.some(({ volumes }) => volumes.some(hasVmid))) return;
   const existing = await listVolumes(context, step, vmid);
   const locations = listLocations(step);
-  const isGone = (left: LeftVolume): boolean => {
+  const isGone = (left: LeftoverVolume): boolean => {
     const isOnNode = (other: StorageLocation) => other.shared || other.node === left.node;
     return (
       hasVmid(left) &&
@@ -226,7 +226,7 @@ export async function withdrawDeletedVolumes(context: StepContext, step: StepRow
       !existing.some((other) => isOnNode(other) && other.volume === left.volume)
     );
   };
-  await context.journal.transaction((database) => withdrawVolumes(database, isGone));
+  await context.journal.transaction((database) => deleteVolumeRecords(database, isGone));
 }
 
 interface StorageLocation {
@@ -244,8 +244,8 @@ async function listVolumes(
   const lists = await Promise.all(
     listLocations(step).map(async ({ node, storage, shared }) => {
       const volumes = await listGuestDisks(client, { node, storage }, { vmid, signal });
-      const place = { clusterId: client.clusterId, node, storage, shared, vmid };
-      return volumes.map(({ volume, ctime }) => ({ ...place, volume, ctime }));
+      const location = { clusterId: client.clusterId, node, storage, shared, vmid };
+      return volumes.map(({ volume, ctime }) => ({ ...location, volume, ctime }));
     }),
   );
   return lists.flat();

@@ -76,7 +76,7 @@ export interface FactsRequest {
 export async function readClusterFacts(request: FactsRequest): Promise<ClusterFacts> {
   const { client, guests, nodes, signal } = request;
   const queries = listFactQueries(request);
-  const askNodes = (isNeeded: (needs: HostRequirements) => unknown, list: typeof listCpuFlags) =>
+  const queryNodes = (isNeeded: (needs: HostRequirements) => unknown, list: typeof listCpuFlags) =>
     collect(guests.some(({ needs }) => isNeeded(needs)) ? unique(nodes) : [], (node) =>
       ignoreProxmoxError(list(client, node, { signal })),
     );
@@ -92,8 +92,8 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
       ignoreProxmoxError(listNodesInMaintenance(client, { signal })),
     ],
   );
-  const machines = await askNodes(({ machine }) => machine, listMachineVersions);
-  const cpuFlags = await askNodes(({ cpu }) => cpu?.flags.length, listCpuFlags);
+  const machines = await queryNodes(({ machine }) => machine, listMachineVersions);
+  const cpuFlags = await queryNodes(({ cpu }) => cpu?.flags.length, listCpuFlags);
   const release = needsVersion ? await ignoreProxmoxError(getVersion(client, { signal })) : undefined;
   signal?.throwIfAborted();
   return {

@@ -75,7 +75,7 @@ const noBaseline = { settingsBaseline: null, editDecision: null, originalBaselin
  * then counts as DRIFTED, and its settings are overwritten unless someone edits them again first. A copy with a
  * replaced disk counts as DISK_MISSING, and is replaced.
  */
-export function giveUpEdits({ integrityCode }: DriftRow, { settings }: TemplateDetails): BaselineColumns {
+export function discardEdits({ integrityCode }: DriftRow, { settings }: TemplateDetails): BaselineColumns {
   const editDecision = integrityCode === 'DISK_REPLACED' ? 'DISCARDED' : 'RESTORING';
   return { ...noBaseline, settingsBaseline: digestSettings(settings), editDecision };
 }

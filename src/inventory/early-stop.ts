@@ -77,9 +77,9 @@ export function createEarlyStop(isAllowed: (clusterId: string) => boolean = () =
     }
 
     fullScans.delete(clusterId);
-    const { observation, hasAskedProxmox } = await prove(context, scanned);
+    const { observation, hasQueriedProxmox } = await prove(context, scanned);
     const { isRecorded, verifiedIds } = await record({ observation });
-    const isRepeatable = isRecorded && !hasAskedProxmox && stored !== undefined;
+    const isRepeatable = isRecorded && !hasQueriedProxmox && stored !== undefined;
     if (isRepeatable && stored === (await digestStoredInputs(store, scanned))) {
       const readProof = pack(extractProof(scanned, observation));
       fullScans.set(clusterId, { at, inputs, cursor, verifiedIds, readProof });
@@ -162,13 +162,13 @@ async function hasChangedRows(
  * more than the observation, and must not be reused.
  */
 async function prove(context: ProofContext, scanned: ClusterObservation) {
-  let hasAskedProxmox = false;
+  let hasQueriedProxmox = false;
   const call: ProxmoxClient['call'] = (request) => {
-    hasAskedProxmox = true;
+    hasQueriedProxmox = true;
     return context.client.call(request);
   };
   const observation = await proveObservation({ ...context, client: { ...context.client, call } }, scanned);
-  return { observation, hasAskedProxmox };
+  return { observation, hasQueriedProxmox };
 }
 
 type ProofChanges = ReturnType<typeof extractProof>;

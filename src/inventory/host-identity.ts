@@ -53,21 +53,26 @@ function conflict(a: string | undefined, b: string | undefined): boolean {
  * it. A standalone node may create or join any cluster. A cluster of several nodes may get new addresses or a new CA,
  * but must keep its name and at least two of its members. Returns true if either status is unknown.
  */
-export function canBecome({ status }: HostIdentity, { status: later }: HostIdentity): boolean {
+export function isPlausibleIdentityChange(
+  { status }: HostIdentity,
+  { status: later }: HostIdentity,
+): boolean {
   if (!status || !later || status.members.length <= 1) return true;
   const kept = status.members.filter(({ name }) => later.members.some((member) => member.name === name));
   return status.name === later.name && kept.length > 1;
 }
 
 /**
- * Chooses an entry's identity from the identities that its hosts report (`answers`). The first one that matches the
+ * Chooses an entry's identity from the identities that its hosts report (`reports`). The first one that matches the
  * stored identity wins. If none matches, a new identity is accepted only from the host that reported the stored one,
- * and only if `canBecome` allows the change. Otherwise, the stored identity is kept.
+ * and only if `isPlausibleIdentityChange` allows the change. Otherwise, the stored identity is kept.
  */
-export function chooseIdentity(stored: HostIdentity, answers: readonly HostIdentity[]): HostIdentity {
+export function chooseIdentity(stored: HostIdentity, reports: readonly HostIdentity[]): HostIdentity {
   return (
-    answers.find((answer) => !areDifferentClusters(stored, answer)) ??
-    answers.find((answer) => answer.endpoint === stored.endpoint && canBecome(stored, answer)) ??
+    reports.find((reported) => !areDifferentClusters(stored, reported)) ??
+    reports.find(
+      (reported) => reported.endpoint === stored.endpoint && isPlausibleIdentityChange(stored, reported),
+    ) ??
     stored
   );
 }
@@ -105,24 +110,25 @@ export async function readReferenceHost(
 }
 
 /**
- * Returns the identity to store after a host has reported its own (`answer`). If the reference host has left the
+ * Returns the identity to store after a host has reported its own (`reported`). If the reference host has left the
  * cluster, a host that still matches the identity becomes the new reference host.
  *
  * @param others - The answers of the entry's other hosts, if they were asked.
  */
-function applyAnswer(
+function applyReportedIdentity(
   stored: ReferenceHost,
-  answer: HostIdentity,
+  reported: HostIdentity,
   others: readonly HostIdentity[],
 ): ReferenceHost {
-  const chosen = chooseIdentity(stored, [answer, ...others]);
-  if (chosen !== answer) return { ...chosen, foreign: [...new Set([...stored.foreign, answer.endpoint])] };
-  if (areDifferentClusters(stored, answer)) return { ...answer, foreign: [] };
+  const chosen = chooseIdentity(stored, [reported, ...others]);
+  if (chosen !== reported)
+    return { ...chosen, foreign: [...new Set([...stored.foreign, reported.endpoint])] };
+  if (areDifferentClusters(stored, reported)) return { ...reported, foreign: [] };
   return {
-    endpoint: stored.foreign.includes(stored.endpoint) ? answer.endpoint : stored.endpoint,
-    authority: answer.authority ?? stored.authority,
-    status: answer.status ?? stored.status,
-    foreign: stored.foreign.filter((endpoint) => endpoint !== answer.endpoint),
+    endpoint: stored.foreign.includes(stored.endpoint) ? reported.endpoint : stored.endpoint,
+    authority: reported.authority ?? stored.authority,
+    status: reported.status ?? stored.status,
+    foreign: stored.foreign.filter((endpoint) => endpoint !== reported.endpoint),
   };
 }
 
@@ -131,17 +137,17 @@ function applyAnswer(
  * the database cannot be read, the identity in memory (`known`) is used, so that running tasks can still be polled
  * during a database outage.
  */
-async function recordAnswer(
+async function recordReportedIdentity(
   store: Pick<Store, 'prisma'>,
   entry: Entry,
-  answer: HostIdentity,
-  { known, ask }: { known: ReferenceHost | undefined; ask: () => Promise<HostIdentity[]> },
+  reported: HostIdentity,
+  { known, queryOthers }: { known: ReferenceHost | undefined; queryOthers: () => Promise<HostIdentity[]> },
 ): Promise<ReferenceHost> {
   const listed = listEndpoints(entry).map(formatEndpoint);
-  const stored = (await readReferenceHost(store, entry).catch(() => known)) ?? { ...answer, foreign: [] };
-  if (!listed.includes(answer.endpoint)) return stored;
-  const wouldChange = areDifferentClusters(stored, chooseIdentity(stored, [answer]));
-  const next = applyAnswer(stored, answer, wouldChange ? await ask() : []);
+  const stored = (await readReferenceHost(store, entry).catch(() => known)) ?? { ...reported, foreign: [] };
+  if (!listed.includes(reported.endpoint)) return stored;
+  const wouldChange = areDifferentClusters(stored, chooseIdentity(stored, [reported]));
+  const next = applyReportedIdentity(stored, reported, wouldChange ? await queryOthers() : []);
   const reference = { ...next, foreign: next.foreign.filter((endpoint) => listed.includes(endpoint)) };
   const referenceHost = JSON.stringify(reference);
   const isNew = { OR: [{ referenceHost: null }, { referenceHost: { not: referenceHost } }] };
@@ -166,36 +172,39 @@ export function createHostGuard(
   let reference: ReferenceHost | undefined;
   const transports = new Map<string, Transport>();
   const recording = createLimiter(1);
-  const askOthers = async (endpoint: string, request: TransportRequest) => {
-    const answers = listEndpoints(entry)
+  const queryOtherHosts = async (endpoint: string, request: TransportRequest) => {
+    const reports = listEndpoints(entry)
       .map(formatEndpoint)
       .map(async (other) => {
         const transport = other === endpoint ? undefined : transports.get(other);
         return transport && identify(other, transport, request).catch(() => undefined);
       });
-    return (await Promise.all(answers)).filter((answer) => answer !== undefined);
+    return (await Promise.all(reports)).filter((reported) => reported !== undefined);
   };
   return (endpoint, transport) => {
     transports.set(endpoint, transport);
     let checkedAt = -Infinity;
-    let isSuspect = false;
+    let hasMismatch = false;
     const check = async (request: TransportRequest) => {
       if (Math.abs(clock.now() - checkedAt) < maxAgeMs) return;
-      const answer = await identify(endpoint, transport, request).catch((error: unknown) => {
+      const reported = await identify(endpoint, transport, request).catch((error: unknown) => {
         const isTrusted =
           !reference ||
-          (reference.endpoint === endpoint && !isSuspect && !reference.foreign.includes(endpoint));
+          (reference.endpoint === endpoint && !hasMismatch && !reference.foreign.includes(endpoint));
         // The identity request got an HTTP error. If there is no reason to doubt this host, let the caller's request
         // proceed, because its own response describes the error better.
         if (isTrusted && error instanceof TransportError && error.code === 'UNIDENTIFIED') return undefined;
         throw error;
       });
-      if (!answer) return;
+      if (!reported) return;
       reference = await recording.run(() =>
-        recordAnswer(store, entry, answer, { known: reference, ask: () => askOthers(endpoint, request) }),
+        recordReportedIdentity(store, entry, reported, {
+          known: reference,
+          queryOthers: () => queryOtherHosts(endpoint, request),
+        }),
       );
-      isSuspect = areDifferentClusters(reference, answer);
-      if (isSuspect) {
+      hasMismatch = areDifferentClusters(reference, reported);
+      if (hasMismatch) {
         const message = describeForeignHost(endpoint, reference);
         throw new TransportError({ phase: 'connect', code: 'OTHER_CLUSTER', message });
       }
@@ -216,8 +225,8 @@ export function createHostGuard(
         undefined,
         statusResponse.safeParse(parseEnvelope(response.body)?.data).data,
       );
-      isSuspect = reference !== undefined && areDifferentClusters(reference, seen);
-      if (isSuspect || (seen.status && !isDeepStrictEqual(listNames(seen), listNames(reference))))
+      hasMismatch = reference !== undefined && areDifferentClusters(reference, seen);
+      if (hasMismatch || (seen.status && !isDeepStrictEqual(listNames(seen), listNames(reference))))
         checkedAt = -Infinity;
       await check(request);
       return response;

@@ -7,7 +7,7 @@ import { mapName } from '../domain/name-map.ts';
 import { getTemplateRole } from '../domain/template-role.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Database } from '../store/database.ts';
-import { isReopenedSince, type CopyTimes } from './lineage/generation.ts';
+import { mayHaveChangedSinceCopy, type CopyTimes } from './lineage/generation.ts';
 import type { RemoteOrigin } from './lineage/marker.ts';
 import {
   findRebuild,
@@ -112,7 +112,7 @@ export function findLinkedOriginal(
   const copied = originals?.get(`${clusterId} guest ${vmid}`);
   const isSame = generation === undefined || copied?.generations.includes(generation);
   const original = (isSame ? copied : undefined) ?? originals?.get(`${clusterId} build ${buildId}`);
-  return isReopenedSince(original, times) ? undefined : original;
+  return mayHaveChangedSinceCopy(original, times) ? undefined : original;
 }
 
 /**

@@ -102,11 +102,13 @@ export async function countGuests(
   observation: ClusterObservation,
   { listings = new VolumeListings(), signal }: ReadOptions = {},
 ): Promise<ClusterObservation> {
-  const users = observation.guests.filter(({ template, name }) => !template && !isIncompleteName(name));
+  const regularGuests = observation.guests.filter(
+    ({ template, name }) => !template && !isIncompleteName(name),
+  );
   const candidates = observation.storages.filter(({ active, content }) => active && holdsDisks(content));
   const count = async (storage: ObservedStorage): Promise<ObservedStorage> => {
     const { node, name } = storage;
-    const guests = users.filter((guest) => guest.node === node);
+    const guests = regularGuests.filter((guest) => guest.node === node);
     const choices = candidates.filter((other) => other.node === node);
     if (choices.length < 2 || !choices.includes(storage)) return storage;
     const contents = new Set(guests.map(({ kind }) => (kind === 'qemu' ? 'images' : 'rootdir')));

@@ -165,7 +165,7 @@ async function chooseOriginal(
 }
 
 /** Reads a node's storages, and returns a test for whether Proxmox clones a template of another node to it. */
-export async function readSharedWith(
+export async function loadSharedStorageCheck(
   prisma: Database,
   node: string,
 ): Promise<(template: ServableTemplate) => boolean> {

@@ -9,7 +9,7 @@ import { isFinal, type RunRow, type StepRow } from './rows.ts';
  * Returns whether a step has made progress by entering its current phase. A step that still has an error code is
  * repeating failed work, which does not count. `QUIET_HOURS` is exempt, because it marks a wait rather than a failure.
  */
-export function isAdvance(step: Pick<StepRow, 'phase' | 'errorCode'>): boolean {
+export function hasMadeProgress(step: Pick<StepRow, 'phase' | 'errorCode'>): boolean {
   if (isFinal(step)) return true;
   if (step.phase === 'PLANNED' || step.phase === 'ROLLING_BACK') return false;
   return step.errorCode === null || step.errorCode === 'QUIET_HOURS';

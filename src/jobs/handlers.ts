@@ -57,7 +57,7 @@ export interface StepHandler {
    * Describes what else may remain, besides the step's own guest, if its rollback does not finish: for example, a
    * build's test clone and downloaded files. Returns whole sentences, which are appended to the step's error message.
    */
-  describeRemains?(database: Database, step: StepRow): Promise<string>;
+  describeLeftovers?(database: Database, step: StepRow): Promise<string>;
   /**
    * Resets the handler's state before a failed step returns to PLANNED. The step fails instead if the returned `rounds`
    * exceeds `StepSettings.rounds`.

@@ -28,7 +28,14 @@ export { isOwnerDead } from './identifiers.ts';
 export type { StepChange } from './journal.ts';
 export { clusterLeaseName, guardClient, guardStore, Lease, LeaseLostError } from './lease.ts';
 export { readConfiguredNames, readServers, type ServerInstance } from './membership.ts';
-export { estimateEnd, estimateRunEnd, measureRate, measureRun, measureStep, recount } from './progress.ts';
+export {
+  estimateEnd,
+  estimateRunEnd,
+  measureRate,
+  measureRun,
+  measureStep,
+  updateRunTotals,
+} from './progress.ts';
 export { runPriorities } from './queue.ts';
 export {
   finalPhases,

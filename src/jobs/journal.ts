@@ -2,10 +2,10 @@ import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
-import { isAdvance } from './advance.ts';
+import { hasMadeProgress } from './advance.ts';
 import type { JobEvents } from './events.ts';
 import { guardStore, LeaseLostError, type Lease } from './lease.ts';
-import { recount } from './progress.ts';
+import { updateRunTotals } from './progress.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
 import type { JobLogger } from './runtime.ts';
 
@@ -59,12 +59,12 @@ export function createJournal(options: {
           where: { id },
           data: { waitingFor: null, ...change },
         });
-        if (data.phase !== undefined && isAdvance(updated))
+        if (data.phase !== undefined && hasMadeProgress(updated))
           await recordAdvance(database, updated.runId, new Date(clock.now()));
         await afterWrite?.(database, updated);
         return {
           step: updated,
-          run: affectsRunTotals(data) ? await recount(database, updated.runId) : undefined,
+          run: affectsRunTotals(data) ? await updateRunTotals(database, updated.runId) : undefined,
         };
       });
       events.emit('step', step);
@@ -112,7 +112,7 @@ async function writeProgress(
   const runs: RunRow[] = [];
   const progressAt = entries.map((entry) => entry.progressAt).reduce((a, b) => (a > b ? a : b));
   for (const runId of new Set(entries.map((entry) => entry.runId)))
-    runs.push(await recount(database, runId, progressAt));
+    runs.push(await updateRunTotals(database, runId, progressAt));
   return { steps, runs };
 }
 

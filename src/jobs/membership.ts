@@ -97,15 +97,15 @@ function createMembership(engine: JobRuntime): Membership {
     // Also write if the clock jumped backwards.
     if (Math.abs(now - writtenAt) >= leaseMs / 3) await write(now);
     const servers = await readServers(store.prisma, now);
-    const holds = new Set(servers.find((member) => member.owner === owner)?.holds);
-    const added = [...holds].filter((id) => !assigned.has(id));
-    const isChanged = added.length > 0 || holds.size < assigned.size;
-    assigned = holds;
+    const assignedClusterIds = new Set(servers.find((member) => member.owner === owner)?.assignedClusterIds);
+    const added = [...assignedClusterIds].filter((id) => !assigned.has(id));
+    const isChanged = added.length > 0 || assignedClusterIds.size < assigned.size;
+    assigned = assignedClusterIds;
     isErrorLogged = false;
     if (!isChanged) return;
     const level = servers.length > 1 ? 'info' : 'debug';
     logger[level](
-      { servers: servers.length, clusters: [...holds] },
+      { servers: servers.length, clusters: [...assignedClusterIds] },
       'The set of clusters assigned to this server has changed',
     );
     for (const id of added) clusters.get(id)?.wakeSignal.notify();
@@ -135,7 +135,7 @@ export interface ServerInstance {
   /** When the server will be considered dead unless it sends another heartbeat. */
   readonly expiresAt: Date;
   /** IDs of the clusters assigned to the server. */
-  readonly holds: readonly string[];
+  readonly assignedClusterIds: readonly string[];
 }
 
 const namesSchema = z.array(z.string());
@@ -151,7 +151,7 @@ export async function readServers(
     owner,
     startedAt,
     expiresAt,
-    holds: assignments.filter(([, holder]) => holder === owner).map(([id]) => id),
+    assignedClusterIds: assignments.filter(([, holder]) => holder === owner).map(([id]) => id),
   }));
 }
 

@@ -2,7 +2,7 @@ import type { Database } from '../store/database.ts';
 import type { RunRow, StepRow } from './rows.ts';
 
 /** The progress columns shared by steps and runs. */
-export interface Measured {
+export interface ProgressColumns {
   bytesDone: bigint;
   bytesTotal: bigint;
   /** The transfer rate measured at `progressAt`. */
@@ -14,16 +14,16 @@ export interface Measured {
 const rateMaxAgeMs = 30_000;
 
 /** Returns the percentage of bytes copied, rounded down to 0.1, or undefined if there is nothing to copy. */
-function measureShare({ bytesDone, bytesTotal }: Pick<Measured, 'bytesDone' | 'bytesTotal'>) {
+function measurePercent({ bytesDone, bytesTotal }: Pick<ProgressColumns, 'bytesDone' | 'bytesTotal'>) {
   return bytesTotal > 0n ? Number((bytesDone * 1000n) / bytesTotal) / 10 : undefined;
 }
 
 /** Returns a step's progress in percent. A step that copies no data jumps from 0 to 100. */
 export function measureStep(step: Pick<StepRow, 'phase' | 'bytesDone' | 'bytesTotal'>): number {
-  return measureShare(step) ?? (step.phase === 'DONE' ? 100 : 0);
+  return measurePercent(step) ?? (step.phase === 'DONE' ? 100 : 0);
 }
 
-export type CountedRun = Pick<
+export type RunCounters = Pick<
   RunRow,
   'status' | 'outcome' | 'bytesDone' | 'bytesTotal' | 'stepsDone' | 'stepsTotal'
 >;
@@ -32,22 +32,25 @@ export type CountedRun = Pick<
  * Returns a run's progress as the percentage of bytes copied or, if the run copies no data, of steps
  * finished. The result is capped at 99 until the run finishes.
  */
-export function measureRun(run: CountedRun): number {
+export function measureRun(run: RunCounters): number {
   if (run.outcome === 'SUCCEEDED' || run.outcome === 'BLOCKED') return 100;
   const { stepsTotal, stepsDone } = run;
   const bySteps = stepsTotal > 0 ? Math.floor((stepsDone * 1000) / stepsTotal) / 10 : undefined;
-  const percent = measureShare(run) ?? bySteps ?? (run.status === 'FINISHED' ? 100 : 0);
+  const percent = measurePercent(run) ?? bySteps ?? (run.status === 'FINISHED' ? 100 : 0);
   return run.status === 'FINISHED' ? percent : Math.min(99, percent);
 }
 
 /** Returns the transfer rate in bytes per second, or undefined if there is no recent measurement. */
-export function measureRate({ bytesPerSecond, progressAt }: Measured, now: number): number | undefined {
+export function measureRate(
+  { bytesPerSecond, progressAt }: ProgressColumns,
+  now: number,
+): number | undefined {
   if (bytesPerSecond === null || progressAt === null) return undefined;
   return now - progressAt.getTime() > rateMaxAgeMs ? undefined : bytesPerSecond;
 }
 
 /** Estimates the completion time in epoch milliseconds. Returns undefined if no data is being copied. */
-export function estimateEnd(measured: Measured, now: number): number | undefined {
+export function estimateEnd(measured: ProgressColumns, now: number): number | undefined {
   const rate = measureRate(measured, now);
   if (rate === undefined || rate === 0) return undefined;
   return Math.round(now + (Number(measured.bytesTotal - measured.bytesDone) * 1000) / rate);
@@ -60,7 +63,7 @@ const minPercentForEstimate = 2;
  * Estimates a run's completion time in epoch milliseconds. Uses the average rate if no copy is in progress.
  */
 export function estimateRunEnd(
-  run: Measured & CountedRun & Pick<RunRow, 'startedAt' | 'overlapBytes'>,
+  run: ProgressColumns & RunCounters & Pick<RunRow, 'startedAt' | 'overlapBytes'>,
   now: number,
 ): number | undefined {
   if (run.status !== 'RUNNING') return undefined;
@@ -69,9 +72,9 @@ export function estimateRunEnd(
     run.overlapBytes < remaining ? { ...run, bytesTotal: run.bytesTotal - run.overlapBytes } : run;
   const live = estimateEnd(serial, now);
   if (live !== undefined || run.startedAt === null) return live;
-  const share = measureShare(serial) ?? measureRun(run);
-  if (share < minPercentForEstimate) return undefined;
-  return Math.round(now + ((now - run.startedAt.getTime()) / share) * (100 - share));
+  const percent = measurePercent(serial) ?? measureRun(run);
+  if (percent < minPercentForEstimate) return undefined;
+  return Math.round(now + ((now - run.startedAt.getTime()) / percent) * (100 - percent));
 }
 
 export interface StepCounts {
@@ -87,7 +90,7 @@ export interface StepCounts {
  *
  * @param progressAt - Time of the latest progress report. Omit to keep the stored time.
  */
-export async function recount(database: Database, runId: number, progressAt?: Date): Promise<RunRow> {
+export async function updateRunTotals(database: Database, runId: number, progressAt?: Date): Promise<RunRow> {
   const groups = await database.replicationStep.groupBy({
     by: ['phase'],
     where: { runId },

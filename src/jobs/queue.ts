@@ -36,7 +36,7 @@ export async function findNextRun(
     where: { clusterId, status: { in: ['QUEUED', 'RUNNING'] } },
     orderBy: { id: 'asc' },
   });
-  const runs = unfinished.filter((run) => run.id !== excludeId && !followsBuild(run, unfinished));
+  const runs = unfinished.filter((run) => run.id !== excludeId && !waitsForFamilyRun(run, unfinished));
   const running = runs.find(({ status }) => status === 'RUNNING');
   if (running !== undefined || runs.length === 0) return running;
   const isYielding = await mustYield(engine, clusterId);
@@ -56,7 +56,7 @@ export async function findNextRun(
  * Returns whether a run must wait for an earlier, unfinished run of the same template family. A build lets other runs
  * go first while its guest boots, but the next run of its own family needs the build's result.
  */
-function followsBuild(
+function waitsForFamilyRun(
   { id, family, startedAt, cancelRequestedAt }: RunRow,
   unfinished: readonly RunRow[],
 ): boolean {
@@ -122,12 +122,12 @@ export function isDue(
 }
 
 /** How long a rollback's task may be silent before other work stops waiting for it. */
-const rollbackPatienceMs = 60_000;
+const maxRollbackSilenceMs = 60_000;
 /**
  * How long a resumed rollback may poll its task before the task counts as silent. The task may have ended long ago, and
  * the step needs a moment to find that out.
  */
-const resumptionMs = 10_000;
+const resumeGraceMs = 10_000;
 
 /**
  * Returns whether a step is a rollback that cannot advance, because it waits for a lock, for a retry, or for a task
@@ -144,7 +144,7 @@ export function isBlockedRollback(
 ): boolean {
   if (step.phase !== 'ROLLING_BACK') return false;
   if (step.waitingFor !== null || !isDue(step, now)) return true;
-  if (step.upid === null || now - resumedAt < resumptionMs) return false;
+  if (step.upid === null || now - resumedAt < resumeGraceMs) return false;
   const activeAt = Math.max(parseUpid(step.upid).startTime * 1000, step.progressAt?.getTime() ?? 0);
-  return now - activeAt >= rollbackPatienceMs;
+  return now - activeAt >= maxRollbackSilenceMs;
 }

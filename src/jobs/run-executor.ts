@@ -202,7 +202,7 @@ async function finish(
   return finished;
 }
 
-async function writeEvent(database: Database, run: RunRow & Finished, at: Date): Promise<void> {
+async function writeEvent(database: Database, run: RunRow & FinishedRun, at: Date): Promise<void> {
   const kind = findRunEvent(run);
   if (kind === undefined) return;
   const { id: runId, clusterId, family, outcome, errorCode: code, errorMessage: message } = run;
@@ -219,7 +219,9 @@ export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancell
   return done > 0 ? 'PARTIAL' : 'FAILED';
 }
 
-type Finished = Pick<RunRow, 'trigger' | 'outcome' | 'stepsTotal' | 'errorCode'> & { isTolerated?: boolean };
+type FinishedRun = Pick<RunRow, 'trigger' | 'outcome' | 'stepsTotal' | 'errorCode'> & {
+  isTolerated?: boolean;
+};
 
 /** Returns the webhook event for a finished run. Automatic runs that had nothing to do produce no event. */
 export function findRunEvent({
@@ -228,7 +230,7 @@ export function findRunEvent({
   stepsTotal,
   errorCode,
   isTolerated,
-}: Finished): HubEventKind | undefined {
+}: FinishedRun): HubEventKind | undefined {
   const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
   // A run with one of these codes has only declined to do its work, for a reason that has already been reported.
   const isDeclined = ['PREVIOUSLY_FAILED', 'IMAGE_REVOKED', 'DEFINITION_UNCONFIRMED'].includes(

@@ -230,7 +230,7 @@ async function failStep(failing: FailingStep, change: ErrorColumns & { vmid?: nu
   const finishedAt = new Date(context.clock.now());
   const columns =
     step.phase === 'ROLLING_BACK'
-      ? await includeRemains(failing, includeRollbackCause(step, change))
+      ? await includeLeftovers(failing, includeRollbackCause(step, change))
       : change;
   return context.journal.writeStep(step, {
     phase: 'FAILED',
@@ -251,23 +251,23 @@ export async function abandonStep(
 ): Promise<StepRow> {
   const failing = { context: engine, step, handler: engine.handlers.steps[step.kind] };
   const columns = includeRemoteGuest(step, { errorCode: code, errorMessage: message });
-  const reason = await includeRemains(failing, columns);
+  const reason = await includeLeftovers(failing, columns);
   const finishedAt = new Date(engine.clock.now());
   return journal.writeStep(step, { phase: 'FAILED', upid: null, finishedAt, ...reason });
 }
 
 /**
- * Appends the handler's description of what the step leaves behind (`describeRemains`) to the error message, if the
+ * Appends the handler's description of what the step leaves behind (`describeLeftovers`) to the error message, if the
  * step has claimed a VMID. An error in that handler is only logged, because the step must be marked as failed in any
  * case.
  */
-async function includeRemains<Change extends ErrorColumns>(
+async function includeLeftovers<Change extends ErrorColumns>(
   { context, step, handler }: FailingStep<Pick<StepResources, 'store' | 'logger'>>,
   change: Change,
 ): Promise<Change> {
-  if (step.vmid === null || !handler.describeRemains) return change;
+  if (step.vmid === null || !handler.describeLeftovers) return change;
   try {
-    const remains = await handler.describeRemains(context.store.prisma, step);
+    const remains = await handler.describeLeftovers(context.store.prisma, step);
     return { ...change, errorMessage: `${change.errorMessage.replace(/\.$/, '')}. ${remains}` };
   } catch (error) {
     context.logger.warn({ err: error, stepId: step.id }, 'Failed to list what a failed step leaves');

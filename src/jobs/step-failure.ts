@@ -112,8 +112,8 @@ function isReadRequest({ method, path }: ProxmoxError): boolean {
  */
 export function toFailure(error: ProxmoxError): StepFailure {
   // A failed read is always retried, because it does not show that the step's work is impossible.
-  const mayPass = error.retryable !== 'never' || isTransient(error) || isReadRequest(error);
-  const action = mayPass ? 'retry' : 'give-up';
+  const isRetryable = error.retryable !== 'never' || isTransient(error) || isReadRequest(error);
+  const action = isRetryable ? 'retry' : 'give-up';
   const { code, message, clusterId, serverMessage } = error;
   const cause = findCause(code, serverMessage);
   return new StepFailure(action, { code, message, cause: cause && { ...cause, clusterId } }, error);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expectOwnGuest, expectSource } from '../../src/guests/expected-address.ts';
+import { getOwnGuestLookup, getSourceLookup } from '../../src/guests/expected-address.ts';
 import type { StepRow } from '../../src/jobs/index.ts';
 import { buildStep } from '../features/replication/support/rows.ts';
 
@@ -14,22 +14,22 @@ test.each<[Partial<StepRow>, string]>([
   [{ phase: 'CONVERTING' }, 'target'],
   [{ phase: 'REMOVING' }, 'target'],
 ])('a step with %j expects its guest on the %s node', (columns, node) => {
-  expect(expectOwnGuest(buildStep({ ...copy, ...columns }))).toEqual({ kind: 'qemu', node, vmid: 100 });
+  expect(getOwnGuestLookup(buildStep({ ...copy, ...columns }))).toEqual({ kind: 'qemu', node, vmid: 100 });
 });
 
 test('a direct clone is expected on the target node', () => {
   const step = buildStep({ ...copy, phase: 'CLONING', guestKind: 'LXC' }, { cloneTarget: true });
-  expect(expectOwnGuest(step)).toEqual({ kind: 'lxc', node: 'target', vmid: 100 });
+  expect(getOwnGuestLookup(step)).toEqual({ kind: 'lxc', node: 'target', vmid: 100 });
 });
 
 test.each<Partial<StepRow>>([{ phase: 'ROLLING_BACK' }, { phase: 'REMOVING', targetNode: '' }])(
   'a step with %j expects no node',
   (columns) => {
-    expect(expectOwnGuest(buildStep({ ...copy, ...columns }))).toBe(100);
+    expect(getOwnGuestLookup(buildStep({ ...copy, ...columns }))).toBe(100);
   },
 );
 
 test('the source is the chosen copy, or else the original', () => {
-  expect(expectSource(buildStep(copy))).toMatchObject({ node: 'source', vmid: 101 });
-  expect(expectSource(buildStep())).toMatchObject({ node: 'pve1', vmid: 9000 });
+  expect(getSourceLookup(buildStep(copy))).toMatchObject({ node: 'source', vmid: 101 });
+  expect(getSourceLookup(buildStep())).toMatchObject({ node: 'pve1', vmid: 9000 });
 });

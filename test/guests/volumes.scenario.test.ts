@@ -10,7 +10,7 @@ import {
   formatCloneState,
   inspectVmid,
   readCloneState,
-  readLeftVolumes,
+  readLeftoverVolumes,
 } from '../../src/guests/index.ts';
 import type { ControlStepInput } from '../../src/simulator/control/schema.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
@@ -81,7 +81,7 @@ async function openMigration(type: 'qemu' | 'lxc' = 'qemu', content = ['images',
       };
     },
     cancel: () => drive(replicator.cancel(step.runId).then(() => replicator.settled())),
-    reported: () => readLeftVolumes(store.prisma, [clusterId]),
+    reported: () => readLeftoverVolumes(store.prisma, [clusterId]),
     inspect: async () => {
       const found = await drive(inspectVmid(job.client, vmid));
       assert(found?.state === 'present');

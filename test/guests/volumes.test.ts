@@ -1,26 +1,33 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { addLeftVolumes, addSkippedVolumes, toUnusedDisks, wasCreatedBy } from '../../src/guests/volumes.ts';
+import {
+  addLeftoverVolumes,
+  addSkippedVolumes,
+  toUnusedDisks,
+  wasCreatedBy,
+} from '../../src/guests/volumes.ts';
 import { formatAdvice, readRollbackState } from '../../src/jobs/step-state.ts';
 
 const volume = { clusterId: 'lab', vmid: 100, node: 'pve1', volume: 'data:100/vm-100-disk-0.qcow2' };
 
 test('a volume is recorded and named once, however often it is found', () => {
   const other = { ...volume, node: 'pve2' };
-  const first = addLeftVolumes({ advice: {} }, [volume]);
-  expect(addLeftVolumes(first, [])).toEqual(first);
-  expect(addLeftVolumes(first, [volume])).toEqual(first);
-  expect(addLeftVolumes(first, [volume, other])).toEqual(addLeftVolumes({ advice: {} }, [volume, other]));
+  const first = addLeftoverVolumes({ advice: {} }, [volume]);
+  expect(addLeftoverVolumes(first, [])).toEqual(first);
+  expect(addLeftoverVolumes(first, [volume])).toEqual(first);
+  expect(addLeftoverVolumes(first, [volume, other])).toEqual(
+    addLeftoverVolumes({ advice: {} }, [volume, other]),
+  );
 });
 
 test('the warning that a step of release 0.3 stored is kept', () => {
   const state = readRollbackState({ parameters: '{"advice":"Earlier."}' });
-  expect(formatAdvice(addLeftVolumes(state, [volume]).advice)).toMatch(/^Earlier\. .*vm-100-disk-0/);
+  expect(formatAdvice(addLeftoverVolumes(state, [volume]).advice)).toMatch(/^Earlier\. .*vm-100-disk-0/);
 });
 
 test("no warning has a command that could delete a later guest's disk", () => {
-  const left = addLeftVolumes({ advice: {} }, [volume]);
+  const left = addLeftoverVolumes({ advice: {} }, [volume]);
   expect(left).toMatchObject({ leftVolumes: [volume] });
   expect(formatAdvice(left.advice)).toContain(volume.volume);
   expect(formatAdvice(left.advice)).not.toContain('pvesm free');

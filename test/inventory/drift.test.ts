@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest';
-import { checkDrift, compareCopy, giveUpEdits, type DriftRow } from '../../src/inventory/drift.ts';
+import { checkDrift, compareCopy, discardEdits, type DriftRow } from '../../src/inventory/drift.ts';
 import { digestSettings, writeBaselineNote } from '../../src/inventory/settings.ts';
 import { template } from '../features/replication/plan/support/observed.ts';
 
@@ -58,7 +58,7 @@ test.each<[string, DriftRow | undefined, Scan, string | undefined]>([
   ['a plain file and no row', undefined, { volume: 'files:201/vm-201-disk-0.qcow2' }, 'MODIFIED'],
   [
     'a discarded disk',
-    record(base, giveUpEdits({ integrityCode: 'DISK_REPLACED' }, observe({ volume: base }).details)),
+    record(base, discardEdits({ integrityCode: 'DISK_REPLACED' }, observe({ volume: base }).details)),
     { volume: base },
     'DISK_MISSING',
   ],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { discountQueueTime, isAdvance } from '../../src/jobs/advance.ts';
+import { discountQueueTime, hasMadeProgress } from '../../src/jobs/advance.ts';
 
 test.each([
   ['CLONING', null, true],
@@ -9,7 +9,7 @@ test.each([
   ['ROLLING_BACK', 'TIMEOUT', false],
   ['FAILED', 'TIMEOUT', true],
 ] as const)('entering %s after the error %s is progress: %s', (phase, errorCode, expected) => {
-  expect(isAdvance({ phase, errorCode })).toBe(expected);
+  expect(hasMadeProgress({ phase, errorCode })).toBe(expected);
 });
 
 test.each([

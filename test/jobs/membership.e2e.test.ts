@@ -52,7 +52,7 @@ test('one server can cancel a run that another server is executing', async () =>
   const [store] = stores;
   if (store === undefined) throw new Error('no store');
   const servers = await readServers(store.prisma, clock.now());
-  const other = servers.find(({ holds }) => holds.length === 0);
+  const other = servers.find(({ assignedClusterIds }) => assignedClusterIds.length === 0);
   const requester = replicators.get(other?.owner ?? '');
   const [run] = (await requester?.request({ clusterId, trigger: 'MUTATION' })) ?? [];
   const id = run?.id ?? 0;
@@ -60,7 +60,7 @@ test('one server can cancel a run that another server is executing', async () =>
     const { owner } = await store.prisma.lease.findFirstOrThrow({
       where: { name: `replication/${clusterId}` },
     });
-    expect(owner).toBe(servers.find(({ holds }) => holds.length > 0)?.owner);
+    expect(owner).toBe(servers.find(({ assignedClusterIds }) => assignedClusterIds.length > 0)?.owner);
     expect(await store.prisma.replicationStep.count({ where: { phase: { not: 'PLANNED' } } })).toBe(1);
   });
   const cancelledAt = Date.now();

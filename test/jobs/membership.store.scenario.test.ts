@@ -36,7 +36,7 @@ async function start(): Promise<TestServer> {
 
 async function readShares(): Promise<number[]> {
   const servers = await readServers(environment.store.prisma, environment.clock.now());
-  return servers.map(({ holds }) => holds.length);
+  return servers.map(({ assignedClusterIds }) => assignedClusterIds.length);
 }
 
 /** Returns whether every cluster was scanned in the last `withinMs` milliseconds. */

@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { countCloned, countDone, createCopySum, createRateMeter } from '../../src/guests/copy-progress.ts';
+import {
+  computeBytesAfterClone,
+  computeBytesDone,
+  createByteCounter,
+  createRateMeter,
+} from '../../src/guests/copy-progress.ts';
 import {
   estimateEnd,
   estimateRunEnd,
@@ -68,14 +73,14 @@ test('the progress percentage of a step matches the ratio of bytesDone to bytesT
 
 test('cloning accounts for half of the progress of a step that also migrates the guest', () => {
   const twice = buildStep({ phase: 'CLONING', bytesTotal: 8n * gibibyte, targetNode: 'pve2' });
-  expect(countDone(twice, Number(4n * gibibyte))).toBe(2n * gibibyte);
-  expect(countCloned(twice)).toBe(4n * gibibyte);
-  expect(countDone({ ...twice, phase: 'MIGRATING' }, Number(2n * gibibyte))).toBe(5n * gibibyte);
+  expect(computeBytesDone(twice, Number(4n * gibibyte))).toBe(2n * gibibyte);
+  expect(computeBytesAfterClone(twice)).toBe(4n * gibibyte);
+  expect(computeBytesDone({ ...twice, phase: 'MIGRATING' }, Number(2n * gibibyte))).toBe(5n * gibibyte);
   const once = buildStep({ ...twice, targetNode: 'pve1' });
-  expect(countDone(once, Number(4n * gibibyte))).toBe(4n * gibibyte);
-  expect(countCloned(once)).toBe(8n * gibibyte);
+  expect(computeBytesDone(once, Number(4n * gibibyte))).toBe(4n * gibibyte);
+  expect(computeBytesAfterClone(once)).toBe(8n * gibibyte);
   const handed = buildStep({ bytesTotal: 8n, targetNode: 'pve2', phase: 'CLONING' }, { cloneTarget: true });
-  expect(countCloned(handed)).toBe(8n);
+  expect(computeBytesAfterClone(handed)).toBe(8n);
 });
 
 test('bytesDone never decreases or exceeds the guest size', () => {
@@ -85,23 +90,23 @@ test('bytesDone never decreases or exceeds the guest size', () => {
       const step = buildStep({ bytesTotal: BigInt(total), targetNode: moves ? 'pve2' : 'pve1' });
       let last = 0n;
       for (const phase of moves ? (['CLONING', 'MIGRATING'] as const) : (['CLONING'] as const)) {
-        const sum = createCopySum();
+        const sum = createByteCounter();
         for (const size of disks) {
           for (const transferred of [0, Math.floor(size / 2), size]) {
-            const done = countDone({ ...step, phase }, sum({ transferred, total: size }));
+            const done = computeBytesDone({ ...step, phase }, sum({ transferred, total: size }));
             expect(done).toBeGreaterThanOrEqual(last);
             expect(done).toBeLessThanOrEqual(step.bytesTotal);
             last = done;
           }
         }
-        if (phase === 'CLONING') last = countCloned(step);
+        if (phase === 'CLONING') last = computeBytesAfterClone(step);
       }
     }),
   );
 });
 
 test('the progress of a step is summed across disks of unknown size', () => {
-  const sum = createCopySum();
+  const sum = createByteCounter();
   const seen = [
     { transferred: 50 },
     { transferred: 100, total: 100 },

@@ -15,7 +15,7 @@ import {
   type FamilySpec,
   type ImageSource,
 } from '../families/index.ts';
-import { findAliasObstacle, suggestAlias } from '../placements/index.ts';
+import { findAliasConflict, suggestAlias } from '../placements/index.ts';
 import { readPolicy, type ReplicationRuntime } from '../replication/index.ts';
 import { discoverRelease } from './discovery/discover.ts';
 import type { Downloader } from './discovery/download.ts';
@@ -140,12 +140,12 @@ export function checkAliases(
   scan: ClusterObservation,
   families: readonly FamilySpec[],
 ): Problem[] {
-  const findObstacle = (alias: string) => findAliasObstacle(alias, { name, scan, families });
+  const findConflict = (alias: string) => findAliasConflict(alias, { name, scan, families });
   return Object.entries(aliases).flatMap(([channel, alias]) => {
-    const obstacle = findObstacle(alias);
-    if (!obstacle) return [];
-    const setting = `"aliases: { ${channel}: ${suggestAlias(alias, findObstacle)} }"`;
-    const message = `The name ${alias} is taken: ${obstacle.message}. Tools that clone by name may get the wrong image. Free the name, or set ${setting} in the definition of family ${name}`;
+    const conflict = findConflict(alias);
+    if (!conflict) return [];
+    const setting = `"aliases: { ${channel}: ${suggestAlias(alias, findConflict)} }"`;
+    const message = `The name ${alias} is taken: ${conflict.message}. Tools that clone by name may get the wrong image. Free the name, or set ${setting} in the definition of family ${name}`;
     return reportOn('builds').warn('ALIAS_TAKEN', message);
   });
 }

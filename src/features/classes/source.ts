@@ -7,7 +7,11 @@ import {
   readRevocations,
   type Availability,
 } from '../../inventory/cloneable.ts';
-import { fingerprintGeneration, isCopiedDisk, isReopenedSince } from '../../inventory/lineage/generation.ts';
+import {
+  fingerprintGeneration,
+  isCopiedDisk,
+  mayHaveChangedSinceCopy,
+} from '../../inventory/lineage/generation.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -137,7 +141,7 @@ async function readSubstitute(
   const rows = selectCloneable(await findReplicas(database, original, generation), availability)
     .filter((row) => row.passwordChangedAt === null)
     // A template that was temporarily a regular guest may have been modified.
-    .filter((row) => !isReopenedSince(original, row) && !isReopenedSince(row, row));
+    .filter((row) => !mayHaveChangedSinceCopy(original, row) && !mayHaveChangedSinceCopy(row, row));
   const candidates = await Promise.all(
     rows.map(async (row) => {
       const { options, disks, description = '' } = await getGuestConfig(client, toAddress(row));

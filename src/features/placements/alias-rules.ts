@@ -8,8 +8,8 @@
 import type { Reason } from '../../domain/reason.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
-import { expandAlias, isAtHome, type AliasDemand, type AliasPlacement } from './aliases.ts';
-import { findCreator, toShown, type DesiredName } from './names.ts';
+import { expandAlias, isHomeCluster, type AliasDemand, type AliasPlacement } from './aliases.ts';
+import { findCreator, toProxmoxName, type DesiredName } from './names.ts';
 import { createNamesakeFinder, type Namesake } from './namesakes.ts';
 import { findObstacle, type NodePlacement } from './placement.ts';
 import type {
@@ -37,7 +37,7 @@ export interface ClusterAlias {
    * Set only while the channel is unconfirmed: the IDs of the versions whose templates have the alias or the
    * channel's tag in Proxmox. Null stands for a template without a version.
    */
-  readonly frozen?: readonly (number | null)[];
+  readonly frozenVersionIds?: readonly (number | null)[];
   /** The guests that are named like the alias although Template Hub did not give them that name, sorted by VMID. */
   readonly namesakes: readonly Namesake[];
   /** Whether a template has ever got the alias in this cluster. */
@@ -53,7 +53,7 @@ export interface ClusterAlias {
  * or has a template there, or if a template of the family is left over and still has the alias.
  *
  * If several families define the same alias, only one gets it. A family whose originals are made in this cluster
- * (see `isAtHome`) is preferred, then a family that has templates here, and then the first in the catalog.
+ * (see `isHomeCluster`) is preferred, then a family that has templates here, and then the first in the catalog.
  */
 export function listClusterAliases(
   cluster: ClusterSnapshot,
@@ -68,7 +68,7 @@ export function listClusterAliases(
       family.versions.flatMap((version) => byVersion.get(version.id) ?? []).map(({ kind }) => kind),
     );
     if (family.buildCluster === id) kinds.add('QEMU');
-    const state = { family, kinds, isPresent: kinds.size > 0, isNative: isAtHome(family, id) };
+    const state = { family, kinds, isPresent: kinds.size > 0, isHome: isHomeCluster(family, id) };
     return Object.entries(family.aliases).map(([channel, pattern]) => ({ ...state, channel, pattern }));
   });
   const byAssignedName = Map.groupBy(templates, ({ assignedName }) => assignedName);
@@ -85,28 +85,28 @@ export function listClusterAliases(
   return [...Map.groupBy(claims, ({ pattern }) => pattern)].flatMap(([pattern, group]) => {
     const holders = nodes.flatMap(({ name }) => byAssignedName.get(expandAlias(pattern, name)) ?? []);
     const [owner, ...others] = group.toSorted(
-      (a, b) => Number(b.isNative) - Number(a.isNative) || Number(b.isPresent) - Number(a.isPresent),
+      (a, b) => Number(b.isHome) - Number(a.isHome) || Number(b.isPresent) - Number(a.isPresent),
     );
     // Decide whether a template that still has the alias is a leftover of the owning family. If that family's
     // originals are made in another cluster, this is possible only if a link leads to this cluster, and if the
     // template's build does not belong to a version of some other family here.
-    const isLeft = holders.some(
-      (row) => owner?.isNative || (isLinkTarget && !memberBuilds.has(getBuildKey(row))),
+    const hasLeftoverHolder = holders.some(
+      (row) => owner?.isHome || (isLinkTarget && !memberBuilds.has(getBuildKey(row))),
     );
-    if (!owner || !(isLeft || group.some(({ isPresent }) => isPresent))) return [];
+    if (!owner || !(hasLeftoverHolder || group.some(({ isPresent }) => isPresent))) return [];
     const { family, channel, kinds } = owner;
     const found = findNamesakes(pattern);
     const namesakes = found.map(({ vmid, node, name }) => ({ vmid, node, name }));
     const isUsed = holders.length > 0 || cluster.usedAliases.includes(pattern);
     const isWithheld = !isUsed && found.some(({ kind }) => kind !== undefined && kinds.has(kind));
-    const frozen = unconfirmed
+    const frozenVersionIds = unconfirmed
       .find((item) => item.family === family && item.channel === channel)
       ?.claims.map(({ versionId }) => versionId);
-    const pointer = frozen
+    const pointer = frozenVersionIds
       ? { name: channel, versionId: null, previous: null }
       : family.channels.find(({ name }) => name === channel);
     const rivals = others.filter(({ isPresent }) => isPresent);
-    return { family, channel, pattern, pointer, frozen, namesakes, isUsed, isWithheld, rivals };
+    return { family, channel, pattern, pointer, frozenVersionIds, namesakes, isUsed, isWithheld, rivals };
   });
 }
 
@@ -146,14 +146,17 @@ export function findAliasDemand(
   facts: { aliases: readonly ClusterAlias[]; mayRename: boolean },
 ): AliasDemand | undefined {
   const own = facts.aliases.filter((alias) => alias.family === family);
-  if (family.dormant || own.some(({ frozen }) => frozen?.includes(version.id))) return unchangedDemand;
+  if (family.dormant || own.some(({ frozenVersionIds }) => frozenVersionIds?.includes(version.id)))
+    return unchangedDemand;
   if (own.length === 0) return undefined;
   const patterns = listVersionAliases(own, version.id);
   // A version without an alias keeps its extra replicas in two cases. If a channel pointed to the version before
   // its last move, the replicas make a rollback immediate. If a channel is empty, it may have pointed to the
   // version before the database was lost.
-  const isKept = own.some(({ pointer }) => !pointer?.versionId || pointer.previous === version.name);
-  if (patterns.length === 0 && isKept) return unchangedDemand;
+  const keepsExtraReplicas = own.some(
+    ({ pointer }) => !pointer?.versionId || pointer.previous === version.name,
+  );
+  if (patterns.length === 0 && keepsExtraReplicas) return unchangedDemand;
   return {
     count: patterns.length,
     ownNode: Math.max(0, patterns.length - Number(facts.mayRename)),
@@ -181,7 +184,7 @@ export function placeAlias(
 ): AliasPlacement | undefined {
   const name = expandAlias(pattern, node);
   const wanted = family.versions.find(({ id }) => id === pointer?.versionId);
-  const candidates = onNode.filter(({ desired }) => toShown(desired) === name);
+  const candidates = onNode.filter(({ desired }) => toProxmoxName(desired) === name);
   const successor = candidates.find(({ desired }) => desired.role === 'alias');
   const holders = candidates.filter(({ row }) => row.assignedName === name);
   const holder = holders.find((other) => other === successor) ?? holders[0];

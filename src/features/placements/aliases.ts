@@ -29,7 +29,10 @@ export function listAliases({
 }
 
 /** Returns whether a family's originals are made in a cluster, so that it needs no link to get there. */
-export function isAtHome({ homeClusters }: { homeClusters?: readonly string[] }, clusterId: string): boolean {
+export function isHomeCluster(
+  { homeClusters }: { homeClusters?: readonly string[] },
+  clusterId: string,
+): boolean {
   return homeClusters?.includes(clusterId) ?? true;
 }
 

@@ -43,14 +43,14 @@ type BasisTemplate = Pick<Template, keyof typeof basisColumns>;
  * ignores `paused`, because a pause does not affect whether a copy is possible. Changes to anything else, such as
  * free space, are picked up when the next scan refreshes the blockers.
  */
-export function computeBasis(template: BasisTemplate, policy: ReplicationPolicy): string {
+export function computeBlockerBasis(template: BasisTemplate, policy: ReplicationPolicy): string {
   const { node, generation, diskBytes, storageNames } = template;
   return digest([node, generation, String(diskBytes), storageNames, { ...policy, paused: false }]);
 }
 
 /**
  * Lists the stored blockers that still apply. A blocker is stale, and is omitted, if its template is gone, or if
- * the template or the policy has changed since the blocker was stored (see `computeBasis`).
+ * the template or the policy has changed since the blocker was stored (see `computeBlockerBasis`).
  */
 export function listCurrentBlockers(
   stored: readonly PlanBlocker[],
@@ -63,7 +63,7 @@ export function listCurrentBlockers(
   return stored.flatMap(({ templateId, subject, kind, code, message, cause, node, linkTo, basis }) => {
     const template = byId.get(templateId);
     if (templateId !== null && !template) return [];
-    if (template && basis !== null && basis !== computeBasis(template, policy)) return [];
+    if (template && basis !== null && basis !== computeBlockerBasis(template, policy)) return [];
     const location = {
       templateId,
       vmid: template?.vmid,
@@ -96,10 +96,10 @@ export async function savePlanBlockers(
     where: { clusterId },
     include: { template: { select: { vmid: true } } },
   });
-  const rows = new Map((await toRows(database, clusterId, found)).map((row) => [identify(row), row]));
+  const rows = new Map((await toRows(database, clusterId, found)).map((row) => [formatBlockerKey(row), row]));
   const obsolete = stored.filter(({ template, ...row }) => {
-    const next = rows.get(identify(row));
-    if (isDeepStrictEqual({ ...next, id: row.id }, row)) return !rows.delete(identify(row));
+    const next = rows.get(formatBlockerKey(row));
+    if (isDeepStrictEqual({ ...next, id: row.id }, row)) return !rows.delete(formatBlockerKey(row));
     const { subject, node, linkTo } = row;
     return (
       next ??
@@ -111,7 +111,7 @@ export async function savePlanBlockers(
   for (const data of chunk([...rows.values()])) await database.planBlocker.createMany({ data });
 }
 
-function identify({ subject, templateId, node, linkTo, code }: Omit<PlanBlocker, 'id'>): string {
+function formatBlockerKey({ subject, templateId, node, linkTo, code }: Omit<PlanBlocker, 'id'>): string {
   return [subject, templateId, node, linkTo, subject === 'replicas' ? '' : code].join(' ');
 }
 
@@ -134,7 +134,7 @@ async function toRows(
   return found.flatMap(({ subject, kind, code, message, cause, vmid, node = null, linkTo = null }) => {
     const template = byVmid.get(vmid);
     if (vmid !== undefined && !template) return [];
-    const basis = template ? computeBasis(template, policy) : null;
+    const basis = template ? computeBlockerBasis(template, policy) : null;
     const location = { clusterId, templateId: template?.id ?? null, node, linkTo };
     return { ...location, subject, kind, code, message, cause: formatCause(cause), basis };
   });

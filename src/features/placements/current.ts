@@ -18,16 +18,16 @@ interface EvaluationContext {
   readonly clock: Pick<Clock, 'now'>;
 }
 
-interface Kept extends Awaited<ReturnType<typeof readCatalog>> {
+interface CachedEvaluation extends Awaited<ReturnType<typeof readCatalog>> {
   /** The position in the change feed up to which the evaluation is valid. */
   readonly cursor: string;
   readonly evaluation: Evaluation;
 }
 
 interface Cache {
-  last: Promise<Kept | undefined>;
+  last: Promise<CachedEvaluation | undefined>;
   /** A refresh that is queued behind `last`. All callers that arrive before it starts share its result. */
-  next?: Promise<Kept>;
+  next?: Promise<CachedEvaluation>;
 }
 
 const caches = new WeakMap<object, Cache>();
@@ -46,9 +46,9 @@ export async function readEvaluation({ store, clock }: EvaluationContext): Promi
   const cache = caches.get(root.prisma) ?? { last: Promise.resolve(undefined) };
   caches.set(root.prisma, cache);
   if (!cache.next) {
-    cache.next = cache.last.then((kept) => {
+    cache.next = cache.last.then((cached) => {
       cache.next = undefined;
-      return refresh(root, clock.now(), kept);
+      return refresh(root, clock.now(), cached);
     });
     // If the refresh fails, its callers get the error, and the next refresh starts with an empty cache.
     cache.last = cache.next.catch(() => undefined);
@@ -89,21 +89,26 @@ const maxChanges = 50_000;
 /** The number of clusters that are read from the database at once, which limits memory use. */
 const clustersPerSnapshot = 5;
 
-async function refresh(store: Store, now: number, kept: Kept | undefined): Promise<Kept> {
+async function refresh(
+  store: Store,
+  now: number,
+  cached: CachedEvaluation | undefined,
+): Promise<CachedEvaluation> {
   const { prisma, changes } = store;
-  const cursor = await changes.findEnd(kept?.cursor);
-  const range = kept && { after: kept.cursor, until: cursor, limit: maxChanges };
-  const entries = kept?.cursor === cursor ? [] : range && (await changes.read(range));
+  const cursor = await changes.findEnd(cached?.cursor);
+  const range = cached && { after: cached.cursor, until: cursor, limit: maxChanges };
+  const entries = cached?.cursor === cursor ? [] : range && (await changes.read(range));
   // Every scan writes its cluster's row, so `Cluster` entries must not invalidate the cache. A change to a column
   // that affects the evaluation also produces a `Placements` entry, which does invalidate it.
   const changed = entries?.filter(({ kind }) => kind !== 'Cluster' && kind !== 'TemplateChange');
-  if (kept && changed?.length === 0 && now < kept.changesAt) return { ...kept, cursor };
+  if (cached && changed?.length === 0 && now < cached.changesAt) return { ...cached, cursor };
   const databaseId = await readDatabaseId(store);
   const shared = await readCatalog(prisma, now, databaseId);
-  const isSameCatalog = shared.revision === kept?.revision && isDeepStrictEqual(shared.catalog, kept.catalog);
+  const isSameCatalog =
+    shared.revision === cached?.revision && isDeepStrictEqual(shared.catalog, cached.catalog);
   const changedIds = new Set(changed?.map(({ clusterId }) => clusterId));
   const valid =
-    isSameCatalog && changed ? kept.evaluation.clusters.filter(({ id }) => !changedIds.has(id)) : [];
+    isSameCatalog && changed ? cached.evaluation.clusters.filter(({ id }) => !changedIds.has(id)) : [];
   const clusters = new Map(valid.map((cluster) => [cluster.id, cluster]));
   const ids = (await prisma.cluster.findMany({ where: { removed: false }, select: { id: true } })).map(
     ({ id }) => id,

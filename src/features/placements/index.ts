@@ -61,8 +61,8 @@ export {
   type Evaluation,
 } from './evaluate.ts';
 export { findDistribution } from './lookups.ts';
-export { avoidAliases, isAliasName, listLostNames, toShown, type DesiredName } from './names.ts';
-export { findAliasObstacle, recordNamesakes, recordUsedAliases, suggestAlias } from './namesakes.ts';
+export { avoidAliases, isAliasName, listLostNames, toProxmoxName, type DesiredName } from './names.ts';
+export { findAliasConflict, recordNamesakes, recordUsedAliases, suggestAlias } from './namesakes.ts';
 export {
   findObstacle,
   countPlacements,

@@ -23,7 +23,7 @@ export async function findDistribution(
   const own = await findInstances(prisma, filter);
   if (own === null || own.original.clusterId === null) return own;
   const cluster = await readClusterEvaluation(context, own.original.clusterId);
-  const ids = cluster ? listStandIns(cluster, own) : [];
+  const ids = cluster ? listSubstituteIds(cluster, own) : [];
   if (ids.length === 0) return own;
   return { ...own, instances: [...own.instances, ...(await findServable(prisma, { id: { in: ids } }))] };
 }
@@ -32,7 +32,10 @@ export async function findDistribution(
  * Lists the IDs of the templates that replace an original under `sameName: merge`, on the nodes that have neither
  * the original nor one of its replicas.
  */
-function listStandIns({ originals }: ClusterEvaluation, { original, instances }: Distribution): number[] {
+function listSubstituteIds(
+  { originals }: ClusterEvaluation,
+  { original, instances }: Distribution,
+): number[] {
   const { placements = [] } = originals.find(({ id }) => id === original.id) ?? {};
   return placements.flatMap(({ node, servedBy }) => {
     if (servedBy === undefined || instances.some((instance) => instance.node === node)) return [];

@@ -113,7 +113,7 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
     .map((guest) => {
       const reason = findWithdrawalReason(guest, onNode);
       const wanted = chooseName(guest, reason, { taken, reserved });
-      if (wanted.role === 'alias') taken.add(toShown(wanted));
+      if (wanted.role === 'alias') taken.add(toProxmoxName(wanted));
       return { guest, reason, wanted, current: getProxmoxName(guest) };
     });
 }
@@ -145,14 +145,14 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   const refusal = findCloneRefusal({ ...guest, isCarrier });
   if (refusal === 'REVOKED') return 'revoked'; // Revoked
   if (guest.creator === 'legacy' && guest.assignedName === null && !hasAliases) return undefined; // Legacy
-  if (refusal) return refusalWords[refusal] ?? refusal.toLowerCase(); // Refused
+  if (refusal) return refusalLabels[refusal] ?? refusal.toLowerCase(); // Refused
   if (guest.state !== 'OUTDATED') return undefined; // Current
   if (isCarrier && hasAliases) return undefined; // In channel
   if (onNode.some((other) => replaces(other, guest))) return 'outdated'; // Replaced
   return undefined; // Last copy
 }
 
-const refusalWords: Partial<Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string>> = {
+const refusalLabels: Partial<Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string>> = {
   DISK_MISSING: 'damaged',
   UNVERIFIED: 'restored',
   DRIFTED: 'outdated',
@@ -274,7 +274,7 @@ function classifyCurrentName(
 }
 
 function hasWantedName({ current, wanted }: NamePlan): boolean {
-  return current === toShown(wanted);
+  return current === toProxmoxName(wanted);
 }
 
 /**
@@ -284,7 +284,7 @@ function hasWantedName({ current, wanted }: NamePlan): boolean {
 function findSuccessor({ current }: NamePlan, onNode: readonly NamePlan[]): NamePlan | undefined {
   return onNode.find(
     ({ guest, wanted }) =>
-      toShown(wanted) === current && (wanted.role === 'alias' || guest.creator === 'hub'),
+      toProxmoxName(wanted) === current && (wanted.role === 'alias' || guest.creator === 'hub'),
   );
 }
 
@@ -300,7 +300,7 @@ function isSwap(plan: NamePlan, onNode: readonly NamePlan[]): boolean {
 }
 
 /** Returns the name that Proxmox should show. */
-export function toShown({ regular, assigned }: DesiredName): string {
+export function toProxmoxName({ regular, assigned }: DesiredName): string {
   return assigned ?? regular;
 }
 

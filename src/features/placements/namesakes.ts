@@ -34,7 +34,7 @@ export function createNamesakeFinder<Guest extends Namesake>(
       .sort((a, b) => a.vmid - b.vmid);
 }
 
-interface ObstacleInput {
+interface AliasConflictInput {
   /** The name of the family that wants the alias. The family need not exist in the database yet. */
   readonly name: string;
   readonly scan: Pick<ClusterObservation, 'clusterId' | 'nodes' | 'guests' | 'templates'>;
@@ -45,9 +45,9 @@ interface ObstacleInput {
  * Checks whether an alias is free in a scanned cluster. If another family or a guest already uses the name, returns
  * a message that identifies them, without a final period.
  */
-export function findAliasObstacle(
+export function findAliasConflict(
   alias: string,
-  { name: family, scan, families }: ObstacleInput,
+  { name: family, scan, families }: AliasConflictInput,
 ): { code: 'FAMILY' | 'GUEST'; message: string } | undefined {
   const wanted = { name: family, aliases: { alias }, source: { cluster: scan.clusterId } };
   const clash = findAliasClash(wanted, families);
@@ -68,10 +68,10 @@ export function findAliasObstacle(
 }
 
 /** Returns the first variant of a taken alias that has no obstacle, such as `debian-13-cloud`. */
-export function suggestAlias(alias: string, findObstacle: (alias: string) => unknown): string {
+export function suggestAlias(alias: string, findConflict: (alias: string) => unknown): string {
   for (let count = 1; ; count += 1) {
     const other = alias.replace(/(-<node>)?$/, `-cloud${count > 1 ? count : ''}$1`);
-    if (!findObstacle(other)) return other;
+    if (!findConflict(other)) return other;
   }
 }
 

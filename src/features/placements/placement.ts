@@ -35,14 +35,14 @@ export type PlacementStatus =
   | 'UNKNOWN'
   | 'ORPHANED';
 
-interface Explained {
+interface StatusWithReason {
   readonly status: PlacementStatus;
   readonly reasonCode: string | null;
   readonly reason: string | null;
 }
 
 /** The replication status of an original on one node. */
-export interface Placement extends Explained {
+export interface Placement extends StatusWithReason {
   readonly node: string;
   readonly nodeState: SnapshotNode['state'];
   /** The integrity of the original or replica on the node, if there is one. */
@@ -67,7 +67,7 @@ export interface Placement extends Explained {
  * Describes a replica that a node lacks. Either the node has no up-to-date copy of the template at all, or it needs
  * an additional replica because the template's version has several aliases.
  */
-export interface Lack extends Explained {
+export interface Lack extends StatusWithReason {
   readonly cause?: Cause;
   /** Whether the node cannot receive the replica until something changes. */
   readonly isBlocked: boolean;
@@ -127,8 +127,8 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const unusable = stale.find(({ state }) => state === 'PRESENT') ?? stale[0];
   const guest = isOwn ? original : (current.find((row) => !findCloneRefusal(row)) ?? current[0] ?? unusable);
   const hasTemplate = isOwn || current.length > 0;
-  const isShort = !hasTemplate || (!exclusion && current.length < requirement.replicas);
-  const lack = isShort ? describeLack(facts, unusable) : undefined;
+  const lacksReplica = !hasTemplate || (!exclusion && current.length < requirement.replicas);
+  const lack = lacksReplica ? describeLack(facts, unusable) : undefined;
   const due = lack && findDueWork(lack, facts);
   const { status, reasonCode, reason } =
     !hasTemplate && lack ? (due ? describePlanned(due) : lack) : describePresence(node, guest);
@@ -178,7 +178,7 @@ function findDueWork({ status, isBlocked }: Lack, { due }: PlacementFacts): Plac
   return isWaiting && !isBlocked ? due : undefined;
 }
 
-function describePlanned({ startsAt }: NonNullable<PlacementFacts['due']>): Explained {
+function describePlanned({ startsAt }: NonNullable<PlacementFacts['due']>): StatusWithReason {
   const when = startsAt === undefined ? 'soon' : `at about ${formatTime(startsAt)}`;
   return explain('WAITING', {
     code: 'PLANNED',
@@ -219,11 +219,11 @@ export function isUpToDate({ state, integrity }: PlacementGuest): boolean {
   return state === 'PRESENT' && !differentFromOriginal.has(integrity);
 }
 
-function explain(status: PlacementStatus, reason?: Reason): Explained & Pick<Lack, 'cause'> {
+function explain(status: PlacementStatus, reason?: Reason): StatusWithReason & Pick<Lack, 'cause'> {
   return { status, reasonCode: reason?.code ?? null, reason: reason?.message ?? null, cause: reason?.cause };
 }
 
-function describePresence(node: SnapshotNode, guest: PlacementGuest | undefined): Explained {
+function describePresence(node: SnapshotNode, guest: PlacementGuest | undefined): StatusWithReason {
   if (!isObserved(node)) return explain('UNKNOWN', describeNode(node));
   // A link copy acts as an original, but can be outdated.
   return explain(guest?.state === 'OUTDATED' ? 'OUTDATED' : 'PRESENT');

@@ -75,10 +75,13 @@ export function listGaps(evaluation: Evaluation, isWanted: (original: EvaluatedO
 /** The gap for a link's target cluster that is unavailable, whether or not the version has been transferred to it. */
 const targetOffline = { kind: 'OFFLINE', reason: 'The cluster cannot be scanned or has no quorum' } as const;
 
-function findNodeGap(placement: NodePlacement, isCutOff: boolean): Pick<Gap, 'kind' | 'reason'> | undefined {
+function findNodeGap(
+  placement: NodePlacement,
+  isTargetUnavailable: boolean,
+): Pick<Gap, 'kind' | 'reason'> | undefined {
   const { status, exclusion, lack, isUsable, nodeState } = placement;
   if (exclusion && isDeselected(placement)) return { kind: 'EXCLUDED', reason: exclusion.message };
-  if (isCutOff) return targetOffline;
+  if (isTargetUnavailable) return targetOffline;
   if (status === 'UNKNOWN' || nodeState === 'UNKNOWN')
     return { kind: 'UNKNOWN', reason: 'The last scan could not list the templates on the node' };
   if (nodeState === 'OFFLINE') return { kind: 'OFFLINE', reason: 'The node is not online' };

@@ -146,7 +146,7 @@ export interface RetryDecision {
   /** Set if the attempt must wait. */
   readonly wait?: Reason<'PREVIOUSLY_REJECTED'>;
   /** Whether something has changed that may have caused the failure. */
-  readonly isLifted: boolean;
+  readonly canRetryEarly: boolean;
   /** The basis to store with the new attempt. */
   readonly basis: PlanBasis;
 }
@@ -156,12 +156,12 @@ export function decideRetry(
   failure: FailedAttempt | undefined,
   { basis, now, clusters, isForced = false }: RetryQuery,
 ): RetryDecision {
-  if (failure === undefined) return { isLifted: false, basis };
-  if (hasBasisChanged(failure.basis, basis)) return { isLifted: true, basis };
-  const isLifted = isCauseGone(failure, { basis, clusters });
+  if (failure === undefined) return { canRetryEarly: false, basis };
+  if (hasBasisChanged(failure.basis, basis)) return { canRetryEarly: true, basis };
+  const canRetryEarly = isCauseGone(failure, { basis, clusters });
   const forced = isForced ? (failure.basis.forced ?? 0) + 1 : failure.basis.forced;
-  const decision = { isLifted, basis: { ...basis, failures: countFailures(failure.basis), forced } };
-  if (isLifted || isForced || !isAwaitingRetry(failure, now)) return decision;
+  const decision = { canRetryEarly, basis: { ...basis, failures: countFailures(failure.basis), forced } };
+  if (canRetryEarly || isForced || !isAwaitingRetry(failure, now)) return decision;
   const message = `${describeFailure(failure)}. Unless something changes or --retry is passed, it is not tried again before ${formatTime(findRetryTime(failure))}`;
   return { ...decision, wait: { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } };
 }

@@ -19,7 +19,7 @@ import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
-import { expandAlias, isAtHome, latestChannel } from './aliases.ts';
+import { expandAlias, isHomeCluster, latestChannel } from './aliases.ts';
 import { channelTagPrefix, normalizeTag } from './policy/replica-tags.ts';
 import type { Catalog, ClusterSnapshot, SnapshotFamily, SnapshotTemplate } from './snapshot.ts';
 
@@ -79,7 +79,7 @@ export function listDisputedChannels(
   const claimants = templates.filter((row) => mayClaim(row, revoked));
   // A home family is one whose originals are made in this cluster: its `homeClusters` include the cluster or are
   // undefined. The templates of other families get here only over links.
-  const homeFamilies = families.filter((family) => isAtHome(family, clusterId));
+  const homeFamilies = families.filter((family) => isHomeCluster(family, clusterId));
   return families.flatMap((family) => {
     const ownVersionIds = new Set(family.versions.map(({ id }) => id));
     const facts = { family, ownVersionIds, versionIds, homeFamilies };
@@ -125,7 +125,7 @@ interface ClaimFacts {
  * | ------------ | -------------------------- | -------------------- | ------------------------------------- |
  * | Other family | A replica of Ubuntu 24.04  | no                   | no                                    |
  * | This family  | A replica of 12            | yes                  | yes                                   |
- * | No version   | The original of 12 is gone | unless `yieldsAlias` | only on a replica, and not as `isOwn` |
+ * | No version   | The original of 12 is gone | unless `isAliasOfOtherFamily` | only on a replica, and not as `isOwn` |
  */
 function listClaims(row: Claimant, facts: ClaimFacts): FamilyClaim[] {
   const { family, ownVersionIds, versionIds } = facts;
@@ -142,7 +142,7 @@ function listClaims(row: Claimant, facts: ClaimFacts): FamilyClaim[] {
   const byAlias = listAliasChannels(row, family);
   const byTag = listTagChannels(row, family);
   if (versionId !== null) return toClaims([...byAlias, ...byTag]); // This family
-  const own = yieldsAlias(row, facts) ? [] : byAlias;
+  const own = isAliasOfOtherFamily(row, facts) ? [] : byAlias;
   const others = getTemplateRole(row) === 'replica' ? byTag : [];
   return toClaims(own, others); // No version
 }
@@ -151,7 +151,7 @@ function listClaims(row: Claimant, facts: ClaimFacts): FamilyClaim[] {
  * Returns whether a template's alias must be attributed to another family. That is so if `family` reaches the
  * cluster only over a link, and a family whose originals are made in the cluster defines the same alias.
  */
-function yieldsAlias(row: Claimant, { family, homeFamilies }: ClaimFacts): boolean {
+function isAliasOfOtherFamily(row: Claimant, { family, homeFamilies }: ClaimFacts): boolean {
   return (
     !homeFamilies.includes(family) && homeFamilies.some((home) => listAliasChannels(row, home).length > 0)
   );
@@ -166,7 +166,7 @@ function yieldsAlias(row: Claimant, { family, homeFamilies }: ClaimFacts): boole
  * | --------- | ---------------------------------- | ------------------------------------------ | -------- |
  * | Confirmed | It is in `confirmedChannels`       | Someone set `stable` after the restore     | no       |
  * | Agreed    | Every claim agrees                 | `qa` and its tags are still on 11          | no       |
- * | Lost      | A claim that disagrees `mayBeLost` | `deb` is on 12                             | yes      |
+ * | Lost      | A claim that disagrees `mayBeForgotten` | `deb` is on 12                             | yes      |
  * | Later     | Otherwise                          | Only 13 has `channel-stable`, from a clone | no       |
  */
 function findDispute(
@@ -180,13 +180,13 @@ function findDispute(
   const storedId = family.channels.find(({ name }) => name === channel)?.versionId;
   const disagreeing = claims.filter(({ versionId }) => versionId === null || versionId !== storedId);
   if (disagreeing.length === 0) return undefined; // Agreed
-  if (disagreeing.some((claim) => mayBeLost(claim, history))) return { family, channel, claims }; // Lost
+  if (disagreeing.some((claim) => mayBeForgotten(claim, history))) return { family, channel, claims }; // Lost
   return undefined; // Later
 }
 
 /**
  * Selects the claims to a channel that count. If a claim that certainly belongs to the family (`isOwn`) may come
- * from a forgotten promotion (`mayBeLost`), that claim shows where the channel was, so only the family's own claims
+ * from a forgotten promotion (`mayBeForgotten`), that claim shows where the channel was, so only the family's own claims
  * count. Otherwise all claims count.
  *
  * For example, while version 12 has the alias `deb`, the tag `channel-stable` on a replica without a version is
@@ -194,7 +194,7 @@ function findDispute(
  */
 function selectClaims(claims: readonly FamilyClaim[], history: History): readonly FamilyClaim[] {
   const own = claims.filter(({ isOwn }) => isOwn);
-  return own.some((claim) => mayBeLost(claim, history)) ? own : claims;
+  return own.some((claim) => mayBeForgotten(claim, history)) ? own : claims;
 }
 
 /**
@@ -206,7 +206,7 @@ function selectClaims(claims: readonly FamilyClaim[], history: History): readonl
  * | Renamed   | It has a version, and a former family had it in that channel | 13 was `old-deb@stable` | yes    |
  * | Known     | Otherwise                                                    | 13                      | no     |
  */
-function mayBeLost({ channel, build, versionId }: FamilyClaim, history: History): boolean {
+function mayBeForgotten({ channel, build, versionId }: FamilyClaim, history: History): boolean {
   if (history.recoveredBuilds?.has(build)) return true; // Recovered
   if (versionId !== null && history.formerlyPromoted?.has(`${channel} ${build}`)) return true; // Renamed
   return false; // Known

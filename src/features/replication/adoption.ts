@@ -1,6 +1,6 @@
 import assert from 'node:assert';
 import { writeNameNote } from '../../inventory/assigned-name.ts';
-import { giveUpEdits } from '../../inventory/drift.ts';
+import { discardEdits } from '../../inventory/drift.ts';
 import { markDescription, stripMarkers } from '../../inventory/lineage/marker.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../inventory/observation.ts';
 import { listClaims } from '../../inventory/proof/claims.ts';
@@ -84,7 +84,7 @@ export async function restoreTemplate(
   // A copy can have both edited settings and a replaced disk, but a scan reports only one of them. The first pass
   // discards the edited settings. If the next scan then reports a replaced disk, the second pass discards that too.
   for (let edited: TemplateRow | undefined = row, pass = 0; edited && pass < 2; pass++) {
-    const data = { ...giveUpEdits(edited, template.details), lastVerifiedAt: new Date(engine.clock.now()) };
+    const data = { ...discardEdits(edited, template.details), lastVerifiedAt: new Date(engine.clock.now()) };
     await engine.store.prisma.template.update({ where: { id: row.id }, data });
     const { row: after } = await scanTemplate(options, vmid);
     edited = after.integrity === 'MODIFIED' ? after : undefined;
@@ -142,7 +142,7 @@ async function scanUncached(options: ScanOptions): Promise<ClusterObservation> {
 async function updateGuest(
   { engine, cluster }: ScanOptions,
   template: ObservedTemplate,
-  { marker, columns, tags: wanted = [] }: Adoption,
+  { marker, columns, tags: requiredTags = [] }: Adoption,
 ): Promise<void> {
   if (marker === undefined) return;
   const { vmid, kind, details } = template;
@@ -158,7 +158,7 @@ async function updateGuest(
   const name = keepsAlias ? undefined : regular;
   // Other tools select templates by channel tag, so an independent original must not keep the inherited ones.
   const kept = template.tags.filter((tag) => marker !== null || !tag.startsWith(channelTagPrefix));
-  const added = wanted.filter((tag) => !kept.includes(tag));
+  const added = requiredTags.filter((tag) => !kept.includes(tag));
   const hasNewTags = kept.length < template.tags.length || added.length > 0;
   const set = {
     description,

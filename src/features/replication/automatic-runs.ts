@@ -4,7 +4,7 @@ import { formatWorkKey, readEvaluation, recordDueWork, type Evaluation } from '.
 import { readPolicy } from './effective-policy.ts';
 import { listOutstandingWork } from './plan/outstanding.ts';
 import {
-  countStart,
+  recordRunStart,
   decideRunStart,
   postponeWork,
   trackWork,
@@ -12,20 +12,20 @@ import {
   type StartDecision,
 } from './plan/run-start.ts';
 import { queueReplication } from './requests.ts';
-import type { ReplicationRuntime, WorkMemory } from './runtime.ts';
+import type { ReplicationRuntime, WorkTracker } from './runtime.ts';
 
 /** Queues a run for a cluster if one is due, and stores which work will start by itself. */
 export function startDueRun(engine: ReplicationRuntime, clusterId: string): Promise<StartDecision> {
-  return withTrackedWork(engine, clusterId, (memory) => applyDecision(engine, clusterId, memory));
+  return withTrackedWork(engine, clusterId, (tracker) => applyDecision(engine, clusterId, tracker));
 }
 
 /** Records that a build or a link has delivered a template to a cluster, so that a run scans and replicates it. */
 export async function recordDelivery(engine: ReplicationRuntime, clusterId: string): Promise<void> {
   // If the cluster belongs to another server, that server's next scan finds the outstanding work.
   if (!engine.clusters.get(clusterId)?.isAssigned()) return;
-  await withTrackedWork(engine, clusterId, (memory) => {
-    memory.hasDelivery = true;
-    return applyDecision(engine, clusterId, memory);
+  await withTrackedWork(engine, clusterId, (tracker) => {
+    tracker.hasDelivery = true;
+    return applyDecision(engine, clusterId, tracker);
   });
 }
 
@@ -41,9 +41,9 @@ export function createWorkStarter(engine: ReplicationRuntime): () => Promise<voi
     if (seen.has(evaluation)) return;
     for (const { id, isAssigned } of engine.clusters.values()) {
       if (!isAssigned()) continue;
-      await withTrackedWork(engine, id, async (memory) => {
-        const hasWork = memory.dueWork.length > 0 || memory.tracked.some(({ isPossible }) => isPossible);
-        if (hasWork) await applyDecision(engine, id, memory);
+      await withTrackedWork(engine, id, async (tracker) => {
+        const hasWork = tracker.dueWork.length > 0 || tracker.tracked.some(({ isPossible }) => isPossible);
+        if (hasWork) await applyDecision(engine, id, tracker);
       });
     }
     seen.add(evaluation);
@@ -55,10 +55,10 @@ export function createWorkStarter(engine: ReplicationRuntime): () => Promise<voi
  * is planned now must leave out that work.
  */
 export function postponeUnreadyWork(engine: ReplicationRuntime, clusterId: string): Promise<Set<string>> {
-  return withTrackedWork(engine, clusterId, async (memory) => {
-    memory.tracked = postponeWork(memory.tracked, await readRunHistory(engine, clusterId));
+  return withTrackedWork(engine, clusterId, async (tracker) => {
+    tracker.tracked = postponeWork(tracker.tracked, await readRunHistory(engine, clusterId));
     return new Set(
-      memory.tracked.flatMap(({ isPostponed, target }) => (isPostponed ? formatWorkKey(target) : [])),
+      tracker.tracked.flatMap(({ isPostponed, target }) => (isPostponed ? formatWorkKey(target) : [])),
     );
   });
 }
@@ -66,15 +66,15 @@ export function postponeUnreadyWork(engine: ReplicationRuntime, clusterId: strin
 async function applyDecision(
   engine: ReplicationRuntime,
   clusterId: string,
-  memory: WorkMemory,
+  tracker: WorkTracker,
 ): Promise<StartDecision> {
-  const decision = decideRunStart(memory.tracked, await readConditions(engine, clusterId, memory));
+  const decision = decideRunStart(tracker.tracked, await readConditions(engine, clusterId, tracker));
   const { trigger, ready, planned } = decision;
-  if (!isDeepStrictEqual(planned, memory.dueWork)) await recordDueWork(engine.store, clusterId, planned);
+  if (!isDeepStrictEqual(planned, tracker.dueWork)) await recordDueWork(engine.store, clusterId, planned);
   if (trigger !== undefined) {
     await queueReplication(engine, { clusterId, request: { trigger } });
-    memory.tracked = countStart(memory.tracked, ready, engine.clock.now());
-    memory.hasDelivery = false;
+    tracker.tracked = recordRunStart(tracker.tracked, ready, engine.clock.now());
+    tracker.hasDelivery = false;
   }
   return decision;
 }
@@ -83,11 +83,11 @@ async function applyDecision(
 function withTrackedWork<Result>(
   engine: ReplicationRuntime,
   clusterId: string,
-  use: (memory: WorkMemory) => Promise<Result>,
+  use: (tracker: WorkTracker) => Promise<Result>,
 ): Promise<Result> {
-  const memory = engine.workMemories.get(clusterId);
-  if (memory === undefined) throw new TypeError(`Cluster ${clusterId} is not configured`);
-  return memory.mutex.run(async () => {
+  const tracker = engine.workTrackers.get(clusterId);
+  if (tracker === undefined) throw new TypeError(`Cluster ${clusterId} is not configured`);
+  return tracker.mutex.run(async () => {
     const evaluation = await readEvaluation(engine);
     const cluster = evaluation.clusters.find(({ id }) => id === clusterId);
     const hasLinks = evaluation.links.some(({ fromId }) => fromId === clusterId);
@@ -96,13 +96,13 @@ function withTrackedWork<Result>(
       : [];
     const now = engine.clock.now();
     const conditions = { pausedIds: paused.map(({ id }) => id), now };
-    memory.tracked = trackWork(
-      memory.tracked,
+    tracker.tracked = trackWork(
+      tracker.tracked,
       cluster ? listOutstandingWork(cluster, evaluation, conditions) : [],
       now,
     );
-    memory.dueWork = cluster?.dueWork ?? [];
-    return use(memory);
+    tracker.dueWork = cluster?.dueWork ?? [];
+    return use(tracker);
   });
 }
 
@@ -134,7 +134,7 @@ export async function readRunHistory(
 async function readConditions(
   engine: ReplicationRuntime,
   clusterId: string,
-  { tracked, hasDelivery }: WorkMemory,
+  { tracked, hasDelivery }: WorkTracker,
 ): Promise<StartConditions> {
   const { prisma } = engine.store;
   const policy = await readPolicy(engine, clusterId);

@@ -13,7 +13,7 @@ import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 const reportedElsewhere: ReadonlySet<string> = new Set(['DISK_MISSING', 'SETTINGS_DRIFTED', 'POOL_UNSAFE']);
 
 /** Selects the warnings of a plan that the status must report. */
-export function listLastingWarnings(warnings: readonly Reason[]): Reason[] {
+export function listWarningsToStore(warnings: readonly Reason[]): Reason[] {
   return warnings.filter(({ code }) => !reportedElsewhere.has(code));
 }
 
@@ -21,7 +21,7 @@ export function listLastingWarnings(warnings: readonly Reason[]): Reason[] {
 export function listPlanBlockers({ placements }: Plan): FoundBlocker[] {
   return placements.flatMap(({ sourceVmid: vmid, node, status, reason, warnings = [] }): FoundBlocker[] => {
     if (reason === undefined)
-      return listLastingWarnings(warnings).map((warning) => ({
+      return listWarningsToStore(warnings).map((warning) => ({
         ...warning,
         subject: 'plan',
         kind: 'DEGRADED',
@@ -38,10 +38,10 @@ export function listPlanBlockers({ placements }: Plan): FoundBlocker[] {
  * Lists the failed copies that may be retried at once, because something that may have caused the failure has
  * changed. The status shows them as pending. Any other failed copy is shown as failed until its next attempt.
  */
-export function listLiftedFailures({ placements }: Pick<Plan, 'placements'>): FoundBlocker[] {
+export function listEarlyRetries({ placements }: Pick<Plan, 'placements'>): FoundBlocker[] {
   const message = 'The next run will try the copy again';
-  return placements.flatMap(({ sourceVmid: vmid, node, isLifted }) =>
-    isLifted ? { subject: 'replicas', kind: 'PENDING', code: 'RETRY_PENDING', message, vmid, node } : [],
+  return placements.flatMap(({ sourceVmid: vmid, node, canRetryEarly }) =>
+    canRetryEarly ? { subject: 'replicas', kind: 'PENDING', code: 'RETRY_PENDING', message, vmid, node } : [],
   );
 }
 

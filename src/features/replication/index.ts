@@ -5,7 +5,7 @@
  */
 
 export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
-export { listLastingWarnings } from './findings.ts';
+export { listWarningsToStore } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
 export { digestPrivileges, digestTemplate } from './plan/basis.ts';
@@ -47,12 +47,20 @@ export {
 } from './runtime.ts';
 export { recordDelivery } from './automatic-runs.ts';
 export { readClusterKey, readFailures, readVersionFacts } from './plan-input.ts';
-export { announce, getGuardedStore, isReached, observe, observeAndProve, prove, record } from './scan.ts';
+export {
+  emitScanEvents,
+  getGuardedStore,
+  isReached,
+  readObservation,
+  observeAndProve,
+  verifyLineage,
+  recordScan,
+} from './scan.ts';
 export {
   addCopyFacts,
   computeDraft,
   computeFinalPlan,
-  confirm,
+  confirmWithNodes,
   hasExecutableWork,
   hasWork,
   listSourceClusters,

@@ -15,7 +15,7 @@ export interface PlanSources extends Pick<PlanInput, 'observation' | 'policy' | 
 /** Combines a scan and a policy with the planning inputs from the database. */
 export async function readPlanInput(
   { engine, cluster, request }: { engine: ReplicationRuntime; cluster: EngineCluster; request?: PlanRequest },
-  { ignoreFailures = false, ...basis }: PlanSources,
+  { ignoreFailures = false, ...sources }: PlanSources,
 ): Promise<PlanInput> {
   const { prisma } = engine.store;
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
@@ -28,7 +28,7 @@ export async function readPlanInput(
     engine.planning.loadFamilyLookup(cluster.id),
   ]);
   return {
-    ...basis,
+    ...sources,
     rows,
     running,
     failures,

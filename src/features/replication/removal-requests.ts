@@ -67,7 +67,7 @@ export async function removeReplicas(
   const templates = await engine.store.prisma.template.findMany({
     where: { clusterId, state: { not: 'MISSING' } },
   });
-  const targets = await useMarkedSources(cluster, selected, templates);
+  const targets = await resolveMarkerSources(cluster, selected, templates);
   const { remove, keep } = await checkRemovals(cluster, targets, dryRun);
   const warnings = listLostNames(templates, new Set(remove.map(({ vmid }) => vmid))).map(
     ({ name, nodes }) =>
@@ -111,7 +111,7 @@ function listSources(
  * another VMID, the database may list the replica under the new VMID while the marker still names the old one, and
  * the step would refuse the removal.
  */
-async function useMarkedSources(
+async function resolveMarkerSources(
   { client }: EngineCluster,
   selected: readonly RequestedRemoval[],
   templates: readonly Template[],

@@ -9,7 +9,7 @@ import {
 } from '../../guests/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import type { DeferredRemoval, KeepCode, ReplicaRemoval } from './types.ts';
+import type { DeferredRemoval, RemovalDeferralCode, ReplicaRemoval } from './types.ts';
 
 export interface RemovalCandidate {
   vmid: number;
@@ -21,7 +21,7 @@ export interface RemovalCandidate {
 
 export interface PartitionedRemovals<Candidate> {
   remove: Candidate[];
-  keep: (Candidate & { reason: Reason<KeepCode> })[];
+  keep: (Candidate & { reason: Reason<RemovalDeferralCode> })[];
 }
 
 /**
@@ -35,13 +35,13 @@ export async function partitionRemovals<Candidate extends RemovalCandidate>(
   candidates: readonly Candidate[],
   check = checkCandidate,
 ): Promise<PartitionedRemovals<Candidate>> {
-  const sorted: PartitionedRemovals<Candidate> = { remove: [], keep: [] };
+  const partitioned: PartitionedRemovals<Candidate> = { remove: [], keep: [] };
   for (const candidate of candidates) {
     const result = await check(access, candidate);
-    if (result === 'REMOVABLE') sorted.remove.push(candidate);
-    else if (result !== 'GONE') sorted.keep.push({ ...candidate, reason: result });
+    if (result === 'REMOVABLE') partitioned.remove.push(candidate);
+    else if (result !== 'GONE') partitioned.keep.push({ ...candidate, reason: result });
   }
-  return sorted;
+  return partitioned;
 }
 
 /**
@@ -64,7 +64,7 @@ export function partitionPlannedRemovals<Candidate extends RemovalCandidate>(
 async function checkCandidate(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
   { vmid, sourceVmid, original }: RemovalCandidate,
-): Promise<'REMOVABLE' | 'GONE' | Reason<KeepCode>> {
+): Promise<'REMOVABLE' | 'GONE' | Reason<RemovalDeferralCode>> {
   try {
     const guest = await inspectVmid(client, vmid, signal);
     if (guest.state === 'absent') return 'GONE';

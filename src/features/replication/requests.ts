@@ -83,11 +83,16 @@ async function joinOrQueue(
       retry: retry || planned?.retry,
     });
     // Another server may have started or extended the run since it was read.
-    const asRead = { id: queued.id, startedAt: null, cancelRequestedAt: null, request: queued.request };
+    const whereUnchanged = {
+      id: queued.id,
+      startedAt: null,
+      cancelRequestedAt: null,
+      request: queued.request,
+    };
     // A startup (BOOT) run must not postpone any work, whereas an automatic run does. If the startup request joins
     // an automatic run that was queued before the restart, that run therefore becomes a BOOT run.
     const data = { request: joined, trigger: trigger === 'BOOT' ? trigger : queued.trigger };
-    const { count } = await database.replicationRun.updateMany({ where: asRead, data });
+    const { count } = await database.replicationRun.updateMany({ where: whereUnchanged, data });
     if (count === 1) return { ...queued, ...data };
   }
   const createdAt = new Date(clock.now());
@@ -167,7 +172,7 @@ interface ClusterNames {
   readonly unreadable: ReadonlySet<number>;
   readonly nodes: ReadonlySet<string>;
   /** Whether the VMID and node lists may be incomplete because the scan failed or returned no guests. */
-  readonly hidden: boolean;
+  readonly mayBeIncomplete: boolean;
 }
 
 /**
@@ -186,7 +191,7 @@ export async function validateRequest(engine: ReplicationRuntime, scope: NamedSc
     ),
   );
   const error = findUnknownName(scanned, scope);
-  if (error && scanned.every(({ hidden }) => !hidden)) throw error;
+  if (error && scanned.every(({ mayBeIncomplete }) => !mayBeIncomplete)) throw error;
 }
 
 async function readClusterNames(
@@ -206,7 +211,8 @@ async function readClusterNames(
     guests: listVmids(observation, false),
     unreadable: listVmids(observation, undefined),
     nodes: new Set(nodes.map(({ name }) => name)),
-    hidden: observation !== undefined && (!observation.reachable || observation.guestsHidden !== undefined),
+    mayBeIncomplete:
+      observation !== undefined && (!observation.reachable || observation.guestsHidden !== undefined),
   };
 }
 

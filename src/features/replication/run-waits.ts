@@ -147,7 +147,9 @@ export function findRunWait(facts: RunWaitFacts): RunWait | undefined {
   if (dead !== undefined) return dead;
   if (active.length > 0) return findProxmoxWait(active, now);
   return (
-    findPause(facts) ?? (run.status === 'QUEUED' ? findQueue(facts) : undefined) ?? findRetryBackoff(facts)
+    findPause(facts) ??
+    (run.status === 'QUEUED' ? findQueueWait(facts) : undefined) ??
+    findRetryBackoff(facts)
   );
 }
 
@@ -206,7 +208,7 @@ function findPause({ run, pause, policy, now }: RunWaitFacts): RunWait | undefin
 }
 
 /** Explains why a run is still queued. Each cluster executes one run at a time, on one server. */
-function findQueue({ run, before, configured, worker, now }: RunWaitFacts): RunWait | undefined {
+function findQueueWait({ run, before, configured, worker, now }: RunWaitFacts): RunWait | undefined {
   const { clusterId } = run;
   if (before !== undefined) {
     const since = (before.startedAt ?? before.createdAt).getTime();

@@ -84,13 +84,13 @@ export interface ReplicationRuntime extends JobRuntime {
   recordLimiter: Limiter;
   withEarlyStop: EarlyStop;
   /** By cluster ID. */
-  workMemories: ReadonlyMap<string, WorkMemory>;
+  workTrackers: ReadonlyMap<string, WorkTracker>;
   planning: PlanningInputs;
   stages: ScanStages;
 }
 
 /** The in-memory state from which this server decides when a cluster's outstanding work starts a run. */
-export interface WorkMemory {
+export interface WorkTracker {
   readonly mutex: Limiter;
   tracked: readonly TrackedWork[];
   /** The due work that is currently stored in the database, kept here to avoid writing an unchanged list. */
@@ -131,7 +131,7 @@ export function createReplicationRuntime(
     scanLimiter: withBackpressure(createLimiter(maxConcurrentScans), recordLimiter),
     recordLimiter,
     withEarlyStop: createEarlyStop(options.allowEarlyStop),
-    workMemories: new Map(
+    workTrackers: new Map(
       [...runtime.clusters.keys()].map((id) => [
         id,
         { mutex: createLimiter(1), tracked: [], dueWork: [], hasDelivery: false },

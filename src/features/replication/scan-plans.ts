@@ -15,7 +15,7 @@ import { assumeSmallestSizes, countGuests, readSizes } from '../../inventory/sto
 import type { EngineCluster } from '../../jobs/index.ts';
 import { savePlanBlockers, type ClusterEvaluation, type NodePlacement } from '../placements/index.ts';
 import { postponeUnreadyWork } from './automatic-runs.ts';
-import { coversCluster, listLiftedFailures, listPlanBlockers, toRemovalBlocker } from './findings.ts';
+import { coversCluster, listEarlyRetries, listPlanBlockers, toRemovalBlocker } from './findings.ts';
 import { readPlanInput, type PlanSources } from './plan-input.ts';
 import { planReplication } from './plan/planner.ts';
 import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
@@ -23,7 +23,7 @@ import { automaticTriggers } from './plan/run-start.ts';
 import type { Plan, PlanRequest } from './plan/types.ts';
 import { partitionPlannedRemovals } from './removals.ts';
 import type { ClusterPlan, GateDecision, ScanOptions } from './runtime.ts';
-import { getGuardedStore, prove } from './scan.ts';
+import { getGuardedStore, verifyLineage } from './scan.ts';
 
 /**
  * Computes a draft: an optimistic plan that stores nothing. A draft includes the copies that are waiting after a
@@ -97,7 +97,7 @@ export function hasWork({ steps, updates, removals }: Plan): boolean {
 }
 
 /** Asks each online node for its current state, and rereads the templates that the draft would copy or change. */
-export async function confirm(
+export async function confirmWithNodes(
   options: ScanOptions,
   observation: ClusterObservation,
   draft: Plan,
@@ -112,7 +112,7 @@ export async function confirm(
     method ? [sourceVmid, vmid ?? sourceVmid] : [],
   );
   const confirmed = await confirmObservation({ client, observation, cache, nodes, sources, signal });
-  return prove(options, confirmed);
+  return verifyLineage(options, confirmed);
 }
 
 /**
@@ -219,7 +219,7 @@ export async function storeBlockers(options: ScanOptions, { plan, observation }:
   const removals = await partitionPlannedRemovals({ client: cluster.client, signal }, plan.removals);
   // DEGRADED marks a warning about a copy that can proceed. Only a run stores those.
   const blockedCopies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');
-  const found = [...blockedCopies, ...listLiftedFailures(plan), ...removals.keep.map(toRemovalBlocker)];
+  const found = [...blockedCopies, ...listEarlyRetries(plan), ...removals.keep.map(toRemovalBlocker)];
   await unlessScanSuperseded(getGuardedStore(options), observation, (store) =>
     store.transaction((database) =>
       savePlanBlockers(database, cluster.id, found, ({ subject }) => subject !== 'link'),

@@ -15,14 +15,14 @@ import { readClusterKey } from './plan-input.ts';
 import type { ScanOptions } from './runtime.ts';
 
 /** Reads the state of a cluster. An unreachable cluster is reported in the result. */
-export function observe(options: ScanOptions): Promise<ClusterObservation> {
+export function readObservation(options: ScanOptions): Promise<ClusterObservation> {
   const { engine, cluster, limiter = engine.scanLimiter, signal } = options;
   const { client, cache, id: clusterId } = cluster;
   return readCluster(engine, { client, clusterId, cache, limiter, signal });
 }
 
 /** Checks the origin of the observed templates. */
-export function prove(
+export function verifyLineage(
   { engine, cluster: { client }, signal }: ScanOptions,
   observation: ClusterObservation,
 ): Promise<ClusterObservation> {
@@ -60,7 +60,7 @@ export function getGuardedStore({ engine, lease }: ScanOptions): Store {
  * `scan.unchangedIds` is set if nothing has changed since the last full scan (see `inventory/early-stop.ts`). The
  * template rows with these IDs then only get a new `lastVerifiedAt`, so the families and the policy are not read.
  */
-export async function record(options: ScanOptions, scan: ProvenScan): Promise<RecordSummary> {
+export async function recordScan(options: ScanOptions, scan: ProvenScan): Promise<RecordSummary> {
   const { engine, cluster } = options;
   const store = getGuardedStore(options);
   const { observation, unchangedIds } = scan;
@@ -82,7 +82,7 @@ export async function record(options: ScanOptions, scan: ProvenScan): Promise<Re
 }
 
 /** Emits the events of a scan, unless it was not recorded. */
-export function announce(
+export function emitScanEvents(
   { engine: { events } }: ScanOptions,
   observation: ClusterObservation,
   summary: RecordSummary,

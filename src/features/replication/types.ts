@@ -88,7 +88,7 @@ export interface ApprovalRequest {
 
 /** A removal that is currently blocked. */
 export interface DeferredRemoval extends ReplicaRemoval {
-  reasonCode: KeepCode;
+  reasonCode: RemovalDeferralCode;
   reason: string;
 }
 
@@ -244,7 +244,7 @@ export interface Replicator {
 }
 
 /** The reason a removal is deferred. */
-export type KeepCode = OriginalBlockerCode | DeferralCode | 'NODE_UNREACHABLE' | 'CHECK_FAILED';
+export type RemovalDeferralCode = OriginalBlockerCode | DeferralCode | 'NODE_UNREACHABLE' | 'CHECK_FAILED';
 
 /** The schedule of automatic scans and runs. Times are in epoch milliseconds. */
 export interface Schedule {

@@ -55,13 +55,13 @@ export async function watchCluster(
   const { client, cache } = cluster;
   let tokens = bucketSize;
   let failures = 0;
-  for (let turn = 0; !signal.aborted; turn += 1) {
+  for (let pollIndex = 0; !signal.aborted; pollIndex += 1) {
     const delayMs = computePollDelay(intervals.scanMs, { failures, rows: countWatchedRows(engine) });
     await sleepUnlessAborted(clock, delayMs, signal);
     tokens = Math.min(bucketSize, tokens + tokensPerPoll);
     if (signal.aborted || !cluster.isAssigned() || cache.activeScans > 0) continue;
     try {
-      if ((await detectChange(client, { cache, turn, signal })) && tokens >= 1) {
+      if ((await detectChange(client, { cache, pollIndex, signal })) && tokens >= 1) {
         tokens -= 1;
         await scanIfAssigned(engine, cluster, signal);
         // Wake the cluster's worker, because the scan may have made a check for a new cloud image due.

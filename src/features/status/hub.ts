@@ -82,8 +82,10 @@ const readScanProblems: ProblemSource = async (store, clusterIds, clock) => {
     select: scanColumns,
   });
   const recent = new Set(scanned.flatMap((cluster) => (findDelays(cluster, now).isLate ? [] : cluster.id)));
-  const working = (await readServers(prisma, now)).filter(({ holds }) => holds.some((id) => recent.has(id)));
-  const served = new Set(working.flatMap(({ holds }) => holds));
+  const working = (await readServers(prisma, now)).filter(({ assignedClusterIds }) =>
+    assignedClusterIds.some((id) => recent.has(id)),
+  );
+  const served = new Set(working.flatMap(({ assignedClusterIds }) => assignedClusterIds));
   const { behind = [], stopped = [] } = Object.groupBy(late, ({ id }) =>
     served.has(id) ? 'behind' : 'stopped',
   );

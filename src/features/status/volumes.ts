@@ -1,12 +1,12 @@
 import { onNode } from '../../domain/host-commands.ts';
 import { createProblem } from '../../domain/problem.ts';
-import { readLeftVolumes, type LeftVolume } from '../../guests/index.ts';
+import { readLeftoverVolumes, type LeftoverVolume } from '../../guests/index.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import { addSentence, type ProblemSource } from './problem.ts';
 
 /** Reports each unused volume that a step found. Its own subject keeps a full storage from replacing it. */
 export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) =>
-  (await readLeftVolumes(prisma, clusterIds)).map(({ clusterId, node, volume, isProven, error }) =>
+  (await readLeftoverVolumes(prisma, clusterIds)).map(({ clusterId, node, volume, isProven, error }) =>
     createProblem(
       { clusterId, node },
       {
@@ -22,7 +22,11 @@ export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) 
     ),
   );
 
-function describeLeftVolume({ node, volume, error }: Pick<LeftVolume, 'node' | 'volume' | 'error'>): string {
+function describeLeftVolume({
+  node,
+  volume,
+  error,
+}: Pick<LeftoverVolume, 'node' | 'volume' | 'error'>): string {
   const text = `An interrupted copy left volume ${volume} on ${node}. No guest in this cluster uses it, and it takes space until it is deleted`;
   return error === undefined ? text : addSentence(text, `Template Hub could not delete it: ${error}`);
 }
@@ -31,7 +35,7 @@ function describeUnknownVolume({
   node,
   volume,
   error,
-}: Pick<LeftVolume, 'node' | 'volume' | 'error'>): string {
+}: Pick<LeftoverVolume, 'node' | 'volume' | 'error'>): string {
   const text = `No guest in this cluster uses volume ${volume} on ${node}, and its origin is unknown. Delete it only if nobody needs its data`;
   return addSentence(
     text,

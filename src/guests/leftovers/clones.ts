@@ -106,13 +106,13 @@ export function toCloneRemoval({ address, config, marker }: MarkedClone, random:
 /**
  * Finds stopped clones with a proven marker that no step tracks.
  *
- * @param settle - Wraps the inspection of each guest that is named as incomplete, and either ignores or rethrows its
+ * @param handleError - Wraps the inspection of each guest that is named as incomplete, and either ignores or rethrows its
  *   error. Any other guest that cannot be read is always skipped.
  */
 async function findAbandonedClones(
   scan: LeftoverScan,
   isCandidate: (name: string | undefined) => boolean,
-  settle: (inspection: Promise<GuestInspection>) => Promise<GuestInspection | undefined>,
+  handleError: (inspection: Promise<GuestInspection>) => Promise<GuestInspection | undefined>,
 ): Promise<MarkedClone[]> {
   const online = new Set(listOnlineNodes(scan.observation));
   const inspections = await Promise.all(
@@ -123,7 +123,7 @@ async function findAbandonedClones(
       )
       .map(({ kind, node, vmid, name }) => {
         const inspection = inspectProvenVmid(scan, { kind, node, vmid });
-        return isIncompleteName(name) ? settle(inspection) : ignoreProxmoxError(inspection);
+        return isIncompleteName(name) ? handleError(inspection) : ignoreProxmoxError(inspection);
       }),
   );
   const clones = inspections.filter(isMarkedClone);

@@ -11,7 +11,7 @@ import { readClaimedVmids } from '../phases/allocate.ts';
 import { cloneTypes } from '../tasks.ts';
 import { isTransferClone, type LeftoverScan } from './clones.ts';
 import { deleteLeftoverRecord, recordDiscovery, reportLeftover, type LeftoverGuestRow } from './records.ts';
-import { updateLeftVolumes } from './volumes.ts';
+import { updateLeftoverVolumes } from './volumes.ts';
 
 /**
  * Withdraws the reports that no longer apply, and reports guests that are still locked after an interrupted clone or
@@ -20,7 +20,7 @@ import { updateLeftVolumes } from './volumes.ts';
 export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Promise<void> {
   const { store, observation } = scan;
   const { clusterId, guests } = observation;
-  await updateLeftVolumes(scan);
+  await updateLeftoverVolumes(scan);
   const withdraw = (vmid: number) =>
     store.transaction((database) => deleteLeftoverRecord(database, { clusterId, vmid }));
   const reportedLocks = new Set<number>();

@@ -13,13 +13,13 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { Database } from '../../store/database.ts';
 import { isVmidFree } from '../inspection.ts';
-import { formatCloneState, readCloneState, type CloneState, type LeftVolume } from '../step-state.ts';
+import { formatCloneState, readCloneState, type CloneState, type LeftoverVolume } from '../step-state.ts';
 import { listVmidsAfter, readLastVmid, recordVmid } from '../vmids.ts';
 import {
   findConflictingVolumes,
   addSkippedVolumes,
   readRecordedVolumes,
-  withdrawDeletedVolumes,
+  forgetDeletedVolumes,
 } from '../volumes.ts';
 
 /**
@@ -36,7 +36,7 @@ export async function allocatePhase(
   await assertPredecessorsDone(context, step);
   const source = await resolveSource(context, step);
   const claimed = step.vmid === null ? await claimVmid(context, { ...step, ...source }) : {};
-  await withdrawDeletedVolumes(context, { ...step, ...source, ...claimed });
+  await forgetDeletedVolumes(context, { ...step, ...source, ...claimed });
   return context.journal.writeStep(step, {
     ...source,
     ...claimed,
@@ -67,11 +67,12 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
   // Student and teacher guests take the lowest free VMIDs, as the class plan expects. Other guests avoid recently used
   // VMIDs so that tools do not clone the wrong image (see `vmids.ts`), which is no concern for guests that are not
   // templates.
-  const isMachine = step.kind === 'CLASS_STUDENT' || step.kind === 'CLASS_TEACHER';
+  const isClassMachine = step.kind === 'CLASS_STUDENT' || step.kind === 'CLASS_TEACHER';
   for (;;) {
-    const own = await findOwnVmid(context, step, state);
+    const reservedForStep = await findReservedVmid(context, step, state);
     const vmid =
-      own ?? (await pickVmid(store.prisma, client, { range, avoid: state.avoid, isMachine, signal }));
+      reservedForStep ??
+      (await pickVmid(store.prisma, client, { range, avoid: state.avoid, isClassMachine, signal }));
     const conflicts = await findConflictingVolumes(context, step, vmid);
     if (conflicts.length > 0) {
       state = addSkippedVolumes(
@@ -81,12 +82,13 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
       continue;
     }
     const isClaimed = await journal.transaction(async (database) => {
-      if (own === undefined && (await readClaimedVmids(database, step.clusterId)).has(vmid)) return false;
+      if (reservedForStep === undefined && (await readClaimedVmids(database, step.clusterId)).has(vmid))
+        return false;
       await database.replicationStep.update({
         where: { id: step.id },
         data: { vmid, parameters: formatCloneState(state) },
       });
-      if (!isMachine) await recordVmid(database, step.clusterId, range, vmid);
+      if (!isClassMachine) await recordVmid(database, step.clusterId, range, vmid);
       return true;
     });
     if (isClaimed) return { vmid, parameters: formatCloneState(state) };
@@ -98,7 +100,7 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
  *
  * @throws {StepFailure} `VMID_TAKEN` if an earlier step of the class has left an incomplete guest there.
  */
-async function findOwnVmid(
+async function findReservedVmid(
   { client, store, signal }: StepContext,
   { clusterId, classId, name }: StepRow,
   { recipe: { vmid }, avoid }: CloneState,
@@ -116,8 +118,8 @@ async function findOwnVmid(
 /** Removes from the list any leftover volumes that another step has already warned about. */
 async function filterUnreported(
   { store }: StepContext,
-  volumes: readonly LeftVolume[],
-): Promise<LeftVolume[]> {
+  volumes: readonly LeftoverVolume[],
+): Promise<LeftoverVolume[]> {
   const reported = (await readRecordedVolumes(store.prisma)).flatMap((step) => step.volumes);
   return volumes.filter(
     ({ clusterId, volume }) =>
@@ -154,7 +156,7 @@ interface VmidChoice {
   /** VMIDs to skip, in addition to the reserved ones. */
   avoid?: readonly number[];
   /** Whether the VMID is for a student or teacher guest, which gets the lowest free one. */
-  isMachine?: boolean;
+  isClassMachine?: boolean;
   signal?: AbortSignal;
 }
 
@@ -173,9 +175,9 @@ export async function takeVmid(database: Database, client: ProxmoxClient, choice
  * @throws {StepFailure} `NO_FREE_VMID`
  */
 async function pickVmid(database: Database, client: ProxmoxClient, choice: VmidChoice): Promise<number> {
-  const { range, avoid = [], isMachine, signal } = choice;
+  const { range, avoid = [], isClassMachine, signal } = choice;
   const reserved = await readReservedVmids(database, client.clusterId);
-  const lastUsed = isMachine ? undefined : await readLastVmid(database, client.clusterId, range);
+  const lastUsed = isClassMachine ? undefined : await readLastVmid(database, client.clusterId, range);
   let listed: ReadonlySet<number> | undefined;
   for (const vmid of listVmidsAfter(range, lastUsed)) {
     if (reserved.has(vmid) || avoid.includes(vmid) || listed?.has(vmid)) continue;

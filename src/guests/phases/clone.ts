@@ -14,20 +14,20 @@ import { cloneGuest, type CloneParameters } from '../../proxmox/endpoints/guest-
 import { ProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
-import { assertSourceNotMoved, describeCopy, readSource, type CopySource } from '../clone-source.ts';
-import { countCloned } from '../copy-progress.ts';
-import { expectOwnGuest } from '../expected-address.ts';
+import { assertSourceNotMoved, describeCopy, readSource, type SourceGuest } from '../clone-source.ts';
+import { computeBytesAfterClone } from '../copy-progress.ts';
+import { getOwnGuestLookup } from '../expected-address.ts';
 import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../inspection.ts';
 import { readClassKey } from '../marked-class.ts';
 import { awaitUnlock, classifyOwnership, ensureMarked, fingerprintGuest, isComplete } from '../ownership.ts';
 import { referencesBase } from '../removal/linked-clones.ts';
 import { canReplaceSource } from '../source-selection.ts';
-import { copiesViaLink, formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
+import { usesLinkedClone, formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
 import {
   awaitTask,
   cloneTaskFilter,
   describeTaskFailure,
-  hasCloned,
+  hasCloneStarted,
   isRetryableTask,
   isSuccess,
 } from '../tasks.ts';
@@ -37,28 +37,30 @@ import { listTargetStorages, PoolWatch } from '../thin-pools.ts';
  * Handles the CLONING phase: waits for the clone task, if any, then inspects the claimed VMID. The state of
  * the guest determines the next action, regardless of what the request or task reported.
  *
- * @param finisher - The client that will convert and rename the copy.
+ * @param targetClient - The client that will convert and rename the copy.
  */
 export async function clonePhase(
   context: StepContext,
   step: StepRow,
-  finisher = context.client,
+  targetClient = context.client,
 ): Promise<StepRow> {
   const watch = new PoolWatch(context, step);
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid, watch.poll);
-  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
+  const inspection = await inspectVmid(context.client, getOwnGuestLookup(step), context.signal);
   const succeeded = result !== undefined && isSuccess(result);
   const updated =
-    succeeded && inspection.state === 'present' ? await acknowledge(context, step, inspection) : step;
+    succeeded && inspection.state === 'present' ? await recordUnmarkedClone(context, step, inspection) : step;
   const ownership = classifyOwnership(inspection, updated);
   if (ownership === 'ABSENT')
-    return result === undefined ? startClone(context, step, { watch, finisher }) : failAbsent(result);
+    return result === undefined
+      ? startClone(context, step, { watch, targetClient })
+      : failForMissingClone(result);
   if (ownership === 'OURS' && inspection.state === 'present') {
     const checked = readCloneState(step).recipe.full ? await watch.confirm(updated, inspection) : updated;
     return finishClone(context, checked, { inspection, result });
   }
   // Restarting would leave another unreadable guest behind on every attempt.
-  if (ownership === 'HIDDEN' && (result !== undefined || (await hasCloned(context, step))))
+  if (ownership === 'HIDDEN' && (result !== undefined || (await hasCloneStarted(context, step))))
     throw new StepFailure('leave', describeHidden(requireVmid(step)));
   if (ownership === 'FOREIGN' || ownership === 'HIDDEN') throw vmidTaken(step, inspection);
   if (ownership === 'STUB' && !(await mayOwnStub(context, step, result))) throw vmidTaken(step, inspection);
@@ -72,7 +74,11 @@ export async function clonePhase(
  * Proxmox dropped the description, so the guest can still be rolled back. The guest must have the requested name,
  * because someone may have replaced the clone since its task ended.
  */
-async function acknowledge(context: StepContext, step: StepRow, inspection: PresentGuest): Promise<StepRow> {
+async function recordUnmarkedClone(
+  context: StepContext,
+  step: StepRow,
+  inspection: PresentGuest,
+): Promise<StepRow> {
   if (inspection.marker !== undefined || inspection.config.lock !== undefined) return step;
   const { name } = inspection.config;
   if (name !== step.name && !isIncompleteNameOf(name, step.name, step.remoteVmid ?? requireVmid(step)))
@@ -93,7 +99,7 @@ function withFingerprint(step: StepRow, guest: PresentGuest): string {
 async function startClone(
   context: StepContext,
   step: StepRow,
-  { watch, finisher }: { watch: PoolWatch; finisher: StepContext['client'] },
+  { watch, targetClient }: { watch: PoolWatch; targetClient: StepContext['client'] },
 ): Promise<StepRow> {
   const { client, journal, signal } = context;
   const source = await readSource(context, step).catch((error: unknown) => {
@@ -101,7 +107,7 @@ async function startClone(
     throw new StepFailure('restart', { code: error.code, message: error.message }, error);
   });
   assertSourceNotMoved(step, source);
-  const name = await chooseName({ client: finisher, signal }, step);
+  const name = await chooseName({ client: targetClient, signal }, step);
   const classKey = await readClassKey(context.store.prisma, step);
   const request = { ...describeClone(step, source, context.store.vault, classKey), name, signal };
   const storages = listTargetStorages(source.config, request.storage);
@@ -136,12 +142,12 @@ async function chooseName(
 
 export function describeClone(
   step: StepRow,
-  source: CopySource,
+  source: SourceGuest,
   vault: Vault,
   classKey?: string,
 ): CloneParameters {
   const { recipe } = readCloneState(step);
-  const full = recipe.full && !copiesViaLink(step);
+  const full = recipe.full && !usesLinkedClone(step);
   return {
     newid: requireVmid(step),
     name: step.name,
@@ -171,7 +177,7 @@ function toCallFailure(error: unknown): unknown {
   return new StepFailure('restart', reason, error);
 }
 
-function failAbsent(result: TaskResult): never {
+function failForMissingClone(result: TaskResult): never {
   if (isSuccess(result)) {
     const message = `Task ${result.upid} succeeded, but the guest that it created has since been deleted.`;
     throw new StepFailure('restart', { code: 'GUEST_VANISHED', message });
@@ -211,7 +217,7 @@ async function finishClone(
   return context.journal.writeStep(step, {
     phase: 'PREPARING',
     upid: null,
-    bytesDone: countCloned(step),
+    bytesDone: computeBytesAfterClone(step),
     attempts: 0,
     parameters: withFingerprint(step, inspection),
     // A step that was planned without a generation keeps the one that it has cloned.
@@ -243,5 +249,5 @@ async function checkComplete(context: StepContext, step: StepRow, inspection: Pr
  */
 function mayOwnStub(context: StepContext, step: StepRow, result: TaskResult | undefined): Promise<boolean> {
   if (result !== undefined) return Promise.resolve(result.outcome !== 'failed' || step.guestKind === 'LXC');
-  return hasCloned(context, step);
+  return hasCloneStarted(context, step);
 }

@@ -50,7 +50,8 @@ export async function configurePhase(
       'FORBIDDEN',
     );
   const parameters = formatCloneState({ ...state, prepared: true });
-  const transition = address.node === step.targetNode && isCopiedOnce(step) ? arrived(step) : moving;
+  const transition =
+    address.node === step.targetNode && isCopiedOnce(step) ? skipMigration(step) : startMigration;
   return context.journal.writeStep(step, { ...transition, parameters, upid: null, attempts: 0 });
 }
 
@@ -78,9 +79,9 @@ function listBootDevices(boot: string): string[] {
   return parseProperties(boot, 'legacy').get('order')?.split(';') ?? [];
 }
 
-const moving = { phase: 'MIGRATING' } as const;
+const startMigration = { phase: 'MIGRATING' } as const;
 
-function arrived(step: StepRow): { phase: StepPhase; bytesDone: bigint } {
+function skipMigration(step: StepRow): { phase: StepPhase; bytesDone: bigint } {
   return { phase: nextPhase('MIGRATING', readCloneState(step).recipe), bytesDone: step.bytesTotal };
 }
 

@@ -15,7 +15,13 @@ import { withResult } from '../clone-source.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { nextPhase, readCloneState } from '../step-state.ts';
-import { awaitTask, describeTaskFailure, earliestTask, failWithoutEffect, isSuccess } from '../tasks.ts';
+import {
+  awaitTask,
+  describeTaskFailure,
+  getEarliestTaskTime,
+  failWithoutEffect,
+  isSuccess,
+} from '../tasks.ts';
 
 export interface Naming {
   /** Returns the name that a template must have in Proxmox, such as an alias, or undefined for its regular name. */
@@ -127,7 +133,7 @@ async function findLastConversion(
     source: 'all',
     typefilter,
     vmid,
-    since: earliestTask(step),
+    since: getEarliestTaskTime(step),
     signal,
   });
   const conversions = tasks.filter(({ type }) => type === typefilter);
@@ -141,7 +147,7 @@ async function startConversion(context: StepContext, step: StepRow, guest: Prese
   await bindMarker(context, step, guest);
   try {
     const upid = await convertToTemplate(client, guest.address, { signal });
-    return await journal.writeStep(step, { upid: upid ?? (await findWorker(context, step, guest)) });
+    return await journal.writeStep(step, { upid: upid ?? (await findConversionUpid(context, step, guest)) });
   } catch (error) {
     // An earlier request may have converted the guest since the inspection, so inspect it again.
     if (isProxmoxError(error, 'ALREADY_TEMPLATE'))
@@ -156,7 +162,11 @@ async function startConversion(context: StepContext, step: StepRow, guest: Prese
  *
  * @throws {StepFailure} `NO_EFFECT`
  */
-async function findWorker(context: StepContext, step: StepRow, guest: PresentGuest): Promise<string | null> {
+async function findConversionUpid(
+  context: StepContext,
+  step: StepRow,
+  guest: PresentGuest,
+): Promise<string | null> {
   const { client, clock, settings, signal } = context;
   const { node, vmid } = guest.address;
   await clock.sleep(settings.guestPollMs, signal);

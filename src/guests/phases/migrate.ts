@@ -1,13 +1,13 @@
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { migrateGuest, type MigrateParameters } from '../../proxmox/endpoints/guest-tasks.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
-import { countCloned } from '../copy-progress.ts';
+import { computeBytesAfterClone } from '../copy-progress.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
 import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
 import { listTargetStorages, PoolWatch } from '../thin-pools.ts';
-import { findUnreferencedVolumes, addLeftVolumes } from '../volumes.ts';
+import { findUnreferencedVolumes, addLeftoverVolumes } from '../volumes.ts';
 
 /**
  * Handles the MIGRATING phase: moves the guest to its target node. Success is determined by the guest's
@@ -34,7 +34,7 @@ export async function migratePhase(context: StepContext, step: StepRow): Promise
   const type = kind === 'qemu' ? 'qmigrate' : 'vzmigrate';
   const [running] = await findRunningTasks(client, { node, type, vmid, signal });
   if (running) return journal.writeStep(step, { upid: running.upid });
-  const bytesDone = countCloned(step);
+  const bytesDone = computeBytesAfterClone(step);
   const request = describeMigration(step);
   const storages = listTargetStorages(guest.config, request.targetStorage);
   await watch.begin(step, { node: step.targetNode, storages });
@@ -70,7 +70,7 @@ async function finishMigration(
   }
   const state = readCloneState(step);
   const unreferenced = state.recipe.cloneTarget ? [] : await findUnreferencedVolumes(context, step);
-  const parameters = formatCloneState(addLeftVolumes(state, unreferenced));
+  const parameters = formatCloneState(addLeftoverVolumes(state, unreferenced));
   const phase = nextPhase('MIGRATING', state.recipe);
   const change = { phase, upid: null, attempts: 0, bytesDone: step.bytesTotal };
   return context.journal.writeStep(step, { ...change, parameters });

@@ -13,14 +13,14 @@ import {
   abortTask,
   awaitTask,
   cloneSourceNodes,
-  describeSurvival,
+  describeFailedRemoval,
   describeTaskFailure,
-  hasCloned,
+  hasCloneStarted,
   hasRunningTask,
   isSuccess,
   cloneTaskFilter,
 } from '../tasks.ts';
-import { findUnreferencedVolumes, addLeftVolumes, markProven } from '../volumes.ts';
+import { findUnreferencedVolumes, addLeftoverVolumes, markProven } from '../volumes.ts';
 import { recordDeletedTemplate } from './register.ts';
 import { isHolder, recordPartialVolumes, reportContainerVolumes, requestHolder } from './volume-holder.ts';
 
@@ -37,30 +37,30 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
   const ownership = isHolder(inspection, step) ? 'OURS' : classifyOwnership(inspection, step);
   if (ownership === 'OURS' && inspection.state === 'present') {
     const manualStart = await detectManualStart(context, step, inspection);
-    if (manualStart === undefined) return removeOwn(context, step, { guest: inspection, result });
+    if (manualStart === undefined) return removeOwnGuest(context, step, { guest: inspection, result });
     const state = readCloneState(step);
     const advice = { ...state.advice, [`kept ${step.vmid}`]: manualStart.message };
     return finishRollback(context, step, { ...state, advice });
   }
-  if (ownership === 'LOCKED' || (ownership === 'STUB' && (await hasCloned(context, step)))) {
-    await awaitLock(context, step);
+  if (ownership === 'LOCKED' || (ownership === 'STUB' && (await hasCloneStarted(context, step)))) {
+    await awaitLockRelease(context, step);
     return step;
   }
-  if (ownership === 'ABSENT') await withdrawCopy(context, step);
-  const holding = ownership === 'ABSENT' ? await requestHolder(context, step) : undefined;
-  if (holding !== undefined) return holding;
+  if (ownership === 'ABSENT') await deleteCopyRow(context, step);
+  const stepWithHolder = ownership === 'ABSENT' ? await requestHolder(context, step) : undefined;
+  if (stepWithHolder !== undefined) return stepWithHolder;
   const state = readCloneState(step);
   const error = result && !isSuccess(result) ? describeTaskFailure(result).message : state.partial?.error;
   const found = markProven(await findUnreferencedVolumes(context, step), state.partial?.volumes);
   const left = found.map((volume) => ({ ...volume, error: volume.isProven ? error : state.proofError }));
-  return finishRollback(context, step, addLeftVolumes(state, left));
+  return finishRollback(context, step, addLeftoverVolumes(state, left));
 }
 
 /**
  * Deletes the template row of a copy that the rollback has removed. The row can exist although the step never finished,
  * because a scan records a copy as soon as it is a complete template.
  */
-function withdrawCopy({ journal, clock }: StepContext, step: StepRow): Promise<void> {
+function deleteCopyRow({ journal, clock }: StepContext, step: StepRow): Promise<void> {
   const deleted = { now: new Date(clock.now()), only: { isReplica: true, state: 'PRESENT' } } as const;
   return journal.transaction((database) => recordDeletedTemplate(database, step, deleted));
 }
@@ -88,7 +88,7 @@ async function hasArrived({ client, signal }: StepContext, step: StepRow): Promi
   return (await ignoreProxmoxError(getGuestConfig(client, guest, { signal }))) !== undefined;
 }
 
-async function removeOwn(
+async function removeOwnGuest(
   context: StepContext,
   step: StepRow,
   { guest, result }: { guest: PresentGuest; result: TaskResult | undefined },
@@ -98,7 +98,7 @@ async function removeOwn(
     await context.journal.writeStep(step, { upid: null });
     throw new StepFailure('retry', {
       code: 'TASK_FAILED',
-      message: describeSurvival(guest.address.vmid, result),
+      message: describeFailedRemoval(guest.address.vmid, result),
     });
   }
   // A clone inherits its source's protection flag, and PREPARING clears it. Until then, the deletion may clear the flag
@@ -109,7 +109,7 @@ async function removeOwn(
 }
 
 /** Waits for a running task to unlock the guest. Fails if no running task can release the lock. */
-async function awaitLock(context: StepContext, step: StepRow): Promise<void> {
+async function awaitLockRelease(context: StepContext, step: StepRow): Promise<void> {
   if (await hasRunningTask(context, cloneTaskFilter(step)))
     return context.waitFor(`the clone task that has locked guest ${requireVmid(step)}`);
   const nodes = [...new Set([...cloneSourceNodes(step), step.targetNode])];

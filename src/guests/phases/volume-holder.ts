@@ -23,7 +23,7 @@ import type { GuestInspection } from '../inspection.ts';
 import { readClassKey } from '../marked-class.ts';
 import { formatCloneState, readCloneState, requireVmid, type CloneState } from '../step-state.ts';
 import {
-  addLeftVolumes,
+  addLeftoverVolumes,
   findPartialVolumes,
   findUnreferencedVolumes,
   markProven,
@@ -58,10 +58,14 @@ export async function reportContainerVolumes(context: StepContext, step: StepRow
     step.guestKind === 'LXC' ? await ignoreProxmoxError(findUnreferencedVolumes(context, step)) : [];
   if (!found?.length) return step;
   const storages = await listStorageDefinitions(context.client, { signal: context.signal });
-  const listing = storages.filter(({ content }) => content.includes('images')).map(({ storage }) => storage);
+  const imageStorages = storages
+    .filter(({ content }) => content.includes('images'))
+    .map(({ storage }) => storage);
   const state = readCloneState(step);
-  const left = markProven(found, state.partial?.volumes).filter(({ storage }) => !listing.includes(storage));
-  return context.journal.writeStep(step, { parameters: formatCloneState(addLeftVolumes(state, left)) });
+  const left = markProven(found, state.partial?.volumes).filter(
+    ({ storage }) => !imageStorages.includes(storage),
+  );
+  return context.journal.writeStep(step, { parameters: formatCloneState(addLeftoverVolumes(state, left)) });
 }
 
 /**
@@ -78,8 +82,8 @@ export async function requestHolder(context: StepContext, step: StepRow): Promis
   if (partial === undefined || partial.isRequested) return undefined;
   const found = await findUnreferencedVolumes(context, step);
   const volumes = markProven(found, partial.volumes).filter(({ isProven }) => isProven);
-  const [place] = volumes;
-  if (place === undefined) return undefined;
+  const [firstVolume] = volumes;
+  if (firstVolume === undefined) return undefined;
   // With an unknown generation, the holder cannot pass for a copy even if the database is lost.
   const lineage = describeLineage(step, unknownGeneration, await readClassKey(store.prisma, step));
   const marker = signMarker(store.vault, step.clusterId, lineage);
@@ -92,7 +96,7 @@ export async function requestHolder(context: StepContext, step: StepRow): Promis
   // Clear the UPID of the guest's destroy task first. Otherwise, a step that resumes after a crash would find that UPID
   // and the holder, and conclude that the guest had survived its deletion.
   const idle = await journal.writeStep(step, { upid: null });
-  const { upid, error } = await createVm(client, place, { set, signal }).then(
+  const { upid, error } = await createVm(client, firstVolume, { set, signal }).then(
     (started) => ({ upid: started, error: undefined }),
     (cause: unknown) => ({ upid: null, error: describeRefusal(context, cause) }),
   );

@@ -119,7 +119,7 @@ export const findUnmappedMigration: Rule = (input) => {
   }));
 };
 
-export const findLostIso: Rule = ({ guest, source, facts }) => {
+export const findIsoOnMissingStorage: Rule = ({ guest, source, facts }) => {
   if (!guest || !source) return [];
   const { vmid, facts: { missingStorages } = facts } = source;
   return guest.disks

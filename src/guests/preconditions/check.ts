@@ -3,7 +3,7 @@ import type { Reason } from '../../domain/reason.ts';
 import { unknownFacts } from '../../inventory/cluster-facts.ts';
 import {
   findLocalDevice,
-  findLostIso,
+  findIsoOnMissingStorage,
   findMaintenance,
   findMissingBridges,
   findMissingCpuFlags,
@@ -42,7 +42,7 @@ const preconditions: readonly Precondition[] = [
   { find: findLocalDevice, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
   { find: findMissingPrivileges, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
   { find: findUnmappedMigration, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
-  { find: findLostIso, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
+  { find: findIsoOnMissingStorage, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
   { find: findUnusableStorages, copy: 'block', transfer: 'block', start: 'block', build: 'block' },
   // Unlike a migration within a cluster, a remote migration fails without the bridge (`mtunnel` in qemu-server).
   { find: findMissingBridges, copy: 'warn', transfer: 'block', start: 'block', build: 'block' },

@@ -28,19 +28,19 @@ export interface RemovalCheck {
 }
 
 /** Returns the first reason why a guest cannot be removed now, if any. Modifies nothing. */
-export async function checkRemoval(search: RemovalCheck): Promise<Reason<DeletionBlockerCode> | undefined> {
-  return findDeletionBlocker(await readFacts(search));
+export async function checkRemoval(check: RemovalCheck): Promise<Reason<DeletionBlockerCode> | undefined> {
+  return findDeletionBlocker(await readFacts(check));
 }
 
-async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
-  const { client, guest, stop, halfMade = false, ignoreClones = false, signal } = search;
+async function readFacts(check: RemovalCheck): Promise<RemovalFacts> {
+  const { client, guest, stop, halfMade = false, ignoreClones = false, signal } = check;
   const { address, config } = guest;
   const [{ status, haManaged }, haResources = [], jobs, clones, isStale] = await Promise.all([
     getGuestStatus(client, address, { signal }),
     ignoreUnsupported(listHaResources(client, { signal })),
-    listJobs(search),
-    search.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, guest) : []),
-    hasStaleLock(search, guest),
+    listJobs(check),
+    check.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, guest) : []),
+    hasStaleLock(check, guest),
   ]);
   const running = status === 'running';
   const needed = [requiredTo.createGuests, ...(running && stop ? [requiredTo.startGuests] : [])];
@@ -53,7 +53,7 @@ async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
     clones,
     running,
     stop,
-    missingPrivileges: await findMissingPrivileges(search, [...needed, ...unprotect]),
+    missingPrivileges: await findMissingPrivileges(check, [...needed, ...unprotect]),
     lock: config.lock === undefined ? undefined : { name: config.lock, held: !isStale },
   };
 }
@@ -80,7 +80,7 @@ function ignoreUnsupported<Result>(request: Promise<Result>): Promise<Result | u
 /** The reason why an original template cannot be removed. */
 export type OriginalBlockerCode = DeletionBlockerCode | 'NOT_MANAGED' | 'CLONES_UNKNOWN';
 
-interface OriginalSearch {
+interface OriginalRemovalCheck {
   client: ProxmoxClient;
   guest: PresentGuest;
   original: Pick<RetiredOriginal, 'name' | 'generation'>;
@@ -89,9 +89,9 @@ interface OriginalSearch {
 
 /** Returns the first reason why an original cannot be removed now, if any. Modifies nothing. */
 export async function checkOriginalRemoval(
-  search: OriginalSearch,
+  check: OriginalRemovalCheck,
 ): Promise<Reason<OriginalBlockerCode> | undefined> {
-  const { client, guest, original, signal } = search;
+  const { client, guest, original, signal } = check;
   const mismatch = checkOriginalIdentity(guest, original);
   if (mismatch) return mismatch;
   const clones = await findClonesOfOriginal({ client, signal }, guest);
@@ -103,7 +103,7 @@ export async function checkOriginalRemoval(
 /** Returns a reason to block the removal if the guest is no longer the template that was selected for it. */
 export function checkOriginalIdentity(
   { address, config, marker }: Pick<PresentGuest, 'address' | 'config' | 'marker'>,
-  { name, generation }: OriginalSearch['original'],
+  { name, generation }: OriginalRemovalCheck['original'],
 ): Reason<'NOT_MANAGED'> | undefined {
   const isSame =
     config.template &&

@@ -23,7 +23,7 @@ export interface Deletion {
    */
   original?: RetiredOriginal & { authorize(): Promise<GuestAddress> };
   /** Runs before the stop request and before the delete request, and throws if the guest must be kept. */
-  passGate?(): Promise<void>;
+  assertRemovable?(): Promise<void>;
 }
 
 /**
@@ -50,7 +50,7 @@ export async function beginDeletion(
   if (blocker !== undefined) throw new StepFailure('leave', blocker);
   if (!original && (await getGuestStatus(client, guest.address, { signal })).status === 'running') {
     checkStopped(step, guest);
-    await deletion.passGate?.();
+    await deletion.assertRemovable?.();
     await assertNotReplaced(context, guest);
     return journal.writeStep(step, { upid: await stopGuest(client, guest.address, { signal }) });
   }
@@ -60,7 +60,7 @@ export async function beginDeletion(
       digest: guest.config.digest,
       signal,
     });
-  await deletion.passGate?.();
+  await deletion.assertRemovable?.();
   // For an original, `authorize` below checks that the VMID still holds the same guest.
   if (!original) await assertNotReplaced(context, guest);
   const address = original ? await original.authorize() : guest.address;

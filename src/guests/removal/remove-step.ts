@@ -12,7 +12,7 @@ import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Database } from '../../store/database.ts';
-import { expectOwnGuest } from '../expected-address.ts';
+import { getOwnGuestLookup } from '../expected-address.ts';
 import { describeHidden, inspectProvenVmid, type PresentGuest } from '../inspection.ts';
 import { hasStaleLock } from '../locks.ts';
 import { readMarkedClass } from '../marked-class.ts';
@@ -20,7 +20,7 @@ import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep, recordDeletedTemplate } from '../phases/register.ts';
 import { requireVmid } from '../step-state.ts';
 import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
-import { findLeftoverVolumes, addLeftVolumes } from '../volumes.ts';
+import { findLeftoverVolumes, addLeftoverVolumes } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
 import { readRemoveOptions, readRemoveState, type RetiredOriginal } from './remove-state.ts';
 
@@ -44,7 +44,7 @@ export interface RemovalHooks {
    *
    * @throws {StepFailure} If the guest must be kept.
    */
-  passGate(context: StepContext, step: StepRow, guest: PresentGuest): Promise<void>;
+  assertRemovable(context: StepContext, step: StepRow, guest: PresentGuest): Promise<void>;
   onFailed(context: StepContext, step: StepRow, code: string): Promise<void>;
   readonly onRemoved: readonly ResultWriter[];
 }
@@ -95,7 +95,7 @@ async function removePhase(context: StepContext, step: StepRow, hooks: RemovalHo
 
 async function advanceRemoval(context: StepContext, step: StepRow, hooks: RemovalHooks): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
-  const inspection = await inspectProvenVmid(context, expectOwnGuest(step));
+  const inspection = await inspectProvenVmid(context, getOwnGuestLookup(step));
   if (inspection.state === 'absent') return finish(context, step, hooks);
   if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
   const { stop, halfMade, original } = readRemoveOptions(step);
@@ -108,9 +108,9 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
       missing: `guest ${inspection.address.vmid} still exists`,
       otherwise: 'leave',
     });
-  if (inspection.config.lock !== undefined && (await awaitLock(context, inspection))) return step;
+  if (inspection.config.lock !== undefined && (await awaitLockRelease(context, inspection))) return step;
   await checkNotBeingCloned(context, step);
-  const passGate = () => hooks.passGate(context, step, inspection);
+  const assertRemovable = () => hooks.assertRemovable(context, step, inspection);
   if (original) {
     const authorize = () => hooks.authorizeOriginal(context, step, original);
     return beginDeletion(context, step, {
@@ -118,11 +118,11 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
       stop: false,
       halfMade: false,
       original: { ...original, authorize },
-      passGate,
+      assertRemovable,
     });
   }
   const updated = halfMade ? await recordLeftoverVolumes(context, step, inspection) : step;
-  return beginDeletion(context, updated, { guest: inspection, stop, halfMade, passGate });
+  return beginDeletion(context, updated, { guest: inspection, stop, halfMade, assertRemovable });
 }
 
 /**
@@ -131,11 +131,11 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
  */
 async function checkNotBeingCloned({ store }: StepContext, step: StepRow): Promise<void> {
   const vmid = requireVmid(step);
-  const reader = await store.prisma.replicationStep.findFirst({
+  const cloningStep = await store.prisma.replicationStep.findFirst({
     where: { clusterId: step.clusterId, cloneSourceVmid: vmid, phase: { in: ['CLONING', 'PREPARING'] } },
   });
-  if (reader === null) return;
-  const message = `Cannot remove guest ${vmid} while it is being copied. Try again after run ${reader.runId} has finished.`;
+  if (cloningStep === null) return;
+  const message = `Cannot remove guest ${vmid} while it is being copied. Try again after run ${cloningStep.runId} has finished.`;
   throw new StepFailure('leave', { code: 'BEING_COPIED', message });
 }
 
@@ -146,7 +146,7 @@ async function recordLeftoverVolumes(
 ): Promise<StepRow> {
   const leftovers = await findLeftoverVolumes(context, guest);
   if (leftovers.length === 0) return step;
-  const parameters = JSON.stringify(addLeftVolumes(readRemoveState(step), leftovers));
+  const parameters = JSON.stringify(addLeftoverVolumes(readRemoveState(step), leftovers));
   return context.journal.writeStep(step, { parameters });
 }
 
@@ -155,7 +155,7 @@ async function recordLeftoverVolumes(
  * no time limit while a running task holds the lock. Any other lock is polled briefly, and the removal is then
  * left to the next run.
  */
-async function awaitLock(context: StepContext, guest: PresentGuest): Promise<boolean> {
+async function awaitLockRelease(context: StepContext, guest: PresentGuest): Promise<boolean> {
   for (let polls = 0; polls < maxLockPolls; polls += 1) {
     await context.waitFor(`the task that has locked guest ${guest.address.vmid}`);
     if (!(await hasStaleLock(context, guest))) return true;

@@ -139,7 +139,7 @@ export interface CopyTimes {
  * Returns whether the original went missing, became a regular guest or got a new disk after the copy was
  * created. Its content may then differ although its generation does not, so the copy counts as outdated.
  */
-export function isReopenedSince(
+export function mayHaveChangedSinceCopy(
   source: { reopenedAt: Date | null } | undefined,
   copy: CopyTimes | undefined,
 ): boolean {

@@ -4,7 +4,7 @@ import { getProxmoxName } from '../assigned-name.ts';
 import { toDriftColumns } from '../drift.ts';
 import { assessIntegrity } from '../integrity.ts';
 import { resolveBuildId } from '../lineage/builds.ts';
-import { isReopenedSince } from '../lineage/generation.ts';
+import { mayHaveChangedSinceCopy } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
 import { resolveLineage, type Lineage, type PolicyRules } from '../lineage/lineage.ts';
 import { isPublished } from '../lineage/publication.ts';
@@ -215,7 +215,7 @@ function computeState({
     if (recorded && sourceGeneration !== undefined && recorded !== sourceGeneration) return 'OUTDATED';
     return row?.state === 'OUTDATED' || row?.state === 'ORPHANED' ? row.state : 'PRESENT';
   }
-  if (isReopenedSince(existingRows.get(sourceVmid), row)) return 'OUTDATED';
+  if (mayHaveChangedSinceCopy(existingRows.get(sourceVmid), row)) return 'OUTDATED';
   return sourceGeneration === undefined || sourceGeneration === generation ? 'PRESENT' : 'OUTDATED';
 }
 

@@ -37,10 +37,10 @@ export interface TemplateCache {
   activeScans: number;
   listings: VolumeListings;
   /**
-   * Keys (see `toFindingKey`) of the template rows that contradicted the cached volume checks before the last scan.
+   * Keys (see `toContradictionKey`) of the template rows that contradicted the cached volume checks before the last scan.
    * They are remembered so that the same contradiction triggers only one new check.
    */
-  disputed: ReadonlySet<string>;
+  contradictions: ReadonlySet<string>;
   /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
   free: Set<number>;
   /** VMIDs that are in use but absent from the cluster's resource list. */
@@ -59,7 +59,7 @@ export function createTemplateCache(): TemplateCache {
     guests: new GuestCache(),
     activeScans: 0,
     listings: new VolumeListings(),
-    disputed: new Set(),
+    contradictions: new Set(),
     free: new Set(),
     taken: new Set(),
     versions: new Map(),

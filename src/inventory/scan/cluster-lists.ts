@@ -71,16 +71,20 @@ export async function listCluster(
   };
 }
 
-/** A privilege required for scanning. If `below` is true, it must propagate to child paths. */
+/** A privilege required for scanning. If `mustPropagate` is true, it must propagate to child paths. */
 interface AuditPrivilege {
   readonly path: string;
   readonly privilege: string;
-  readonly below: boolean;
+  readonly mustPropagate: boolean;
 }
 
-const guestAudit: AuditPrivilege = { path: '/vms', privilege: requiredTo.readGuests, below: true };
-const storageAudit: AuditPrivilege = { path: '/storage', privilege: requiredTo.readStorages, below: true };
-const clusterAudit: AuditPrivilege = { path: '/', privilege: requiredTo.readCluster, below: false };
+const guestAudit: AuditPrivilege = { path: '/vms', privilege: requiredTo.readGuests, mustPropagate: true };
+const storageAudit: AuditPrivilege = {
+  path: '/storage',
+  privilege: requiredTo.readStorages,
+  mustPropagate: true,
+};
+const clusterAudit: AuditPrivilege = { path: '/', privilege: requiredTo.readCluster, mustPropagate: false };
 
 /** Indicates whether missing privileges may be hiding the cluster's guests or storages. */
 export interface Visibility {
@@ -130,15 +134,15 @@ export function computeVisibility(
   return {};
 }
 
-function isGranted({ path, privilege, below }: AuditPrivilege, permissions: Permissions): boolean {
+function isGranted({ path, privilege, mustPropagate }: AuditPrivilege, permissions: Permissions): boolean {
   const propagates = permissions[path]?.[privilege];
-  return propagates !== undefined && (propagates || !below);
+  return propagates !== undefined && (propagates || !mustPropagate);
 }
 
 function describeEmptyList(resource: string, clusterId: string): string {
   return `No ${resource} are visible to the Proxmox account on cluster ${clusterId}`;
 }
 
-function describePrivilege({ path, privilege, below }: AuditPrivilege): string {
-  return `${privilege} on ${path}${below ? ' and below' : ''}`;
+function describePrivilege({ path, privilege, mustPropagate }: AuditPrivilege): string {
+  return `${privilege} on ${path}${mustPropagate ? ' and below' : ''}`;
 }

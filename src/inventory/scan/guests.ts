@@ -21,7 +21,7 @@ import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type TemplateDetails } from '../observation.ts';
 import { digestSettings, readSettings } from '../settings.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
-import { isRereadDue, type ScanGap } from './schedule.ts';
+import { isRereadDue, type ScanInterval } from './schedule.ts';
 
 /** The result of reading the configuration of a guest that may be a template. */
 export interface GuestReadResult {
@@ -34,7 +34,7 @@ export interface GuestReadResult {
 export interface GuestReadOptions {
   client: ProxmoxClient;
   cache: TemplateCache;
-  gap: ScanGap;
+  interval: ScanInterval;
   signal?: AbortSignal;
 }
 
@@ -56,9 +56,9 @@ export async function readGuests(
 }
 
 async function readGuestCached(row: GuestResource, options: GuestReadOptions): Promise<GuestReadResult> {
-  const { cache, gap, signal } = options;
+  const { cache, interval, signal } = options;
   const cached = cache.guests.get(row.vmid);
-  if (cached && matchesRow(cached, row) && !isRereadDue(row.vmid, gap)) return { row, read: cached };
+  if (cached && matchesRow(cached, row) && !isRereadDue(row.vmid, interval)) return { row, read: cached };
   try {
     return { row, read: await readGuest(row, options) };
   } catch (error) {
@@ -85,7 +85,7 @@ const mebibyte = 2 ** 20;
  */
 export async function readGuest(
   row: ListedGuest,
-  { client, cache, signal }: Omit<GuestReadOptions, 'gap'>,
+  { client, cache, signal }: Omit<GuestReadOptions, 'interval'>,
 ): Promise<CachedGuest> {
   const config = await getGuestConfig(client, row, { signal });
   const fingerprint = fingerprintRow(row);

@@ -19,7 +19,7 @@ export async function checkStoragePlugins(
     ({ type }) => getLinkedCloneSupport(type, 'qemu') === undefined,
   );
   for (const name of new Set(plugins.map((storage) => storage.name))) {
-    const candidates = observation.templates.filter((template) => isDecidedBy(name, template));
+    const candidates = observation.templates.filter((template) => dependsOnlyOn(name, template));
     // Prefer a template whose disks are all base volumes. A disk that was moved after the conversion is not a base
     // volume, and would fail the check on any storage.
     const template = candidates.find(({ details }) => details?.linkedClones) ?? candidates[0];
@@ -34,7 +34,7 @@ export async function checkStoragePlugins(
 }
 
 /** Returns whether a template's feature check depends on no storage other than the named one. */
-function isDecidedBy(name: string, { isRead, details }: ObservedTemplate): boolean {
+function dependsOnlyOn(name: string, { isRead, details }: ObservedTemplate): boolean {
   const disks = isRead && details && !details.lock ? details.disks.filter(isCopiedDisk) : [];
   const isOnStorage = ({ storage }: { storage?: string }) => storage === name;
   return disks.some(isOnStorage) && disks.every((disk) => isOnStorage(disk) || disk.base);

@@ -57,16 +57,16 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
   const at = clock.now();
   const status = await requestStatus(client, signal);
   const failure = findConnectionFailure(status);
-  const giveUp = (reason?: Reason) => {
+  const reportUnreachable = (reason?: Reason) => {
     // Disks may change while the cluster is unreachable, so list the volumes again once it is back.
     cache.listings.expire();
     cache.lastScan = undefined;
     return describeUnreachable(clusterId, at, reason);
   };
-  if (failure) return giveUp(failure);
+  if (failure) return reportUnreachable(failure);
   const read = async () => {
     const lists = await listCluster(client, status, signal);
-    if (!lists.resources) return giveUp(lists.failure);
+    if (!lists.resources) return reportUnreachable(lists.failure);
     try {
       expireChanged(options);
       const observation = await checkTemplateVolumes(
@@ -92,17 +92,24 @@ function expireChanged({ known, cache }: ObserveOptions): void {
   guests.expire(changed.map(({ vmid }) => vmid));
   // Check the volumes again if a row contradicts the cached check. A row's integrity depends on more than its volumes,
   // so the contradiction can persist. Each one therefore triggers only one new check.
-  const disputed = known.filter((row) => isDisputed(row, guests.get(row.vmid)?.details));
-  guests.expire(disputed.filter((row) => !cache.disputed.has(toFindingKey(row))).map(({ vmid }) => vmid));
-  cache.disputed = new Set(disputed.map(toFindingKey));
+  const contradictions = known.filter((row) => contradictsVolumeCheck(row, guests.get(row.vmid)?.details));
+  guests.expire(
+    contradictions
+      .filter((row) => !cache.contradictions.has(toContradictionKey(row)))
+      .map(({ vmid }) => vmid),
+  );
+  cache.contradictions = new Set(contradictions.map(toContradictionKey));
 }
 
-function toFindingKey({ vmid, integrity, diskCreatedAt }: TrackedTemplate): string {
+function toContradictionKey({ vmid, integrity, diskCreatedAt }: TrackedTemplate): string {
   return JSON.stringify([vmid, integrity, diskCreatedAt]);
 }
 
 /** Returns whether a row contradicts the cached volume check, as it does after a newer check by another process. */
-function isDisputed({ integrity, diskCreatedAt }: TrackedTemplate, details?: TemplateDetails): boolean {
+function contradictsVolumeCheck(
+  { integrity, diskCreatedAt }: TrackedTemplate,
+  details?: TemplateDetails,
+): boolean {
   if (integrity === undefined || !details?.missingDisks) return false;
   const isDamaged = details.missingDisks.length > 0;
   if (isDamaged !== (integrity === 'DISK_MISSING')) return true;
@@ -126,12 +133,12 @@ async function observeGuests(
 
   const nodes = await readNodeVersions(observeNodes(resources, lists.status), { client, cache, signal });
   const online = new Set(nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
-  const gap = { from: cache.scannedAt, to: at, periodMs: maxAgeMs };
+  const interval = { from: cache.scannedAt, to: at, periodMs: maxAgeMs };
   // Guests on offline nodes miss their periodic rereads. Expire them, so that they are read when their node returns.
   cache.guests.expire(guests.filter(({ node }) => !online.has(node)).map(({ vmid }) => vmid));
   const storages = resources.storages.filter(({ node, available }) => available && online.has(node));
-  expireVolumeChecks(cache, { guests: candidates, storages, gap });
-  const readOptions = { client, cache, gap, signal };
+  expireVolumeChecks(cache, { guests: candidates, storages, interval });
+  const readOptions = { client, cache, interval, signal };
   const results = await readGuests(
     candidates.filter(({ node }) => online.has(node)),
     readOptions,

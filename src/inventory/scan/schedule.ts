@@ -15,7 +15,7 @@ const listingPeriodMs = 3_600_000;
 const goldenRatio = (1 + Math.sqrt(5)) / 2;
 
 /** The time between two scans. */
-export interface ScanGap {
+export interface ScanInterval {
   /** Undefined before the first scan. */
   from: number | undefined;
   to: number;
@@ -27,26 +27,26 @@ export interface ScanGap {
  * Returns whether a guest's configuration must be read again. Each VMID has its own fixed offset within the period,
  * which spreads the reads over time. A read is due if that offset was passed between the two scans.
  */
-export function isRereadDue(vmid: number, gap: ScanGap): boolean {
-  return includesMoment(gap, (vmid * goldenRatio) % 1);
+export function isRereadDue(vmid: number, interval: ScanInterval): boolean {
+  return includesOffset(interval, (vmid * goldenRatio) % 1);
 }
 
 /**
  * Returns whether failed volume listings must be retried. All of them are retried together, once per period, so that a
  * hanging storage delays one scan per period instead of every scan.
  */
-export function isRetryDue(gap: ScanGap): boolean {
-  return includesMoment(gap, 0);
+export function isRetryDue(interval: ScanInterval): boolean {
+  return includesOffset(interval, 0);
 }
 
 /**
  * Returns whether a moment that recurs once per period falls between two scans.
  *
- * @param phase - The position of the moment in each period, from 0 to 1.
+ * @param offset - The position of the moment in each period, from 0 to 1.
  */
-function includesMoment({ from, to, periodMs = rereadPeriodMs }: ScanGap, phase: number): boolean {
+function includesOffset({ from, to, periodMs = rereadPeriodMs }: ScanInterval, offset: number): boolean {
   if (from === undefined || Math.abs(to - from) >= periodMs) return true;
-  return Math.floor(from / periodMs - phase) !== Math.floor(to / periodMs - phase);
+  return Math.floor(from / periodMs - offset) !== Math.floor(to / periodMs - offset);
 }
 
 /** Tracks when the volumes of a cluster's storages must be listed again. */

@@ -9,7 +9,7 @@ import { findMissingStorages } from '../cluster-facts.ts';
 import { isCopiedDisk } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
-import { isRetryDue, type ScanGap } from './schedule.ts';
+import { isRetryDue, type ScanInterval } from './schedule.ts';
 
 interface VolumeOptions {
   client: ProxmoxClient;
@@ -30,14 +30,14 @@ interface ExpiryInput {
   guests: readonly { vmid: number; node: string }[];
   /** The active storages of the online nodes. */
   storages: readonly { node: string; storage: string }[];
-  gap: ScanGap;
+  interval: ScanInterval;
 }
 
 /** Discards the cached volume checks that are due, so that `checkTemplateVolumes` repeats them. */
-export function expireVolumeChecks(cache: TemplateCache, { guests, storages, gap }: ExpiryInput): void {
+export function expireVolumeChecks(cache: TemplateCache, { guests, storages, interval }: ExpiryInput): void {
   const reachable = storages.map(({ node, storage }) => `${node}/${storage}`);
-  const due = cache.listings.takeDue(reachable, gap.to);
-  const mayRetry = isRetryDue(gap);
+  const due = cache.listings.takeDue(reachable, interval.to);
+  const mayRetry = isRetryDue(interval);
   if (due.size === 0 && !mayRetry) return;
   for (const { vmid, node } of guests) {
     const cached = cache.guests.get(vmid);

@@ -53,12 +53,12 @@ export function summarizeScan(
  * Returns whether a cluster differs from its last scan, or has had no successful scan. Fetches the resource list. Most
  * edits do not show in that list, so each call also fetches the configuration of one original.
  *
- * @param options.turn - Selects the original. Consecutive numbers select each in turn.
+ * @param options.pollIndex - Selects the original. Consecutive numbers select each in turn.
  * @throws {ProxmoxError} If the list cannot be fetched.
  */
 export async function detectChange(
   client: ProxmoxClient,
-  { cache, turn, signal }: { cache: TemplateCache; turn: number; signal?: AbortSignal },
+  { cache, pollIndex, signal }: { cache: TemplateCache; pollIndex: number; signal?: AbortSignal },
 ): Promise<boolean> {
   const { vmids = [], gone = [] } = cache.lastScan ?? {};
   const resources = await listTemplateResources(client, { vmids: new Set([...vmids, ...gone]), signal });
@@ -68,7 +68,7 @@ export async function detectChange(
   const isListChanged =
     fingerprintResources(resources, last.gone) !== last.resources ||
     last.vmids.some((vmid) => !listed.has(vmid));
-  const original = last.originals[turn % last.originals.length];
+  const original = last.originals[pollIndex % last.originals.length];
   if (original === undefined) return isListChanged;
   // A failed read can be ignored: a deleted template is detected through the list, and scans report unreadable ones.
   const config = await ignoreProxmoxError(getGuestConfig(client, original, { signal }));

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { formatCloneState, readCloneState } from '../../../src/guests/step-state.ts';
-import { addLeftVolumes } from '../../../src/guests/volumes.ts';
+import { addLeftoverVolumes } from '../../../src/guests/volumes.ts';
 import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 import { roles } from '../../../src/proxmox/privileges.ts';
 import { logIn, runShell } from '../../support/pveum.ts';
@@ -127,7 +127,7 @@ describe('a reset', () => {
     ];
     const step = await store.prisma.replicationStep.findFirstOrThrow();
     const where = { id: step.id };
-    const state = addLeftVolumes(readCloneState(step), [stale, ...others]);
+    const state = addLeftoverVolumes(readCloneState(step), [stale, ...others]);
     const data = { errorMessage: state.advice?.['leftVolumes'], parameters: formatCloneState(state) };
     await store.prisma.replicationStep.update({ where, data });
     await reset(1);

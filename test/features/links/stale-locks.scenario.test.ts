@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readLeftVolumes } from '../../../src/guests/index.ts';
+import { readLeftoverVolumes } from '../../../src/guests/index.ts';
 import { isIncompleteName } from '../../../src/inventory/lineage/incomplete-name.ts';
 import { listGuests, northToSouth, openSites, pick } from './support/two-sites.ts';
 
@@ -56,7 +56,7 @@ test('a transfer reports a leftover volume on the target cluster', async () => {
       phase: 'DONE',
       errorMessage: expect.stringContaining('vault:100/vm-100-disk-0.raw'),
     });
-    expect(await readLeftVolumes(open.store.prisma, ['south'])).toMatchObject([
+    expect(await readLeftoverVolumes(open.store.prisma, ['south'])).toMatchObject([
       { node: 'south1', volume: 'vault:100/vm-100-disk-0.raw' },
     ]);
   } finally {

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { findAliasByName } from '../../../src/features/placements/alias-rules.ts';
 import { evaluateCluster } from '../../../src/features/placements/evaluate.ts';
-import { toShown } from '../../../src/features/placements/names.ts';
-import { findAliasObstacle, suggestAlias } from '../../../src/features/placements/namesakes.ts';
+import { toProxmoxName } from '../../../src/features/placements/names.ts';
+import { findAliasConflict, suggestAlias } from '../../../src/features/placements/namesakes.ts';
 import type { SnapshotFamily, SnapshotTemplate } from '../../../src/features/placements/snapshot.ts';
 import { listNamesakeProblems, listRivalProblems } from '../../../src/features/status/aliases.ts';
 import type { ObservedGuest, ObservedTemplate } from '../../../src/inventory/observation.ts';
@@ -29,7 +29,7 @@ function evaluateBoth(templates: SnapshotTemplate[], change: Partial<SnapshotFam
   const result = evaluateCluster(cluster, { ...catalog, families, links: hasLink ? [link] : [] });
   const named = templates.flatMap(({ id, vmid, name }) => {
     const desired = result.names.get(id);
-    return (desired ? toShown(desired) : name) === 'os' ? vmid : [];
+    return (desired ? toProxmoxName(desired) : name) === 'os' ? vmid : [];
   });
   const problems = [...listNamesakeProblems(result), ...listRivalProblems(result)];
   return {
@@ -101,7 +101,7 @@ describe('in a scan', () => {
   const findIn =
     (guests: ObservedGuest[], templates: ObservedTemplate[] = [], families = familyIn('far')) =>
     (alias: string) =>
-      findAliasObstacle(alias, { name: 'deb', scan: { clusterId, nodes, guests, templates }, families });
+      findAliasConflict(alias, { name: 'deb', scan: { clusterId, nodes, guests, templates }, families });
   const template = (name: string) => ({ ...guest(name), name, isRead: false });
 
   test.each([

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   computeNames,
   listLostNames,
-  toShown,
+  toProxmoxName,
   type NamedGuest,
 } from '../../../src/features/placements/names.ts';
 
@@ -127,7 +127,9 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   const aliases = new Set(guests.flatMap((guest) => guest.aliases));
   const context = { reserved: aliases, followed: aliases, isShared: () => false, isReplicating };
   const names = computeNames(guests, context);
-  expect(guests.map(({ vmid }) => names.get(vmid)).map((name) => name && toShown(name))).toEqual(expected);
+  expect(guests.map(({ vmid }) => names.get(vmid)).map((name) => name && toProxmoxName(name))).toEqual(
+    expected,
+  );
 });
 
 test.each([

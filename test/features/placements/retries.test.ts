@@ -31,14 +31,14 @@ test('the wait starts at 5 minutes and grows fourfold, up to a day', () => {
 test('a changed input skips the wait and restarts the count, but an unknown one does not', () => {
   const third = failedAttempt({ basis: { ...basis, failures: 2 } });
   const changed = { ...basis, rights: 'c' };
-  expect(decideRetry(third, { basis: changed, now: 0 })).toEqual({ isLifted: true, basis: changed });
+  expect(decideRetry(third, { basis: changed, now: 0 })).toEqual({ canRetryEarly: true, basis: changed });
   expect(decideRetry(third, { basis: { template: 'a' }, now: 0 }).wait).toBeDefined();
 });
 
 test('a request skips the wait, and does not lengthen the next one', () => {
   const third = failedAttempt({ basis: { ...basis, failures: 2 } });
   const forced = decideRetry(third, { basis, now: 0, isForced: true });
-  expect(forced).toEqual({ isLifted: false, basis: { ...basis, failures: 3, forced: 1 } });
+  expect(forced).toEqual({ canRetryEarly: false, basis: { ...basis, failures: 3, forced: 1 } });
   expect(findRetryTime({ ...third, basis: forced.basis })).toBe(findRetryTime(third));
 });
 

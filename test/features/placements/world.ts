@@ -1,12 +1,12 @@
 /** Builds the snapshot of a cluster with the nodes pve1 to pve3, and a family `deb` with the versions 1 to 3. */
 import type { NodeState, PlanBlocker } from '../../../prisma/generated/sqlite/client.ts';
-import { computeBasis } from '../../../src/features/placements/blockers.ts';
+import { computeBlockerBasis } from '../../../src/features/placements/blockers.ts';
 import {
   evaluateCluster,
   type ClusterEvaluation,
   type Evaluation,
 } from '../../../src/features/placements/evaluate.ts';
-import { toShown } from '../../../src/features/placements/names.ts';
+import { toProxmoxName } from '../../../src/features/placements/names.ts';
 import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
@@ -152,7 +152,7 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
         code,
         message: code,
         cause: null,
-        basis: computeBasis(
+        basis: computeBlockerBasis(
           found.original,
           found.policy ? replicationPolicySchema.parse(found.policy) : policy,
         ),
@@ -215,7 +215,7 @@ export function traceRenames(start: World, order = (ids: number[]) => ids): Worl
     const { names, newUsedAliases = world.usedAliases } = evaluate(world).cluster;
     const renamed = world.templates.flatMap((row) => {
       const desired = names.get(row.id);
-      if (!desired || (toShown(desired) === getShownName(row) && desired.assigned === row.assignedName))
+      if (!desired || (toProxmoxName(desired) === getShownName(row) && desired.assigned === row.assignedName))
         return [];
       return { ...row, name: desired.regular, assignedName: desired.assigned };
     });

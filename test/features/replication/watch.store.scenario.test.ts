@@ -38,7 +38,8 @@ test('only the assigned server watches, until the other takes over', async () =>
   const servers = [await lab.start(), await lab.start()];
   await lab.wait(minute + 1000);
   const members = await readServers(lab.store.prisma, lab.clock.now());
-  const isFirst = members.find(({ holds }) => holds.length > 0)?.owner === 'server-1';
+  const isFirst =
+    members.find(({ assignedClusterIds }) => assignedClusterIds.length > 0)?.owner === 'server-1';
   const [assigned, other] = isFirst ? servers : servers.toReversed();
   for (const { takePaths } of servers) takePaths();
   await lab.wait(minute);

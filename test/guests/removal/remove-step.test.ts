@@ -27,7 +27,7 @@ import {
 const permissive: RemovalHooks = {
   isClaimed: async () => false,
   authorizeOriginal: async () => ({ kind: 'qemu', node: 'pve2', vmid }),
-  passGate: async () => undefined,
+  assertRemovable: async () => undefined,
   onFailed: async () => undefined,
   onRemoved: [],
 };
@@ -123,7 +123,7 @@ describe.each<[string, Change, string]>([
   });
 
   test('is untouched if the gate holds it', async () => {
-    expect(await remove(guest, { passGate: refuse })).toEqual({ code: 'STILL_WANTED', writes: [] });
+    expect(await remove(guest, { assertRemovable: refuse })).toEqual({ code: 'STILL_WANTED', writes: [] });
   });
 
   test('is untouched if a user has attached it to a class', async () => {
@@ -245,7 +245,7 @@ test.each<[string, Change]>([
   const lab = await openStepLab();
   Object.assign(lab.step, { kind: 'REMOVE', token: 'removal' });
   await change(lab);
-  const passGate = async () => void (await replaced(lab));
-  const outcome = await lab.run(createRemoveStepHandler({ ...permissive, passGate }).phases.REMOVING);
+  const assertRemovable = async () => void (await replaced(lab));
+  const outcome = await lab.run(createRemoveStepHandler({ ...permissive, assertRemovable }).phases.REMOVING);
   expect(outcome).toEqual({ code: 'STATE_CHANGED', writes: [] });
 });

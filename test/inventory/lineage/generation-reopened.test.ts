@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { isReopenedSince } from '../../../src/inventory/lineage/generation.ts';
+import { mayHaveChangedSinceCopy } from '../../../src/inventory/lineage/generation.ts';
 
 const at = (second: number) => new Date(second * 1000);
 const reopened = { reopenedAt: at(10) };
 
-describe('isReopenedSince', () => {
+describe('mayHaveChangedSinceCopy', () => {
   it.each([
     [
       'returns false if the original was converted to a VM before the copy was created',
@@ -27,13 +27,13 @@ describe('isReopenedSince', () => {
       true,
     ],
   ])('%s', (_when, copy, since) => {
-    expect(isReopenedSince(reopened, copy)).toBe(since);
+    expect(mayHaveChangedSinceCopy(reopened, copy)).toBe(since);
   });
 
   it('returns false if the original was never converted to a VM, or if either template is unknown', () => {
     const copy = { createdAt: at(9), copiedAt: null };
-    expect(isReopenedSince({ reopenedAt: null }, copy)).toBe(false);
-    expect(isReopenedSince(undefined, copy)).toBe(false);
-    expect(isReopenedSince(reopened, undefined)).toBe(false);
+    expect(mayHaveChangedSinceCopy({ reopenedAt: null }, copy)).toBe(false);
+    expect(mayHaveChangedSinceCopy(undefined, copy)).toBe(false);
+    expect(mayHaveChangedSinceCopy(reopened, undefined)).toBe(false);
   });
 });

@@ -1,6 +1,6 @@
 /** The part of the setup that chooses the name to clone. It is the same in every cluster, unless it is taken there. */
 import { readFamilies, type FamilySpec } from '../../../features/families/index.ts';
-import { findAliasObstacle, sanitizeGuestName, suggestAlias } from '../../../features/placements/index.ts';
+import { findAliasConflict, sanitizeGuestName, suggestAlias } from '../../../features/placements/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { StoreReader } from '../../../inventory/proof/verification.ts';
 import { printWarnings, promptChoice, type Lookup, type SetupContext } from './prompts.ts';
@@ -35,10 +35,10 @@ export async function chooseNaming(
 ): Promise<Naming> {
   const name = existing.some((family) => family.name === image) ? `${image}-${scan.clusterId}` : image;
   const wanted = sanitizeGuestName(image) + (lookup === 'unique-name' ? '-<node>' : '');
-  const findObstacle = (alias: string) => findAliasObstacle(alias, { name, scan, families: existing });
-  const obstacle = findObstacle(wanted);
-  const latest = obstacle
-    ? await promptAlias(context, { wanted, other: suggestAlias(wanted, findObstacle), obstacle })
+  const findConflict = (alias: string) => findAliasConflict(alias, { name, scan, families: existing });
+  const conflict = findConflict(wanted);
+  const latest = conflict
+    ? await promptAlias(context, { wanted, other: suggestAlias(wanted, findConflict), conflict })
     : wanted;
   return {
     name,
@@ -49,12 +49,12 @@ export async function chooseNaming(
 
 async function promptAlias(
   context: SetupContext,
-  choice: { wanted: string; other: string; obstacle: NonNullable<ReturnType<typeof findAliasObstacle>> },
+  choice: { wanted: string; other: string; conflict: NonNullable<ReturnType<typeof findAliasConflict>> },
 ): Promise<string> {
-  const { wanted, other, obstacle } = choice;
-  const taken = `The name ${wanted} is taken: ${obstacle.message}.`;
+  const { wanted, other, conflict } = choice;
+  const taken = `The name ${wanted} is taken: ${conflict.message}.`;
   // Two families cannot share an alias, so only a guest's name leaves a choice.
-  if (!context.isInteractive || obstacle.code !== 'GUEST') {
+  if (!context.isInteractive || conflict.code !== 'GUEST') {
     printWarnings(context, [`${taken} The new templates are named ${other} instead.`]);
     return other;
   }

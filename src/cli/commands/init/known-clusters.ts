@@ -4,7 +4,7 @@ import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { readIdentity, withDiagnosticClient } from '../../../features/doctor/index.ts';
 import {
   areDifferentClusters,
-  canBecome,
+  isPlausibleIdentityChange,
   readReferenceHost,
   type HostIdentity,
 } from '../../../inventory/host-identity.ts';
@@ -56,7 +56,8 @@ function isSameCluster(
   if (!stored || !answer) return isPinned;
   const hasSameAuthority = stored.authority !== undefined && stored.authority === answer.authority;
   return (
-    (isPinned || hasSameAuthority) && (!areDifferentClusters(stored, answer) || canBecome(stored, answer))
+    (isPinned || hasSameAuthority) &&
+    (!areDifferentClusters(stored, answer) || isPlausibleIdentityChange(stored, answer))
   );
 }
 

@@ -7,7 +7,7 @@ import {
 } from '../../../guests/index.ts';
 import { toRegularName } from '../../../inventory/lineage/incomplete-name.ts';
 import {
-  recount,
+  updateRunTotals,
   type PlanFailure,
   type RunContext,
   type RunHandler,
@@ -147,7 +147,7 @@ async function createBuild(database: Database, run: RunRow, build: NewBuild): Pr
       ),
     },
   });
-  await recount(database, runId);
+  await updateRunTotals(database, runId);
 }
 
 /** Records why a run's build did not succeed, and drops its secrets. The step records a success itself. */

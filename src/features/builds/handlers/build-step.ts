@@ -1,7 +1,7 @@
 /** The phases of a BUILD step. The guest becomes a template only after its boot test, so nothing untested is served. */
 import {
   abortTask,
-  addLeftVolumes,
+  addLeftoverVolumes,
   allocatePhase,
   awaitUnlock,
   cloneStepTraits,
@@ -9,7 +9,7 @@ import {
   findUnreferencedVolumes,
   finishRollback,
   formatCloneState,
-  hasCloned,
+  hasCloneStarted,
   inspectVmid,
   isVmidFree,
   takeVmid,
@@ -90,7 +90,7 @@ export const buildStepHandler: StepHandler = {
     () =>
     ({ ready }) =>
       ready,
-  describeRemains,
+  describeLeftovers,
   restart: cloneStepTraits.restart,
   // The step keeps the UPID of a start task for as long as it waits for the guest to power off.
   isDetached: ({ upid }) => upid !== null && ['download', 'qmstart'].includes(parseUpid(upid).type),
@@ -283,7 +283,7 @@ async function assertNoStaleClone(job: BuildJob): Promise<void> {
   const { vmid } = state.clone;
   const guest = await inspectVmid(client, { kind: 'qemu', node: step.targetNode, vmid }, signal);
   const cloneStep = { ...step, vmid, cloneSourceVmid: step.vmid, cloneSourceNode: step.targetNode };
-  if (guest.state !== 'present' || !guest.stub || !(await hasCloned(job, cloneStep))) return;
+  if (guest.state !== 'present' || !guest.stub || !(await hasCloneStarted(job, cloneStep))) return;
   await awaitUnlock(job, cloneStep, {
     types: ['qmclone'],
     nodes: [step.targetNode],
@@ -337,7 +337,7 @@ async function register(job: BuildJob): Promise<StepRow> {
   const result = describeResult(job, template && isFinished(job, template) ? template : await requireVm(job));
   // An import that was interrupted while no server was watching has been repeated, and its volume remains.
   const volumes = await findUnreferencedVolumes(job, step);
-  const state = addLeftVolumes(readCloneState(step), volumes);
+  const state = addLeftoverVolumes(readCloneState(step), volumes);
   if (volumes.length > 0) await job.journal.writeStep(step, { parameters: formatCloneState(state) });
   return completeStep(job, step, {
     advice: state.advice,
@@ -377,7 +377,7 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
   const staging = await removeStagingFiles(job);
   await assertNoStaleClone(job);
   const left = markProven(await findUnreferencedVolumes(job, job.step), proven);
-  const state = addLeftVolumes(readCloneState(job.step), left);
+  const state = addLeftoverVolumes(readCloneState(job.step), left);
   const advice = {
     ...state.advice,
     ...(kept && { [`kept ${job.step.vmid}`]: kept }),
@@ -386,7 +386,7 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
   return finishRollback(job, job.step, { ...state, advice });
 }
 
-async function describeRemains(database: Database, step: StepRow): Promise<string> {
+async function describeLeftovers(database: Database, step: StepRow): Promise<string> {
   const stored = await readStoredBuild(database, step);
   const clone = stored.state.clone ? `Test clone ${stored.state.clone.vmid} may remain. ` : '';
   return clone + describeStagingFiles({ ...stored, step });

@@ -5,8 +5,8 @@
 import {
   abortTask,
   describeTaskFailure,
-  earliestTask,
-  expectSource,
+  getEarliestTaskTime,
+  getSourceLookup,
   failWithoutEffect,
   formatCloneState,
   hasRunningTask,
@@ -170,7 +170,7 @@ async function requireTeacher(context: StepContext, step: StepRow): Promise<Pres
 async function findIdleTeacher(context: StepContext, step: StepRow): Promise<PresentGuest | undefined> {
   const { store } = context;
   for (;;) {
-    const guest = await inspectAfterBackup(context, expectSource(step));
+    const guest = await inspectAfterBackup(context, getSourceLookup(step));
     if (guest.state !== 'present' || !(await isOwnTeacher(store.prisma, step.classId ?? 0, guest)))
       return undefined;
     const { kind, node, vmid } = guest.address;
@@ -181,7 +181,7 @@ async function findIdleTeacher(context: StepContext, step: StepRow): Promise<Pre
 }
 
 async function readPower({ client, signal }: StepContext, step: StepRow, { address }: PresentGuest) {
-  const { starts } = await readTaskHistory(client, address, { since: earliestTask(step), signal });
+  const { starts } = await readTaskHistory(client, address, { since: getEarliestTaskTime(step), signal });
   const { status, haManaged } = await getGuestStatus(client, address, { signal });
   return { isRunning: status === 'running', haManaged, starts: starts.length };
 }

@@ -8,7 +8,7 @@ import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';
-import { expandAlias, readEvaluation, toShown } from '../../placements/index.ts';
+import { expandAlias, readEvaluation, toProxmoxName } from '../../placements/index.ts';
 import { explainListingDelay } from '../plan/listing.ts';
 import { toChannelTag } from '../plan/tags.ts';
 import { planClusterTags, type TaggedCluster } from './drift.ts';
@@ -87,6 +87,6 @@ async function listCandidates(store: Store, cluster: TaggedCluster, { family, ch
     const tags = release?.family === family ? release.own.filter((tag) => tag === toChannelTag(channel)) : [];
     if (!online.has(node) || (!alias && tags.length === 0)) return [];
     const labels = { name: alias && expandAlias(alias.pattern, node), tags };
-    return { node, labels, desired: { vmid, name: toShown(name), tags: wanted.channels } };
+    return { node, labels, desired: { vmid, name: toProxmoxName(name), tags: wanted.channels } };
   });
 }

@@ -16,7 +16,7 @@ import { isProxmoxError, type ProxmoxErrorCode } from '../../../proxmox/errors.t
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';
-import { recordUsedAliases, toShown, type DesiredName } from '../../placements/index.ts';
+import { recordUsedAliases, toProxmoxName, type DesiredName } from '../../placements/index.ts';
 import { isSameTags, mergeTags } from '../plan/tags.ts';
 import {
   tagBackoff,
@@ -40,7 +40,7 @@ export async function syncClusterTags(
   const { store, client, signal } = context;
   const { clusterId } = client;
   const attempted = new Set<string>();
-  const toKey = ({ guest, name }: GuestTagPlan) => `${guest.row.vmid} ${toShown(name)}`;
+  const toKey = ({ guest, name }: GuestTagPlan) => `${guest.row.vmid} ${toProxmoxName(name)}`;
   // A template gives up its name only after its successor has it, which takes another pass.
   for (let work = await findWork(); work; work = await findWork()) {
     const { gone, unrecorded, newUsedAliases } = work;
@@ -130,7 +130,7 @@ async function applyTags(context: TagSyncContext, plan: GuestTagPlan): Promise<v
     if (kind !== 'LXC' || !isProxmoxError(error, 'FORBIDDEN')) throw error;
     refusal = {
       code: error.code,
-      message: `renaming a container to ${toShown(name)} requires VM.Config.Network`,
+      message: `renaming a container to ${toProxmoxName(name)} requires VM.Config.Network`,
     };
     return writeTags(context, plan, false);
   });
@@ -211,9 +211,9 @@ function computeRename(
   name: DesiredName,
 ): Record<string, string> {
   const note = name.assigned === null ? undefined : name.regular;
-  if (config.name === toShown(name) && readNameNote(vmid, config) === note) return {};
+  if (config.name === toProxmoxName(name) && readNameNote(vmid, config) === note) return {};
   const description = writeNameNote(config.description ?? '', { vmid, ...name });
-  return { [kind === 'lxc' ? 'hostname' : 'name']: toShown(name), description };
+  return { [kind === 'lxc' ? 'hostname' : 'name']: toProxmoxName(name), description };
 }
 
 export interface TagFailure extends Reason {

@@ -1,14 +1,14 @@
 import {
-  addLeftVolumes,
+  addLeftoverVolumes,
   awaitTask,
   awaitUnlock,
   beginDeletion,
   classifyOwnership,
-  countCloned,
+  computeBytesAfterClone,
   describeHidden,
   describeLineage,
   describeTaskFailure,
-  expectOwnGuest,
+  getOwnGuestLookup,
   failWithoutEffect,
   findLeftoverVolumes,
   findOwnGuest,
@@ -115,7 +115,7 @@ async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow |
  * it behind.
  */
 async function completeMigration(context: StepContext, step: StepRow): Promise<StepRow> {
-  const inspection = await inspectAfterBackup(context, expectOwnGuest(step));
+  const inspection = await inspectAfterBackup(context, getOwnGuestLookup(step));
   const hasSourceClone = ['OURS', 'LOCKED'].includes(classifyOwnership(inspection, step));
   // A locked clone cannot be removed. The next run reports it with instructions.
   if (hasSourceClone && inspection.state === 'present' && inspection.config.lock === undefined)
@@ -183,7 +183,11 @@ async function startMigration(
   lease.assertHeld();
   const migration = { endpoint, vmid: target.vmid, storage, bridge, bwlimit, signal };
   const upid = await migrateToCluster(client, guest.address, migration);
-  const started = await journal.writeStep(step, { upid, remoteUpid: null, bytesDone: countCloned(step) });
+  const started = await journal.writeStep(step, {
+    upid,
+    remoteUpid: null,
+    bytesDone: computeBytesAfterClone(step),
+  });
   return recordTunnelTask(context, started, upid);
 }
 
@@ -218,6 +222,6 @@ export async function recordStaleVolumes(
   const stale = await findLeftoverVolumes(target.context, inspection);
   if (stale.length === 0) return step;
   return journal.writeStep(step, {
-    parameters: formatCloneState(addLeftVolumes(readCloneState(step), stale)),
+    parameters: formatCloneState(addLeftoverVolumes(readCloneState(step), stale)),
   });
 }

@@ -2,7 +2,7 @@ import { defaultVmidRange } from '../../../domain/defaults.ts';
 import {
   allocatePhase,
   classifyOwnership,
-  expectOwnGuest,
+  getOwnGuestLookup,
   formatCloneState,
   inspectAfterBackup,
   isVmidFree,
@@ -54,7 +54,7 @@ export async function inspectTransferTarget({
   context,
   step,
 }: TransferTarget): Promise<{ inspection: GuestInspection; ownership: Ownership }> {
-  const inspection = await inspectAfterBackup(context, expectOwnGuest(step));
+  const inspection = await inspectAfterBackup(context, getOwnGuestLookup(step));
   return { inspection, ownership: classifyOwnership(inspection, step) };
 }
 

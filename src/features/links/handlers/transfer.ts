@@ -9,8 +9,8 @@ import {
   configurePhase,
   convertPhase,
   createRegisterPhase,
-  describeSurvival,
-  expectOwnGuest,
+  describeFailedRemoval,
+  getOwnGuestLookup,
   finishRollback,
   formatCloneState,
   fullCloneGroup,
@@ -204,7 +204,7 @@ async function isMigrationStarted(
 ): Promise<boolean> {
   const { ownership } = await inspectTransferTarget(target);
   if (ownership === 'OURS' || ownership === 'LOCKED') return true;
-  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
+  const inspection = await inspectVmid(context.client, getOwnGuestLookup(step), context.signal);
   return (
     classifyOwnership(inspection, step) === 'LOCKED' &&
     inspection.state === 'present' &&
@@ -286,7 +286,7 @@ async function discardTransfer(
     next = await context.journal.writeStep(step, { upid: null });
   }
   if ((await inspectTransferTarget(target)).ownership !== 'OURS') return next;
-  throw new StepFailure('retry', { code: 'NO_EFFECT', message: describeSurvival(target.vmid, result) });
+  throw new StepFailure('retry', { code: 'NO_EFFECT', message: describeFailedRemoval(target.vmid, result) });
 }
 
 async function removeSourceClone(context: StepContext, step: StepRow): Promise<StepRow> {

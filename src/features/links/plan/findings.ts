@@ -1,6 +1,6 @@
 import type { Reason } from '../../../domain/reason.ts';
 import type { FoundBlocker } from '../../placements/index.ts';
-import { listLastingWarnings } from '../../replication/index.ts';
+import { listWarningsToStore } from '../../replication/index.ts';
 import type { LinkCode, LinkPlan } from './types.ts';
 
 /**
@@ -50,7 +50,7 @@ export function listLinkFindings(
       vmid,
       linkTo,
     });
-    const findings = listLastingWarnings(warnings).map((warning) => report('DEGRADED', warning));
+    const findings = listWarningsToStore(warnings).map((warning) => report('DEGRADED', warning));
     const isExcluded = status === 'EXCLUDED' || (status === 'OUTDATED' && withheldCodes.has(reason?.code));
     if (reason && !isExcluded && reason.code !== 'NOT_REQUESTED' && !isRecorded(reason))
       findings.push(report(reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED', reason));

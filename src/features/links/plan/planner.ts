@@ -1,7 +1,7 @@
 import type { Reason } from '../../../domain/reason.ts';
 import { createSpaceLedger, type PlannedUpdate } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
-import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
+import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
 import { isSuccessor } from '../../../inventory/lineage/successors.ts';
 import { findLinkedSuccessor, toLinkCopy } from '../../../inventory/link-originals.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
@@ -218,7 +218,7 @@ function hasAdoptedBuild(
 
 /** Returns whether a copy matches its original's generation. An unknown generation counts as a match. */
 function isCurrent({ lineage, row }: PlanTemplate, original: PlanTemplate): boolean {
-  if (isReopenedSince(original.row, row)) return false;
+  if (mayHaveChangedSinceCopy(original.row, row)) return false;
   if (hasAdoptedBuild({ row }, original)) return true;
   const originalGeneration = original.observed?.details.generation;
   const copyGeneration = lineage.origin?.generation;

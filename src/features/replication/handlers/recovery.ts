@@ -74,7 +74,7 @@ export function listOfflineNodes({ nodes }: ClusterObservation): ReadonlySet<str
  * A copy is omitted if an earlier attempt has left a clone that is still reachable. The next run resumes that clone
  * or rolls it back.
  */
-export async function findInterruptedCopies(
+export async function findFollowUpCopies(
   context: ReplicationRunContext,
   runId: number,
   { plan, observation }: { plan: Plan; observation: ClusterObservation },
@@ -90,12 +90,12 @@ export async function findInterruptedCopies(
   return plan.steps.filter((planned) => {
     const attempts = steps.filter((step) => isSamePlacement(planned, step));
     const hasClone = reachable.some(({ step }) => isSamePlacement(planned, step));
-    const isNext =
+    const needsAdditionalReplica =
       attempts.every(({ phase }) => phase === 'DONE') &&
       additional.some(
         ({ sourceVmid, node }) => sourceVmid === planned.sourceVmid && node === planned.targetNode,
       );
-    return attempts.length > 0 && (isNext || attempts.every(hasLostSource)) && !hasClone;
+    return attempts.length > 0 && (needsAdditionalReplica || attempts.every(hasLostSource)) && !hasClone;
   });
 }
 
@@ -210,20 +210,20 @@ function resumeStep(
   const state = readCloneState(step);
   const reset = { runId, attempts: 0, notBefore: null, upid: null, finishedAt: null, rejectedAt: null };
   if (demand === 'PLANNED' && state.verdict === undefined)
-    return { step, change: { ...reset, ...renew(step, plan), phase: 'CLONING' }, active: true };
+    return { step, change: { ...reset, ...refreshFromPlan(step, plan), phase: 'CLONING' }, active: true };
   // If the copy method has changed, only roll back. The newly planned step creates the replica.
   const shouldRetry = demand === 'PLANNED' && !hasMethodChanged(step, plan);
   const parameters = formatCloneState({ ...state, verdict: shouldRetry ? 'RETRY' : 'CANCEL', rounds: 0 });
   // A step that is reopened only for its rollback copies no data. It keeps the time of its failure in `rejectedAt`,
   // because the retry backoff is counted from that time.
   const failedAt = step.rejectedAt ?? (step.phase === 'FAILED' ? step.finishedAt : null);
-  const retained = shouldRetry ? renew(step, plan) : { rejectedAt: failedAt, bytesTotal: 0n };
+  const retained = shouldRetry ? refreshFromPlan(step, plan) : { rejectedAt: failedAt, bytesTotal: 0n };
   const change = { ...reset, ...retained, phase: 'ROLLING_BACK', parameters } as const;
   return { step, change, active: shouldRetry || demand !== 'PLANNED' };
 }
 
 /** Copies the input fingerprints and size from the plan to the step, unless the copy method has changed. */
-function renew(step: StepRow, plan: Plan): StepChange {
+function refreshFromPlan(step: StepRow, plan: Plan): StepChange {
   const planned = plan.steps.find((candidate) => isSamePlacement(candidate, step));
   if (planned === undefined || hasMethodChanged(step, plan)) return {};
   return { basis: formatBasis(planned.basis), bytesTotal: BigInt(planned.bytes) };

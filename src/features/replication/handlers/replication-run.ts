@@ -12,7 +12,7 @@ import { signProvenMarkers } from '../../../inventory/proof/verification.ts';
 import {
   guardClient,
   guardStore,
-  recount,
+  updateRunTotals,
   type PlanFailure,
   type RunHandler,
   type RunRow,
@@ -27,7 +27,7 @@ import {
   savePlanBlockers,
   type FoundBlocker,
 } from '../../placements/index.ts';
-import { coversCluster, listLiftedFailures, listPlanBlockers, toRemovalBlocker } from '../findings.ts';
+import { coversCluster, listEarlyRetries, listPlanBlockers, toRemovalBlocker } from '../findings.ts';
 import { isRequested } from '../plan/placement-rules.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
 import { partitionPlannedRemovals } from '../removals.ts';
@@ -41,7 +41,7 @@ import type {
 } from '../runtime.ts';
 import {
   assignUntrackedClones,
-  findInterruptedCopies,
+  findFollowUpCopies,
   findLeftoverSteps,
   isSamePlacement,
   listOfflineNodes,
@@ -56,7 +56,7 @@ export function createReplicationRunHandler(engine: ReplicationRuntime): RunHand
   return {
     plan: (context, run) => planRun({ ...context, engine }, run),
     followUp: (context, run) => planFollowUp({ ...context, engine }, run),
-    findBlocked: async (run) => (await findBlockedCopies(engine, run)) ?? findDroppedCopy(engine, run),
+    findBlocked: async (run) => (await findBlockedCopies(engine, run)) ?? findCancelledCopyError(engine, run),
     retry: (run, trigger) => retryReplication(engine, run, trigger),
   };
 }
@@ -187,7 +187,7 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
  * Returns the error of the first step that was cancelled because its source was deleted or changed after planning.
  * A run with such a step has not done all of its work.
  */
-async function findDroppedCopy(
+async function findCancelledCopyError(
   { store }: ReplicationRuntime,
   { id: runId }: RunRow,
 ): Promise<PlanFailure | undefined> {
@@ -242,7 +242,7 @@ async function planFollowUp(context: ReplicationRunContext, run: RunRow): Promis
     context,
     scan.plan.removals.filter(({ cause, vmid }) => cause === 'REPLACED' || abandoned?.get(vmid)?.isDiscarded),
   );
-  const copies = await findInterruptedCopies(context, run.id, scan);
+  const copies = await findFollowUpCopies(context, run.id, scan);
   const specs = [
     ...copies.map((step) => toReplicaStepSpec(step, scan.policy, createToken(context.engine.random))),
     ...(await planLateCloneRemovals(context, run, scan)),
@@ -383,7 +383,7 @@ async function writePlannedRun(
     const tokens = rows.map(({ token }) => token);
     await database.replicationStep.deleteMany({ where: { token: { in: tokens } } });
     for (const data of chunk(rows)) await database.replicationStep.createMany({ data });
-    await recount(database, run.id);
+    await updateRunTotals(database, run.id);
     // A copy on demand is also excluded until someone requests it, but the failure of that request must stay visible.
     const unneeded = plan.placements.filter(
       ({ status, reason }) => status === 'EXCLUDED' && reason?.code !== 'ON_DEMAND',
@@ -392,7 +392,7 @@ async function writePlannedRun(
     const skipped = plan.placements.filter(({ reason }) => reason !== undefined);
     const found = [
       ...listPlanBlockers(plan),
-      ...listLiftedFailures({ placements: skipped }),
+      ...listEarlyRetries({ placements: skipped }),
       ...contributions.flatMap((part) => part.findings ?? []),
     ];
     await savePlanBlockers(database, clusterId, found, isComplete ? () => true : isRequestedCopy(run));

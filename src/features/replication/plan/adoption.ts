@@ -89,16 +89,18 @@ function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: Adoption
     );
   // The marker names the VMID of the replica that it was written for. If that replica still exists, this template
   // is probably a clone that inherited the marker. It can be a restored backup only if that replica is gone.
-  const named = rows.find(
+  const markedReplica = rows.find(
     (other) => other.vmid === claimed?.vmid && other !== row && other.state !== 'MISSING',
   );
   if (
-    named &&
-    (named.sourceVmid === source || named.buildId === claimed?.build || named.integrity === 'UNVERIFIED')
+    markedReplica &&
+    (markedReplica.sourceVmid === source ||
+      markedReplica.buildId === claimed?.build ||
+      markedReplica.integrity === 'UNVERIFIED')
   )
     rejectAdoption(
       row,
-      `Its notes come from replica ${named.vmid}, which still exists. Adopt it as an original (--as-original) or delete it.`,
+      `Its notes come from replica ${markedReplica.vmid}, which still exists. Adopt it as an original (--as-original) or delete it.`,
     );
   if (!asCopy)
     rejectAdoption(
@@ -140,12 +142,12 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
     );
   // Policies, links and families select an original by its name and tags. A replica does not have those, so the new
   // original takes them from the lost one.
-  const lost = originals.at(-1);
-  const name = lost?.name ?? stripReplicaSuffix(row.name);
+  const lostOriginal = originals.at(-1);
+  const name = lostOriginal?.name ?? stripReplicaSuffix(row.name);
   const lineage = { isReplica: false, sourceVmid: null, sourceNode: null, sourceGeneration: null };
   return {
     columns: { ...verified, ...lineage, name, state: 'PRESENT', reopenedAt: null },
-    tags: splitNames(lost?.tags ?? '').filter(isOwnTag),
+    tags: splitNames(lostOriginal?.tags ?? '').filter(isOwnTag),
     marker: {
       kind: 'original',
       vmid,

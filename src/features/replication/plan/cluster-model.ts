@@ -1,7 +1,7 @@
 import { createStorageMap, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import { assessIntegrity, type IntegrityResult } from '../../../inventory/integrity.ts';
-import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
+import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
 import { resolveLineage, type Lineage } from '../../../inventory/lineage/lineage.ts';
 import type { ObservedNode, ObservedTemplate, TemplateDetails } from '../../../inventory/observation.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
@@ -177,7 +177,7 @@ export type ObservedPlanTemplate = PlanTemplate & { observed: NonNullable<PlanTe
  * known to differ, or if the source was turned into a regular guest or got a new disk after the copy was made.
  */
 export function isSameBuild({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
-  if (isReopenedSince(source.row, row)) return false;
+  if (mayHaveChangedSinceCopy(source.row, row)) return false;
   const generation = source.observed?.details.generation ?? source.row?.generation ?? undefined;
   const { sourceGeneration } = lineage;
   return generation === undefined || sourceGeneration === undefined || generation === sourceGeneration;

@@ -88,13 +88,13 @@ export function assessWork(
   now: number,
 ): Pick<OutstandingWork, 'isPossible' | 'retryAt'> {
   const kinds = new Set(findings.map(({ kind }) => kind));
-  const isLifted = kinds.has('PENDING');
+  const canRetryEarly = kinds.has('PENDING');
   if (kinds.has('BLOCKED')) return { isPossible: false };
-  if (failure === undefined) return { isPossible: isLifted || !kinds.has('FAILED') };
+  if (failure === undefined) return { isPossible: canRetryEarly || !kinds.has('FAILED') };
   const retryAt = findRetryTime(failure);
   return {
     isPossible: true,
-    retryAt: isLifted || (retryAt > now && !isAwaitingRetry(failure, now)) ? 0 : retryAt,
+    retryAt: canRetryEarly || (retryAt > now && !isAwaitingRetry(failure, now)) ? 0 : retryAt,
   };
 }
 
@@ -133,10 +133,10 @@ function describeCopy(
   const failure =
     (isUpdate ? findFailure(failures, { kind: 'UPDATE', sourceVmid: vmid, node }) : undefined) ??
     (lack.isFailure ? findFailure(failures, { kind: 'REPLICA', sourceVmid: vmid, node }) : undefined);
-  const isPlainGap =
+  const isUnblockedGap =
     (lack.status === 'MISSING' || lack.status === 'OUTDATED') &&
     lack.reasonCode === (exclusion?.code ?? null);
-  const isOpen = lack.isFailure ? failure !== undefined : isPlainGap;
+  const isEligible = lack.isFailure ? failure !== undefined : isUnblockedGap;
   const findings = blockers.filter(
     (item) => item.subject === 'replicas' && item.vmid === vmid && item.node === node,
   );
@@ -149,7 +149,7 @@ function describeCopy(
       fingerprintWork(original, lack.unusable) + (isForAlias ? fingerprintChannels(original, families) : ''),
     isUpdate,
     needsDebounce: !isOwnTemplate(original, built) && !isForAlias,
-    isPossible: isAvailable && nodeState === 'ONLINE' && isOpen && isPossible,
+    isPossible: isAvailable && nodeState === 'ONLINE' && isEligible && isPossible,
     retryAt,
   };
 }
@@ -199,21 +199,21 @@ function listTransfers(
   const broken = to.originals.filter((copy) => copy.sourceClusterId === from.id && needsRepair(copy));
   const findings = from.blockers.filter(({ linkTo }) => linkTo === to.id);
   // A link with a schedule starts no run. Its transfers are part of the first run after the scheduled time.
-  const isOpen = from.isAvailable && to.isAvailable && !link.paused && link.schedule === undefined;
+  const isEligible = from.isAvailable && to.isAvailable && !link.paused && link.schedule === undefined;
   return from.originals.flatMap((original) => {
     const { id, vmid, buildId, failures } = original;
     const copy = broken.find((row) => row.buildId === buildId);
     if (original.withdrawal || !(copy ?? untransferred.has(id))) return [];
     // A finding without a template concerns the whole link.
-    const own = findings.filter(({ templateId }) => (templateId ?? id) === id);
+    const ownFindings = findings.filter(({ templateId }) => (templateId ?? id) === id);
     const failure = failures.find(({ linkTo }) => linkTo === to.id);
-    const { isPossible, retryAt } = assessWork(own, failure, now);
+    const { isPossible, retryAt } = assessWork(ownFindings, failure, now);
     return {
       target: { vmid, linkTo: to.id },
       fingerprint: fingerprintWork(original, copy),
       isUpdate: copy?.integrity === 'DRIFTED',
       needsDebounce: !isOwnTemplate(original, built),
-      isPossible: isOpen && isPossible && !original.transfersTo.includes(to.id),
+      isPossible: isEligible && isPossible && !original.transfersTo.includes(to.id),
       retryAt,
     };
   });

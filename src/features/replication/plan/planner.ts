@@ -98,13 +98,17 @@ function planPlacement(evaluation: PlacementEvaluation, context: PlanningContext
   if (update.wait) return { placement: blockPlacement(placement, update.wait) };
   const warnings = listRepairWarnings(update.copy);
   return {
-    placement: { ...placement, method: 'UPDATE', warnings, ...markLifted(update) },
+    placement: { ...placement, method: 'UPDATE', warnings, ...markEarlyRetry(update) },
     update: update.step,
   };
 }
 
-function markLifted({ isLifted }: { isLifted: boolean }): Pick<PlannedPlacement, 'isLifted'> {
-  return isLifted ? { isLifted } : {};
+function markEarlyRetry({
+  canRetryEarly,
+}: {
+  canRetryEarly: boolean;
+}): Pick<PlannedPlacement, 'canRetryEarly'> {
+  return canRetryEarly ? { canRetryEarly } : {};
 }
 
 /** Plans the step for a needed copy, provided that a suitable storage has enough free space. */
@@ -134,11 +138,11 @@ function planCopy(
   if ('reason' in result) return { placement: blockPlacement(placement, result.reason) };
   const { step } = result;
   if (input.postponed?.has(formatWorkKey({ vmid: step.sourceVmid, node: step.targetNode })))
-    return { placement: { ...placement, reason: postponedReason, ...markLifted(result) } };
+    return { placement: { ...placement, reason: postponedReason, ...markEarlyRetry(result) } };
   const warnings = [...listRepairWarnings(candidate.outdated), ...result.warnings];
   const optionalWarnings = warnings.length === 0 ? {} : { warnings };
   return {
-    placement: { ...placement, method: step.method, ...optionalWarnings, ...markLifted(result) },
+    placement: { ...placement, method: step.method, ...optionalWarnings, ...markEarlyRetry(result) },
     draft: result,
   };
 }
@@ -150,12 +154,12 @@ function planCopy(
 function admitDraft(
   draft: StepDraft,
   { input, model, ledger }: PlanningContext,
-): (StepDraft & { isLifted: boolean }) | { reason: Reason<ReasonCode> } {
+): (StepDraft & { canRetryEarly: boolean }) | { reason: Reason<ReasonCode> } {
   const { step } = draft;
   const failure = findFailure(input.failures, { ...step, node: step.targetNode });
   const { observation, request } = input;
   const query = { basis: step.basis, now: observation.at, clusters: [observation], isForced: request?.retry };
-  const { wait, isLifted, basis } = decideRetry(failure, query);
+  const { wait, canRetryEarly, basis } = decideRetry(failure, query);
   if (wait) return { reason: wait };
   const reservation = ledger.reserve(draft.route);
   if ('reason' in reservation) return reservation;
@@ -165,7 +169,7 @@ function admitDraft(
       ? listSameNameWarnings({ source, others: model.listSameNames(source) })
       : [];
   const warnings = [...draft.warnings, ...reservation.warnings, ...nameWarnings];
-  return { ...draft, step: { ...step, basis }, warnings, isLifted };
+  return { ...draft, step: { ...step, basis }, warnings, canRetryEarly };
 }
 
 function blockPlacement(placement: PlannedPlacement, reason: Reason<ReasonCode>): PlannedPlacement {

@@ -77,7 +77,7 @@ function decideRemoval(
       ? { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' }
       : undefined;
   }
-  if (source.lineage.role === 'original' && losesCopies(sourceVmid, input)) return retirement;
+  if (source.lineage.role === 'original' && mustRemoveCopies(sourceVmid, input)) return retirement;
   if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
   if (isSurplus(replica, source, { input, model }))
     return { removal: { ...removal, cause: 'REPLACED' }, when: 'NOW' };
@@ -104,7 +104,7 @@ function isSourceLost(
  * administrator's choice to delete or keep its templates decides. Otherwise they are removed if the original's
  * version is retired.
  */
-function losesCopies(vmid: number, { retired, abandoned }: PlanInput): boolean {
+function mustRemoveCopies(vmid: number, { retired, abandoned }: PlanInput): boolean {
   return abandoned?.get(vmid)?.isDiscarded ?? retired?.has(vmid) ?? false;
 }
 
@@ -136,7 +136,7 @@ function hasOriginal(source: PlanTemplate, node: string | null, { input, model }
 
 /** Selects a link copy for removal if its version is retired. */
 function decideLinkCopyRemoval(copy: PlanTemplate, context: PlanContext): RemovalDecision | undefined {
-  if (!copy.lineage.origin || !losesCopies(copy.vmid, context.input)) return undefined;
+  if (!copy.lineage.origin || !mustRemoveCopies(copy.vmid, context.input)) return undefined;
   const removal = describeCopyRemoval(copy, copy.vmid, context);
   return removal && { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
 }

@@ -42,8 +42,8 @@ export interface RouteRequest {
 /** Finds the cheapest way to copy a guest to a node, or returns the reason why it is impossible. */
 export function findRoute(request: RouteRequest): RouteResult {
   const { policyStorage, source, nodes = [] } = request;
-  const staying = source.node === request.target ? routeInPlace(request) : undefined;
-  if (staying) return staying;
+  const sameNodeRoute = source.node === request.target ? routeInPlace(request) : undefined;
+  if (sameNodeRoute) return sameNodeRoute;
   const result =
     policyStorage === undefined
       ? findRouteByNames(request)
@@ -83,8 +83,10 @@ function findRouteByNames(request: RouteRequest): RouteResult {
     return 'route' in fallback ? fallback : blocked;
   }
   if (isFullyShared(request)) return routeToSameStorages(request, 'SHARED_TARGET');
-  const moves = source.disks.every((disk) => canMove(disk, storages.find(target, disk.storage.name)));
-  return moves ? routeToSameStorages(request, 'LOCAL_MIGRATE') : routeToAnyStorage(request);
+  const canMigrateAll = source.disks.every((disk) =>
+    canMigrateDisk(disk, storages.find(target, disk.storage.name)),
+  );
+  return canMigrateAll ? routeToSameStorages(request, 'LOCAL_MIGRATE') : routeToAnyStorage(request);
 }
 
 /**
@@ -131,7 +133,7 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
       route: { method: 'SHARED_TARGET', clone, targetStorage: storage.name, permanent, temporary: [] },
     };
   }
-  const direct = source.disks.every((disk) => canMove(disk, storage) && !disk.storage.shared);
+  const direct = source.disks.every((disk) => canMigrateDisk(disk, storage) && !disk.storage.shared);
   if (direct && !storage.shared && canCloneInPlace(source)) {
     const migrate = { target, targetStorage: storage.name };
     const temporary = listSpaceUses(source.disks, { target });
@@ -186,7 +188,7 @@ function routeToSameStorages(
  *
  * @see `volume_transfer_formats` in pve-storage, `src/PVE/Storage.pm`
  */
-function canMove({ storage, format }: CopiedDisk, to: ObservedStorage | undefined): boolean {
+function canMigrateDisk({ storage, format }: CopiedDisk, to: ObservedStorage | undefined): boolean {
   if (!to) return false;
   if (storage.shared && to.shared && storage.name === to.name) return true;
   return canMigrateVolume({ from: storage.type, format, to: to.type });

@@ -45,7 +45,7 @@ const maxDebounceMs = 30 * 60_000;
  */
 const repetitionBackoff = { firstMs: 60_000, factor: 4, maxMs: 24 * 3_600_000 };
 /** How long finished work is remembered, so that the repetition backoff applies if it comes back. */
-const memoryMs = 3_600_000;
+const retentionMs = 3_600_000;
 /**
  * For this long after a run has started, ready work queues no further run, because the run in progress may be about
  * to do that work. After this time, the work queues another run. The job engine lets that run go first if the run
@@ -92,7 +92,7 @@ export interface StartConditions {
 export interface StartDecision {
   /** Set if a run must be queued now. */
   readonly trigger?: (typeof automaticTriggers)[number];
-  /** The work that is ready. If a run is queued, pass this list to `countStart`. */
+  /** The work that is ready. If a run is queued, pass this list to `recordRunStart`. */
   readonly ready: readonly TrackedWork[];
   /** The work that will start by itself, with its expected start. Omits work that has failed or keeps coming back. */
   readonly planned: readonly DueWork[];
@@ -104,35 +104,35 @@ export interface StartDecision {
 export function decideRunStart(tracked: readonly TrackedWork[], conditions: StartConditions): StartDecision {
   const { now, policy, unfinishedRuns, hasDelivery } = conditions;
   const quietEnd = findQuietEnd(policy, now) ?? Infinity;
-  const opensAt = policy.paused ? Infinity : quietEnd > now ? quietEnd : -Infinity;
-  const periodicAt = Math.max(findPeriodicRunTime(conditions), opensAt);
+  const allowedAt = policy.paused ? Infinity : quietEnd > now ? quietEnd : -Infinity;
+  const periodicAt = Math.max(findPeriodicRunTime(conditions), allowedAt);
   const starts = tracked
     .filter(({ isPossible }) => isPossible)
-    .map((work) => ({ work, startsAt: Math.max(findStartTime(work, conditions, periodicAt), opensAt) }))
+    .map((work) => ({ work, startsAt: Math.max(findStartTime(work, conditions, periodicAt), allowedAt) }))
     .filter(({ startsAt }) => Number.isFinite(startsAt));
   const ready = starts.filter(({ startsAt }) => startsAt <= now).map(({ work }) => work);
-  const freeAt = findQueueTime(unfinishedRuns);
+  const mayQueueAt = findEarliestQueueTime(unfinishedRuns);
 
   const isScheduled = policy.schedule !== undefined;
   let trigger: StartDecision['trigger'];
   if (periodicAt <= now && !unfinishedRuns.some(({ isReplication }) => isReplication))
     trigger = isScheduled ? 'SCHEDULE' : 'INTERVAL';
   else if (hasDelivery && !isScheduled) trigger = 'CHANGE';
-  else if (ready.length > 0 && freeAt <= now)
+  else if (ready.length > 0 && mayQueueAt <= now)
     trigger = isScheduled
       ? 'SCHEDULE'
       : ready.every(({ retryAt }) => retryAt !== undefined)
         ? 'RETRY'
         : 'CHANGE';
 
-  const times = [periodicAt, ...starts.flatMap(({ startsAt }) => [startsAt, freeAt])];
+  const times = [periodicAt, ...starts.flatMap(({ startsAt }) => [startsAt, mayQueueAt])];
   return {
     trigger,
     ready,
     planned: starts
       .filter(({ work }) => (work.retryAt ?? now) <= now && !isRecurring(work))
       .map(({ work, startsAt }) => {
-        const isDeferred = isScheduled || opensAt > now || findCancellationEnd(work, conditions) > now;
+        const isDeferred = isScheduled || allowedAt > now || findCancellationEnd(work, conditions) > now;
         return { ...work.target, startsAt, ...(isDeferred && { isDeferred }) };
       }),
     changesAt: times.reduce((next, time) => (time > now ? Math.min(next, time) : next), Infinity),
@@ -185,7 +185,7 @@ function findCancellationEnd(
  * Returns the earliest time at which ready work may queue a run. Returns Infinity if a replication run is queued
  * but not planned yet, because that run's plan will include the work.
  */
-function findQueueTime(runs: StartConditions['unfinishedRuns']): number {
+function findEarliestQueueTime(runs: StartConditions['unfinishedRuns']): number {
   if (runs.some(({ isReplication, startedAt }) => isReplication && startedAt === undefined)) return Infinity;
   return (runs.find(({ isRunning }) => isRunning)?.startedAt ?? -Infinity) + shortRunMs;
 }
@@ -199,7 +199,7 @@ function isRecurring({ isUpdate, starts }: TrackedWork): boolean {
 }
 
 /** Records that a run was queued while the work in `ready` was ready. */
-export function countStart(
+export function recordRunStart(
   tracked: readonly TrackedWork[],
   ready: readonly TrackedWork[],
   now: number,
@@ -223,7 +223,7 @@ export function postponeWork(
 
 /**
  * Merges the work that is outstanding at `now` into the tracked work. Work that is no longer outstanding is kept
- * for `memoryMs` if it has started a run.
+ * for `retentionMs` if it has started a run.
  */
 export function trackWork(
   before: readonly TrackedWork[],
@@ -252,6 +252,6 @@ export function trackWork(
   });
   const ended = [...known.values()]
     .map((work) => ({ ...work, isPossible: false, endedAt: work.endedAt ?? now }))
-    .filter(({ starts, endedAt }) => starts > 0 && now - endedAt < memoryMs);
+    .filter(({ starts, endedAt }) => starts > 0 && now - endedAt < retentionMs);
   return [...open, ...ended];
 }

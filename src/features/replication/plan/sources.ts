@@ -10,7 +10,7 @@ import {
   type SourceRoute,
   type SpaceLedger,
 } from '../../../guests/index.ts';
-import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
+import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
 import { listDifferences } from '../../../inventory/settings.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import { findNodeExclusion } from '../../placements/index.ts';
@@ -67,13 +67,13 @@ function listIntactReplicas(
       )
       .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
       // A template that was temporarily a regular guest may have been modified.
-      .filter(({ row }) => !isReopenedSince(source.row, row) && !isReopenedSince(row, row))
+      .filter(({ row }) => !mayHaveChangedSinceCopy(source.row, row) && !mayHaveChangedSinceCopy(row, row))
       .sort((a, b) => a.vmid - b.vmid)
   );
 }
 
 /** A template that can be cloned. An entry without a VMID refers to a planned copy. */
-interface Holder {
+interface SourceCandidate {
   vmid?: number;
   layout: CopySource;
 }
@@ -93,7 +93,7 @@ export function planSources(
   const { step, route: planned } = draft;
   const { cloneSourceVmid, cloneSourceNode, targetNode: target } = step;
   const { policy } = context.input;
-  const others = listHolders(draft, siblings, context).flatMap(({ vmid, layout }): PlannedSource[] => {
+  const others = listCandidates(draft, siblings, context).flatMap(({ vmid, layout }): PlannedSource[] => {
     if (vmid === cloneSourceVmid || layout.node === target) return [];
     // The amount of written data is known only for the planned source. Assume that a copy holds the same amount if
     // it is on the same type of storage.
@@ -137,18 +137,18 @@ function toOptions({ method, clone, migrate }: CopyRoute) {
   };
 }
 
-function listHolders(
+function listCandidates(
   { step, copies }: StepDraft,
   siblings: readonly StepDraft[],
   context: PlanContext,
-): Holder[] {
+): SourceCandidate[] {
   const existing = copies.flatMap(({ vmid, observed: { kind, node, details } }) => {
     const resolved = resolveCopySource({ kind, node, disks: details.disks }, context.model.storages);
     return 'source' in resolved ? { vmid, layout: resolved.source } : [];
   });
   if (context.input.policy.copyFrom === 'originals') return existing;
   const future = siblings
-    .filter((sibling) => isSubset(sibling.step.prepare, step.prepare))
+    .filter((sibling) => removesSubsetOf(sibling.step.prepare, step.prepare))
     .map((sibling) => ({ layout: predictLayout(sibling, context) }));
   return [...existing, ...future];
 }
@@ -157,9 +157,9 @@ function listHolders(
  * Returns whether every drive and option that the first preparation removes is also removed by the second. If so, a
  * copy made with the first still has everything that a copy made with the second needs, and can be its source.
  */
-function isSubset(lost: CopyPreparation, { detach, remove }: CopyPreparation): boolean {
+function removesSubsetOf(first: CopyPreparation, { detach, remove }: CopyPreparation): boolean {
   return (
-    lost.detach.every((drive) => detach.includes(drive)) && lost.remove.every((key) => remove.includes(key))
+    first.detach.every((drive) => detach.includes(drive)) && first.remove.every((key) => remove.includes(key))
   );
 }
 

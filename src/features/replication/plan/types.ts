@@ -74,7 +74,7 @@ export interface PlannedPlacement {
   /** The reason no copy is planned. */
   reason?: Reason<ReasonCode>;
   /** Whether a failed copy or update may be retried at once, because a possible cause of the failure has changed. */
-  isLifted?: boolean;
+  canRetryEarly?: boolean;
   /** Problems that do not prevent the planned copy. */
   warnings?: Reason<WarningCode>[];
 }

@@ -155,8 +155,12 @@ const ServerInstanceRef = builder.objectRef<ServerInstance>('ServerInstance').im
     clusters: t.prismaField({
       type: ['Cluster'],
       description: 'The clusters that this instance scans and replicates.',
-      resolve: (query, { holds }, _args, { prisma }) =>
-        prisma.cluster.findMany({ ...query, where: { id: { in: [...holds] } }, orderBy: { id: 'asc' } }),
+      resolve: (query, { assignedClusterIds }, _args, { prisma }) =>
+        prisma.cluster.findMany({
+          ...query,
+          where: { id: { in: [...assignedClusterIds] } },
+          orderBy: { id: 'asc' },
+        }),
     }),
   }),
 });

@@ -1,5 +1,5 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
-import { readSharedWith } from '../../../inventory/template-lookup.ts';
+import { loadSharedStorageCheck } from '../../../inventory/template-lookup.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateRole, TemplateState } from '../enums.ts';
@@ -173,7 +173,9 @@ builder.prismaObjectFields('Template', (t) => ({
     description:
       'Whether all disks, ISO images and cloud-init drives are on shared storage. Null if unknown.',
     resolve: (template, { node }, { prisma }) =>
-      node ? readSharedWith(prisma, node).then((isShared) => isShared(template)) : template.onSharedStorage,
+      node
+        ? loadSharedStorageCheck(prisma, node).then((isShared) => isShared(template))
+        : template.onSharedStorage,
   }),
   linkedClones: t.exposeBoolean('linkedClones', {
     nullable: true,

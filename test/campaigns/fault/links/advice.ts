@@ -1,4 +1,4 @@
-import { readLeftVolumes } from '../../../../src/guests/index.ts';
+import { readLeftoverVolumes } from '../../../../src/guests/index.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
 import { cleanupCommandPattern, runCommand, type Administration } from '../support/administrator.ts';
@@ -17,7 +17,7 @@ export async function readAdvice({ prisma }: Store, { clusters }: SimulatorState
   const steps = await prisma.replicationStep.findMany({
     where: { phase: { in: ['DONE', 'FAILED', 'CANCELLED'] } },
   });
-  const left = await readLeftVolumes(
+  const left = await readLeftoverVolumes(
     prisma,
     clusters.map(({ id }) => id),
   );

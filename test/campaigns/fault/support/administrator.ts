@@ -1,4 +1,4 @@
-import { readLeftVolumes } from '../../../../src/guests/index.ts';
+import { readLeftoverVolumes } from '../../../../src/guests/index.ts';
 import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
@@ -22,7 +22,7 @@ export interface Administration extends ClusterAccess {
  */
 export async function followAdvice(administration: Administration): Promise<void> {
   const { store } = administration;
-  for (const { volume, node } of await readLeftVolumes(store.prisma, [administration.cluster]))
+  for (const { volume, node } of await readLeftoverVolumes(store.prisma, [administration.cluster]))
     await freeVolume(administration, volume, node);
   const steps = await store.prisma.replicationStep.findMany();
   for (const { kind, vmid, phase, errorMessage } of steps) {

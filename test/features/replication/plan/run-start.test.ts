@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
 import type { OutstandingWork } from '../../../../src/features/replication/plan/outstanding.ts';
 import {
-  countStart,
+  recordRunStart,
   decideRunStart,
   postponeWork,
   trackWork,
@@ -50,7 +50,7 @@ function listRuns(seconds: number, findWork: Timeline, overrides: Partial<StartC
     const { trigger, ready } = decideRunStart(tracked, { ...conditions, now });
     if (trigger === undefined) continue;
     runs.push(`${second} ${trigger}`);
-    tracked = postponeWork(countStart(tracked, ready, now), { ...conditions, now });
+    tracked = postponeWork(recordRunStart(tracked, ready, now), { ...conditions, now });
     conditions = { ...conditions, lastAutomaticAt: now, hasDelivery: false };
   }
   return runs;
