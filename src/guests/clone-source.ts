@@ -237,7 +237,7 @@ const clockToleranceMs = 60_000;
 
 /**
  * Returns whether another user has run a task that can change a copy since the copy was converted. On ZFS, nothing else
- * reveals an imported disk that has the name and size of the one that it replaced.
+ * reveals an imported disk that has the name and size of the one that it replaced (see `hasNewDisk`).
  *
  * @param copy.recordedAt - When the copy was first recorded, in epoch milliseconds. If `account` did not convert the
  *   copy, as with a legacy replica, the last conversion before that time is taken as the copy's conversion.
@@ -257,9 +257,10 @@ export function includesForeignChange(
   const since = Math.max(0, ...trusted.map(({ startTime }) => startTime));
   return tasks.some((task) => {
     if (isOwn(task) || readOnlyTaskTypes.has(task.type)) return false;
-    // Start times have whole seconds, so a task that helped to create the copy can have the same start time as the
-    // conversion. Such a task belongs to another user if `account` did not convert the copy, or if it is the tunnel
-    // that received a transfer. It counts as a change only if it started strictly later.
+    // Start times have whole seconds (`starttime` in `GET /nodes/{node}/tasks`), so a task that helped to create the
+    // copy can have the same start time as the conversion. Such a task belongs to another user if `account` did not
+    // convert the copy, or if it is the tunnel that received a transfer. It counts as a change only if it started
+    // strictly later.
     const mayHaveCreated = own.length === 0 || task.type.endsWith('tunnel');
     return mayHaveCreated ? task.startTime > since : task.startTime >= since;
   });

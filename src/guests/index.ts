@@ -175,7 +175,7 @@ export { describePoolShortage, findPoolShortage, listTargetStorages, PoolWatch }
 export { createUpdateStepHandler, type RemoteCopyAccess } from './update-step.ts';
 export {
   addLeftoverVolumes,
-  findLeftoverVolumes,
+  findUnattachedVolumes,
   findUnreferencedVolumes,
   findPartialVolumes,
   markProven,

@@ -126,7 +126,8 @@ export function hasFingerprint(
 
 /**
  * Returns whether the guest is the placeholder that Proxmox creates when a clone starts. Container
- * placeholders have no special description, so they are recognized by their lock and missing disks.
+ * placeholders have no special description (`clone_vm` in pve-container), so they are recognized by their lock and
+ * missing disks.
  */
 function isCloneStub({ stub, config, marker }: PresentGuest): boolean {
   const beingCloned = config.lock === 'clone' || config.lock === 'create' || config.lock === 'disk';
@@ -142,7 +143,7 @@ export function isComplete(copy: GuestConfig, source: GuestConfig): boolean {
   const own = copy.disks.filter((disk) => !originals.has(disk.volume));
   return source.disks.every((disk) => {
     const cloned = own.find(({ drive }) => drive === disk.drive);
-    // A cloud-init drive is created anew, so its size may differ.
+    // A cloud-init drive is recreated rather than copied (`clone_disk` in qemu-server), so its size may differ.
     if (disk.cloudinit) return cloned?.cloudinit === true;
     if (!isCopiedDisk(disk)) return true;
     return (
@@ -264,8 +265,8 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   const stub = inspection.address.kind === 'lxc' ? isCloneStub(inspection) : inspection.stub;
   const volumes = stub ? await findUnreferencedVolumes(context, step) : [];
   // Find the task that left the lock, in order to quote its error. For a placeholder, this is the clone task, which
-  // Proxmox lists under the source's VMID (`holders`). Otherwise, search all tasks of the guest's own VMID, because a
-  // resumed step may be in a later phase than the one that started the task.
+  // Proxmox lists under the source's VMID (`clone_vm` in qemu-server), so `holders` matches it. Otherwise, search all
+  // tasks of the guest's own VMID, because a resumed step may be in a later phase than the one that started the task.
   const { node, vmid } = inspection.address;
   const tasks = stub ? holders : { nodes: [...new Set([node, ...holders.nodes])], vmid };
   throw toStaleLockFailure({ ...inspection, stub }, volumes, await describeLastFailure(context, tasks));

@@ -159,7 +159,7 @@ export function failWithoutEffect(
   throw new StepFailure(isRetryableTask(result) ? 'retry' : otherwise, reason);
 }
 
-/** Says that a guest has survived its removal, and why, if the task reported an error. */
+/** Formats the message for a guest that still exists after its removal task. Includes the task's error, if any. */
 export function describeFailedRemoval(vmid: number, result: TaskResult | undefined): string {
   const reason = result && !isSuccess(result) ? ` ${describeTaskFailure(result).message}` : '';
   return `Guest ${vmid} still exists after an attempt to remove it.${reason}`;
@@ -194,7 +194,7 @@ export interface TaskSearch {
   node: string;
   /** The Proxmox task type, such as `qmclone`. */
   type: string;
-  /** The VMID in the task's UPID. Clone tasks carry the VMID of the source guest. */
+  /** The VMID in the task's UPID. Clone tasks carry the VMID of the source guest (`clone_vm` in qemu-server). */
   vmid: number;
   signal?: AbortSignal;
 }
@@ -307,7 +307,7 @@ export function cloneSourceNodes(step: StepRow): string[] {
 
 /**
  * Builds a filter that matches every task that clones the step's source. The filter cannot be narrower,
- * because the task list does not show a clone's target VMID.
+ * because the task list does not show a clone's target VMID (`GET /nodes/{node}/tasks`).
  */
 export function cloneTaskFilter(step: StepRow): TaskFilter {
   return { types: cloneTypes, nodes: cloneSourceNodes(step), vmid: cloneSourceVmid(step) };

@@ -1,7 +1,7 @@
 /**
  * Watches LVM-thin pools while a step writes to them. If such a pool runs full, the kernel queues writes for 60
- * seconds and then discards them, for every guest in the pool, and the Proxmox task still ends with `OK`. Other
- * storage types fail the task, so they are not watched.
+ * seconds and then discards them, for every guest in the pool, and the Proxmox task still ends with `OK` (observed on
+ * Proxmox VE 9.2). Other storage types fail the task, so they are not watched.
  */
 import { StepFailure, type StepContext, type StepRow } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
@@ -24,7 +24,10 @@ const noSpaceTimeoutMs = 60_000;
 const minPollIntervalMs = 2_000;
 /** The time needed to read a pool's usage once more and then stop the task. */
 const reactionMs = 15_000;
-/** The longest time that written data stays in the page cache, where the pool's usage does not show it. */
+/**
+ * The longest time that written data stays in the page cache, where the pool's usage does not show it. The usage
+ * rises in steps about 30 seconds apart (observed on Proxmox VE 9.2).
+ */
 const cacheMs = 35_000;
 /** The longest time between two polls of a task. */
 const pollMs = 5_000;
@@ -57,8 +60,8 @@ export interface SentSample {
  * reading. These are the bytes in the page cache, plus those written until the task stops.
  *
  * The estimate is based on the rate of about the last 35 seconds (`cacheMs`), not on the total that the log reports,
- * because that total includes zeros, which take no space. If the log shows no rate yet, the copy is assumed to write at
- * the highest rate allowed.
+ * because that total includes zeros, which take no space (observed on Proxmox VE 9.2). If the log shows no rate yet,
+ * the copy is assumed to write at the highest rate allowed.
  *
  * @param samples - Every poll of the task, oldest first.
  */
@@ -66,8 +69,9 @@ export function estimatePendingBytes(
   samples: readonly SentSample[],
   { bytes = Infinity, bandwidthLimit = Infinity }: Pick<DiskWrite, 'bytes' | 'bandwidthLimit'>,
 ): number {
-  // The log may be silent for 30 seconds, so the rate is measured only between samples in which `sent` changed. Of the
-  // initial samples with `sent` = 0, the last one is kept as the starting point.
+  // The log may be silent for 30 seconds (`storage_migrate` in pve-storage), so the rate is measured only between
+  // samples in which `sent` changed. Of the initial samples with `sent` = 0, the last one is kept as the starting
+  // point.
   const changes = samples.filter(({ sent }, index) => sent !== samples[index + (sent === 0 ? 1 : -1)]?.sent);
   const last = changes.at(-1);
   const first = changes.findLast(({ at }) => at <= (last?.at ?? 0) - cacheMs) ?? changes[0];

@@ -137,8 +137,8 @@ function computeUpdate(
 }
 
 /**
- * Applies the copy's existing MAC address to a network card setting. Proxmox generates addresses for new
- * devices.
+ * Applies the copy's existing MAC address to a network card setting. Proxmox generates addresses for new devices
+ * (`parse_net` in qemu-server).
  */
 function keepMacAddress(card: string, current = ''): string {
   const pattern = new RegExp(`=${macAddress.source}(?=,|$)`, 'i');

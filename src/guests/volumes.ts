@@ -38,9 +38,10 @@ export async function findUnreferencedVolumes(context: StepContext, step: StepRo
 
 /**
  * Returns whether a task provably created a volume: it is on the local storage of the node that the task wrote to, it
- * is not older than the task, and the task's log reports its creation. The log does not name the storage, so only the
- * creation time rules out an older volume with the same name on another storage. If the target node's clock is behind,
- * a volume of the task may look too old, and the result is false.
+ * is not older than the task, and the task's log reports its creation. The log line about the creation does not name
+ * the storage (see `test/data/recorded-storage.jsonl`), so only the creation time rules out an older volume with the
+ * same name on another storage. If the target node's clock is behind, a volume of the task may look too old, and the
+ * result is false.
  */
 export function wasCreatedBy(
   { node, volume, shared, ctime = 0 }: Pick<ListedVolume, 'node' | 'volume' | 'shared' | 'ctime'>,
@@ -124,7 +125,7 @@ export async function findConflictingVolumes(
  * Finds the volumes that deleting an incomplete guest would leave behind, because an interrupted clone has
  * not added them to its configuration. Searches only the storages that the configuration references.
  */
-export async function findLeftoverVolumes(
+export async function findUnattachedVolumes(
   { client, signal }: Pick<StepContext, 'client' | 'signal'>,
   { address: { node, vmid }, config: { disks } }: PresentGuest,
 ): Promise<LeftoverVolume[]> {
@@ -142,7 +143,8 @@ export async function findLeftoverVolumes(
 /**
  * Records the unused volumes with a step's VMID, and warns about them. The warning refers to `template-hub status`
  * instead of giving the command that deletes them. A step's message is kept unchanged, and a later guest with the same
- * VMID gets disks with the same names, so a command in an old message could delete that guest's disks.
+ * VMID gets disks with the same names (`get_next_vm_diskname` in pve-storage), so a command in an old message could
+ * delete that guest's disks.
  */
 export function addLeftoverVolumes<State extends { advice?: Advice; leftVolumes?: LeftoverVolume[] }>(
   state: State,

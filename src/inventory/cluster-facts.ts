@@ -235,7 +235,10 @@ export function isEnforced({ since }: ClonePrivilege, version: string | undefine
   return since === undefined || (version !== undefined && !isOlderVersion(version, since));
 }
 
-/** Lists the extra privileges for cloning a guest with mapped devices, a custom CPU or the host's CD drive. */
+/**
+ * Lists the extra privileges for cloning a guest with mapped devices, a custom CPU or the host's CD drive (`clone_vm`
+ * in qemu-server checks them).
+ */
 export function listClonePrivileges({ needs, disks }: GuestRequirements): ClonePrivilege[] {
   const devices = needs.devices.flatMap(({ key, mapping }) => {
     if (mapping === undefined) return [];
@@ -249,7 +252,8 @@ export function listClonePrivileges({ needs, disks }: GuestRequirements): CloneP
   );
   const model = /^custom-(.+)/.exec(needs.cpu?.type ?? '')?.[1];
   if (model === undefined) return [...devices, ...drives];
-  // The check arrived in qemu-server 9.1.15, so some installations of Proxmox VE 9.1 have it too.
+  // The check (`check_cpu_model_access`) arrived in qemu-server 9.1.15, so some installations of Proxmox VE 9.1 have
+  // it too.
   const cpu = { key: 'cpu', path: `/mapping/cpu/${model}`, privilege: requiredTo.useMappings, since: '9.2' };
   return [...devices, ...drives, { ...cpu, description: `the custom CPU model ${model}` }];
 }

@@ -135,7 +135,8 @@ function hasPlainDisk(
     (disk) =>
       isDataDisk(disk) &&
       !disk.base &&
-      // A container's directory volume cannot be converted.
+      // A container's directory volume keeps its `subvol-` name in a template, so it never looks like a base volume
+      // (`create_base` in pve-storage's `Plugin.pm`).
       !disk.volume?.endsWith('.subvol') &&
       observation?.storages.some(
         (storage) =>
@@ -224,8 +225,8 @@ export function describeExpectation(
 
 /**
  * Returns the expected state of a copy, taking the cloud-init password into account. Passwords cannot be compared,
- * because Proxmox masks them. If the copy was created before its source's password last changed (`changedAt`), a dummy
- * `cipassword` value is expected instead, so that the comparison reports a difference.
+ * because Proxmox masks them (`vm_config` in qemu-server). If the copy was created before its source's password last
+ * changed (`changedAt`), a dummy `cipassword` value is expected instead, so that the comparison reports a difference.
  */
 export function expectPassword({ settings, disks }: Expectation, changedAt: Date | null, copy?: DriftRow) {
   const copiedAt = copy?.copiedAt ?? copy?.createdAt;
@@ -278,7 +279,8 @@ const replacedDisk: Drift = {
 
 /**
  * Returns whether a copy's disk was replaced since the last scan. A move to another storage looks the same and
- * counts too. A migration to another node does not count, although it recreates and may rename the volumes.
+ * counts too. A migration to another node does not count, although it recreates and may rename the volumes
+ * (`sync_offline_local_volumes` in qemu-server).
  */
 function hasReplacedDisk(
   { generation, disks, diskCreatedAt = 0 }: TemplateDetails,

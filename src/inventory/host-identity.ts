@@ -113,7 +113,7 @@ export async function readReferenceHost(
  * Returns the identity to store after a host has reported its own (`reported`). If the reference host has left the
  * cluster, a host that still matches the identity becomes the new reference host.
  *
- * @param others - The answers of the entry's other hosts, if they were asked.
+ * @param others - The identities that the entry's other hosts report, if they were queried.
  */
 function applyReportedIdentity(
   stored: ReferenceHost,
@@ -157,13 +157,13 @@ async function recordReportedIdentity(
   return reference;
 }
 
-/** How long an identity is reused while its host keeps answering. */
+/** How long an identity is reused while its host stays reachable. */
 const maxAgeMs = 3_600_000;
 
 /**
- * Creates the guard for an entry's hosts. The first answer gives the entry its identity, which is stored and changes
- * only as `chooseIdentity` allows. A host that does not match it gets no request, and fails like an unreachable host,
- * with the `TransportError` `OTHER_CLUSTER`.
+ * Creates the guard for an entry's hosts. The first host that responds gives the entry its identity, which is stored
+ * and changes only as `chooseIdentity` allows. A host that does not match it gets no request, and fails like an
+ * unreachable host, with the `TransportError` `OTHER_CLUSTER`.
  */
 export function createHostGuard(
   entry: Entry,
@@ -273,7 +273,7 @@ async function identify(
   );
 }
 
-/** Keeps only the parts of a host's answers that identify its cluster. */
+/** Keeps only the parts of a host's responses that identify its cluster. */
 export function toHostIdentity(endpoint: string, authority?: string, status?: ClusterStatus): HostIdentity {
   return hostIdentitySchema.parse({ endpoint, authority, status });
 }

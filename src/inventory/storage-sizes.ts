@@ -26,7 +26,7 @@ interface SizeSubject {
   }[];
 }
 
-/** The storage types that report written data. LVM-thin reports 0 for a base volume. */
+/** The storage types that report written data. LVM-thin reports 0 for a base volume (observed on Proxmox VE 9.2). */
 const reportingTypes: ReadonlySet<string> = new Set(['dir', 'nfs', 'cifs', 'zfspool']);
 
 /** Sets `sparse` on all storages, and `written` for the templates in `vmids`. Omits what cannot be read. */

@@ -71,7 +71,8 @@ async function executeOnce(context: RunContext, run: RunRow, cancelled: AbortSig
 
 /**
  * Tries to stop the Proxmox tasks of a run whose cancellation has stalled. This includes the tasks that a cancellation
- * normally lets finish, such as a deletion. A hung task may hold the lock of its storage, which every other copy needs.
+ * normally lets finish, such as a deletion. A hung task may hold the lock of its storage, which every other copy
+ * needs (`cluster_lock_storage` in pve-storage).
  */
 async function stopTasks(context: RunContext, run: RunRow): Promise<void> {
   const { engine, cluster, lease, signal } = context;

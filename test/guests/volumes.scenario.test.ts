@@ -4,7 +4,7 @@ import { attachPartialVolumes } from '../../src/features/builds/handlers/guests.
 import type { BuildJob } from '../../src/features/builds/handlers/job.ts';
 import { listProblems } from '../../src/features/status/index.ts';
 import {
-  findLeftoverVolumes,
+  findUnattachedVolumes,
   findPartialVolumes,
   findUnreferencedVolumes,
   formatCloneState,
@@ -121,7 +121,7 @@ describe('a rollback', () => {
   test('does not take a backup for an unused disk', async () => {
     const lab = await openMigration();
     await lab.control(lab.addVolume({ ...backup, node: 'pve1' }));
-    expect(await lab.drive(findLeftoverVolumes(lab.job, await lab.inspect()))).toEqual([]);
+    expect(await lab.drive(findUnattachedVolumes(lab.job, await lab.inspect()))).toEqual([]);
     await lab.cancel();
     expect(await lab.reported()).toEqual([]);
   });

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
 
 export interface AbandonedBuild extends Pick<ImageBuild, 'family' | 'version'> {
-  /** Whether the build's templates are to be deleted. */
+  /** Whether the build's templates must be deleted. */
   readonly isDiscarded: boolean;
 }
 

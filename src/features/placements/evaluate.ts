@@ -65,7 +65,7 @@ export interface ClusterEvaluation extends Pick<
   ClusterSnapshot,
   'id' | 'policy' | 'isAvailable' | 'nodes' | 'isReplicating' | 'dueWork' | 'namesakes'
 > {
-  /** The IDs of the outdated replicas and link copies whose update or replacement is on its way. */
+  /** The IDs of the outdated replicas and link copies whose update or replacement is running or about to start. */
   readonly updating: ReadonlySet<number>;
   /** The names of the storages on any node, sorted. */
   readonly storageNames: readonly string[];

@@ -43,8 +43,9 @@ const basisSchema = z.object({
    */
   forced: z.int().optional(),
   /**
-   * The time of the step's failure in epoch milliseconds, once a run has found that its copy is not needed. A step that
-   * is retried and fails again has another time, so that failure counts.
+   * The time of the step's failure in epoch milliseconds, stored once a run has found that the copy is no longer
+   * needed. The failure with this time is ignored. If the step is retried and fails again, the new failure has a
+   * different time and is reported.
    */
   forgottenFailureAt: z.number().optional(),
 });
@@ -213,8 +214,9 @@ export function listFreeSpace(clusterId: string, storages: readonly ObservedStor
 }
 
 /**
- * How long after a change the free space that Proxmox reports can be trusted. A thin pool's usage is shown up to 30
- * s late. The cluster-wide list lags by another 10 s, which is how often pvestatd broadcasts its statistics.
+ * How long after a change the free space that Proxmox reports can be trusted. A thin pool's usage is shown up to 30 s
+ * late, because writes stay in the page cache (observed on Proxmox VE 9.2). The cluster-wide list lags by another ten
+ * seconds, which is how often pvestatd broadcasts its statistics.
  *
  * @see `$updatetime` in pve-manager, `PVE/Service/pvestatd.pm`, for the 10 s
  */

@@ -68,8 +68,9 @@ export interface SnapshotLink
     Pick<ReplicationPolicy, 'paused' | 'templates'>,
     Partial<Pick<ReplicationPolicy, 'schedule' | 'quietHours' | 'timezone'>> {
   /**
-   * Whether it is enough, and safe, to resume the link. False if the clusters file pauses the link, or if the link
-   * still has rules that were set through the API of release 0.3.0, which resuming would discard.
+   * Whether a request to resume the link would take effect without losing any settings. False if the clusters file
+   * pauses the link, or if the link still has rules that were set through the API of release 0.3.0, which resuming
+   * would discard.
    */
   readonly canResume?: boolean;
   readonly fromId: string;

@@ -126,9 +126,9 @@ function isForgotten(step: ReplicationStep): boolean {
 }
 
 /**
- * Ends the warning and the wait of the failed copies that are no longer needed, such as those of a retired version.
- * Nothing retries such a copy, so its error would otherwise come back when the copy is needed again, long after its
- * cause was fixed. A step that has left a guest stays failed until that guest is removed.
+ * Clears the warning and the retry backoff of the failed copies that are no longer needed, such as those of a retired
+ * version. Nothing retries such a copy, so its error would otherwise come back when the copy is needed again, long
+ * after its cause was fixed. A step that has left a guest stays failed until that guest is removed.
  */
 export async function forgetUnneededFailures(
   database: Database,

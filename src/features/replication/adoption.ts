@@ -169,8 +169,8 @@ async function updateGuest(
     await updateGuestConfig(cluster.client, template, { set, digest: details?.digest });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    // The role that the documentation recommends for the Proxmox account can neither rename a container nor set a
-    // tag that the datacenter restricts, so the error asks the user to make these changes.
+    // The Proxmox account may lack the privilege to rename a container, or to set a tag that the datacenter restricts
+    // (`assert_tag_permissions` in pve-guest-common), so the error asks the user to make these changes.
     const changes = [...(name ? [`the name ${name}`] : []), ...added.map((tag) => `the tag ${tag}`)].join(
       ', ',
     );

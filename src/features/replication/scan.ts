@@ -1,4 +1,7 @@
-/** The parts of a scan: it **observes** Proxmox, **proves** which templates are copies, and **records** the result. */
+/**
+ * The parts of a scan: reading the state from Proxmox, verifying which templates are copies, and recording the
+ * result.
+ */
 import type { ProvenScan } from '../../inventory/early-stop.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProofContext } from '../../inventory/proof/first-use.ts';

@@ -99,9 +99,9 @@ const copyLocks: ReadonlySet<string | undefined> = new Set(['clone', 'create', '
 export const tunnelTaskTypes = ['qmtunnel', 'vzmtunnel', 'vztunnel'];
 
 /**
- * Diagnoses a guest with a `create` lock. A guest arriving from another cluster has no name, description or
- * marker yet, so it looks like any guest that is being created or restored. The only difference is that its
- * latest task, ignoring failed removals, is a migration tunnel.
+ * Diagnoses a guest with a `create` lock. A guest arriving from another cluster has no name, description or marker
+ * yet (`mtunnel` in qemu-server), so it looks like any guest that is being created or restored. The only difference
+ * is that its latest task, ignoring failed removals, is a migration tunnel.
  */
 async function diagnoseStub(scan: LeftoverScan, guest: ObservedGuest): Promise<LockDiagnosis> {
   const { client, signal } = scan;
@@ -114,7 +114,7 @@ async function diagnoseStub(scan: LeftoverScan, guest: ObservedGuest): Promise<L
   // the lock is unknown.
   if (last === undefined) return kind === 'lxc' ? diagnoseClone(scan, guest) : 'UNKNOWN';
   if (!tunnelTaskTypes.includes(last.type) || guestTasks.some(({ running }) => running)) return 'NONE';
-  // The guest list lags, so the transfer may have completed since the scan.
+  // The transfer may have completed since the scan read the guest list.
   const inspection = await inspectVmid(client, vmid, signal);
   const isStub =
     inspection.state === 'present' && inspection.config.lock === 'create' && inspection.marker === undefined;
@@ -157,8 +157,8 @@ function isUnmarkedClone({ marker, config, stub }: PresentGuest): boolean {
 }
 
 /**
- * Returns whether any clone task is running. A new clone does not reveal its source, so any running clone
- * task could be the one that is creating it.
+ * Returns whether any clone task is running. A new clone does not reveal its source (`clone_vm` in qemu-server), so
+ * any running clone task could be the one that is creating it.
  */
 async function isCloning({ client, signal, observation }: LeftoverScan): Promise<boolean> {
   const online = listOnlineNodes(observation);

@@ -88,14 +88,18 @@ async function recordUnmarkedClone(
 
 function withFingerprint(step: StepRow, guest: PresentGuest): string {
   const state = readCloneState(step);
-  // `fingerprintIdentity` includes the vmgenid, which changes whenever a class VM is rolled back to a snapshot. A guest
-  // that does not become a template therefore gets `fingerprintMachine`, which omits the vmgenid.
+  // `fingerprintIdentity` includes the vmgenid, which changes whenever a class VM is rolled back to a snapshot
+  // (`__snapshot_rollback_hook` in qemu-server). A guest that does not become a template therefore gets
+  // `fingerprintMachine`, which omits the vmgenid.
   const identity = state.recipe.convert ? fingerprintIdentity(guest.config.options) : undefined;
   const machine = state.recipe.convert ? undefined : fingerprintMachine(guest.config.options);
   return formatCloneState({ ...state, made: fingerprintGuest(guest), identity, machine });
 }
 
-/** Sends the clone request. Repeating it is safe, because only one clone to a given VMID can succeed. */
+/**
+ * Sends the clone request. Repeating it is safe, because only one clone to a given VMID can succeed (`clone_vm` in
+ * qemu-server).
+ */
 async function startClone(
   context: StepContext,
   step: StepRow,

@@ -97,7 +97,7 @@ export function computeChange(
     desired.filter(([key, value]) => value !== '' && !isSet(config, key, value)),
   );
   const cleared = desired.filter(([, value]) => value === '').map(([key]) => key);
-  // A protection flag inherited from the source would block a rollback.
+  // A protection flag inherited from the source would block a rollback (`destroy_vm` in qemu-server).
   const unprotect = config.protection ? ['protection'] : [];
   const remove = [...options.remove, ...cleared, ...unprotect].filter(
     (key) => key in config.options && !(key in set),
@@ -108,7 +108,7 @@ export function computeChange(
 
 /**
  * Returns whether an option already has `value`. Ignores the order and case of tags, because Proxmox by default sorts
- * them and converts them to lowercase.
+ * them and converts them to lowercase (`get_unique_tags` in pve-guest-common).
  */
 function isSet(
   { options, tags }: Pick<GuestConfig, 'options' | 'tags'>,

@@ -78,8 +78,8 @@ async function endTask(context: StepContext, step: StepRow, upid: string): Promi
 }
 
 /**
- * Returns whether the guest has reached its target node. Stopping the migration at that point would leave a
- * lock that only root can clear.
+ * Returns whether the guest has reached its target node. Stopping the migration at that point would leave a lock that
+ * only root can clear, because the migration unlocks the guest last (`phase3_cleanup` in qemu-server).
  */
 async function hasArrived({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
   const { guestKind, vmid, targetNode: node } = step;
@@ -101,8 +101,9 @@ async function removeOwnGuest(
       message: describeFailedRemoval(guest.address.vmid, result),
     });
   }
-  // A clone inherits its source's protection flag, and PREPARING clears it. Until then, the deletion may clear the flag
-  // too (`halfMade`). After PREPARING, only a user can have set the flag, so it blocks the deletion.
+  // A clone inherits its source's protection flag (`clone_vm` in qemu-server), and PREPARING clears it. Until then,
+  // the deletion may clear the flag too (`halfMade`). After PREPARING, only a user can have set the flag, so it
+  // blocks the deletion.
   const halfMade = !readCloneState(step).prepared;
   const recorded = await reportContainerVolumes(context, await recordPartialVolumes(context, step));
   return beginDeletion(context, recorded, { guest, stop: true, halfMade });

@@ -132,7 +132,8 @@ export const findIsoOnMissingStorage: Rule = ({ guest, source, facts }) => {
 
 /**
  * Returns a blocker if the account is not allowed to create guests. Creating a guest requires VM.Allocate on
- * `/vms` or on the policy's pool. Returns undefined if the privileges could not be read.
+ * `/vms` or on the policy's pool (`POST /nodes/{node}/qemu/{vmid}/clone`). Returns undefined if the privileges could
+ * not be read.
  */
 export function findPrivilegeBlocker(
   facts: Pick<ClusterFacts, 'permissions' | 'isRoot'>,
@@ -172,8 +173,9 @@ export function lacksGuestPrivilege(
 
 export const findMissingBridges: Rule = ({ guest, node, purpose, facts }) => {
   const bridges = facts.bridges.get(node);
-  // Proxmox lists only the bridges that the account may use, so an empty list does not prove that a bridge is missing.
-  // A build is still blocked, because it would fail whether the bridge is missing or may not be used.
+  // Proxmox lists only the bridges that the account may use (`index` in pve-manager's `API2/Network.pm`), so an empty
+  // list does not prove that a bridge is missing. A build is still blocked, because it would fail whether the bridge
+  // is missing or may not be used.
   if (!guest || !bridges || (bridges.size === 0 && purpose !== 'build')) return [];
   return guest.needs.networkDevices
     .filter(({ bridge }) => !bridges.has(bridge))

@@ -24,8 +24,8 @@ interface OriginalSource extends Omit<Original, 'pool'> {
  * Returns the VMID and pool whose permissions define who is meant to use an original.
  *
  * A link copy acts as an original in its cluster, and belongs in the policy's pool. It may still be in no pool, because
- * adding it to one needs a further privilege. Nobody has then chosen to hide it from the pool's users, so it is treated
- * as a member of the policy's pool.
+ * adding it to one needs a further privilege (`PUT /pools`). Nobody has then chosen to hide it from the pool's users,
+ * so it is treated as a member of the policy's pool.
  */
 export function locateOriginal(
   { vmid, name, observed, row }: OriginalSource,

@@ -67,7 +67,10 @@ export function planPreparation(input: PreparationInput): {
   };
 }
 
-/** Returns a warning if the hook script is removed from the copy, which only root@pam may do. */
+/**
+ * Returns a warning if the hook script is removed from the copy, which only root@pam may do
+ * (`check_vm_modify_config_perm` in qemu-server).
+ */
 function listScriptWarnings(input: PreparationInput): Reason<WarningCode>[] {
   const { guest, node, migration, facts } = input;
   const script = guest.needs.files.find(({ key }) => key === 'hookscript');

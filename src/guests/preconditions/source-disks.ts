@@ -83,8 +83,9 @@ export function listSpaceUses(
   return disks.map(({ storage: from, size, written }) => {
     const to = storage ?? from;
     // The copy is known to take only the source's written bytes if both storages are thin. ZFS adds two limits: its
-    // written bytes are compressed, so the data grows on another storage type, and the copy of a thick ZFS volume keeps
-    // the reservation of the full size.
+    // written bytes are compressed (observed on Proxmox VE 9.2), so the data grows on another storage type, and the
+    // copy of a thick ZFS volume keeps the reservation of the full size (`volume_export` in pve-storage's
+    // `ZFSPoolPlugin.pm` sends the volume with its properties).
     const keepsSize =
       isThinStorage(from) && isThinStorage(to) && (from.type !== 'zfspool' || to.type === 'zfspool');
     const data = keepsSize && written !== undefined ? Math.min(written, size || written) : undefined;
@@ -93,8 +94,9 @@ export function listSpaceUses(
 }
 
 /**
- * Returns whether a clone can omit the `storage` parameter. Proxmox allows this only if the source storages
- * accept guest disks.
+ * Returns whether a clone can omit the `storage` parameter, which requires that the source storages accept guest
+ * disks. Otherwise Proxmox refuses to allocate a container's volume (`alloc_disk` in pve-container). It does clone a
+ * VM, but refuses to start the clone there (`check_volume_storage_type` in qemu-server).
  */
 export function canCloneInPlace({ disks, kind }: CopySource): boolean {
   return disks.every(({ storage }) => acceptsDisks(storage, kind));
@@ -102,8 +104,8 @@ export function canCloneInPlace({ disks, kind }: CopySource): boolean {
 
 /**
  * Returns whether a linked clone of a template can replace a full clone that has no `storage` or `format`. On
- * LVM-thin, such a clone is a snapshot that can be migrated, can become a template and outlives its base. This
- * was verified only for VMs on Proxmox VE 9, so a node of unknown version does not qualify.
+ * LVM-thin, such a clone is a snapshot that can be migrated, can become a template and outlives its base. This was
+ * observed on Proxmox VE 9.2, and only for VMs, so a node of unknown version does not qualify.
  */
 export function isLinkedCloneIndependent(
   source: CopySource,
@@ -128,8 +130,9 @@ export interface DiskConversion {
 }
 
 /**
- * Chooses an intermediate storage on the source node, because a full clone can convert disk formats but a
- * migration cannot. Prefers the candidate with the destination's name, then the one with the most free space.
+ * Chooses an intermediate storage on the source node, because a full clone can convert disk formats but a migration
+ * cannot (`clone_disk` in qemu-server, and `volume_transfer_formats` in pve-storage). Prefers the candidate with the
+ * destination's name, then the one with the most free space.
  */
 export function findConversion(
   source: CopySource,
@@ -147,7 +150,8 @@ export function findConversion(
     const message = `Disks cannot be migrated from any storage on node ${source.node} to storage ${name} (${type}) on node ${node}. Allow disk images on a directory storage of node ${source.node}, so that they can be converted`;
     return blockedBy('FORMAT_NOT_CONVERTIBLE', message);
   }
-  // Block storage accepts only raw images, and a clone to file storage keeps the source format by default.
+  // Block storage accepts only raw images, and a clone to file storage keeps the source format by default
+  // (`resolve_dst_disk_format` in qemu-server).
   const needsRaw = source.kind === 'qemu' && isFileStorage(via.type) && !isFileStorage(type);
   return { via, format: needsRaw && source.disks.some(({ format }) => format !== 'raw') ? 'raw' : undefined };
 }

@@ -203,7 +203,10 @@ function findPrivilegeBlocker({
   return { code: 'FORBIDDEN', message };
 }
 
-/** Reports a lock that prevents the guest's removal. Only root can clear a stale lock. */
+/**
+ * Reports a lock that prevents the guest's removal. Only root can clear a stale lock (`update_vm_api` in
+ * qemu-server).
+ */
 function findLock({ address, lock }: RemovalFacts): Reason<DeletionBlockerCode> | undefined {
   if (lock === undefined) return undefined;
   const { vmid, node, kind } = address;

@@ -85,7 +85,8 @@ async function assertNotReplaced(
 
 /**
  * Checks that the cluster has quorum and that the guest's node is an online member. A node that has lost contact with
- * the others still responds, but from an outdated copy of the configuration.
+ * the others still responds, but from its own copy of the configuration, which may be outdated (pmxcfs in pve-cluster
+ * stays readable without quorum).
  */
 async function checkQuorum({ client, signal }: StepContext, { node }: GuestAddress): Promise<void> {
   const { quorate, members } = await getClusterStatus(client, { signal });

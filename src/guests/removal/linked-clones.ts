@@ -32,7 +32,7 @@ const transparentStorageTypes: ReadonlySet<string | undefined> = new Set([
 /**
  * Returns whether a volume's storage is "opaque": a linked clone could depend on the volume without naming it in its
  * own volume ID. Raw volumes on btrfs are not opaque, because their clones are snapshots that survive the deletion of
- * the base, as on LVM-thin.
+ * the base, as on LVM-thin (observed on Proxmox VE 9.2).
  */
 function isOpaque(storageType: string | undefined, volume = ''): boolean {
   return storageType === 'btrfs' ? !volume.endsWith('.raw') : !transparentStorageTypes.has(storageType);
@@ -111,7 +111,10 @@ export function dependsOnTemplate(
   return isCloneOf(config, { vmid, createdAt });
 }
 
-/** Returns whether a guest inherited the template's marker or creation time, as both kinds of clone do. */
+/**
+ * Returns whether a guest inherited the template's marker or creation time, as both full and linked clones do
+ * (`clone_vm` in qemu-server).
+ */
 export function isCloneOf(
   config: Pick<GuestConfig, 'description' | 'createdAt'>,
   { vmid, createdAt }: Pick<BaseTemplate, 'vmid' | 'createdAt'>,
@@ -126,7 +129,10 @@ export function referencesBase({ disks }: Pick<GuestConfig, 'disks'>, vmid: numb
   return disks.some(({ volume }) => volume !== undefined && parent.test(volume));
 }
 
-/** Lists the storages of a guest's disks. CD and cloud-init drives never serve as base volumes. */
+/**
+ * Lists the storages of a guest's disks. CD and cloud-init drives never serve as base volumes (`template_create` in
+ * qemu-server).
+ */
 function listStorages({ disks }: Pick<GuestConfig, 'disks'>): string[] {
   return disks.flatMap(({ storage, cdrom, cloudinit }) => (cdrom || cloudinit ? [] : (storage ?? [])));
 }

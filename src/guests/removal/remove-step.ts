@@ -20,7 +20,7 @@ import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep, recordDeletedTemplate } from '../phases/register.ts';
 import { requireVmid } from '../step-state.ts';
 import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
-import { findLeftoverVolumes, addLeftoverVolumes } from '../volumes.ts';
+import { findUnattachedVolumes, addLeftoverVolumes } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
 import { readRemoveOptions, readRemoveState, type RetiredOriginal } from './remove-state.ts';
 
@@ -144,7 +144,7 @@ async function recordLeftoverVolumes(
   step: StepRow,
   guest: PresentGuest,
 ): Promise<StepRow> {
-  const leftovers = await findLeftoverVolumes(context, guest);
+  const leftovers = await findUnattachedVolumes(context, guest);
   if (leftovers.length === 0) return step;
   const parameters = JSON.stringify(addLeftoverVolumes(readRemoveState(step), leftovers));
   return context.journal.writeStep(step, { parameters });

@@ -12,7 +12,10 @@ type HashedConfig = Pick<GuestConfig, 'options' | 'disks'>;
  */
 const firmwareSizes = { efidisk0: 528 * 1024, tpmstate0: 4 * 2 ** 20 };
 
-/** The other sizes of an EFI disk: with `efitype=2m`, on ZFS, on LVM, and in a configuration without a size. */
+/**
+ * The other sizes of an EFI disk: with `efitype=2m`, on ZFS, on LVM, and in a configuration without a size. The sizes
+ * on ZFS and LVM-thin were observed on Proxmox VE 9.2.
+ */
 const otherEfiSizes = [128 * 1024, 2 ** 20, 4 * 2 ** 20, undefined];
 
 /**
@@ -59,9 +62,10 @@ function hashContent(
 }
 
 /**
- * Hashes the identifiers that survive a restore from backup or a disk change, but not cloning: a VM's UUID and
- * creation time, or a container's MAC addresses. Returns undefined if the guest has neither. A guest's owner can
- * copy these values, so a match is a reason to distrust a guest but never to trust it.
+ * Hashes the identifiers that survive a restore from backup or a disk change, but not cloning
+ * (`restore_update_config_line` and `clone_vm` in qemu-server): a VM's UUID and creation time, or a container's MAC
+ * addresses. Returns undefined if the guest has neither. A guest's owner can copy these values, so a match is a
+ * reason to distrust a guest but never to trust it.
  */
 export function fingerprintMachine(options: Readonly<Record<string, string>>): string | undefined {
   const [uuid, _vmgenid, ctime, ...addresses] = listIdentityParts(options);
@@ -78,7 +82,10 @@ export function fingerprintIdentity(options: Readonly<Record<string, string>>): 
   return digest([uuid, vmgenid, ctime, address]);
 }
 
-/** Checks whether a full clone copies this drive. CD, cloud-init and unused drives are not copied. */
+/**
+ * Checks whether a full clone copies this drive. CD, cloud-init and unused drives are not copied (`clone_vm` and
+ * `clone_disk` in qemu-server).
+ */
 export function isCopiedDisk(disk: Disk): boolean {
   return disk.volume !== undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;
 }
@@ -105,8 +112,9 @@ export function readBuildTime(options: Readonly<Record<string, string>>): number
 }
 
 /**
- * Lists a container's MAC addresses. Containers have no UUID or creation time, so they are identified by
- * their MAC addresses, which do not change during migration.
+ * Lists a container's MAC addresses. Containers have no UUID or creation time
+ * (`GET /nodes/{node}/lxc/{vmid}/config`), so they are identified by their MAC addresses, which do not change during
+ * migration.
  */
 function listMacAddresses(options: Readonly<Record<string, string>>): string[] {
   return Object.keys(options)

@@ -34,7 +34,8 @@ export interface RemoteOrigin {
 export interface Marker {
   kind: MarkerKind;
   /**
-   * The marked guest's VMID. Clones inherit descriptions, so a marker with a different VMID does not apply.
+   * The marked guest's VMID. Clones inherit descriptions (`clone_vm` in qemu-server), so a marker with a different
+   * VMID does not apply.
    */
   vmid: number;
   /** VMID of the source, which is an original or a class base, never a replica. */

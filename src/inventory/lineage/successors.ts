@@ -56,7 +56,10 @@ export function isSuccessor(
 export interface Age {
   /** When a scan first found the template. Infinity if no scan has recorded it yet. */
   readonly discoveredAt: number;
-  /** The `ctime` in its configuration. A clone inherits it from its source, and containers have none. */
+  /**
+   * The `ctime` in its configuration. A clone inherits it from its source (`clone_vm` in qemu-server), and containers
+   * have none.
+   */
   readonly builtAt?: number | undefined;
 }
 

@@ -141,7 +141,10 @@ async function pinGuests(
   );
 }
 
-/** The locks under which Proxmox has not yet written a new guest's final configuration. */
+/**
+ * The locks under which Proxmox has not yet written a new guest's final configuration (`clone_vm` in qemu-server and
+ * pve-container).
+ */
 const creationLocks: readonly unknown[] = ['clone', 'create', 'disk'];
 
 /** Reads a stopped guest, which may be a copy that was in progress when the database was lost. */

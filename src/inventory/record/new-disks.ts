@@ -8,7 +8,7 @@ type DiskColumns = Pick<
 
 /**
  * Returns whether a disk of an original was recreated since its row was written. Proxmox reuses the name of a deleted
- * volume, so the generation hash does not show a new disk of the same size.
+ * volume (`get_next_vm_diskname` in pve-storage), so the generation hash does not show a new disk of the same size.
  *
  * The original keeps its build ID, and with it its version and channels. Only its copies are made again, so a false
  * positive is cheap. Known false positives are moving the disk to another storage, attaching the same disk again, and a

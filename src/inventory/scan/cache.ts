@@ -15,7 +15,10 @@ export interface ScanSummary {
   readonly rows: number;
   /** See `fingerprintResources`. */
   resources: string;
-  /** The VMIDs of all templates. The list shows a deletion at once, but a new template only after some seconds. */
+  /**
+   * The VMIDs of all templates. The list shows a deletion at once, but a new template only with the next statistics
+   * update (`pvestatd` in pve-manager).
+   */
   vmids: number[];
   /** See `ClusterObservation.gone`. */
   gone: number[];

@@ -93,8 +93,8 @@ export interface Visibility {
 }
 
 /**
- * Checks the account's permissions if the guest or storage list is empty. Proxmox filters lists silently, so
- * an empty list does not prove that the cluster is empty.
+ * Checks the account's permissions if the guest or storage list is empty. Proxmox silently omits what the account may
+ * not see (`GET /cluster/resources`), so an empty list does not prove that the cluster is empty.
  */
 async function readVisibility(
   client: ProxmoxClient,

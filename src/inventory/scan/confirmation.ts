@@ -25,9 +25,9 @@ export interface ConfirmOptions {
 }
 
 /**
- * Refreshes an observation from the nodes themselves before a plan is executed. `/cluster/resources` lags by
- * several seconds, so after a database loss a new replica could otherwise go unnoticed. The caller should
- * plan again with the result.
+ * Refreshes an observation from the nodes themselves before a plan is executed. `/cluster/resources` lags by about 10
+ * s (`pvestatd` in pve-manager), so after a database loss a new replica could otherwise go unnoticed. The caller
+ * should plan again with the result.
  */
 export async function confirmObservation(options: ConfirmOptions): Promise<ClusterObservation> {
   const { observation, nodes } = options;
@@ -54,7 +54,7 @@ async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveN
       (await listGuests(client, { kind, node }, { signal })).map((row) => ({ ...row, kind, node }));
     const lists = await Promise.all([list('qemu'), list('lxc')]);
     const rows = lists.flat();
-    // Per-node lists omit the pool and creation time.
+    // Per-node lists omit the pool and creation time (`GET /nodes/{node}/qemu`).
     const previous = new Map(observation.guests.map(({ vmid, pool, builtAt }) => [vmid, { pool, builtAt }]));
     const read = await Promise.all(
       rows.filter(({ template }) => template).map((row) => readTemplate(row, options)),

@@ -94,8 +94,8 @@ export async function readGuest(
   const readAt = client.clock.now();
   const read = {
     fingerprint,
-    // Strip the `incomplete-` prefix. A copy is renamed just after its conversion, but the resource list shows that
-    // late, so a temporary name that was read in between would stay in the cache.
+    // Strip the `incomplete-` prefix. A copy is renamed just after its conversion, but the resource list shows the
+    // new name late (see `matchesRow`), so a temporary name that was read in between would stay in the cache.
     name: toRegularName(readRegularName(row.vmid, config) ?? `VM ${row.vmid}`, row.vmid),
     tags: config.tags,
     builtAt: readBuildTime(config.options),
@@ -155,9 +155,9 @@ interface VmidProbeOptions {
 }
 
 /**
- * Returns the unlisted VMIDs that are confirmed free. Lists are filtered by permission, but any account can
- * check whether a VMID is free, so only that check proves a guest is gone. VMIDs previously found in use are
- * probed last.
+ * Returns the unlisted VMIDs that are confirmed free. Lists are filtered by permission, but any account can check
+ * whether a VMID is free (`GET /cluster/nextid`), so only that check proves a guest is gone. VMIDs previously found
+ * in use are probed last.
  */
 export async function findFreeVmids(
   client: ProxmoxClient,

@@ -27,8 +27,8 @@ export function observeNodes(resources: ClusterResources, status: ClusterStatus 
 }
 
 /**
- * Determines a node's state from the live cluster membership and from statistics that are up to 10 s old. The
- * node is offline if either source says so.
+ * Determines a node's state from the live cluster membership and from statistics that are up to 10 s old (`pvestatd`
+ * in pve-manager). The node is offline if either source says so.
  */
 function decideState(row: NodeResource | undefined, member: ClusterMember | undefined): ObservedNodeState {
   if (member?.online === false || row?.status === 'offline') return 'OFFLINE';

@@ -1,6 +1,7 @@
 /**
  * Decides when a scan reads a configuration or lists a storage again, although the resource list shows no change. This
- * is needed because the list does not reveal most edits or a deleted volume. All times are in epoch milliseconds.
+ * is needed because the list (`GET /cluster/resources`) does not reveal most edits or a deleted volume. All times are
+ * in epoch milliseconds.
  */
 import type { StorageVolume } from '../../proxmox/endpoints/storages.ts';
 

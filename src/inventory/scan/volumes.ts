@@ -122,7 +122,8 @@ async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Pr
 }
 
 /**
- * Returns when the newest disk of a template was created, in epoch milliseconds. ZFS does not report this time.
+ * Returns when the newest disk of a template was created, in epoch milliseconds. ZFS does not report this time
+ * (`list_images` in pve-storage's `ZFSPoolPlugin.pm`).
  */
 async function readDiskCreationTime(
   template: ObservedTemplate,
@@ -213,7 +214,7 @@ export async function hasLostDisk(
 
 /**
  * Confirms that an unlisted volume does not exist. A listing also omits volumes that are classified as another
- * content type and volumes that the account may not see.
+ * content type and volumes that the account may not see (`list_volumes` and `check_volume_access` in pve-storage).
  */
 async function isConfirmedAbsent(
   { node }: { node: string },
@@ -228,7 +229,10 @@ async function isConfirmedAbsent(
   return canListVolumes({ client, signal }, { storage, vmid: Number(owner) });
 }
 
-/** Returns whether a storage's listing shows the account every volume of a VMID. */
+/**
+ * Returns whether a storage's listing shows the account every volume of a VMID (`check_volume_access` in
+ * pve-storage).
+ */
 export async function canListVolumes(
   { client, signal }: Pick<VolumeOptions, 'client' | 'signal'>,
   { storage, vmid }: { storage: string; vmid: number },

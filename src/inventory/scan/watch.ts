@@ -51,7 +51,8 @@ export function summarizeScan(
 
 /**
  * Returns whether a cluster differs from its last scan, or has had no successful scan. Fetches the resource list. Most
- * edits do not show in that list, so each call also fetches the configuration of one original.
+ * edits do not show in that list (`GET /cluster/resources`), so each call also fetches the configuration of one
+ * original.
  *
  * @param options.pollIndex - Selects the original. Consecutive numbers select each in turn.
  * @throws {ProxmoxError} If the list cannot be fetched.

@@ -10,7 +10,7 @@ import {
   describeTaskFailure,
   getOwnGuestLookup,
   failWithoutEffect,
-  findLeftoverVolumes,
+  findUnattachedVolumes,
   findOwnGuest,
   findRunningTasks,
   formatCloneState,
@@ -219,7 +219,7 @@ export async function recordStaleVolumes(
   step: StepRow,
   { target, inspection }: { target: TransferTarget; inspection: PresentGuest },
 ): Promise<StepRow> {
-  const stale = await findLeftoverVolumes(target.context, inspection);
+  const stale = await findUnattachedVolumes(target.context, inspection);
   if (stale.length === 0) return step;
   return journal.writeStep(step, {
     parameters: formatCloneState(addLeftoverVolumes(readCloneState(step), stale)),

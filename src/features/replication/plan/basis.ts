@@ -46,8 +46,9 @@ export function computeBasis({
 }
 
 /**
- * Hashes what a copy of a template depends on. Its name, notes and tags are left out, because Template Hub changes them
- * itself when a channel moves. That must not end the wait after a failure, nor the warning about it.
+ * Hashes a template's generation, settings and drives. Its name, notes and tags are left out, because Template Hub
+ * changes them itself when a channel moves. Such a change must neither end the retry backoff of a failed copy nor
+ * clear its warning.
  */
 export function digestTemplate({ generation, settings, disks }: TemplateDetails): string {
   const drives = disks.map(({ drive, volume, hostDrive }) => `${drive} ${volume} ${hostDrive}`).toSorted();

@@ -106,7 +106,7 @@ export interface UpdateDraft extends Omit<RetryDecision, 'basis'> {
  * After this many consecutive failures of an update, the copy is replaced instead. Proxmox permanently refuses to
  * set some options for any account but root@pam, whereas a new clone inherits them from its source.
  *
- * @see The error "only root can set '<option>' config" in qemu-server, `src/PVE/API2/Qemu.pm`
+ * @see `check_vm_modify_config_perm` in qemu-server, `src/PVE/API2/Qemu.pm`
  */
 const failuresBeforeReplacement = 2;
 

@@ -33,7 +33,10 @@ export interface RouteRequest {
   /** The storage that the policy specifies for the target node. */
   policyStorage?: string;
   storages: StorageMap;
-  /** The nodes' Proxmox versions, which decide whether a linked clone can be migrated. */
+  /**
+   * The nodes' Proxmox versions, which decide whether a linked clone can be migrated (see
+   * `isLinkedCloneIndependent`).
+   */
   nodes?: readonly Pick<ObservedNode, 'name' | 'version'>[];
   /** Whether to allow storages that do not support linked clones. */
   fullCloneOnly: boolean;

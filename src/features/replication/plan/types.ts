@@ -223,7 +223,10 @@ export interface PlanRow
   storageNames?: string | null;
   /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
-  /** The guest's creation time, from `ctime` in a VM's `meta` option. Proxmox does not record it for containers. */
+  /**
+   * The guest's creation time, from `ctime` in a VM's `meta` option (`new_meta_info_string` in qemu-server). Proxmox
+   * does not record it for containers.
+   */
   builtAt: Date | null;
   kind?: Template['kind'];
   versionId?: number | null;
