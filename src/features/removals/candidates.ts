@@ -196,11 +196,16 @@ function describeVersion(version: Version, node: string, facts: Facts): Candidat
     wasKeptByRules: isUnpinned || keptByRules === fingerprintRules(spec),
     isRetiredByOperator: isUnpinned || (forced.length > 0 && successors.length - forced.length < needed),
     missingSuccessors: Math.max(0, needed - successors.length),
-    mayLoseLastCopy:
-      spec.removeOriginals &&
-      retiredAt !== null &&
-      computeRemovalDate(spec, { since: retiredAt }).getTime() <= facts.now,
+    gracePeriod: findGracePeriod(version, facts.now),
   };
+}
+
+function findGracePeriod(
+  { family: { spec }, retiredAt }: Version,
+  now: number,
+): CandidateVersion['gracePeriod'] {
+  if (!spec.removeOriginals || retiredAt === null) return 'NONE';
+  return computeRemovalDate(spec, { since: retiredAt }).getTime() <= now ? 'ENDED' : 'RUNNING';
 }
 
 /**

@@ -282,10 +282,15 @@ test.each<[string, string, ...Change[]]>([
   ['SUCCESSOR_NOT_READY', 'too few successors', rules({ keep: { versions: 2 } })],
   ['LAST_COPY', 'a replica whose original has lost a disk', damagedOriginal],
   ['LAST_COPY', 'a link copy whose original has lost a disk', linkCopy, damagedOriginal],
-  ['LAST_COPY', 'a copy in the grace period', ...inGracePeriod],
-  ['LAST_COPY', 'a build that only a class also has', ...inGracePeriod, added({ isClassTemplate: true })],
+  ['IN_GRACE_PERIOD', 'a copy in the grace period', ...inGracePeriod],
   [
-    'LAST_COPY',
+    'IN_GRACE_PERIOD',
+    'a build that only a class also has',
+    ...inGracePeriod,
+    added({ isClassTemplate: true }),
+  ],
+  [
+    'IN_GRACE_PERIOD',
     'a build that only a link copy also has',
     ...inGracePeriod,
     added({ sourceClusterId: 'former' }),

@@ -50,7 +50,7 @@ test('an old version is removed without approval, but only once the next version
 
 test.each([
   ['goes', {}, []],
-  ['stays for the grace period', { removeOriginals: true }, ['LAST_COPY']],
+  ['stays for the grace period', { removeOriginals: true }, ['IN_GRACE_PERIOD']],
 ])('the link copy of a retired version whose original was deleted %s', async (_name, rules, reasons) => {
   const scenario = await open('link', { links: [labToEdge], families: keepOne(rules) });
   scenario.configure({ trust });

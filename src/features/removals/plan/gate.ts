@@ -22,8 +22,8 @@ export interface CandidateVersion {
    * removed.
    */
   readonly missingSuccessors: number;
-  /** Whether `removeOriginals` is set and the grace period has ended. */
-  readonly mayLoseLastCopy: boolean;
+  /** The state of the grace period after which `removeOriginals` deletes the version. `NONE` without that setting. */
+  readonly gracePeriod: 'NONE' | 'RUNNING' | 'ENDED';
 }
 
 /** The details that the removal gate uses to evaluate a template selected for removal. */
@@ -87,6 +87,15 @@ export function findRoutineRemovals(candidates: readonly Candidate[]): ReadonlyS
   return new Set(candidates.flatMap(({ vmid }) => (holds.has(vmid) ? [] : vmid)));
 }
 
+/** Why the last copies of a version are kept. A grace period ends by itself, so status reports it only as a note. */
+const lastCopyReasons: Record<'NONE' | 'RUNNING', [DeferralCode, string]> = {
+  NONE: [
+    'LAST_COPY',
+    'it is among the last copies of its version: the original has lost a disk, or it is gone and no newer version replaces it. They are removed only with removeOriginals, after the grace period',
+  ],
+  RUNNING: ['IN_GRACE_PERIOD', 'its original is gone, and the grace period of its version has not ended'],
+};
+
 /** Returns the reason why a template must be kept even if its removal is approved, if any. */
 function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined {
   const { vmid, node, cause, version, channels, unknownTags } = candidate;
@@ -115,12 +124,10 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
       `the versions that replace ${version.family} ${version.name} are not usable on ${node} yet`,
     );
   const isReplaced = candidate.isGivenUp === true && version.missingSuccessors === 0;
-  if (cause === 'RETIRED' && candidate.isLastCopy && !isReplaced && !version.mayLoseLastCopy)
-    return keep(
-      'LAST_COPY',
-      'it is among the last copies of its version: the original has lost a disk, or it is gone and no newer version replaces it. They are removed only with removeOriginals, after the grace period',
-    );
-  return undefined;
+  const isLastCopy = cause === 'RETIRED' && candidate.isLastCopy && !isReplaced;
+  return isLastCopy && version.gracePeriod !== 'ENDED'
+    ? keep(...lastCopyReasons[version.gracePeriod])
+    : undefined;
 }
 
 /** Returns the reason why a removal needs approval, or undefined if it is routine or already approved. */

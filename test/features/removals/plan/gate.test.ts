@@ -19,7 +19,7 @@ function buildCandidate({ version, ...change }: Change = {}): Candidate {
     wasKeptByRules: true,
     isRetiredByOperator: false,
     missingSuccessors: 0,
-    mayLoseLastCopy: false,
+    gracePeriod: 'NONE',
   };
   return {
     vmid: 100,
@@ -42,7 +42,7 @@ function buildCandidate({ version, ...change }: Change = {}): Candidate {
 const findHold = (change: Change) => findHolds([buildCandidate(change)]).get(100);
 
 /** The reasons that the gate gives. A new reason fails to compile until it has a row in `holds`. */
-type HoldCode = Exclude<DeferralCode, DependentCode | 'IN_GRACE_PERIOD'>;
+type HoldCode = Exclude<DeferralCode, DependentCode>;
 
 const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Change[]] }> = {
   UNVERIFIED: {
@@ -66,6 +66,10 @@ const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Chang
     cases: [{ unknownTags: ['channel-qa'] }, { unknownTags: ['channel-qa'], cause: 'REPLACED' }],
   },
   SUCCESSOR_NOT_READY: { needsApproval: false, cases: [{ version: { missingSuccessors: 1 } }] },
+  IN_GRACE_PERIOD: {
+    needsApproval: false,
+    cases: [{ isLastCopy: true, version: { gracePeriod: 'RUNNING' } }],
+  },
   LAST_COPY: {
     needsApproval: false,
     cases: [
@@ -111,7 +115,7 @@ test.each<Change>([
   { cause: 'REPLACED', isLastCopy: true, version: { isRetired: false, revokedBy: 'OPERATOR' } },
   { cause: 'ORPHANED', isLastCopy: true, version: null },
   { cause: 'RETIRED_ORIGINAL', isLastCopy: true },
-  { isLastCopy: true, version: { mayLoseLastCopy: true } },
+  { isLastCopy: true, version: { gracePeriod: 'ENDED' } },
   { version: { revokedBy: 'ADMIN', missingSuccessors: 1, isRetiredByOperator: true } },
 ])('the gate passes %j', (change) => {
   expect(findHold(change)).toBeUndefined();
