@@ -81,6 +81,10 @@ test('the replicas of a deleted original stay in the matrix until the problem re
     .poll(() => answers.allTextContents())
     .toEqual(['Remove replicas', 'Adopt as original', 'Acknowledge']);
   await answers.first().click();
+  // Neither the problem's button nor the one that confirms it is primary.
+  await expect
+    .poll(() => overview.locator('button.danger:not(.primary)', { hasText: 'Remove replicas' }).count())
+    .toBe(2);
   await overview.getByRole('dialog').getByRole('button', { name: 'Remove replicas' }).click();
   await expect.poll(() => orphans.count()).toBe(0);
 });

@@ -5,6 +5,7 @@ import { Sheet } from '../components/sheet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError } from '../live/client.ts';
 import { useAction, UserErrors, type Action, type FieldError } from './action.tsx';
+import { getButtonClass } from './button-class.ts';
 import { FieldErrorsContext } from './fields.tsx';
 
 /** The result of a mutation or its dry run. */
@@ -161,8 +162,8 @@ export function FormSheet(props: FormSheetProps) {
   );
 }
 
-function getSubmitClass({ isDestructive, warning }: ConfirmationProps): string {
-  return isDestructive || warning ? 'primary danger' : 'primary';
+function getSubmitClass({ isDestructive, warning }: ConfirmationProps): string | undefined {
+  return getButtonClass({ isDestructive: isDestructive || Boolean(warning), isPreferred: true });
 }
 
 function DataLossWarning({ text }: { text: string | undefined }) {

@@ -2,6 +2,7 @@ import { parse } from '@0no-co/graphql.web';
 import { useState } from 'preact/hooks';
 import { needsAction } from '../../../domain/problem.ts';
 import { ActionButton } from '../../actions/action.tsx';
+import { getButtonClass } from '../../actions/button-class.ts';
 import { TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { Card } from '../../components/page.tsx';
@@ -136,12 +137,20 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
           </a>
         )}
         {action && canAct && (
-          <button type="button" class={isRemedy ? 'primary' : undefined} onClick={() => setDialog('action')}>
+          <button
+            type="button"
+            class={getButtonClass({ isDestructive: isDestructive(action), isPreferred: isRemedy })}
+            onClick={() => setDialog('action')}
+          >
             {action.label}
           </button>
         )}
         {canAct && alternative?.action && (
-          <button type="button" onClick={() => setDialog('alternative')}>
+          <button
+            type="button"
+            class={getButtonClass({ isDestructive: isDestructive(alternative.action), isPreferred: false })}
+            onClick={() => setDialog('alternative')}
+          >
             {alternative.action.label}
           </button>
         )}
@@ -193,7 +202,7 @@ function RemedySheet({ problem, action, onClose }: RemedySheetProps) {
     <FormSheet
       title={problem.title}
       start={action.label}
-      isDestructive={/remov|restore/i.test(action.mutation)}
+      isDestructive={isDestructive(action)}
       success={`Requested: ${action.label}.`}
       action={() => execute(action.mutation, action.input)}
       onClose={onClose}
@@ -209,6 +218,11 @@ async function execute(name: string, input: object) {
   const { userErrors } = await mutate<unknown, unknown>(parse(mutation(name, '__typename')), input);
   refetchAll();
   return userErrors;
+}
+
+/** Returns whether a remedy deletes or discards something. The label counts too, because "Retry removal" starts an ordinary run. */
+function isDestructive(action: NonNullable<Problem['action']>): boolean {
+  return /remov|restore|cancel/i.test(`${action.mutation} ${action.label}`);
 }
 
 function isBlockedCopy({ kind, action }: Problem): boolean {

@@ -115,7 +115,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
     return <RemoveSheet clusterId={row.clusterId ?? ''} selection={{ vmids: [replica] }} onClose={onClose} />;
   }
   if (dialog === 'restore' && vmid !== null) {
-    return <RestoreSheet clusterId={row.clusterId} vmid={vmid} onClose={onClose} />;
+    return <RestoreSheet name={row.name} clusterId={row.clusterId} vmid={vmid} onClose={onClose} />;
   }
   const canCopy = !row.isReplica && (isCopyable(placement) || state === 'EXCLUDED');
   const actions = canActAs('OPERATOR') && (
@@ -126,7 +126,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
         </button>
       )}
       {state === 'MODIFIED' && canActAs('ADMIN') && (
-        <button type="button" class="primary" onClick={() => setDialog('restore')}>
+        <button type="button" class="danger" onClick={() => setDialog('restore')}>
           Restore from original
         </button>
       )}

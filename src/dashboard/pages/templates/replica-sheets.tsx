@@ -62,16 +62,18 @@ const restoreDocument = graphql(mutation('restoreTemplate', '__typename'));
 
 /** Renders a dialog that discards the edits to a modified copy. */
 export function RestoreSheet({
+  name,
   onClose,
   ...input
 }: {
+  name: string;
   clusterId: string | null;
   vmid: number;
   onClose: () => void;
 }) {
   return (
     <FormSheet
-      title={`Restore template ${input.vmid}`}
+      title={`Restore ${name} (${input.vmid})`}
       start="Restore from original"
       isDestructive
       success="Restore started."

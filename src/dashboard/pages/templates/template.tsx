@@ -112,7 +112,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
         </button>
       )}
       {canActAs('ADMIN') && template.integrity === 'MODIFIED' && template.state === 'PRESENT' && (
-        <button type="button" class="primary" onClick={() => open('restore')}>
+        <button type="button" class="danger" onClick={() => open('restore')}>
           Restore from original
         </button>
       )}
@@ -141,7 +141,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
         <ChangeList changes={template.changes} />
       </Card>
       {dialog === 'replicate' && <ReplicateSheet templates={[template]} onClose={close} />}
-      {dialog === 'restore' && <RestoreSheet clusterId={clusterId} vmid={vmid} onClose={close} />}
+      {dialog === 'restore' && <RestoreSheet name={name} clusterId={clusterId} vmid={vmid} onClose={close} />}
       {dialog === 'adopt' && <AdoptSheet template={template} onClose={close} />}
       {dialog === 'remove' && (
         <RemoveSheet
