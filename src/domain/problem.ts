@@ -1,21 +1,21 @@
 /** The one description of something that is wrong, and the rules for combining such descriptions. */
 import type { Reason } from './reason.ts';
 
-/** The default severity and title of each kind of problem. */
-const kinds = {
-  UNAVAILABLE: ['WARNING', 'Unavailable'],
-  FAILED: ['ERROR', 'Operation failed'],
-  BLOCKED: ['WARNING', 'Operation blocked'],
-  DAMAGED: ['ERROR', 'Disk missing'],
-  DRIFTED: ['WARNING', 'Copy outdated'],
-  MODIFIED: ['WARNING', 'Copy modified'],
-  UNVERIFIED: ['WARNING', 'Template unverified'],
-  DUPLICATED: ['WARNING', 'Duplicate replica'],
-  CONFLICT: ['WARNING', 'Conflicting templates'],
-  ORPHANED: ['WARNING', 'Original missing'],
-  DEGRADED: ['WARNING', 'Needs attention'],
-  PENDING_APPROVAL: ['WARNING', 'Removal needs approval'],
-  PENDING: ['INFO', 'Pending'],
+/** The default severity of each kind of problem. */
+const defaultSeverities = {
+  UNAVAILABLE: 'WARNING',
+  FAILED: 'ERROR',
+  BLOCKED: 'WARNING',
+  DAMAGED: 'ERROR',
+  DRIFTED: 'WARNING',
+  MODIFIED: 'WARNING',
+  UNVERIFIED: 'WARNING',
+  DUPLICATED: 'WARNING',
+  CONFLICT: 'WARNING',
+  ORPHANED: 'WARNING',
+  DEGRADED: 'WARNING',
+  PENDING_APPROVAL: 'WARNING',
+  PENDING: 'INFO',
 } as const;
 
 /** What resolves a problem or shows its details. */
@@ -36,11 +36,11 @@ export interface Remedy {
 export interface Problem extends Reason {
   /** Identifies the cause for as long as it lasts, such as `lab/templates/DRIFTED/9000`. */
   readonly key: string;
-  readonly kind: keyof typeof kinds;
+  readonly kind: keyof typeof defaultSeverities;
   readonly severity: 'ERROR' | 'WARNING' | 'INFO';
   /** The affected area, such as `replicas`, `link` or `family debian`. */
   readonly subject: string;
-  /** A few words. */
+  /** A few words that make sense without the message, because they can become the headline of the status. */
   readonly title: string;
   /** Null if the problem is not specific to a cluster. */
   readonly clusterId: string | null;
@@ -49,6 +49,8 @@ export interface Problem extends Reason {
   readonly remedy: Remedy | null;
   /** The obstacles that the problem only waits for, each with the node on which it is. */
   readonly waitsFor?: readonly (Omit<Reason, 'message'> & { readonly node: string })[];
+  /** The template that this problem keeps from being copied, such as `debian-12 (9000)`. Grouping lists these in the message. */
+  readonly blockedTemplate?: string;
   /** When the work failed and when it is tried again, in epoch milliseconds. Status turns this into a sentence. */
   readonly retry?: { readonly failedAt: number; readonly dueAt: number };
   /** When the problem was first recorded. Null if it has not been recorded. */
@@ -66,14 +68,14 @@ export interface Problem extends Reason {
  */
 export function createProblem(
   location: Partial<Pick<Problem, 'clusterId' | 'nodes' | 'vmid'>> & { readonly node?: string | null },
-  details: Pick<Problem, 'kind' | 'code' | 'subject' | 'message'> &
-    Partial<Pick<Problem, 'severity' | 'title' | 'remedy' | 'cause' | 'waitsFor'>> & {
+  details: Pick<Problem, 'kind' | 'code' | 'subject' | 'title' | 'message'> &
+    Partial<Pick<Problem, 'severity' | 'remedy' | 'cause' | 'waitsFor'>> & {
       readonly discriminator?: string | number | null;
     },
 ): Problem {
   const { clusterId = null, node, nodes = node ? [node] : [], vmid = null } = location;
   const { kind, code, subject, message, cause, waitsFor, remedy = null, discriminator = vmid } = details;
-  const { severity = kinds[kind][0], title = kinds[kind][1] } = details;
+  const { severity = defaultSeverities[kind], title } = details;
   const parts = [clusterId, subject, code, discriminator].filter((part) => part !== null);
   // A key is typed as a command argument.
   const key = parts.join('/').replaceAll(/\s+/g, '-');

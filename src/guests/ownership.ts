@@ -246,7 +246,7 @@ export async function ensureMarked(
     logger.warn({ stepId: step.id, vmid: address.vmid }, 'Restored the missing lineage marker of a guest');
     return inspection;
   }
-  const message = `Cannot use guest ${address.vmid} on ${address.node}: Proxmox did not save the lineage marker in its notes.`;
+  const message = `Cannot use guest ${address.vmid} on ${address.node}: Proxmox did not save the notes that identify it.`;
   throw new StepFailure('give-up', { code: 'MARKER_LOST', message });
 }
 

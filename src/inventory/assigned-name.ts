@@ -42,6 +42,15 @@ export function getProxmoxName(template: { name: string; assignedName?: string |
   return template.assignedName ?? template.name;
 }
 
+/** Names a template in a message, such as `debian-12 (9000)`. */
+export function formatTemplate(template: {
+  name: string;
+  assignedName?: string | null;
+  vmid: number;
+}): string {
+  return `${getProxmoxName(template)} (${template.vmid})`;
+}
+
 /** Returns whether a template's origin is too doubtful for Template Hub to change its name or tags. */
 export function hasUnknownOrigin({
   integrity,

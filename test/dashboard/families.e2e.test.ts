@@ -38,7 +38,7 @@ describe('family page', () => {
     await sheet().getByRole('button', { name: 'Create channel and promote' }).click();
     await version('9000 in alpha').getByText('stable', { exact: true }).waitFor();
     expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
-    await page.getByText('Lookups and channel history').click();
+    await page.getByText('What to clone, and channel history').click();
     await page.getByText('tests are green').waitFor();
   });
 

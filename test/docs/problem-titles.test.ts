@@ -9,13 +9,12 @@ import { readPage } from '../support/markdown.ts';
 const titleLocations = {
   'a title property': /\btitle:\s(.*?)(?:[,;]\n|, \w+:| \})/gs,
   'the last argument of identifyCause': /\bidentifyCause\(.*, ('[^']+')\)/g,
-  'the default titles': /^const kinds\b(.*?)^\}/gms,
   'the titles of shared causes': /^const sharedCauses\b(.*?)^\}/gms,
   'a table whose name ends in Titles': /^(?:export )?const \w+Titles\b(.*?)^[}\]]/gms,
   'the reasons why a cluster refuses a scan': /^const refusalNames\b(.*?)^\}/gms,
 };
 
-const sources = globSync(['src/features/{status,doctor}/**/*.ts', 'src/domain/{problem,state-names}.ts'], {
+const sources = globSync(['src/features/{status,doctor}/**/*.ts', 'src/domain/state-names.ts'], {
   cwd: join(import.meta.dirname, '..', '..'),
 }).map(readPage);
 

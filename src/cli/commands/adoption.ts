@@ -106,7 +106,7 @@ async function adoptTemplate(vmid: number, options: AdoptOptions, context: CliCo
     const warnings = problems
       .filter((problem) => problem.code === 'ADOPTED_NOT_SELECTED' && problem.vmid === vmid)
       .map(({ message }) => message);
-    if (integrityDetail !== null) warnings.push(`Lookups do not return the template yet. ${integrityDetail}`);
+    if (integrityDetail !== null) warnings.push(`${name} (${vmid}) cannot be cloned yet. ${integrityDetail}`);
     const role = sourceVmid === null ? 'an original' : `a copy of ${sourceVmid}`;
     writeBlocks(context, [
       `Adopted ${name} (${vmid}) as ${role}.`,

@@ -87,11 +87,11 @@ async function recordUntrackedGuest(
     const message =
       action === 'REAPPEARED'
         ? `Guest ${vmid} on ${node} reappeared after it was removed. Attach it to a class, or remove it manually if it is not needed.`
-        : `Guest ${vmid} on ${node} has a Template Hub lineage marker but is not recorded in this database. Unless another Template Hub installation manages it, ${advice}.`;
+        : `Guest ${vmid} on ${node} was created by Template Hub according to its notes, but is not recorded in this database. Unless another Template Hub installation manages it, ${advice}.`;
     await reportLeftover(database, { ...identity, reason: { code: 'UNKNOWN_GUEST', message } }, now);
   }
   const owner = marker.classId === undefined ? '' : ` of class ${marker.classId}`;
-  const detail = `${actionDescriptions[action]}; lineage marker: ${marker.kind}${owner}`;
+  const detail = `${actionDescriptions[action]}; role in its notes: ${marker.kind}${owner}`;
   await recordDiscovery(database, identity, { detail, now });
 }
 

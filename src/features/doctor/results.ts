@@ -1,4 +1,5 @@
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import type { Reason } from '../../domain/reason.ts';
 
 /** A problem that a check found, or a line that says what was checked. */
 export type CheckResult = Problem | { severity: 'OK'; subject: string; message: string; remedy: null };
@@ -12,7 +13,7 @@ export function reportOn(subject: string) {
     (kind: Problem['kind'], severity: Problem['severity']) =>
     (code: string, message: string, commands: readonly string[] = []): Problem => {
       const remedy = commands.length > 0 ? { commands } : null;
-      return createProblem({}, { kind, severity, code, subject, message, remedy });
+      return createProblem({}, { kind, severity, code, subject, title: subject, message, remedy });
     };
   return {
     pass: (message: string): CheckResult => ({ severity: 'OK', subject, message, remedy: null }),
@@ -20,6 +21,15 @@ export function reportOn(subject: string) {
     warn: report('DEGRADED', 'WARNING'),
     fail: report('BLOCKED', 'ERROR'),
   };
+}
+
+/** Merges the reasons that have the same message, and starts each with the names of the templates that it blocks. */
+export function nameBlockedTemplates(reasons: readonly (Reason & { sourceName: string })[]): Reason[] {
+  return [...Map.groupBy(reasons, ({ message }) => message)].flatMap(([message, group]) => {
+    const [first] = group;
+    const names = [...new Set(group.map(({ sourceName }) => sourceName))].join(', ');
+    return first ? { code: first.code, message: `${names}: ${message}` } : [];
+  });
 }
 
 /** The codes that the `access` check reports, with their titles in the status. */

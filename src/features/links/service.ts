@@ -46,7 +46,8 @@ function toDiagnosis({ plan, input }: LinkPlanResult) {
     errorCode: blocker?.code ?? null,
     errorMessage: blocker?.message ?? null,
     endpoints: checkLinkEndpoints(input).map((status) => ({ ...status, error: status.error ?? null })),
-    lines: lines.map(({ status: state, reason, warnings }) => ({
+    lines: lines.map(({ sourceName, status: state, reason, warnings }) => ({
+      sourceName,
       state,
       warnings,
       reason: reason?.message ?? null,

@@ -202,7 +202,7 @@ export function findObstacle({ lack, isUsable, integrity, original }: NodePlacem
   if (!isUsable && (original || !lack) && integrity !== 'DRIFTED')
     return {
       code: 'NOT_VERIFIED',
-      message: `Lookups do not return the template because its integrity is "${nameState(integrity ?? 'UNKNOWN')}"`,
+      message: `The template cannot be cloned because its state is "${nameState(integrity ?? 'UNKNOWN')}"`,
     };
   return lack?.isBlocked
     ? { code: lack.reasonCode ?? lack.status, message: lack.reason ?? lack.status, cause: lack.cause }

@@ -232,7 +232,7 @@ export function groupSameNames<Item extends Located & Assessed & { name: string;
 export function describeModifiedCopy({ vmid, integrityDetail }: Assessed): Reason<ReasonCode> {
   return {
     code: 'COPY_MODIFIED',
-    message: `Template copy ${vmid} is excluded from lookups and will not be overwritten. ${integrityDetail}. Undo the edits with "template-hub template restore", or accept them with "template-hub template adopt"`,
+    message: `Its copy ${vmid} cannot be cloned and will not be overwritten. ${integrityDetail}. Undo the edits with "template-hub template restore", or accept them with "template-hub template adopt"`,
   };
 }
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert';
-import { writeNameNote } from '../../inventory/assigned-name.ts';
+import { formatTemplate, writeNameNote } from '../../inventory/assigned-name.ts';
 import { discardEdits } from '../../inventory/drift.ts';
 import { markDescription, stripMarkers } from '../../inventory/lineage/marker.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../inventory/observation.ts';
@@ -72,7 +72,9 @@ export async function restoreTemplate(
   const options = { engine, cluster: getCluster(engine, clusterId) };
   const { row, template } = await scanTemplate(options, vmid);
   const refuse = (reason: string) =>
-    new JobError('INVALID_RUN_REQUEST', `Cannot restore template ${vmid}. ${reason}`, { field: ['vmid'] });
+    new JobError('INVALID_RUN_REQUEST', `Cannot restore ${formatTemplate(row)}. ${reason}`, {
+      field: ['vmid'],
+    });
   if (row.integrity !== 'MODIFIED' || row.sourceVmid === null) throw refuse('It is not a modified copy.');
   if (row.state !== 'PRESENT')
     throw refuse('Its original was deleted or rebuilt. Undo the edits in Proxmox, or remove the copy.');
@@ -176,8 +178,12 @@ async function updateGuest(
     );
     const advice =
       changes && error.code === 'FORBIDDEN' ? `. Give it ${changes} in Proxmox and try again.` : '';
-    throw new JobError('PROXMOX_FAILURE', `Cannot update template ${vmid}: ${error.message}${advice}`, {
-      cause: error,
-    });
+    throw new JobError(
+      'PROXMOX_FAILURE',
+      `Cannot update ${formatTemplate(template)}: ${error.message}${advice}`,
+      {
+        cause: error,
+      },
+    );
   }
 }

@@ -8,6 +8,7 @@ import {
   toRemoveStepSpec,
   type RemovalTarget,
 } from '../../guests/index.ts';
+import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { expireCache } from '../../inventory/scan/cache.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import {
@@ -236,13 +237,16 @@ function toRequestedRemoval(
     );
   }
   if (!row.isReplica || row.sourceVmid === null) {
-    throw new JobError('NOT_A_REPLICA', `Template ${vmid} is an original; only replicas can be removed.`);
+    throw new JobError(
+      'NOT_A_REPLICA',
+      `${formatTemplate(row)} is an original; only replicas can be removed.`,
+    );
   }
   if (getTemplateRole(row) === 'class-base') {
     const owner = row.classId === null ? 'a class' : `class ${row.classId}`;
     throw new JobError(
       'NOT_A_REPLICA',
-      `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove the template, delete the class.`,
+      `${formatTemplate(row)} is a base template of ${owner}, whose VMs depend on it. To remove the template, delete the class.`,
     ).suggest('template-hub class delete');
   }
   const { node, proxmoxName: name, kind, sourceVmid } = row;

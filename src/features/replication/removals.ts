@@ -76,7 +76,7 @@ async function checkCandidate(
         (await checkRemoval({ client, signal, guest, stop: false })) ??
         'REMOVABLE'
       );
-    const message = `Cannot remove guest ${vmid}: its description has no lineage marker that identifies it as a replica of ${sourceVmid}.`;
+    const message = `Cannot remove guest ${vmid}: its notes do not identify it as a replica of ${sourceVmid}.`;
     return { code: 'NOT_MANAGED', message };
   } catch (error) {
     if (isProxmoxError(error, 'NODE_UNREACHABLE'))

@@ -79,7 +79,7 @@ function describeHold({ family, clusterId, unconfirmedVersion }: SourceHealth): 
       kind: 'BLOCKED',
       code: 'DEFINITION_UNCONFIRMED',
       subject: `family ${family}`,
-      title: 'Definition may be outdated',
+      title: 'Cloud image definition may be outdated',
       message: describeUnconfirmed(family, unconfirmedVersion),
       remedy: {
         commands: [`template-hub family show ${family} --definition`, `template-hub family build ${family}`],

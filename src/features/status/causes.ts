@@ -64,26 +64,41 @@ function widenCommands({ commands, action }: Remedy, vmids: readonly number[]): 
   return [...commands.slice(0, -1), formatRunCommand(action.input, vmids)];
 }
 
+/** More names would crowd the advice out of a notification. */
+const maxNamedTemplates = 5;
+
+/** Extends the first message of a group with the blocked templates or, if it names them all, the number of other messages. */
+function describeGroup({ message }: Problem, group: readonly Problem[]): string {
+  const templates = [...new Set(group.flatMap(({ blockedTemplate }) => blockedTemplate ?? []))].toSorted();
+  if (templates.some((template) => !message.includes(template))) {
+    const more = templates.length - maxNamedTemplates;
+    const names = more > 0 ? [...templates.slice(0, maxNamedTemplates), `${more} more`] : templates;
+    const list = new Intl.ListFormat('en-GB').format(names);
+    return addSentence(message, `Meanwhile, ${list} ${templates.length === 1 ? 'is' : 'are'} not copied`);
+  }
+  const others = new Set(group.map((problem) => problem.message)).size - 1;
+  return addSentence(message, others > 0 && `There ${others === 1 ? 'is' : 'are'} ${others} more like this`);
+}
+
 /**
  * Merges the problems that share a key. The first of each group supplies the severity, VMID and message,
  * and the remedy covers the VMIDs of all.
  */
 export function groupProblems(problems: readonly Problem[]): Problem[] {
   return [...Map.groupBy(problems, ({ key }) => key).values()].flatMap((group) => {
-    const [first] = group;
-    if (!first || group.length === 1) return group;
+    if (!group[0]) return [];
+    // The message names the blocked templates of the whole group instead.
+    const { blockedTemplate: _blockedTemplate, ...first } = group[0];
+    const message = describeGroup(first, group);
+    if (group.length === 1) return { ...first, message };
     const collect = <Value>(read: (problem: Problem) => Value | Value[]) => [...new Set(group.flatMap(read))];
-    const others = collect(({ message }) => message).length - 1;
     const vmids = collect(({ remedy }) => remedy?.action?.input['vmids'] ?? []).map(Number);
     const commands = collect(({ remedy }) => (remedy ? widenCommands(remedy, vmids) : []));
     const action = first.remedy?.action;
     const input = action?.input['vmids'] === undefined ? { ...action?.input } : { ...action.input, vmids };
     return {
       ...first,
-      message: addSentence(
-        first.message,
-        others > 0 && `There ${others === 1 ? 'is' : 'are'} ${others} more like this`,
-      ),
+      message,
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
       remedy:
         commands.length === 0
@@ -132,7 +147,7 @@ function explains(cause: Problem, copy: Problem): boolean {
   return isCauseOf(cause, copy);
 }
 
-/** Replaces each copy whose cause is listed with that cause, so that grouping adds the copy's node and severity. */
+/** Replaces each copy whose cause is listed with that cause, so that grouping adds the copy's node, severity and name. */
 export function attributeToCauses(problems: readonly Problem[]): Problem[] {
   const causes = problems.filter(({ subject }) => subject !== 'replicas');
   return problems.map((problem) => {
@@ -140,7 +155,9 @@ export function attributeToCauses(problems: readonly Problem[]): Problem[] {
     if (!cause) return problem;
     // An inactive storage names only its own nodes, although it can also be the source of a copy to another one.
     const { nodes } = cause.code === 'STORAGE_INACTIVE' ? cause : problem;
-    return { ...cause, nodes, severity: problem.severity };
+    // The problem of a modified or damaged template already names that template.
+    const blockedTemplate = cause.subject === 'templates' ? undefined : problem.blockedTemplate;
+    return { ...cause, nodes, severity: problem.severity, blockedTemplate };
   });
 }
 

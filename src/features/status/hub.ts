@@ -104,7 +104,7 @@ function describeBacklog(clusters: readonly ScanTimes[], now: number): Problem[]
       code: 'SCANS_BEHIND',
       subject: 'scans',
       title: 'Scans falling behind',
-      message: `The server is behind with the scans of cluster ${oldest.id}${more}, so lookups and this status may be out of date. If its log shows no errors, raise SCAN_INTERVAL or give it more CPU time`,
+      message: `The server is behind with the scans of cluster ${oldest.id}${more}, so the list of templates and this status may be out of date. If its log shows no errors, raise SCAN_INTERVAL or give it more CPU time`,
     },
   );
   return [problem];
@@ -122,7 +122,7 @@ function describeOverdue(clusters: readonly ScanTimes[], now: number): Problem[]
           code: 'SCAN_OVERDUE',
           subject: 'scans',
           title: 'Scan overdue',
-          message: `Cluster ${id} was last scanned ${formatAge(now - Number(lastScanAt))} ago, so lookups and this status may be out of date. Start the Template Hub server, or read its log if it is running`,
+          message: `Cluster ${id} was last scanned ${formatAge(now - Number(lastScanAt))} ago, so the list of templates and this status may be out of date. Start the Template Hub server, or read its log if it is running`,
         },
       ),
     );
@@ -157,7 +157,7 @@ const readFailingWebhooks: ProblemSource = async (store) => {
         code: 'WEBHOOK_FAILING',
         subject: 'webhooks',
         discriminator: webhookId,
-        title: 'Messages not delivered',
+        title: 'Webhook messages not delivered',
         message: `The receiver of webhook ${webhookId} ${cause}. ${advice}`,
         remedy: { commands: [`template-hub webhook show ${webhookId}`] },
       },

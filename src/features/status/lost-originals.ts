@@ -113,6 +113,7 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
       code: 'ORIGINAL_MISSING',
       severity: isReleased ? 'ERROR' : 'WARNING',
       subject: 'templates',
+      title: 'Original missing',
       message: `Original ${original} no longer exists, so no more copies can be created; what remains is ${remains}${advice ? `. ${advice}` : ''}`,
       ...suggestion,
     },

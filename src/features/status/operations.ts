@@ -159,7 +159,13 @@ const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
     const batch = { count: waiting.get(clusterId)?.length ?? 0, name: clusterId, confirm: undefined };
     const action = { label: 'Approve removal', mutation: 'approveRemovals', input };
     const remedy = findConfirmationError(batch) ? { commands } : { commands, action };
-    return createProblem(guest, { ...common, kind: 'PENDING_APPROVAL', discriminator: null, remedy });
+    return createProblem(guest, {
+      ...common,
+      kind: 'PENDING_APPROVAL',
+      title: 'Removal needs approval',
+      discriminator: null,
+      remedy,
+    });
   });
 };
 

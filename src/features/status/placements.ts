@@ -3,7 +3,7 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import { stateNames } from '../../domain/state-names.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import { stagingContent, stagingStorage } from '../../guests/index.ts';
-import { getProxmoxName } from '../../inventory/assigned-name.ts';
+import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import {
   describeFailure,
@@ -40,8 +40,9 @@ export function listCopyProblems({
     .flatMap((original) =>
       original.placements
         .flatMap((placement) => {
-          const problem = describeCopy({ id, policy }, original, placement);
-          if (!problem) return [];
+          const described = describeCopy({ id, policy }, original, placement);
+          if (!described) return [];
+          const problem = addBlockedTemplate(described, original);
           const isBlocked = ({ placements }: EvaluatedOriginal) =>
             placements.some((item) => item.node === placement.node && !item.isUsable && findObstacle(item));
           return isReplaced(original, originals, isBlocked) ? excuse(problem) : problem;
@@ -52,6 +53,13 @@ export function listCopyProblems({
             : mentionOrphans(problem, orphans),
         ),
     );
+}
+
+/** Records whose copy or transfer is held up, so that the name survives when problems are merged by their cause. */
+function addBlockedTemplate(problem: Problem, original: EvaluatedOriginal | undefined): Problem {
+  // Planned work and warnings hold nothing up.
+  if (!original || problem.kind === 'PENDING' || problem.kind === 'DEGRADED') return problem;
+  return { ...problem, blockedTemplate: formatTemplate(original) };
 }
 
 /** Adds to a lack of space that the storage holds replicas of deleted originals, which stay by default. */
@@ -135,7 +143,7 @@ function describeCopy(
   original: EvaluatedOriginal,
   placement: NodePlacement,
 ): Problem | undefined {
-  const { vmid, name, assignedName, node: sourceNode } = original;
+  const { vmid, node: sourceNode } = original;
   const { node, nodeState, lack, isUsable, exclusion } = placement;
   const failure = findCopyFailure(original, placement);
   // A missing replica that the server will copy by itself is planned, although no run has a step for it yet.
@@ -154,7 +162,7 @@ function describeCopy(
   // Under ON_DEMAND, a run that names no template would copy all of them.
   const run = `template-hub replicate run --cluster ${clusterId}${retry ? ' --retry' : ''} --vmid ${vmid}`;
   const input = { clusterId, retry, vmids: [vmid] };
-  const message = `${getProxmoxName({ name, assignedName })} (${vmid}): ${reason ?? (isPlanned ? placement.reason : problem.message)}`;
+  const message = `${formatTemplate(original)}: ${reason ?? (isPlanned ? placement.reason : problem.message)}`;
   // A run neither speeds up a copy that is under way, nor makes one that the policy or its version rules out.
   const isRuledOut = code !== 'ON_DEMAND' && isDerivable({ code, message });
   const helps = status !== 'WAITING' && status !== 'IN_PROGRESS' && !isRuledOut;
@@ -198,11 +206,16 @@ type Lack = NonNullable<NodePlacement['lack']>;
 const noReason = { reasonCode: null, reason: null, cause: undefined };
 
 const blockerTitles = {
-  plan: { BLOCKED: 'Removal blocked', FAILED: 'Plan failed', DEGRADED: 'Plan warning', PENDING: 'Pending' },
+  plan: {
+    BLOCKED: 'Removal blocked',
+    FAILED: 'Removal blocked',
+    DEGRADED: 'Planned copy needs review',
+    PENDING: 'Removal pending',
+  },
   link: {
     BLOCKED: 'Transfer blocked',
     FAILED: 'Transfer failed',
-    DEGRADED: 'Transfer warning',
+    DEGRADED: 'Transfer needs review',
     PENDING: 'Transfer pending',
   },
 };
@@ -212,7 +225,7 @@ function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): 
   return [
     ...policyWarnings.map((message) => ({
       ...describeBlocker(id, { kind: 'DEGRADED', code: 'POLICY_WARNING', message }),
-      title: 'Policy warning',
+      title: 'Policy needs review',
       remedy: { commands: [`template-hub replicate policy ${id}`] },
     })),
     ...blockers
@@ -264,16 +277,17 @@ export function listLinkProblems(
     const link = visible.find(({ toId }) => toId === blocker.linkTo);
     if (!link) return [];
     const retry = failure && planNextAttempt(failure, policy, link);
-    const problem = { ...describeBlocker(id, blocker), ...(retry && { retry }) };
-    const found = findings.find((finding) => isCauseOf(finding, problem));
     const source = originals.find((original) => original.id === blocker.templateId);
+    const problem = { ...addBlockedTemplate(describeBlocker(id, blocker), source), ...(retry && { retry }) };
+    const found = findings.find((finding) => isCauseOf(finding, problem));
     const isBlocked = (successor: EvaluatedOriginal) =>
       listLinkGaps({ ...evaluation, links: [link] }, (original) => original.id === successor.id).some(
         ({ kind }) => kind === 'BLOCKED',
       );
     if (source && isReplaced(source, originals, isBlocked)) return excuse(problem);
     if (!found) return { ...problem, ...waitForSource(blocker.code, source?.node) };
-    return problem.severity === 'ERROR' ? { ...found, severity: problem.severity } : found;
+    const { severity } = problem.severity === 'ERROR' ? problem : found;
+    return { ...found, severity, blockedTemplate: problem.blockedTemplate };
   });
   return [...paused, ...blocked];
 }
@@ -301,7 +315,7 @@ function listLinkFailures(
       (kind === 'TRANSFER' && (gaps.length > 0 || copy?.integrity === 'DISK_MISSING'));
     const [failure] = own.filter(isOutstanding).sort((a, b) => b.failedAt - a.failedAt);
     if (!failure) return [];
-    const message = `${getProxmoxName(original)} (${vmid}) to ${linkTo}: ${describeFailure(failure)}`;
+    const message = `${formatTemplate(original)} to ${linkTo}: ${describeFailure(failure)}`;
     const reason = { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause };
     return { ...reason, subject: 'link', kind: 'FAILED', templateId, vmid, linkTo, failure };
   });

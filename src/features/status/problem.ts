@@ -1,5 +1,5 @@
 import type { Problem } from '../../domain/problem.ts';
-import { getProxmoxName } from '../../inventory/assigned-name.ts';
+import { formatTemplate } from '../../inventory/assigned-name.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 import type { ClusterEvaluation } from '../placements/index.ts';
@@ -26,7 +26,7 @@ export function formatGuest(guest: {
   vmid: number;
   node: string | null;
 }): string {
-  return `${getProxmoxName(guest)} (${guest.vmid}) on ${guest.node ?? 'an unknown node'}`;
+  return `${formatTemplate(guest)} on ${guest.node ?? 'an unknown node'}`;
 }
 
 /** Appends a sentence to a message that may or may not end with a period. */

@@ -1,6 +1,7 @@
-/** Says what is true once an announced problem has ended. A problem can also end without a recovery. */
 import type { Storage } from '../../../prisma/generated/sqlite/client.ts';
 import { getDiscriminator, type Problem } from '../../domain/problem.ts';
+/** Says what is true once an announced problem has ended. A problem can also end without a recovery. */
+import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { findNodeExclusion, type ClusterEvaluation } from '../placements/index.ts';
 
 /** A problem as it was announced. The records of earlier versions have no kind and no VMID. */
@@ -18,6 +19,8 @@ export interface PresentState {
   readonly families: readonly string[];
   /** Whether the cluster has a template with the problem's VMID. */
   readonly hasTemplate: boolean;
+  /** The name of the template that has, or last had, the problem's VMID. */
+  readonly templateName?: string;
 }
 
 export interface Resolution {
@@ -42,7 +45,8 @@ function findOtherEnding(ended: EndedProblem, state: PresentState): string | und
 }
 
 /** Returns why the end of a problem does not show that one of its nodes has recovered. */
-function findNodeDoubt(name: string, { subject, vmid }: EndedProblem, { cluster, storages }: PresentState) {
+function findNodeDoubt(name: string, { subject, vmid }: EndedProblem, present: PresentState) {
+  const { cluster, storages } = present;
   // The nodes of a transfer may belong to the link's target.
   if (!cluster || subject === 'link') return undefined;
   const state = cluster.nodes.find((node) => node.name === name)?.state;
@@ -58,9 +62,13 @@ function findNodeDoubt(name: string, { subject, vmid }: EndedProblem, { cluster,
   if (subject !== 'replicas' || !vmid) return undefined;
   const original = cluster.originals.find((row) => row.vmid === vmid);
   const placement = original?.placements.find(({ node }) => node === name);
-  if (!placement) return `${name} needs no copy, because template ${vmid} is gone`;
+  if (!placement) return `${name} needs no copy, because ${nameTemplate(vmid, present)} is gone`;
   if (placement.cloneable) return undefined;
-  return `${name} cannot clone template ${vmid}: ${placement.reason ?? 'It has no usable copy'}`;
+  return `${name} cannot clone ${nameTemplate(vmid, present)}: ${placement.reason ?? 'It has no usable copy'}`;
+}
+
+function nameTemplate(vmid: number, { templateName: name }: PresentState): string {
+  return name === undefined ? `VMID ${vmid}` : formatTemplate({ name, vmid });
 }
 
 /** Returns whether a listed problem is the ended one with a lower severity or another code. */
@@ -79,11 +87,12 @@ function continues(problem: Problem, ended: EndedProblem): boolean {
 }
 
 /** Chooses the most specific statement: by code, then by subject, then by kind. */
-function describeRecovery(ended: EndedProblem, { hasTemplate }: PresentState): string {
+function describeRecovery(ended: EndedProblem, state: PresentState): string {
   const { clusterId, code, subject, kind = '', vmid } = ended;
   const nodes = ended.nodes.join(', ');
-  const template = vmid ? `Template ${vmid}` : 'The template';
-  if (subject === 'templates' && vmid && !hasTemplate) return `${template} has been removed or replaced`;
+  const template = vmid ? nameTemplate(vmid, state) : 'The template';
+  if (subject === 'templates' && vmid && !state.hasTemplate)
+    return `${template} has been removed or replaced`;
   const online = nodes ? `${nodes} is online again` : `Cluster ${clusterId} can be scanned again`;
   const specific: Partial<Record<string, string>> = {
     NO_QUORUM: `Cluster ${clusterId} has quorum again`,

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { createProblem } from '../../domain/problem.ts';
 import { causeSchema } from '../../domain/reason.ts';
+import { nameState } from '../../domain/state-names.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
 import type { ProblemSource } from './problem.ts';
@@ -37,7 +38,13 @@ export const readScanFindings: ProblemSource = async ({ prisma }, clusterIds) =>
     parseScanFindings(scanFindings).map(({ commands = [], ...finding }) =>
       createProblem(
         { ...finding, clusterId },
-        { ...finding, message: addUsage(finding, measures), remedy: { commands } },
+        {
+          ...finding,
+          // A finding that an earlier version has stored may have no title.
+          title: finding.title ?? nameState(finding.code),
+          message: addUsage(finding, measures),
+          remedy: { commands },
+        },
       ),
     ),
   );

@@ -25,12 +25,12 @@ const guestColumns = { clusterId: true, node: true, vmid: true, name: true, assi
 const lineageColumns = { state: true, isReplica: true, sourceClusterId: true, sourceVmid: true } as const;
 
 const integrityProblems = {
-  UNVERIFIED: { kind: 'UNVERIFIED' },
+  UNVERIFIED: { kind: 'UNVERIFIED', title: 'Template unverified' },
   // The administrator's trust rule excludes these templates on purpose.
   UNTRUSTED: { kind: 'UNVERIFIED', severity: 'INFO', title: 'Template untrusted' },
-  DISK_MISSING: { kind: 'DAMAGED' },
-  MODIFIED: { kind: 'MODIFIED' },
-  DRIFTED: { kind: 'DRIFTED' },
+  DISK_MISSING: { kind: 'DAMAGED', title: 'Disk missing' },
+  MODIFIED: { kind: 'MODIFIED', title: 'Copy modified' },
+  DRIFTED: { kind: 'DRIFTED', title: 'Copy outdated' },
 } as const;
 
 /** Reports the templates that are not served because they failed an integrity check. */
@@ -79,11 +79,13 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       (integrityCode === 'PUBLICATION_UNVERIFIED'
         ? { advice: 'If a class still uses it, adopt it as a copy; otherwise delete it' }
         : suggestRemedy(code, guest, { takenNames, exclusion, visible: scope?.clusters }));
+    const isDoubtfulOriginal = !guest.isReplica && (code === 'UNVERIFIED' || code === 'UNTRUSTED');
+    const effect = isDoubtfulOriginal ? 'is not copied' : 'cannot be cloned';
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
       subject,
-      message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}${advice && `. ${advice}`}`,
+      message: `${formatGuest(guest)} ${effect}. ${integrityDetail ?? code}${advice && `. ${advice}`}`,
       // All copies drift when their original changes.
       discriminator: (code === 'DRIFTED' ? guest.sourceVmid : null) ?? guest.vmid,
       ...suggestion,
@@ -192,6 +194,7 @@ function listSurplus({ id: clusterId, surplus, originals }: ClusterEvaluation): 
       {
         kind: 'DUPLICATED',
         code: 'DUPLICATE_REPLICA',
+        title: 'Duplicate replica',
         subject,
         ...(sourceGeneration === null
           ? { message, remedy: createRemoveRemedy(clusterId, [vmid]) }
@@ -240,7 +243,14 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
     const message = `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge) but differ (${differences.join(', ')}); rebuild them, or keep only one`;
     const problem = createProblem(
       { clusterId: group[0]?.clusterId, nodes: [...new Set(group.flatMap(({ node }) => node ?? []))] },
-      { kind: 'CONFLICT', code: 'SAME_NAME_MISMATCH', subject, discriminator: group[0]?.name, message },
+      {
+        kind: 'CONFLICT',
+        code: 'SAME_NAME_MISMATCH',
+        subject,
+        title: 'Conflicting templates',
+        discriminator: group[0]?.name,
+        message,
+      },
     );
     const isPartlyRebuilt = new Set(properties['only some were rebuilt']).size > 1;
     return isPartlyRebuilt

@@ -151,7 +151,12 @@ async function readResolution(
   const ended = { ...record, ...parseDetails(record), nodes: listNodes(record) };
   const clusterId = ended.clusterId ?? '';
   const { clusters, families } = await readEvaluation({ store, clock });
-  const where = { clusterId, vmid: ended.vmid ?? 0, state: { not: 'MISSING' } } as const;
+  const address = { clusterId, vmid: ended.vmid ?? 0 };
+  const template = await store.prisma.template.findFirst({
+    where: { ...address, state: { not: 'MISSING' } },
+  });
+  // The name of a removed copy remains only in the history.
+  const lastChange = await store.prisma.templateChange.findFirst({ where: address, orderBy: { id: 'desc' } });
   const configured = await store.prisma.cluster.findUnique({
     where: { id: clusterId, configured: true },
     select: { id: true, storages: true },
@@ -161,7 +166,8 @@ async function readResolution(
     cluster: clusters.find(({ id }) => id === configured?.id),
     storages: configured?.storages ?? [],
     families: families.flatMap(({ name, dormant }) => (dormant ? [] : name)),
-    hasTemplate: (await store.prisma.template.count({ where })) > 0,
+    hasTemplate: template !== null,
+    templateName: template?.proxmoxName ?? lastChange?.name,
   });
 }
 

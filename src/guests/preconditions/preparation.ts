@@ -19,7 +19,8 @@ export interface CopyPreparation {
 }
 
 interface PreparationInput extends TargetCluster {
-  vmid: number;
+  /** How warnings name the template, such as `debian-12 (9000)`. */
+  template: string;
   guest: Pick<TemplateDetails, 'disks' | 'needs' | 'protection' | 'onboot'>;
   /** The target node. */
   node: string;
@@ -39,7 +40,7 @@ export function planPreparation(input: PreparationInput): {
   prepare: CopyPreparation;
   warnings: Reason<WarningCode>[];
 } {
-  const { vmid, guest, node, migration, storages } = input;
+  const { template, guest, node, migration, storages } = input;
   const isShared = (storage: string) => {
     const onTarget = storages.find(node, storage);
     return onTarget?.shared === true && onTarget.active;
@@ -58,7 +59,7 @@ export function planPreparation(input: PreparationInput): {
     warnings: [
       ...detached.map(({ drive, volume }): Reason<WarningCode> => ({
         code: 'ISO_EJECTED',
-        message: `CD drive ${drive} of the copy will be empty: ${volume ?? 'the host drive'} of template ${vmid} cannot be moved to node ${node}`,
+        message: `CD drive ${drive} of the copy will be empty: ${volume ?? 'the host drive'} of ${template} cannot be moved to node ${node}`,
       })),
       ...scriptWarnings,
       ...listHostWarnings(input, remove),
@@ -78,7 +79,12 @@ function listScriptWarnings(input: PreparationInput): Reason<WarningCode>[] {
   if (migration !== 'remote' && getFileAvailability(script, input) !== 'MISSING') return [];
   const cause =
     migration === 'remote' ? "a link's token cannot set one" : `${script.volume} is missing on node ${node}`;
-  return [{ code: 'HOOK_SCRIPT_REMOVED', message: `The copy will have no hook script because ${cause}` }];
+  return [
+    {
+      code: 'HOOK_SCRIPT_REMOVED',
+      message: `The copy of ${input.template} will have no hook script because ${cause}`,
+    },
+  ];
 }
 
 /** Lists warnings about host resources that are missing or different on the target node. */
@@ -94,16 +100,16 @@ function listHostWarnings(input: PreparationInput, removed: readonly string[]): 
   return [
     ...missing.map(({ code, message }) => ({
       code,
-      message: `${message}, so clones of template ${input.vmid} will not start on that node`,
+      message: `${message}, so clones of ${input.template} will not start on that node`,
     })),
     ...local.map(({ key }): Reason<WarningCode> => ({
       code: 'HOST_DEVICE',
-      message: `${key} is a host device, so the replica will use the corresponding device on the target node`,
+      message: `${key} is a host device, so the replica of ${input.template} will use the corresponding device on the target node`,
     })),
   ];
 }
 
-function listDiskWarnings({ guest, vmid }: PreparationInput): Reason<WarningCode>[] {
+function listDiskWarnings({ guest, template }: PreparationInput): Reason<WarningCode>[] {
   if (guest.disks.some(isCopiedDisk)) return [];
-  return [{ code: 'NO_DISK', message: `Template ${vmid} has no disks, so its clones will be empty` }];
+  return [{ code: 'NO_DISK', message: `${template} has no disks, so its clones will be empty` }];
 }

@@ -180,15 +180,15 @@ function finish(context: StepContext, step: StepRow, hooks: RemovalHooks): Promi
 async function checkMarker(context: StepContext, step: StepRow, guest: PresentGuest): Promise<void> {
   const { marker } = guest;
   const { classId, markerToken, halfMade } = readRemoveOptions(step);
-  if (marker === undefined) throw notManaged(step, 'it has no Template Hub lineage marker');
+  if (marker === undefined) throw notManaged(step, 'its notes do not say that Template Hub created it');
   if (step.sourceVmid !== 0 && marker.source !== step.sourceVmid)
-    throw notManaged(step, 'its lineage marker refers to a different source');
+    throw notManaged(step, 'its notes refer to a different source');
   if (markerToken !== undefined && marker.token !== markerToken)
     throw notManaged(step, 'its VMID now belongs to a different copy');
   if (markerToken === undefined && (await isNewerCopy(context.store.prisma, step, marker.token)))
     throw notManaged(step, 'its VMID now belongs to a copy that was created after the removal was requested');
   if (classId !== undefined && !isMarkedFor(marker, await readMarkedClass(context.store.prisma, classId)))
-    throw notManaged(step, 'its lineage marker refers to a different class');
+    throw notManaged(step, 'its notes refer to a different class');
   const { client, signal } = context;
   const repurposed = await checkRepurposed({ client, signal, halfMade }, guest);
   if (repurposed) throw new StepFailure('leave', repurposed);

@@ -65,7 +65,7 @@ export async function findOrigin(
  */
 export const backupProof: LineageProof = {
   basis: 'none',
-  problem: 'It was restored from the backup of a guest with a lineage marker',
+  problem: 'It was restored from the backup of a copy, or of a guest that was cloned from one',
   problemCode: 'RESTORE_LOGGED',
 };
 

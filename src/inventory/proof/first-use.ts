@@ -84,7 +84,7 @@ export async function updatePins(context: ProofContext, input: PinInput): Promis
   if (vmids.length > 0)
     logger.warn(
       { clusterId: id, code: 'TRUSTED_ON_FIRST_USE' },
-      `These guests were trusted on first use, based only on their unverified lineage markers or legacy replica names: ${vmids.join(', ')}. Delete any of these guests that Template Hub or the legacy application did not create`,
+      `These guests were trusted on first use, based only on their unverified notes or legacy replica names: ${vmids.join(', ')}. Delete any of these guests that Template Hub or the legacy application did not create`,
     );
   return pins;
 }

@@ -158,9 +158,9 @@ function isEstablishedOriginal(claim: Claim, { row, hasCopies }: Evidence): bool
 }
 
 function describeClaim({ marker, inherited, legacySource }: Claim): string | undefined {
-  if (marker) return 'The notes contain a lineage marker that Template Hub cannot verify for this guest';
+  if (marker) return 'Its notes say that Template Hub created it, but that cannot be verified';
   if (inherited)
-    return `The notes contain the lineage marker of guest ${inherited.vmid}, so this may be a restored backup of that guest, or a clone of a class's published content`;
+    return `Its notes come from guest ${inherited.vmid}, so this may be a restored backup of that guest, or a clone of a class's published content`;
   if (legacySource === undefined) return undefined;
   return `The template is named like a legacy replica of ${legacySource}, but is not recorded as a replica`;
 }

@@ -9,7 +9,10 @@ test.each([
   ['PENDING', false, []],
   ['UNAVAILABLE', false, []],
 ] as const)('doctor reports a %s problem (acknowledged: %s) as %j', (kind, acknowledged, expected) => {
-  const problem = createProblem({}, { kind, code: 'CODE', subject: 'templates', message: 'Message' });
+  const problem = createProblem(
+    {},
+    { kind, code: 'CODE', subject: 'templates', title: 'Title', message: 'Message' },
+  );
   expect(checkProblems([{ ...problem, acknowledged }]).map(({ severity }) => severity)).toEqual(expected);
 });
 

@@ -454,7 +454,13 @@ describe('an incident has one message', () => {
     ],
   ])('%s', (_title, world, expected) => {
     const { cluster } = evaluate(settleNames(world));
-    const outage = { kind: 'UNAVAILABLE', code: 'NODE_OFFLINE', subject: 'cluster', message: '' } as const;
+    const outage = {
+      kind: 'UNAVAILABLE',
+      code: 'NODE_OFFLINE',
+      subject: 'cluster',
+      title: '',
+      message: '',
+    } as const;
     const problems = [
       ...Object.keys(world.nodes ?? {}).map((node) => createProblem({ clusterId, node }, outage)),
       ...listCopyProblems(cluster),

@@ -77,12 +77,31 @@ test.each([
   ['edited', 'NO_SPACE', storage('local-lvm'), {}, null],
 ] as const)('the cause "%s" and %s (%j, %j) merge on the nodes %j', (...row) => {
   const [name, code, cause, change, nodes] = row;
-  const details = { ...listed[name], kind: 'BLOCKED', message: 'A finding' } as const;
+  const details = { ...listed[name], kind: 'BLOCKED', title: '', message: 'A finding' } as const;
   const finding = createProblem({ clusterId: 'lab', nodes: details.nodes }, details);
   const copy = { ...blocked(code, 1, 'a'), severity: 'ERROR', cause, ...change } as const;
   expect(groupProblems(attributeToCauses([copy, finding]))).toEqual(
     nodes ? [{ ...finding, nodes, severity: 'ERROR' }] : [copy, finding],
   );
+});
+
+test.each([
+  [1, 't1 is'],
+  [2, 't1 and t2 are'],
+  [7, 't1, t2, t3, t4, t5 and 2 more are'],
+])('a full storage that blocks %i templates names each once', (length, names) => {
+  const details = { ...listed.full, kind: 'DEGRADED', title: '', message: 'Full' } as const;
+  const finding = createProblem({ clusterId: 'lab', nodes: details.nodes }, details);
+  const copies = Array.from({ length }, (_, index) => index + 1).flatMap((vmid) =>
+    details.nodes.map((node) => ({
+      ...blocked('NO_SPACE', vmid, node),
+      cause: lvm.cause,
+      blockedTemplate: `t${vmid}`,
+    })),
+  );
+  expect(groupProblems(attributeToCauses([finding, ...copies]))).toMatchObject([
+    { key: finding.key, message: expect.stringContaining(`, ${names} not copied`) },
+  ]);
 });
 
 test('the remedy of a group runs all of its templates with one command', () => {
@@ -129,7 +148,7 @@ test.each([
   const remedy = createRunRemedy('lab', 'Run');
   const other = createProblem(
     { clusterId },
-    { kind: 'UNAVAILABLE', subject: 'cluster', code, severity, message: '' },
+    { kind: 'UNAVAILABLE', subject: 'cluster', code, severity, title: '', message: '' },
   );
   expect(omitFutileRuns([{ ...blocked('NO_SPACE', 1, 'a'), remedy }, other])[0]?.remedy).toBe(
     isKept ? remedy : null,

@@ -26,6 +26,10 @@ interface Failure {
   readonly lookup: readonly [name: string, succeeds: boolean];
   readonly state: 'WARNING' | 'ERROR';
   readonly problem: object;
+  /** What the problem and its notification must say, including the name of what is affected. */
+  readonly says: RegExp;
+  /** What the notification of the problem's end must say, if it concerns one template. */
+  readonly endSays?: RegExp;
   /** Whether the first run afterwards is announced with blocked copies. */
   /** The error code of the run, if its outcome is BLOCKED. */
   readonly blockedBy?: 'COPIES_BLOCKED' | 'NODE_OFFLINE';
@@ -37,6 +41,9 @@ const family = (lab: Lab, command: string, ...args: string[]) =>
   lab.hub('family', command, 'debian', ...args);
 const endFaults = (lab: Lab) => lab.apply({ do: 'fault-off', cluster: 'lab' });
 
+/** Terms that an administrator should not need to know. */
+const internalTerms = /lookup|lineage|marker|generation|\bkey\b/i;
+
 const failures: Failure[] = [
   {
     name: 'a channel on a revoked version',
@@ -44,10 +51,11 @@ const failures: Failure[] = [
       await lab.add(9001, 'debian-1.1.0');
       await lab.run();
       await family(lab, 'promote', '1.1.0', 'stable');
-      await family(lab, 'revoke', '1.1.0', '--reason', 'Leaked key');
+      await family(lab, 'revoke', '1.1.0', '--reason', 'Leaked password');
     },
     lookup: ['debian@stable', false],
     state: 'ERROR',
+    says: /debian@stable cannot be cloned/,
     problem: { subject: 'family debian', severity: 'ERROR', remedy: { action: expect.anything() } },
   },
   {
@@ -55,6 +63,8 @@ const failures: Failure[] = [
     cause: async (lab) => lab.set(Number(await lab.resolve('debian', 'pve2')), { memory: '4096' }),
     lookup: ['debian@stable', false],
     state: 'ERROR',
+    says: /debian\S* \(\d+\) on pve2 cannot be cloned/,
+    endSays: /debian/,
     problem: { code: 'MODIFIED', nodes: ['pve2'], remedy: { action: expect.anything() } },
     blockedBy: 'COPIES_BLOCKED',
   },
@@ -67,6 +77,7 @@ const failures: Failure[] = [
     },
     lookup: ['web', false],
     state: 'ERROR',
+    says: /web \(9001\) is not copied/,
     problem: {
       code: 'STORAGE_LOW',
       nodes: ['pve2'],
@@ -83,6 +94,7 @@ const failures: Failure[] = [
     },
     lookup: ['debian@stable', false],
     state: 'WARNING',
+    says: /pve2/,
     problem: { code: 'NODE_OFFLINE', nodes: ['pve2'], remedy: null },
     blockedBy: 'NODE_OFFLINE',
     repair: endFaults,
@@ -98,6 +110,8 @@ const failures: Failure[] = [
     },
     lookup: ['web', false],
     state: 'WARNING',
+    says: /web \(150\) on pve2 is not copied/,
+    endSays: /web \(150\)/,
     problem: { code: 'UNVERIFIED', vmid: 150 },
   },
   {
@@ -110,6 +124,7 @@ const failures: Failure[] = [
     },
     lookup: ['web', false],
     state: 'ERROR',
+    says: /web \(9001\) is not copied/,
     problem: { code: 'PRIVILEGE_MISSING', message: expect.stringContaining('VM.Migrate') },
   },
 ];
@@ -165,6 +180,9 @@ test.each(failures)('$name: announced once, resolved by its remedy', async (fail
   expect(computeOverallState(problems), JSON.stringify(problems)).toBe(failure.state);
   expect(problems, JSON.stringify(problems, null, 1)).toMatchObject([failure.problem]);
   const [problem] = problems;
+  expect(problem?.message).toMatch(failure.says);
+  const plan = await lab.hub('replicate', 'plan', '--all');
+  expect([problem?.title, problem?.message, run.stdout, plan.stdout].join('\n')).not.toMatch(internalTerms);
   expect(problems.flatMap(({ remedy }) => remedy?.commands ?? []).join()).not.toContain('--retry');
   const blocked = received('RUN_FINISHED').filter(({ outcome }) => outcome === 'BLOCKED');
   expect(blocked.map(({ code }) => code)).toEqual(failure.blockedBy ? [failure.blockedBy] : []);
@@ -182,6 +200,10 @@ test.each(failures)('$name: announced once, resolved by its remedy', async (fail
   expect(listKeys('PROBLEM_OPENED')).toEqual(keys);
   expect(listKeys('PROBLEM_RESOLVED')).toEqual(keys);
   expect(received('PROBLEM_RESOLVED')).toMatchObject([{ problem: { recovered: true } }]);
+  expect(received('PROBLEM_OPENED')[0]?.message).toMatch(failure.says);
+  const ending = received('PROBLEM_RESOLVED')[0]?.message;
+  expect(ending).not.toMatch(internalTerms);
+  if (failure.endSays) expect(ending).toMatch(failure.endSays);
 });
 
 test('a transfer into a full storage is no problem of its own', async () => {
@@ -194,6 +216,7 @@ test('a transfer into a full storage is no problem of its own', async () => {
   const run = await lab.run('--cluster', 'lab');
   expect(run).toMatchObject({ code: 1, stdout: expect.stringContaining('pvesm list local-lvm') });
   expect((await lab.hub('link', 'plan', '--json')).stdout).toContain('NO_SPACE');
+  expect((await lab.hub('status', '--json')).stdout).toContain('web (9001) is not copied');
   const { stdout } = await lab.hub('status');
   expect(stdout.match(/(?<=problem acknowledge )\S+/g)).toEqual(['edge/storage-local-lvm/STORAGE_LOW']);
 });
@@ -201,6 +224,7 @@ test('a transfer into a full storage is no problem of its own', async () => {
 const deliverySchema = z.object({
   data: z.object({
     code: z.string().nullable(),
+    message: z.string().nullish(),
     outcome: z.string().nullish(),
     problem: z.object({ key: z.string(), recovered: z.boolean().optional() }).optional(),
   }),

@@ -8,7 +8,10 @@ const cluster = { policy: defaultPolicy, nodes: [node], originals: [] };
 const storages = [{ node: 'a', name: 'thin', active: true }];
 const healthy = { cluster, storages, problems: [], families: ['debian'], hasTemplate: true };
 const report = (subject: string, code: string, vmid?: number) =>
-  createProblem({ clusterId: 'lab', node: 'a', vmid }, { kind: 'BLOCKED', subject, code, message: code });
+  createProblem(
+    { clusterId: 'lab', node: 'a', vmid },
+    { kind: 'BLOCKED', subject, code, title: code, message: code },
+  );
 const full = report('storage thin', 'STORAGE_LOW');
 const behind = report('family debian', 'ALIAS_BEHIND');
 const edited = report('templates', 'MODIFIED', 100);

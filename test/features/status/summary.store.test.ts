@@ -343,11 +343,15 @@ test.each<[string, object, string, Cause | undefined, boolean]>([
   const alone = await listProblems(store, clock);
   await saveBlockers([{ ...blocked, code, cause, vmid: 9000 }]);
   const problems = await listProblems(store, clock);
-  expect(problems.filter(({ subject }) => subject !== 'link')).toEqual(alone);
+  const merged = alone.map((finding) => ({
+    ...finding,
+    message: `${finding.message} Meanwhile, debian (9000) is not copied.`,
+  }));
+  expect(problems.filter(({ subject }) => subject !== 'link')).toEqual(isMerged ? merged : alone);
   expect(problems).toHaveLength(isMerged ? 1 : 2);
   // The source cluster's list still shows why the transfer is blocked, under a key that can be acknowledged.
   const own = await listProblems(store, clock, clusterId);
-  expect(own).toEqual(isMerged ? alone : problems.filter((problem) => problem.clusterId === clusterId));
+  expect(own).toEqual(isMerged ? merged : problems.filter((problem) => problem.clusterId === clusterId));
 });
 
 test('a run that covers only part of a cluster does not clear previously reported problems', async () => {

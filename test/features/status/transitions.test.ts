@@ -13,7 +13,7 @@ const minute = 60_000;
 const at = (severity: Problem['severity'], ...nodes: string[]) =>
   createProblem(
     { clusterId: 'lab', nodes },
-    { kind: 'BLOCKED', code: 'NO_SPACE', subject: 'replicas', message: 'Full', severity },
+    { kind: 'BLOCKED', code: 'NO_SPACE', subject: 'replicas', title: 'Full', message: 'Full', severity },
   );
 const [a, ab, error, info] = [at('WARNING', 'a'), at('WARNING', 'a', 'b'), at('ERROR', 'a'), at('INFO', 'a')];
 const pending: Problem = { ...error, kind: 'PENDING' };

@@ -101,7 +101,7 @@ export function registerClassAttachments(group: Command, context: CliContext): v
     .option('--cluster <id>', "cluster of the template (default: the class's)")
     .option('--node <name>', 'node of the template (default: look it up)')
     .requiredOption('--source <vmid>', 'original that the template was cloned from', parseVmidArgument)
-    .option('--write-marker', "write the lineage marker to the template's notes")
+    .option('--write-marker', "record the template's origin in its notes")
     .option('--dry-run', 'validate without making changes')
     .action((reference: string, vmid: number, options: TemplateOptions) =>
       withClass(reference, options, context, async (api, id) => {

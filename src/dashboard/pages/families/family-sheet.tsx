@@ -63,10 +63,10 @@ const successMessages = {
 const hints = {
   rollback: 'The channel will point to its previous version, skipping revoked versions.',
   revoke:
-    'Template lookups will no longer return this version, even if a channel points to it. Only an administrator can undo this.',
+    'This version will no longer be copied or offered for cloning, even if a channel points to it. Only an administrator can undo this.',
   unrevoke: 'The version will be replicated and used again, and can become the latest version.',
   removeChannel:
-    'Lookups of this channel will fail, and retention rules can retire the version that the channel points to.',
+    'Tools that ask for this channel will get no template, and retention rules can retire the version that the channel points to.',
 };
 
 /** Warns of the aliases that end with the given channels. Returns an empty string if they have none. */

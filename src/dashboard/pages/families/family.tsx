@@ -101,7 +101,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
       <Settings family={family} />
       {family.versions.length > 0 && (
         <details class="more">
-          <summary>Lookups and channel history</summary>
+          <summary>What to clone, and channel history</summary>
           <TemplateResolver family={family} />
           {moves.length > 0 && (
             <Card title="Channel history">
@@ -137,7 +137,7 @@ function DeleteFamily({ family: { name, channels, builds } }: { family: Family }
       {isOpen && (
         <FormSheet
           title={`Delete ${name}`}
-          warning={`The channels, history and revocations of ${name} will be deleted, and its lookups will fail. ${describeLostAliases(channels)}`}
+          warning={`The channels, history and revocations of ${name} will be deleted, and tools that ask for its channels will get no template. ${describeLostAliases(channels)}`}
           success={`Family ${name} deleted.`}
           start="Delete family"
           action={remove}

@@ -23,7 +23,7 @@ const tools = [
   ['shell', 'Node shell'],
   ['terraform', 'Terraform (bpg/proxmox)'],
   ['ansible', 'Ansible'],
-  ['lookup', 'API lookup (curl)'],
+  ['lookup', 'API request (curl)'],
 ] as const;
 
 /** Shows commands for cloning a template, using the copy that is nearest to the selected node. */

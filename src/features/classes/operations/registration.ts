@@ -183,7 +183,7 @@ function rejectConflictingMarker(
 ): void {
   if (marker === undefined || marker.kind === 'teacher' || marker.kind === 'student') return;
   if (marker.kind === 'class-base' && marker.source === sourceVmid) return;
-  const message = `Cannot register template ${vmid}: the lineage marker in its notes states another role or source. To replace the marker, set writeMarker (--write-marker).`;
+  const message = `Cannot register template ${vmid}: its notes state another role or source. To overwrite that, set writeMarker (--write-marker).`;
   throw new ClassError('INVALID_INPUT', message, { field: ['writeMarker'] });
 }
 

@@ -1,6 +1,6 @@
 import { inCluster } from '../../../domain/host-commands.ts';
 import type { Reason } from '../../../domain/reason.ts';
-import { reportOn, type CheckResult } from '../results.ts';
+import { nameBlockedTemplates, reportOn, type CheckResult } from '../results.ts';
 
 const { pass, warn, fail } = reportOn('link');
 
@@ -12,6 +12,7 @@ export interface LinkDiagnosis {
   readonly errorMessage: string | null;
   readonly endpoints: readonly { address: string; error: string | null; commands?: readonly string[] }[];
   readonly lines: readonly {
+    readonly sourceName: string;
     readonly state: string;
     readonly reason: string | null;
     readonly warnings?: readonly Reason[];
@@ -51,11 +52,12 @@ function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: L
       (errorCode === 'PAUSED' ? warn : fail)(errorCode ?? 'LINK_BLOCKED', `${to} ${errorMessage}`),
       ...endpointFailures,
     ];
-  const blockers = lines.flatMap(({ state, reason }) =>
+  const blocked = lines.flatMap(({ sourceName, state, reason }) =>
     reason !== null && (state === 'BLOCKED' || state === 'FAILED')
-      ? warn('TRANSFER_BLOCKED', `${to} ${reason}`)
+      ? { code: 'TRANSFER_BLOCKED', message: reason, sourceName }
       : [],
   );
+  const blockers = nameBlockedTemplates(blocked).map(({ code, message }) => warn(code, `${to} ${message}`));
   const warnings = lines
     .flatMap((line) => line.warnings ?? [])
     .flatMap(({ code, message }) => (setupWarnings.has(code) ? warn(code, `${to} ${message}`) : []));

@@ -105,19 +105,19 @@ function requireBridges({ version }: RequirementInput): PrivilegeRequirement[] {
 
 /** Lists the additional privileges that individual templates require. */
 export function listTemplateRequirements(
-  templates: readonly Pick<ObservedTemplate, 'vmid' | 'details'>[],
+  templates: readonly Pick<ObservedTemplate, 'vmid' | 'name' | 'details'>[],
   version: string | undefined,
 ): PrivilegeRequirement[] {
   const needed = templates
-    .flatMap(({ vmid, details }) =>
-      details ? listClonePrivileges(details).map((requirement) => ({ ...requirement, vmid })) : [],
+    .flatMap(({ vmid, name, details }) =>
+      details ? listClonePrivileges(details).map((requirement) => ({ ...requirement, vmid, name })) : [],
     )
     .filter((requirement) => isEnforced(requirement, version));
   return [...Map.groupBy(needed, ({ path }) => path)].map(([path, requirements]) => ({
     path,
     privileges: [...new Set(requirements.map(({ privilege }) => privilege))],
     below: false,
-    purpose: `cloning ${requirements.map(({ vmid, key }) => `template ${vmid} with its ${key}`).join(', ')}`,
+    purpose: `cloning ${requirements.map(({ vmid, name, key }) => `${name} (${vmid}) with its ${key}`).join(', ')}`,
     optional: true,
   }));
 }

@@ -14,7 +14,7 @@ import {
   type Plan,
   type PlannedPlacement,
 } from '../../replication/index.ts';
-import { accessTitles, reportOn, type CheckResult } from '../results.ts';
+import { accessTitles, nameBlockedTemplates, reportOn, type CheckResult } from '../results.ts';
 import { checkSideEffects } from './side-effects.ts';
 
 const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
@@ -77,10 +77,13 @@ export async function diagnosePlan(
 /** Returns a diagnostic result for each distinct replication error or warning, up to `maxMessages`. */
 export function checkPlacements(placements: readonly PlannedPlacement[]): CheckResult[] {
   const { pass, warn } = reportOn('templates');
+  const blockers = placements.flatMap(({ status, reason, sourceName }) =>
+    status === 'BLOCKED' && reason && !separatelyCheckedCodes.has(reason.code)
+      ? { ...reason, sourceName }
+      : [],
+  );
   const reasons = [
-    ...placements.flatMap(({ status, reason }) =>
-      status === 'BLOCKED' && reason && !separatelyCheckedCodes.has(reason.code) ? [reason] : [],
-    ),
+    ...nameBlockedTemplates(blockers),
     ...placements.flatMap(({ warnings = [] }) => warnings).filter(({ code }) => !accessTitles.has(code)),
   ];
   const unique = [...new Map(reasons.map(({ code, message }) => [message, warn(code, message)])).values()];

@@ -18,6 +18,7 @@ interface Sample {
   readonly storage: string;
   readonly nodes: readonly string[];
   readonly vmid: number;
+  name: string;
 }
 
 /** Lists one template's disks on every node of each such storage, and reports the storages where they differ. */
@@ -53,13 +54,13 @@ function chooseSamples({
       ({ node, details }) =>
         nodes.includes(node) && details?.disks.some((disk) => isCopiedDisk(disk) && disk.storage === storage),
     );
-    return template && nodes.length > 1 ? { storage, nodes, vmid: template.vmid } : [];
+    return template && nodes.length > 1 ? { storage, nodes, vmid: template.vmid, name: template.name } : [];
   });
 }
 
-function checkSample({ storage, nodes, vmid }: Sample, lacking: readonly string[]): CheckResult[] {
+function checkSample({ storage, nodes, vmid, name }: Sample, lacking: readonly string[]): CheckResult[] {
   // A disk that no node lists is lost or hidden from the account, which says nothing about the storage.
   if (lacking.length === 0 || lacking.length === nodes.length) return [];
-  const message = `${storage} is marked as shared, but the disk of template ${vmid} is missing on ${lacking.join(', ')}, so clones cannot start there: untick "Shared" if each node has its own ${storage}, or else mount it on every node`;
+  const message = `${storage} is marked as shared, but the disk of ${name} (${vmid}) is missing on ${lacking.join(', ')}, so clones cannot start there: untick "Shared" if each node has its own ${storage}, or else mount it on every node`;
   return [warn('STORAGE_NOT_SHARED', message, [`pvesm set ${quoteShell(storage)} --shared 0`])];
 }

@@ -16,6 +16,7 @@ import {
   type SpaceLedger,
   type WarningCode,
 } from '../../../guests/index.ts';
+import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
 import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
 import { mapNetworkDevices } from '../link.ts';
@@ -118,7 +119,14 @@ function prepareForNode(
       STORAGE_CANNOT_HOLD_BASES: `Change the link's "storage" mapping, or set fullCloneOnly: replicate in the policy of cluster ${link.to}`,
     },
   );
-  return reason ? { reason } : planPreparation({ ...cluster, vmid, guest, node, migration: 'remote' });
+  if (reason) return { reason };
+  return planPreparation({
+    ...cluster,
+    template: formatTemplate(observed),
+    guest,
+    node,
+    migration: 'remote',
+  });
 }
 
 /** Checks that the link's token may create the guest, with all of its options, on the target node. */

@@ -1,6 +1,6 @@
 import type { Reason } from '../../../domain/reason.ts';
 import { createSpaceLedger, type PlannedUpdate } from '../../../guests/index.ts';
-import { getProxmoxName } from '../../../inventory/assigned-name.ts';
+import { formatTemplate, getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
 import { isSuccessor } from '../../../inventory/lineage/successors.ts';
 import { findLinkedSuccessor, toLinkCopy } from '../../../inventory/link-originals.ts';
@@ -300,7 +300,7 @@ function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): Reason<L
   );
   const unlistedNode = existing.nodes.find(({ state, listed }) => state === 'ONLINE' && !listed);
   if (unread ?? unlistedNode) {
-    const subject = unread ? `template ${unread.vmid} on ${unread.node}` : `node ${unlistedNode?.name}`;
+    const subject = unread ? `${formatTemplate(unread)} on ${unread.node}` : `node ${unlistedNode?.name}`;
     const { failure } = unread ?? unlistedNode ?? {};
     const message = `Transfers to cluster ${link.to} are blocked because ${subject} cannot be read, so Template Hub cannot determine which copies already exist${failure ? `: ${failure.message}` : ''}`;
     return { code: 'TARGET_NOT_LISTED', message };

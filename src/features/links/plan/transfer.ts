@@ -13,6 +13,7 @@ import {
   type SpaceLedger,
   type WarningCode,
 } from '../../../guests/index.ts';
+import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import { digest } from '../../../lib/digest.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 import { quoteShell } from '../../../lib/shell.ts';
@@ -119,7 +120,7 @@ export function listPoolWarnings(
     // Proxmox reports a guest's pool only to accounts with Pool.Audit.
     if (!copy.observed || copy.observed.pool !== undefined || !has(requiredTo.readPools)) return [];
     return warn(
-      `Transferred template ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${quoteShell(pool)} --vms ${copy.vmid}`,
+      `Transferred template ${formatTemplate(copy)} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${quoteShell(pool)} --vms ${copy.vmid}`,
     );
   }
   if (has(requiredTo.addPoolMembers)) return [];

@@ -1,5 +1,5 @@
 import { actsAsOriginal, getTemplateRole } from '../../../domain/template-role.ts';
-import { getProxmoxName } from '../../../inventory/assigned-name.ts';
+import { formatTemplate, getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { formatOriginalToken, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { registeredToken, unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
@@ -164,8 +164,11 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
  * Rejects the adoption of a template.
  * @throws {JobError} `ADOPTION_NOT_POSSIBLE`
  */
-export function rejectAdoption({ vmid }: { vmid: number }, reason: string): never {
-  throw new JobError('ADOPTION_NOT_POSSIBLE', `Cannot adopt template ${vmid}. ${reason}`, {
+export function rejectAdoption(
+  row: Pick<TemplateRow, 'vmid' | 'name' | 'assignedName'>,
+  reason: string,
+): never {
+  throw new JobError('ADOPTION_NOT_POSSIBLE', `Cannot adopt ${formatTemplate(row)}. ${reason}`, {
     field: ['vmid'],
   });
 }

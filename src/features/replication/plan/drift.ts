@@ -1,5 +1,6 @@
 import type { Reason } from '../../../domain/reason.ts';
 import { planUpdate, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
+import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import { digestSettings } from '../../../inventory/settings.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
@@ -28,7 +29,7 @@ export function listRepairWarnings(copy: PlanTemplate | undefined): Reason<Warni
   return [
     {
       code,
-      message: `Template copy ${copy.vmid} on node ${copy.node} is excluded from lookups until it is repaired. ${copy.integrityDetail}`,
+      message: `${formatTemplate(copy)} on ${copy.node} cannot be cloned until it is repaired. ${copy.integrityDetail}`,
     },
   ];
 }

@@ -14,6 +14,7 @@ import {
   type ReasonCode,
   type WarningCode,
 } from '../../../guests/index.ts';
+import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
@@ -180,7 +181,7 @@ function estimateCopy(route: CopyRoute, { node, disks }: CopySource, { storages 
 
 function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRoute) {
   return planPreparation({
-    vmid: reference.vmid,
+    template: formatTemplate(reference),
     guest: reference.observed.details,
     node: target,
     migration: route.migrate ? 'local' : 'none',

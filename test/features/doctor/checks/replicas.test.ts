@@ -28,7 +28,7 @@ it('checkPlacements reports each problem at most once', () => {
     { ...place, status: 'EXCLUDED', reason: { code: 'EXCLUDED_NODE', message: 'excluded' } },
   ]);
   expect(checks.map(({ severity, message }) => `${severity} ${message}`)).toEqual([
-    'WARNING no storage',
+    `WARNING ${place.sourceName}: no storage`,
     'WARNING no bridge',
   ]);
   expect(checkPlacements([place])).toMatchObject([{ severity: 'OK' }]);
