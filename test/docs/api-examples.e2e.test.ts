@@ -4,10 +4,12 @@ import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { parse, print, separateOperations } from 'graphql';
 import { expect, onTestFinished, test } from 'vitest';
+import { documentedSimulatorPort } from '../../src/cli/commands/demo/conversion.ts';
 import { startDemo } from '../support/demo.ts';
 import { readBlocks, type CodeBlock } from '../support/markdown.ts';
 
 const documentedUrl = 'http://127.0.0.1:8080';
+const documentedSimulatorUrl = `https://127.0.0.1:${documentedSimulatorPort}`;
 
 function listRequests({ language, code }: CodeBlock): string[] {
   if (language === 'graphql') return Object.values(separateOperations(parse(code))).map(print);
@@ -15,9 +17,12 @@ function listRequests({ language, code }: CodeBlock): string[] {
 }
 
 /** Runs a curl command in a shell. Returns the response body, or the first event of a stream. */
-async function runCurl(documented: string, url: string): Promise<unknown> {
-  expect(documented).toContain(documentedUrl);
-  const command = `exec ${documented.replace(documentedUrl, url)} -sS --fail`;
+async function runCurl(documented: string, demo: { url: string; simulatorUrl: string }): Promise<unknown> {
+  const redirected = documented
+    .replace(documentedUrl, demo.url)
+    .replace(documentedSimulatorUrl, demo.simulatorUrl);
+  expect(redirected).not.toBe(documented);
+  const command = `exec ${redirected} -sS --fail`;
   if (!command.includes('text/event-stream')) return JSON.parse((await promisify(exec)(command)).stdout);
   const curl = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'inherit'] });
   try {
@@ -48,7 +53,7 @@ function parseStable(json: string): unknown {
 }
 
 test.each([
-  { file: 'README.md', requests: 7, mutates: true },
+  { file: 'README.md', requests: 8, mutates: true },
   { file: 'docs/reference/graphql.md', requests: 11, mutates: true },
   { file: 'docs/reference/rest.md', requests: 7, mutates: false },
 ])('the examples of $file work in the demo', async ({ file, requests, mutates }) => {
@@ -61,9 +66,7 @@ test.each([
     if (block.language === 'json')
       expect.soft(parseStable(responses.at(-1) ?? '')).toEqual(parseStable(block.code));
     for (const request of listRequests(block)) {
-      const response = await (block.language === 'graphql'
-        ? demo.query(request)
-        : runCurl(request, demo.url));
+      const response = await (block.language === 'graphql' ? demo.query(request) : runCurl(request, demo));
       responses.push(JSON.stringify(response));
       expect.soft(listFlaws(response), `${request}\n${responses.at(-1)}`).toEqual([]);
       await demo.settle();
@@ -78,6 +81,27 @@ test.each([
   expect(effects).toEqual({
     data: { copied: { nodes: mutates ? [{ node: 'pve5' }] : [] }, registered: { isClassTemplate: mutates } },
   });
+  expect(await demo.listProblems()).toEqual([]);
+});
+
+test("the demo prints the README's conversion, and replicates the new template by itself", async () => {
+  const demo = await startDemo();
+  onTestFinished(() => demo.close());
+  const command = readBlocks('README.md', 'New templates')[0]?.code ?? '';
+  const printed = demo.output().replaceAll(/^ {4}/gm, '');
+  expect(printed).toContain(command.replace(documentedSimulatorUrl, demo.simulatorUrl));
+
+  await runCurl(command, demo);
+
+  const nodes = [
+    { node: 'pve1', name: 'web-server' },
+    { node: 'pve2', name: 'web-server-replica' },
+    { node: 'pve3', name: 'web-server-replica' },
+  ];
+  await expect
+    .poll(() => demo.query('{ nodeDistribution(vmid: 130) { nodes { node name } } }'), { interval: 500 })
+    .toEqual({ data: { nodeDistribution: { nodes } } });
+  await demo.settle();
   expect(await demo.listProblems()).toEqual([]);
 });
 

@@ -39,7 +39,7 @@ export async function startDemo(options: { clock?: Clock } = {}) {
   };
   const ended = run();
   ended.catch(settled.reject);
-  const [{ url, hub }, { simulator }] = await settled.promise;
+  const [{ url, hub }, { simulator, addresses }] = await settled.promise;
   const query = async (document: string, variables?: object): Promise<unknown> => {
     const response = await fetch(`${url}/graphql`, {
       method: 'POST',
@@ -53,6 +53,8 @@ export async function startDemo(options: { clock?: Clock } = {}) {
     folder: temp.folder,
     hub,
     simulator,
+    /** The Proxmox API of the first simulated cluster. */
+    simulatorUrl: addresses[0]?.url ?? '',
     clock,
     /** Sends a GraphQL operation and returns the response body. */
     query,

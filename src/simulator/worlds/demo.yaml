@@ -44,6 +44,8 @@ clusters:
           privsep: false,
           comment: Template Hub,
         }
+      # The reader's token in the README and the tutorial. Template Hub uses the first token.
+      - { user: root@pam, id: admin, secret: demo, privsep: false }
     roles: &roles
       - { id: ImageDownload, privileges: [Sys.AccessNetwork, Sys.Audit] }
     acl: &acl
@@ -100,6 +102,13 @@ clusters:
         config: { ostype: l26, memory: '2048', net0: 'virtio=BC:24:11:00:00:05,bridge=vmbr0' }
         disks:
           - { key: scsi0, storage: local-lvm, size: 4G, base: 111 }
+      # The README and the tutorial convert this VM to a template.
+      - vmid: 130
+        node: pve1
+        name: web-server
+        config: { ostype: l26, memory: '2048', net0: 'virtio=BC:24:11:00:00:06,bridge=vmbr0' }
+        disks:
+          - { key: scsi0, storage: local-lvm, size: 4G, data: 1G, image: web-server }
   - id: beta
     name: beta
     version: 9.2.11

@@ -3,13 +3,14 @@ import { measureStep, type StepRow } from '../../../jobs/index.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { bypassProxyForLoopback } from '../../../lib/proxy.ts';
 import { seedTime } from '../../../simulator/guests/seed-boot.ts';
-import { startSimulator, type StartedSimulator } from '../../../simulator/simulator.ts';
+import type { StartedSimulator } from '../../../simulator/simulator.ts';
 import type { Store } from '../../../store/store.ts';
 import { waitForAbort, type CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatStepTarget, pluralize } from '../../output/format.ts';
 import { createProgressView, createResultView, type ProgressView } from '../../output/progress.ts';
 import { writeBlocks, writeJson, writeLine } from '../../output/writer.ts';
+import { describeConversion, documentedSimulatorPort, startSimulatorOnPreferredPort } from './conversion.ts';
 import { createExamples } from './examples.ts';
 import { startDemoMirror } from './mirror.ts';
 import { createScaledClock } from './scaled-clock.ts';
@@ -66,10 +67,10 @@ export async function runDemo(options: DemoOptions, context: CliContext): Promis
       isUnattended ? speedFactors.unattended : speedFactors.interactive,
     );
     bypassProxyForLoopback();
-    const running = await startSimulator({
+    const running = await startSimulatorOnPreferredPort({
       world,
       host: '127.0.0.1',
-      port: 0,
+      port: options.port === 0 ? 0 : documentedSimulatorPort,
       clock,
       random: context.random,
       download: mirror.download,
@@ -109,7 +110,8 @@ async function runInteractive(demo: Demo): Promise<void> {
     await deployExamples(started, demo.context);
     if (signal.aborted) return;
     demo.directory.saveWorld(demo.running.simulator.snapshot());
-    for (const line of ['', ...describeNextSteps(started.url), '']) writeLine(stdout, line);
+    const suggestions = [...describeNextSteps(started.url), ...describeConversion(demo.running)];
+    for (const line of ['', ...suggestions, '']) writeLine(stdout, line);
     for (const line of describeExit(demo.directory)) writeLine(stdout, line);
     demo.options.onSettled?.(started, demo.running);
     await waitForAbort(signal);
