@@ -1,5 +1,5 @@
-/** Runs the commands of the README and the getting-started guide in an empty directory. */
-import { exec } from 'node:child_process';
+/** Runs the commands of the README, the tutorial and the guides that continue it in an empty directory. */
+import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -9,7 +9,9 @@ import { openCliSession } from '../cli/session.ts';
 import { runHubInProcess } from '../cli/support.ts';
 import { readBlocks, readPage, type CodeBlock } from '../support/markdown.ts';
 
+const tutorial = 'docs/getting-started.md';
 const documentedUrl = 'http://127.0.0.1:8080';
+const documentedSimulator = 'https://127.0.0.1:8006';
 const documentedMirror = 'http://127.0.0.1:8008';
 const serverUrl = /http:\/\/127\.0\.0\.1:\d+/;
 
@@ -19,11 +21,20 @@ const prerequisites = /^(npm ci|alias template-hub='npm run -s hub --'|pveum .*)
 function splitCommands(script: string): string[] {
   return script
     .replaceAll('\\\n', ' ')
-    .replaceAll(/ +(#.*|&)$/gm, '')
+    .replaceAll(/(^| +)#.*$/gm, '')
     .replaceAll(/(?<=^|&& )npm run (-s hub -- )?/gm, 'template-hub ')
     .split(/\n| && /)
     .filter((command) => command !== '' && !prerequisites.test(command));
 }
+
+/** Removes what differs between two readers' terminals: line wrapping, column widths and relative times. */
+function normalizeOutput(output: string): string {
+  return output.replaceAll(/just now|\d+ ?\w+ ago/g, '<time>').replaceAll(/\s+/g, ' ');
+}
+
+const stateSchema = z.object({
+  clusters: z.array(z.object({ guests: z.array(z.looseObject({ name: z.string() })) })),
+});
 
 /** Emulates the reader's terminal. Servers run in the background and listen on a free port. */
 function openTerminal() {
@@ -34,6 +45,7 @@ function openTerminal() {
   let address = '';
   let fingerprint = '';
   let mirror = '';
+  let shellFunctions = '';
   /** The versions that builds printed, and the VMIDs that lookups printed, in order. */
   const versions = new Set<string>();
   const resolved: string[] = [];
@@ -47,6 +59,15 @@ function openTerminal() {
     } else [url] = await server.waitFor(serverUrl);
   }
 
+  /** Runs a command in a real shell, in which curl fails on an HTTP error. */
+  async function runInShell(command: string): Promise<string> {
+    const script = ['curl() { command curl -sS --fail "$@"; }', shellFunctions, command]
+      .join('\n')
+      .replaceAll(documentedUrl, url)
+      .replaceAll(documentedSimulator, address);
+    return (await promisify(execFile)('bash', ['-o', 'pipefail', '-c', script])).stdout;
+  }
+
   /** Runs a command, asserts that it succeeds, and returns its output. */
   async function run(command: string): Promise<string> {
     const [program, ...args] = command
@@ -57,9 +78,15 @@ function openTerminal() {
       Object.assign(environment, Object.fromEntries(args.map((assignment) => assignment.split('='))));
       return '';
     }
+    if (program === 'pve') {
+      const response = await runInShell(command);
+      // A simulated task ends before a reader has entered the next command.
+      await runInShell(`curl -k ${address}/simulator/control -d '{"do":"wait-all-tasks"}'`);
+      return response;
+    }
     if (program === 'curl') {
       expect(command).toContain(documentedUrl);
-      const { stdout } = await promisify(exec)(`${command.replace(documentedUrl, url)} -sS --fail`);
+      const stdout = await runInShell(command);
       expect(stdout).toMatch(/ubuntu-22\.04-template|"original(T|_t)emplates":/);
       return stdout;
     }
@@ -76,7 +103,7 @@ function openTerminal() {
         '--shared-storage=replicate',
         '--yes',
       );
-      environment['PVE_TOKEN'] = /hub@pve![^`]+/.exec(readPage('docs/getting-started.md'))?.[0] ?? '';
+      environment['PVE_TOKEN'] = /hub@pve![^`]+/.exec(readPage(tutorial))?.[0] ?? '';
     }
     const { code, stdout, stderr } = await runHubInProcess(args, options);
     expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
@@ -85,27 +112,61 @@ function openTerminal() {
     return stdout;
   }
 
-  /** Runs the shell blocks. A JSON block is the expected output of the preceding block. */
+  /**
+   * Runs the shell blocks. A JSON block is the output of the preceding command. A text block is a part of the output
+   * that the reader waits for, so that command is repeated until it prints the text.
+   */
   async function follow(blocks: readonly CodeBlock[]): Promise<void> {
     let output = '';
-    for (const { language, code } of blocks) {
+    for (const [index, { language, code }] of blocks.entries()) {
       if (language === 'json') expect(JSON.parse(output)).toEqual(JSON.parse(code));
-      else for (const command of splitCommands(code)) output = await run(command);
+      else if (/^\w+\(\) \{/.test(code)) shellFunctions += `${code}\n`;
+      else if (language !== 'text') {
+        const commands = splitCommands(code);
+        const next = blocks[index + 1];
+        const repeated = next?.language === 'text' ? commands.pop() : undefined;
+        for (const command of commands) output = await run(command);
+        if (repeated && next) await repeatUntil(repeated, next.code);
+      }
     }
+  }
+
+  /** The command may fail at first, for example while the server has not yet noticed a template. */
+  async function repeatUntil(command: string, text: string): Promise<void> {
+    await expect
+      .poll(async () => normalizeOutput(await run(command)), { interval: 500, message: command })
+      .toContain(normalizeOutput(text));
+  }
+
+  /** Lists the guests whose name contains `text`, as the simulator has them. */
+  async function listGuests(text: string) {
+    const { clusters } = stateSchema.parse(
+      JSON.parse(await runInShell(`curl -k ${address}/simulator/state`)),
+    );
+    return clusters.flatMap(({ guests }) => guests).filter(({ name }) => name.includes(text));
   }
 
   async function readStats(clusterId: string): Promise<unknown> {
     return JSON.parse(await run(`template-hub stats --cluster ${clusterId} --json --server ${url}`));
   }
 
-  return { folder: session.folder, run, follow, readStats, resolved };
+  return { folder: session.folder, run, follow, listGuests, readStats, resolved };
 }
 
 const replicated = { originalTemplates: 3, replicaTemplates: 6 };
 
-test('the tutorial replicates templates, builds a cloud image and rolls it back', async () => {
+test('the tutorial converts, edits, rebuilds and deletes a template', async () => {
   const terminal = openTerminal();
-  await terminal.follow(readBlocks('docs/getting-started.md'));
+  await terminal.follow(readBlocks(tutorial));
+  expect(await terminal.listGuests('web-server')).toEqual([]);
+  expect(await terminal.readStats('alpha')).toMatchObject(replicated);
+});
+
+test('the guide to versions builds a cloud image and rolls it back', async () => {
+  const terminal = openTerminal();
+  for (const step of ['1. Start the simulator', '2. Connect the cluster', '3. Start the server'])
+    await terminal.follow(readBlocks(tutorial, step));
+  await terminal.follow(readBlocks('docs/guides/versions-and-channels.md', 'Try it in the simulator'));
   const [first, second, rolledBack] = terminal.resolved;
   expect(first).toMatch(/^\d+\n$/);
   expect(second).not.toBe(first);
