@@ -157,7 +157,8 @@ builder.prismaNode('ReplicationStep', {
     }),
     sourceNode: t.exposeString('sourceNode', {
       nullable: true,
-      description: 'Node that hosts the original template.',
+      description:
+        'Node that hosts the template named by `sourceVmid`. The step may clone a replica on another node instead: see `cloneSourceNode`.',
     }),
     cloneSourceVmid: t.exposeInt('cloneSourceVmid', {
       nullable: true,
