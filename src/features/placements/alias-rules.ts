@@ -45,7 +45,7 @@ export interface ClusterAlias {
   /** Whether no template may get the alias yet, because a user's template had the name first. */
   readonly isWithheld: boolean;
   /** The other families that have templates in the cluster and define the same alias. They do not get the alias. */
-  readonly rivals: readonly Pick<ClusterAlias, 'family' | 'channel'>[];
+  readonly competingFamilies: readonly Pick<ClusterAlias, 'family' | 'channel'>[];
 }
 
 /**
@@ -105,8 +105,18 @@ export function listClusterAliases(
     const pointer = frozenVersionIds
       ? { name: channel, versionId: null, previous: null }
       : family.channels.find(({ name }) => name === channel);
-    const rivals = others.filter(({ isPresent }) => isPresent);
-    return { family, channel, pattern, pointer, frozenVersionIds, namesakes, isUsed, isWithheld, rivals };
+    const competingFamilies = others.filter(({ isPresent }) => isPresent);
+    return {
+      family,
+      channel,
+      pattern,
+      pointer,
+      frozenVersionIds,
+      namesakes,
+      isUsed,
+      isWithheld,
+      competingFamilies,
+    };
   });
 }
 

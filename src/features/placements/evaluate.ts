@@ -27,7 +27,12 @@ import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGu
 import { computePlacement, isUpToDate, listUpdatingCopies, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
-import { findRequirement, findSuccessor, groupSameNames, type RequiredOriginal } from './requirements.ts';
+import {
+  findRequirement,
+  findSupersedingVersion,
+  groupSameNames,
+  type RequiredOriginal,
+} from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
 import type {
   Catalog,
@@ -327,7 +332,7 @@ function evaluateOriginals(
     return {
       ...row,
       builtBy: release?.family.buildCluster === row.clusterId ? release.family.name : undefined,
-      supersededBy: release && findSuccessor(release.version.id, release.family),
+      supersededBy: release && findSupersedingVersion(release.version.id, release.family),
       withdrawal: original.withdrawal,
       demand: original.demand,
       mergedWith: policy.sameName === 'merge' ? sameNames.map(({ vmid }) => vmid) : [],

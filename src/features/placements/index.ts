@@ -127,7 +127,7 @@ export {
   findIntegrityExclusion,
   findRequirement,
   findSharedStorages,
-  findSuccessor,
+  findSupersedingVersion,
   findVersionExclusion,
   groupSameNames,
   isDerivable,

@@ -67,7 +67,7 @@ export interface Placement extends StatusWithReason {
  * Describes a replica that a node lacks. Either the node has no up-to-date copy of the template at all, or it needs
  * an additional replica because the template's version has several aliases.
  */
-export interface Lack extends StatusWithReason {
+export interface Shortfall extends StatusWithReason {
   readonly cause?: Cause;
   /** Whether the node cannot receive the replica until something changes. */
   readonly isBlocked: boolean;
@@ -87,9 +87,9 @@ export interface NodePlacement extends Placement {
   readonly cloneObstacle: CloneObstacle | undefined;
   readonly exclusion: Requirement['exclusion'];
   readonly servedBy?: Requirement['servedBy'];
-  readonly lack: Lack | undefined;
+  readonly shortfall: Shortfall | undefined;
   /** Whether the copy or update that the node lacks is in a run, or is about to start one. */
-  readonly isOnItsWay: boolean;
+  readonly isImminent: boolean;
 }
 
 type PlacementGuest = Pick<
@@ -128,10 +128,10 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const guest = isOwn ? original : (current.find((row) => !findCloneRefusal(row)) ?? current[0] ?? unusable);
   const hasTemplate = isOwn || current.length > 0;
   const lacksReplica = !hasTemplate || (!exclusion && current.length < requirement.replicas);
-  const lack = lacksReplica ? describeLack(facts, unusable) : undefined;
-  const due = lack && findDueWork(lack, facts);
+  const shortfall = lacksReplica ? describeShortfall(facts, unusable) : undefined;
+  const due = shortfall && findDueWork(shortfall, facts);
   const { status, reasonCode, reason } =
-    !hasTemplate && lack ? (due ? describePlanned(due) : lack) : describePresence(node, guest);
+    !hasTemplate && shortfall ? (due ? describePlanned(due) : shortfall) : describePresence(node, guest);
   const isServedByOriginal = isOwn || (exclusion?.code === 'SHARED_STORAGE' && facts.isShared);
   const usable = [...current, ...(isServedByOriginal ? [original] : [])].filter(
     (row) => !findCloneRefusal({ ...row, isRevoked: false }),
@@ -160,9 +160,11 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     cloneObstacle,
     exclusion,
     servedBy: requirement.servedBy,
-    lack,
-    isOnItsWay:
-      lack?.status === 'WAITING' || lack?.status === 'IN_PROGRESS' || (due !== undefined && !due.isDeferred),
+    shortfall,
+    isImminent:
+      shortfall?.status === 'WAITING' ||
+      shortfall?.status === 'IN_PROGRESS' ||
+      (due !== undefined && !due.isDeferred),
   };
 }
 
@@ -173,7 +175,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
  * - The replica is outdated and the run is deferred, for example by quiet hours. The replica cannot be cloned
  *   during that long wait, so the placement must stay OUTDATED.
  */
-function findDueWork({ status, isBlocked }: Lack, { due }: PlacementFacts): PlacementFacts['due'] {
+function findDueWork({ status, isBlocked }: Shortfall, { due }: PlacementFacts): PlacementFacts['due'] {
   const isWaiting = status === 'MISSING' || (status === 'OUTDATED' && !due?.isDeferred);
   return isWaiting && !isBlocked ? due : undefined;
 }
@@ -187,25 +189,35 @@ function describePlanned({ startsAt }: NonNullable<PlacementFacts['due']>): Stat
 }
 
 /** Returns whether a node is known to lack a replica that it should have. */
-export function needsReplica({ lack, exclusion, required }: NodePlacement): boolean {
-  if (!required || lack === undefined || lack.status === 'UNKNOWN') return false;
-  // If the lack only repeats the exclusion, no replica is needed. The codes differ if someone has requested a copy
-  // in ON_DEMAND mode: the exclusion is still set, but the lack then reports the state of the requested copy.
-  return lack.reasonCode !== exclusion?.code;
+export function needsReplica({ shortfall, exclusion, required }: NodePlacement): boolean {
+  if (!required || shortfall === undefined || shortfall.status === 'UNKNOWN') return false;
+  // If the shortfall only repeats the exclusion, no replica is needed. The codes differ if someone has requested a
+  // copy in ON_DEMAND mode: the exclusion is still set, but the shortfall then reports the state of the requested
+  // copy.
+  return shortfall.reasonCode !== exclusion?.code;
 }
 
 /**
  * Returns why a node cannot get a usable template, or an additional replica for an alias. Returns undefined if
  * nothing is lacking, or if the copy is merely pending.
  */
-export function findObstacle({ lack, isUsable, integrity, original }: NodePlacement): Reason | undefined {
-  if (!isUsable && (original || !lack) && integrity !== 'DRIFTED')
+export function findObstacle({
+  shortfall,
+  isUsable,
+  integrity,
+  original,
+}: NodePlacement): Reason | undefined {
+  if (!isUsable && (original || !shortfall) && integrity !== 'DRIFTED')
     return {
       code: 'NOT_VERIFIED',
       message: `The template cannot be cloned because its state is "${nameState(integrity ?? 'UNKNOWN')}"`,
     };
-  return lack?.isBlocked
-    ? { code: lack.reasonCode ?? lack.status, message: lack.reason ?? lack.status, cause: lack.cause }
+  return shortfall?.isBlocked
+    ? {
+        code: shortfall.reasonCode ?? shortfall.status,
+        message: shortfall.reason ?? shortfall.status,
+        cause: shortfall.cause,
+      }
     : undefined;
 }
 
@@ -219,7 +231,7 @@ export function isUpToDate({ state, integrity }: PlacementGuest): boolean {
   return state === 'PRESENT' && !differentFromOriginal.has(integrity);
 }
 
-function explain(status: PlacementStatus, reason?: Reason): StatusWithReason & Pick<Lack, 'cause'> {
+function explain(status: PlacementStatus, reason?: Reason): StatusWithReason & Pick<Shortfall, 'cause'> {
   return { status, reasonCode: reason?.code ?? null, reason: reason?.message ?? null, cause: reason?.cause };
 }
 
@@ -234,7 +246,7 @@ export function isSourceDelay(code: string): boolean {
   return code === 'SOURCE_LOCKED' || code === 'SOURCE_UNAVAILABLE';
 }
 
-function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefined): Lack {
+function describeShortfall(facts: PlacementFacts, unusable: PlacementGuest | undefined): Shortfall {
   const { node, step, requirement } = facts;
   const isOffline = node.state === 'OFFLINE';
   const error = step?.errorCode
@@ -246,7 +258,7 @@ function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefine
     : undefined;
   const failure =
     step?.phase === 'FAILED' ? (error ?? { code: 'STEP_FAILED', message: 'The copy failed' }) : undefined;
-  const report = (status: PlacementStatus, reason: Reason | undefined, isBlocked: boolean): Lack => ({
+  const report = (status: PlacementStatus, reason: Reason | undefined, isBlocked: boolean): Shortfall => ({
     ...explain(status, reason),
     isBlocked,
     unusable,
@@ -271,8 +283,8 @@ function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefine
   const reason = isFailureFirst ? (failure ?? blocker) : (blocker ?? failure);
   if (!reason) return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
   const status = reason === failure || facts.blocker?.kind === 'FAILED' ? 'FAILED' : 'BLOCKED';
-  const lack = report(unusable ? 'OUTDATED' : status, reason, !isSourceDelay(reason.code));
-  return status === 'FAILED' ? { ...lack, isFailure: true } : lack;
+  const shortfall = report(unusable ? 'OUTDATED' : status, reason, !isSourceDelay(reason.code));
+  return status === 'FAILED' ? { ...shortfall, isFailure: true } : shortfall;
 }
 
 function findLocalBlocker({ blocker, outdated }: PlacementFacts, unusable: PlacementGuest | undefined) {
@@ -356,9 +368,9 @@ export function listUpdatingCopies(
     // The replicas of a link copy are updated just after it.
     const isDue = link?.dueVmids?.includes(original.sourceVmid ?? 0) ?? false;
     const isHeldBack = hasExcludedTag(policy, splitNames(original.tags));
-    const replicas = original.placements.flatMap(({ lack, isOnItsWay }) =>
-      isDue || isOnItsWay || (isHeldBack && lack?.unusable?.state === 'OUTDATED')
-        ? (lack?.unusable ?? [])
+    const replicas = original.placements.flatMap(({ shortfall, isImminent }) =>
+      isDue || isImminent || (isHeldBack && shortfall?.unusable?.state === 'OUTDATED')
+        ? (shortfall?.unusable ?? [])
         : [],
     );
     return isDue ? [original, ...replicas] : replicas;
@@ -372,7 +384,7 @@ export function listUpdatingCopies(
       integrity === 'DRIFTED' &&
       originals
         .find(({ vmid }) => vmid === sourceVmid)
-        ?.placements.some((item) => item.node === node && !item.lack),
+        ?.placements.some((item) => item.node === node && !item.shortfall),
   );
   return new Set(
     [...copies, ...replaced].flatMap(({ id, state, integrity }) =>

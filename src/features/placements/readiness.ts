@@ -79,7 +79,7 @@ function findNodeGap(
   placement: NodePlacement,
   isTargetUnavailable: boolean,
 ): Pick<Gap, 'kind' | 'reason'> | undefined {
-  const { status, exclusion, lack, isUsable, nodeState } = placement;
+  const { status, exclusion, shortfall, isUsable, nodeState } = placement;
   if (exclusion && isDeselected(placement)) return { kind: 'EXCLUDED', reason: exclusion.message };
   if (isTargetUnavailable) return targetOffline;
   if (status === 'UNKNOWN' || nodeState === 'UNKNOWN')
@@ -91,7 +91,7 @@ function findNodeGap(
   if (exclusion) return undefined;
   return {
     kind: 'PENDING',
-    reason: lack?.reason ?? 'The node does not have an up-to-date replica of this version yet',
+    reason: shortfall?.reason ?? 'The node does not have an up-to-date replica of this version yet',
   };
 }
 

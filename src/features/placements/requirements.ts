@@ -131,7 +131,10 @@ export function findVersionExclusion({
  * points to it and `latest` points to a version that was recorded later. A superseded version is still copied where
  * possible, but a run is not reported as blocked because of it.
  */
-export function findSuccessor(versionId: number, { channels, dormant }: SnapshotFamily): number | undefined {
+export function findSupersedingVersion(
+  versionId: number,
+  { channels, dormant }: SnapshotFamily,
+): number | undefined {
   const latest = channels.find(({ name }) => name === latestChannel)?.versionId ?? 0;
   const isUnused = channels.every((channel) => channel.versionId !== versionId);
   return !dormant && versionId < latest && isUnused ? latest : undefined;

@@ -205,8 +205,9 @@ export async function needsRefresh(
   return (await engine.store.prisma.pendingRemoval.count({ where: { clusterId: cluster.id } })) > 0;
 }
 
-function awaitsCopy({ lack, exclusion, nodeState }: NodePlacement): boolean {
-  const isOpen = lack?.status === 'MISSING' || lack?.status === 'OUTDATED' || lack?.status === 'FAILED';
+function awaitsCopy({ shortfall, exclusion, nodeState }: NodePlacement): boolean {
+  const isOpen =
+    shortfall?.status === 'MISSING' || shortfall?.status === 'OUTDATED' || shortfall?.status === 'FAILED';
   return isOpen && !exclusion && nodeState === 'ONLINE';
 }
 

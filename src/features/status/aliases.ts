@@ -27,8 +27,8 @@ export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluati
 
 /** Reports each family that has templates in the cluster, but does not get its alias because another family has it. */
 export function listRivalProblems({ id: clusterId, aliases }: ClusterEvaluation): Problem[] {
-  return aliases.flatMap(({ family: owner, pattern, rivals }) =>
-    rivals.map(({ family, channel }) =>
+  return aliases.flatMap(({ family: owner, pattern, competingFamilies }) =>
+    competingFamilies.map(({ family, channel }) =>
       createProblem(
         { clusterId },
         {

@@ -145,15 +145,15 @@ interface Copy {
   readonly startsAt: number | null;
 }
 
-function toCopy(original: EvaluatedOriginal, { node, lack, startsAt }: NodePlacement): Copy {
-  return { original, node, isUpdate: lack?.unusable !== undefined, startsAt };
+function toCopy(original: EvaluatedOriginal, { node, shortfall, startsAt }: NodePlacement): Copy {
+  return { original, node, isUpdate: shortfall?.unusable !== undefined, startsAt };
 }
 
 /** Lists the copies that are in a run, and the replicas for which the server will start a run by itself. */
 function listPendingCopies({ originals }: ClusterEvaluation): Copy[] {
   return originals.filter(actsAsOriginal).flatMap((original) => {
     const replicas = original.placements
-      .filter(({ status, isOnItsWay }) => isOnItsWay || status === 'WAITING')
+      .filter(({ status, isImminent }) => isImminent || status === 'WAITING')
       .map((placement) => toCopy(original, placement));
     const transfer = { original, node: null, isUpdate: false, startsAt: null };
     return original.transfersTo.length > 0 ? [...replicas, transfer] : replicas;

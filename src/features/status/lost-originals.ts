@@ -9,7 +9,7 @@ import {
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import { isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { findSuccessor, readEvaluation, type Evaluation } from '../placements/index.ts';
+import { findSupersedingVersion, readEvaluation, type Evaluation } from '../placements/index.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
@@ -137,7 +137,9 @@ function explainRoutine(
   if (family && cluster.retiredOrphans.has(vmid))
     return `Family ${family.name} has retired them, so a later run removes them`;
   const isRetained =
-    family?.hasRetention && !revoked.has(buildId) && findSuccessor(versionId ?? 0, family) !== undefined;
+    family?.hasRetention &&
+    !revoked.has(buildId) &&
+    findSupersedingVersion(versionId ?? 0, family) !== undefined;
   return isRetained
     ? `They stay for as long as the keep rule of family ${family.name} retains their version`
     : undefined;

@@ -129,12 +129,12 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
 /** Returns the failure that keeps a node from having its replica, unless it is lifted or something else is in the way. */
 function findCopyFailure(
   { vmid: sourceVmid, failures }: EvaluatedOriginal,
-  { node, lack }: NodePlacement,
+  { node, shortfall }: NodePlacement,
 ): FailedAttempt | undefined {
   const copy = findFailure(failures, { kind: 'REPLICA', sourceVmid, node });
   const update = findFailure(failures, { kind: 'UPDATE', sourceVmid, node });
-  if (lack?.isFailure && copy) return copy;
-  const isUpdatable = lack?.status === 'OUTDATED' && lack.unusable?.integrity === 'DRIFTED';
+  if (shortfall?.isFailure && copy) return copy;
+  const isUpdatable = shortfall?.status === 'OUTDATED' && shortfall.unusable?.integrity === 'DRIFTED';
   return isUpdatable ? update : undefined;
 }
 
@@ -144,18 +144,19 @@ function describeCopy(
   placement: NodePlacement,
 ): Problem | undefined {
   const { vmid, node: sourceNode } = original;
-  const { node, nodeState, lack, isUsable, exclusion } = placement;
+  const { node, nodeState, shortfall, isUsable, exclusion } = placement;
   const failure = findCopyFailure(original, placement);
   // A missing replica that the server will copy by itself is planned, although no run has a step for it yet.
-  const isPlanned = lack?.status === 'MISSING' && placement.status === 'WAITING';
-  const status = isPlanned ? 'WAITING' : lack?.status;
+  const isPlanned = shortfall?.status === 'MISSING' && placement.status === 'WAITING';
+  const status = isPlanned ? 'WAITING' : shortfall?.status;
   const problem = failure?.kind === 'UPDATE' ? updateProblem : status && statusProblems[status];
-  if (!lack || !problem || nodeState !== 'ONLINE') return undefined;
+  if (!shortfall || !problem || nodeState !== 'ONLINE') return undefined;
   // A replica that differs from its original is reported as an integrity problem, which does not mention failures.
-  if (lack.unusable?.state === 'PRESENT' && !failure) return undefined;
+  if (shortfall.unusable?.state === 'PRESENT' && !failure) return undefined;
   // A further replica that is on its way is reported with the alias that waits for it.
   if (isUsable && problem.kind === 'PENDING') return undefined;
-  const { reasonCode, reason, cause } = problem.kind === 'PENDING' ? noReason : explainLack(lack, failure);
+  const { reasonCode, reason, cause } =
+    problem.kind === 'PENDING' ? noReason : explainShortfall(shortfall, failure);
   const code = reasonCode ?? `REPLICA_${status}`;
   const grant = listGrantCommands(code, clusterId);
   const retry = status === 'FAILED' || failure !== undefined;
@@ -180,7 +181,7 @@ function describeCopy(
       remedy: helps ? { commands: [...grant, run], action: { label, mutation: 'replicate', input } } : null,
     },
   );
-  if (!failure && status === 'OUTDATED' && placement.isOnItsWay)
+  if (!failure && status === 'OUTDATED' && placement.isImminent)
     return { ...described, ...onItsWay, message: addSentence(message, placement.reason ?? undefined) };
   if (!failure) return described;
   if (exclusion && failure.kind === 'REPLICA')
@@ -188,11 +189,11 @@ function describeCopy(
   return { ...described, retry: planNextAttempt(failure, policy) };
 }
 
-function explainLack(
-  lack: Lack,
+function explainShortfall(
+  shortfall: Shortfall,
   failure: FailedAttempt | undefined,
-): Pick<Lack, 'reasonCode' | 'reason' | 'cause'> {
-  if (failure?.kind !== 'UPDATE') return lack;
+): Pick<Shortfall, 'reasonCode' | 'reason' | 'cause'> {
+  if (failure?.kind !== 'UPDATE') return shortfall;
   return { reasonCode: failure.code, reason: describeFailure(failure), cause: failure.cause };
 }
 
@@ -201,7 +202,7 @@ function waitForSource(code: string, node: string | null | undefined): Pick<Prob
   return code === 'SOURCE_UNAVAILABLE' && node ? { waitsFor: [{ node, code: 'NODE_OFFLINE' }] } : {};
 }
 
-type Lack = NonNullable<NodePlacement['lack']>;
+type Shortfall = NonNullable<NodePlacement['shortfall']>;
 
 const noReason = { reasonCode: null, reason: null, cause: undefined };
 

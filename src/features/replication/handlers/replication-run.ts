@@ -159,14 +159,14 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
     ),
   );
   const reasons = originals.flatMap((original) =>
-    original.placements.flatMap(({ node, lack }) => {
+    original.placements.flatMap(({ node, shortfall }) => {
       // OUTDATED_KEPT does not count as blocked, because the policy itself asks to keep the outdated replica.
       const isBlocked =
-        lack?.status === 'BLOCKED' || (lack?.isBlocked && lack.reasonCode !== 'OUTDATED_KEPT');
+        shortfall?.status === 'BLOCKED' || (shortfall?.isBlocked && shortfall.reasonCode !== 'OUTDATED_KEPT');
       return isBlocked && !unneeded.has(original.vmid) && isRequested(request, { source: original, node })
         ? {
-            isWaiting: lack.reasonCode === 'NODE_OFFLINE',
-            text: `${getProxmoxName(original)} on ${node}: ${lack.reason}`,
+            isWaiting: shortfall.reasonCode === 'NODE_OFFLINE',
+            text: `${getProxmoxName(original)} on ${node}: ${shortfall.reason}`,
           }
         : [];
     }),

@@ -124,19 +124,19 @@ function hasCurrentReplica({ placements }: EvaluatedOriginal): boolean {
 function describeCopy(
   { cluster: { isAvailable, blockers }, built, families, now }: WorkContext,
   original: EvaluatedOriginal,
-  { node, nodeState, lack, exclusion, isUsable }: NodePlacement,
+  { node, nodeState, shortfall, exclusion, isUsable }: NodePlacement,
 ): OutstandingWork | undefined {
-  if (lack === undefined) return undefined;
+  if (shortfall === undefined) return undefined;
   const { vmid, failures } = original;
-  const isUpdate = lack.unusable?.state === 'PRESENT' && lack.unusable.integrity === 'DRIFTED';
+  const isUpdate = shortfall.unusable?.state === 'PRESENT' && shortfall.unusable.integrity === 'DRIFTED';
   if (exclusion && !(isUpdate && permitsUpdate(exclusion))) return undefined;
   const failure =
     (isUpdate ? findFailure(failures, { kind: 'UPDATE', sourceVmid: vmid, node }) : undefined) ??
-    (lack.isFailure ? findFailure(failures, { kind: 'REPLICA', sourceVmid: vmid, node }) : undefined);
+    (shortfall.isFailure ? findFailure(failures, { kind: 'REPLICA', sourceVmid: vmid, node }) : undefined);
   const isUnblockedGap =
-    (lack.status === 'MISSING' || lack.status === 'OUTDATED') &&
-    lack.reasonCode === (exclusion?.code ?? null);
-  const isEligible = lack.isFailure ? failure !== undefined : isUnblockedGap;
+    (shortfall.status === 'MISSING' || shortfall.status === 'OUTDATED') &&
+    shortfall.reasonCode === (exclusion?.code ?? null);
+  const isEligible = shortfall.isFailure ? failure !== undefined : isUnblockedGap;
   const findings = blockers.filter(
     (item) => item.subject === 'replicas' && item.vmid === vmid && item.node === node,
   );
@@ -146,7 +146,8 @@ function describeCopy(
   return {
     target: { vmid, node },
     fingerprint:
-      fingerprintWork(original, lack.unusable) + (isForAlias ? fingerprintChannels(original, families) : ''),
+      fingerprintWork(original, shortfall.unusable) +
+      (isForAlias ? fingerprintChannels(original, families) : ''),
     isUpdate,
     needsDebounce: !isOwnTemplate(original, built) && !isForAlias,
     isPossible: isAvailable && nodeState === 'ONLINE' && isEligible && isPossible,
