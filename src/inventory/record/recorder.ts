@@ -21,7 +21,7 @@ import {
 } from './cluster-state.ts';
 import { rewindFutureTimes } from './future-times.ts';
 import { recordLinkCopies } from './link-copies.ts';
-import { reconcileTemplates, type TemplateChanges } from './template-changes.ts';
+import { isReplacement, reconcileTemplates, type TemplateChanges } from './template-changes.ts';
 
 interface RecordOptions extends RecordedCluster {
   findFamily?: FamilyLookup;
@@ -117,8 +117,8 @@ async function recordResources(
   const created = await writeRows(database, diff, new Date(observation.at));
   await unassignVersions(database, diff);
   if (created.size + diff.updates.length > 0) await recordRevocations(database, observation.clusterId, now);
-  // Drop the pending removals of rebuilt templates. Each was planned for the previous guest with that VMID.
-  const replaced = diff.changes.flatMap(({ kind, vmid }) => (kind === 'REBUILT' ? vmid : []));
+  // Drop the pending removals of replaced templates. Each was planned for the previous guest with that VMID.
+  const replaced = diff.changes.filter(isReplacement).map(({ vmid }) => vmid);
   for (const vmids of chunk(replaced))
     await database.pendingRemoval.deleteMany({
       where: { clusterId: observation.clusterId, vmid: { in: [...vmids] } },
@@ -180,13 +180,13 @@ async function readCorrectedRows(
 }
 
 /**
- * Clears the family version of each rebuilt template, because the rebuild may be a newer version. The version
+ * Clears the family version of each replaced template, because its replacement may be another version. The version
  * is assigned again when templates are next matched to families.
  */
 async function unassignVersions(database: Database, { changes }: TemplateChanges): Promise<void> {
-  const rebuilt = changes.flatMap(({ kind, rowId }) => (kind === 'REBUILT' ? (rowId ?? []) : []));
-  if (rebuilt.length > 0)
-    await database.template.updateMany({ where: { id: { in: rebuilt } }, data: { versionId: null } });
+  const replaced = changes.filter(isReplacement).flatMap(({ rowId }) => rowId ?? []);
+  if (replaced.length > 0)
+    await database.template.updateMany({ where: { id: { in: replaced } }, data: { versionId: null } });
   // A renamed template may be a different version, which must not inherit the old version's retirement.
   const renamed = changes.flatMap(({ kind, rowId }) => (kind === 'RENAMED' ? (rowId ?? []) : []));
   for (const ids of chunk(renamed))

@@ -6,9 +6,10 @@ import { assessIntegrity } from '../integrity.ts';
 import { resolveBuildId } from '../lineage/builds.ts';
 import { mayHaveChangedSinceCopy } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
+import { identifyRow } from '../lineage/lineage-index.ts';
 import { resolveLineage, type Lineage, type PolicyRules } from '../lineage/lineage.ts';
 import { isPublished } from '../lineage/publication.ts';
-import type { FamilyLookup } from '../lineage/successors.ts';
+import { isNewlyDiscovered, isSuccessor, type FamilyLookup } from '../lineage/successors.ts';
 import { findLinkedState, toLinkCopy } from '../link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
@@ -26,6 +27,11 @@ export interface RowChange {
   node: string | null;
   fromNode?: string;
   detail?: string;
+}
+
+/** Returns whether a change gave an existing row new content: its template was rebuilt, or another one took its VMID. */
+export function isReplacement({ kind, rowId }: RowChange): boolean {
+  return kind === 'REBUILT' || (kind === 'DISCOVERED' && rowId !== undefined);
 }
 
 /** The database changes that result from a scan. */
@@ -114,8 +120,13 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
       ...assessIntegrity(template.vmid, scan),
       comparedSettings: toComparedSettings(template, scan, input.hasLinks),
     };
-    if (row) updateRow(row, columns, result);
-    else createRow(template, columns, result);
+    if (row) {
+      const describe = isVmidReused(row, template, findFamily) ? describeReusedVmid : describeChanges;
+      result.changes.push(...describe(row, columns));
+      updateRow(row, columns, result);
+    } else {
+      createRow(template, columns, result);
+    }
     const duplicates = (byVmid.get(template.vmid) ?? []).filter((other) => other !== row);
     for (const duplicate of duplicates) markRowMissing(duplicate, { observation, result, isDuplicate: true });
   }
@@ -237,7 +248,6 @@ function createRow(
 
 function updateRow(row: TemplateRow, columns: Partial<ScannedColumns>, result: TemplateChanges): void {
   result.verified.push(row.id);
-  result.changes.push(...describeChanges(row, columns));
   const changed = findChangedColumns(row, columns);
   if (changed) result.updates.push({ id: row.id, columns: changed });
 }
@@ -277,6 +287,26 @@ function updateUnobservedRow(
   result.changes.push(...describeChanges(row, columns));
 }
 
+/** Returns whether an unrelated template has taken a row's VMID: another guest with another name, and not a rebuild. */
+function isVmidReused(row: TemplateRow, template: ObservedTemplate, findFamily?: FamilyLookup): boolean {
+  return (
+    isNewlyDiscovered(template, row) &&
+    row.name !== template.name &&
+    !isSuccessor(identifyRow(row), template, findFamily)
+  );
+}
+
+/** Describes a reused VMID as two templates, although they share a row: the old one is gone, and the new one is found. */
+function describeReusedVmid(row: TemplateRow, columns: Partial<ScannedColumns>): RowChange[] {
+  const { name, assignedName, node } = { ...row, ...columns };
+  const base = { rowId: row.id, vmid: row.vmid, name: getProxmoxName({ name, assignedName }), node };
+  const changes: RowChange[] = [];
+  if (row.state !== 'MISSING')
+    changes.push({ ...base, kind: 'MISSING', name: getProxmoxName(row), node: row.node });
+  changes.push({ ...base, kind: 'DISCOVERED' });
+  return [...changes, ...listStateChanges(row, columns).map((change) => ({ ...base, ...change }))];
+}
+
 function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): RowChange[] {
   const { name, assignedName, node, generation } = { ...row, ...columns };
   const base = { rowId: row.id, vmid: row.vmid, name: getProxmoxName({ name, assignedName }), node };
@@ -284,13 +314,7 @@ function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): Ro
   if (row.state === 'MISSING') changes.push({ ...base, kind: 'REAPPEARED' });
   if (row.node !== null && row.node !== node) changes.push({ ...base, kind: 'MOVED', fromNode: row.node });
   if (row.name !== name) changes.push({ ...base, kind: 'RENAMED', detail: `was ${getProxmoxName(row)}` });
-  if (row.generation !== null && row.generation !== generation) {
-    changes.push({
-      ...base,
-      kind: 'REBUILT',
-      detail: `generation changed from ${row.generation} to ${generation}`,
-    });
-  }
+  if (row.generation !== null && row.generation !== generation) changes.push({ ...base, kind: 'REBUILT' });
   return [...changes, ...listStateChanges(row, columns).map((change) => ({ ...base, ...change }))];
 }
 

@@ -159,6 +159,8 @@ describe('recordObservation', () => {
   it('keeps the row of a template that was moved, renamed or rebuilt', async () => {
     await scan();
     const before = await row(100);
+    cluster.guests[0] = fakeTemplate(100, 'pve3', { name: 'debian-12' });
+    await scan();
     cluster.guests[0] = fakeTemplate(100, 'pve3', { name: 'debian-12', config: { smbios1: 'uuid=new' } });
     await scan();
     expect(await row(100)).toMatchObject({ id: before?.id, node: 'pve3', name: 'debian-12' });
@@ -174,6 +176,7 @@ describe('recordObservation', () => {
     cluster.guests[0] = fakeTemplate(100, 'pve1', { name: 'tools', config: { smbios1: 'uuid=new' } });
     await scan();
     expect(await store.prisma.pendingRemoval.findMany()).toMatchObject([{ vmid: 101 }]);
+    expect((await changes()).slice(2)).toEqual(['MISSING 100', 'DISCOVERED 100']);
   });
 
   it('reuses the existing row if a missing template reappears', async () => {

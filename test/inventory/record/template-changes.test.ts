@@ -220,9 +220,24 @@ describe('the template change history', () => {
     [{ node: null }, {}, []],
     [{ name: 'old' }, {}, ['RENAMED']],
     [{ generation: 'old' }, {}, ['REBUILT']],
+    [{ generation: 'old', state: 'MISSING' }, {}, ['REAPPEARED', 'REBUILT']],
+    [{ generation: 'old', name: 'old', node: 'pve2', state: 'MISSING' }, {}, ['DISCOVERED']],
+    [{ generation: 'old', name: 'old' }, {}, ['MISSING', 'DISCOVERED']],
     [{ generation: 'old' }, { details: undefined }, []],
   ])('records how the scanned template differs from the stored row %j', (row, more, kinds) => {
     expect(listChanges(row, more)).toEqual(kinds);
+  });
+
+  it('records a rebuild if a new version of the same family takes the VMID', () => {
+    const { changes } = reconcileTemplates({
+      observation: observe({ at: now, templates: [original] }),
+      rows: [templateRow({ generation: 'old', name: 'old' })],
+      host: 'host',
+      classes: [],
+      clusterIds: new Set(['lab']),
+      findFamily: ({ name }) => ({ family: 'debian', version: name, hasRetention: false }),
+    });
+    expect(changes.map(({ kind }) => kind)).toEqual(['RENAMED', 'REBUILT']);
   });
 
   it('records OUTDATED and ORPHANED only when the state changes', () => {
