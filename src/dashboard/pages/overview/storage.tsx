@@ -5,8 +5,8 @@ import { useQuery } from '../../live/queries.ts';
 import { formatBytes } from '../../texts/format.ts';
 import { listDiskStorages, storageDocument } from './usage.ts';
 
+const shareLegend = { label: 'Templates', sample: 'busy' };
 const legend = [
-  { label: 'Templates', sample: 'busy' },
   { label: 'Used', sample: 'used' },
   { label: 'Reserve', sample: 'reserve' },
 ];
@@ -14,8 +14,10 @@ const legend = [
 /** Shows one bar per node and disk storage. A bar turns red when it reaches the reserve. */
 export function StorageCard() {
   const result = useQuery(storageDocument, {}, { kinds: ['clusters', 'changes'] });
+  const bars = result.data?.clusters.flatMap(({ storages }) => listDiskStorages(storages)) ?? [];
+  const hasShare = bars.some(({ templates = 0 }) => templates > 0);
   return (
-    <Card title="Storage" actions={<Legend items={legend} />}>
+    <Card title="Storage" actions={<Legend items={hasShare ? [shareLegend, ...legend] : legend} />}>
       <QueryResult result={result}>
         {({ clusters }) => (
           <div class="storages" tabIndex={0}>
@@ -46,7 +48,7 @@ function StorageBar({
     <div class="storage">
       <span>{label}</span>
       <small>
-        {templates > 0 && `Templates up to ${formatBytes(templates)} · `}
+        {templates > 0 && `Templates ${formatBytes(templates)} · `}
         {formatBytes(free)} free of {formatBytes(total)}
       </small>
       <div class="usage-bar" role="img" aria-label={`Reserve ${formatBytes(reserve)}`}>

@@ -10,6 +10,7 @@ export const storageDocument = graphql(`
       storages {
         node
         name
+        type
         shared
         active
         holdsDisks
@@ -31,10 +32,11 @@ export type StorageData = ResultOf<typeof storageDocument>;
 export function listDiskStorages(storages: StorageData['clusters'][number]['storages']) {
   const bars = storages
     .filter(({ active, holdsDisks, totalBytes }) => active && holdsDisks && Number(totalBytes) > 0)
-    .map(({ node, name, shared, totalBytes, availableBytes, reserveBytes, templateBytes }) => {
+    .map(({ node, name, type, shared, totalBytes, availableBytes, reserveBytes, templateBytes }) => {
       const [total, free] = [Number(totalBytes), Number(availableBytes)];
-      // On thin storage, the provisioned size can exceed everything that is written, and then says nothing.
-      const isKnown = templateBytes !== null && Number(templateBytes) <= total - free;
+      // `templateBytes` is the nominal size of the disks, and only plain LVM always allocates that much. The other types
+      // are thin-provisioned or, like ZFS, can be.
+      const isKnown = type === 'lvm' && templateBytes !== null && Number(templateBytes) <= total - free;
       return {
         label: `${shared ? 'Shared' : node} · ${name}`,
         total,
