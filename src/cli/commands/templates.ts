@@ -323,7 +323,6 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
     ['state', getStateLabel(findProblem(template) ?? (template.isReplica ? 'PRESENT' : 'ORIGINAL'))],
     ['integrity', getStateLabel(template.integrity)],
     ['reason', template.integrityDetail],
-    ['disk content', template.buildId],
     ['kind', template.kind === 'LXC' ? 'container' : 'VM'],
     ['disks', size],
     ['storages', template.storages.join(', ') || null],

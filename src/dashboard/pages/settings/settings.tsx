@@ -121,9 +121,13 @@ function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
           </div>
           {servers.length > 1 && <ServerList servers={servers} />}
           {server.settings && (
-            <Card title="Effective configuration" actions={<small>Secret values are hidden.</small>}>
+            <details class="card">
+              <summary>Environment variables</summary>
+              <p>
+                <small>These are the values in effect, including defaults. Secret values are hidden.</small>
+              </p>
               <DataTable
-                label="Effective configuration"
+                label="Environment variables"
                 hasFilter
                 rows={server.settings}
                 getKey={({ name }) => name}
@@ -140,7 +144,7 @@ function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
                   },
                 ]}
               />
-            </Card>
+            </details>
           )}
         </>
       )}

@@ -129,7 +129,11 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
       name: 'State',
       field: 'STATE',
       value: ({ state }) => state,
-      render: (row) => <TemplateTag template={row} />,
+      render: (row) => (
+        <span>
+          <TemplateTag template={row} /> <small>{describeCopy(row)}</small>
+        </span>
+      ),
     },
     { name: 'VMID', field: 'VMID', value: ({ vmid }) => vmid, isNumeric: true },
     {
@@ -138,7 +142,6 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
       value: ({ clusterId }) => clusterNames[clusterId ?? ''] ?? clusterId,
     },
     { name: 'Node', field: 'NODE', value: ({ node }) => node },
-    { name: 'Type', render: describeKind, isMinor: true },
     {
       name: 'Size',
       field: 'DISK_BYTES',
@@ -152,11 +155,12 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
 
 type ListRow = ResultOf<typeof listDocument>['templates']['nodes'][number];
 
-function describeKind(row: ListRow): string {
+/** Says what kind of copy a template is. Returns null for an original. */
+function describeCopy(row: ListRow): string | null {
   const role = getTemplateRole(row);
   if (role === 'class-base') return 'Class base template';
   if (row.sourceClusterId !== null)
     return `Copied from ${row.sourceVmid ? `template ${row.sourceVmid} in ` : ''}cluster ${row.sourceClusterId}`;
-  if (role === 'original') return 'Original';
+  if (role === 'original') return null;
   return row.sourceVmid === null ? 'Replica' : `Replica of ${row.sourceVmid}`;
 }

@@ -166,7 +166,6 @@ function Facts({ template }: { template: Template }) {
     ['VMID', String(template.vmid)],
     ['Type', kindLabels[kind]],
     ['Integrity', nameState(template.integrity)],
-    ['Disk content', template.buildId],
     ['OS', osType && (osLabels[osType] ?? osType)],
     ['Cores', cores === null ? null : String(cores)],
     ['Memory', memoryBytes === null ? null : formatBytes(memoryBytes)],
