@@ -57,9 +57,11 @@ try {
   }
   await page.goto(`${url}/runs/1`);
   await page.locator('.page-header').getByText('Succeeded').waitFor();
-  await page
-    .getByRole('region', { name: 'Timeline' })
-    .screenshot({ path: join(root, 'docs', 'run-tree.png') });
+  const timeline = page.getByRole('region', { name: 'Timeline' });
+  // The largest template has the longest bars.
+  await timeline.getByTitle('windows-11').first().click();
+  await timeline.locator('.edge').first().waitFor();
+  await timeline.screenshot({ path: join(root, 'docs', 'run-tree.png') });
 } finally {
   await browser.close();
   for (const child of children.toReversed()) if (child.kill('SIGTERM')) await once(child, 'exit');

@@ -17,7 +17,10 @@ export interface Segment<Step> {
   /** Zero-based row within the node's lane. Overlapping steps are drawn on separate rows. */
   readonly line: number;
   readonly sender: string | undefined;
-  /** How far the middle of the sender's lane is above that of the bar, in rem. Negative if it is below, and 0 without one. */
+  /**
+   * How far the nearer edge of the sender's lane is above the middle of the bar, in rem. Negative if it is below, and 0
+   * without a sender. The sender's dot is drawn on that edge, where it covers no label.
+   */
   readonly rise: number;
 }
 
@@ -39,7 +42,7 @@ export function arrangeLanes<Step extends TimedStep>(
     .sort((a, b) => a.begin - b.begin);
   const received = Map.groupBy(started, ({ receiver }) => receiver);
   const nodes = new Set([...received.keys(), ...started.flatMap(({ sender }) => sender ?? [])]);
-  const middles = new Map<string | undefined, number>();
+  const bounds = new Map<string | undefined, { top: number; bottom: number }>();
   let nextTop = 0;
   const lanes = [...nodes].sort(compareNames).map((node) => {
     /** The end time of the last step in each row of the lane. */
@@ -59,14 +62,16 @@ export function arrangeLanes<Step extends TimedStep>(
       };
     });
     const [top, lines] = [nextTop, Math.max(1, ends.length)];
-    middles.set(node, top + (lines * lineHeight) / 2);
+    bounds.set(node, { top, bottom: top + lines * lineHeight });
     nextTop += lines * lineHeight + laneGap;
     return { node, top, lines, bars };
   });
   return lanes.map(({ node, top, lines, bars }) => {
     const segments = bars.map((bar) => {
       const middle = top + (bar.line + 0.5) * lineHeight;
-      return { ...bar, rise: middle - (middles.get(bar.sender) ?? middle) };
+      const lane = bounds.get(bar.sender);
+      if (lane === undefined) return { ...bar, rise: 0 };
+      return { ...bar, rise: middle - (lane.top < top ? lane.bottom : lane.top) };
     });
     return { node, lines, segments };
   });

@@ -1,12 +1,14 @@
 import { scaleUtc } from 'd3-scale';
+import { useState } from 'preact/hooks';
 import { nameState } from '../../../domain/state-names.ts';
 import { useIncrementalCount } from '../../components/hooks.ts';
 import { Legend } from '../../components/legend.tsx';
 import { memo } from '../../components/memo.tsx';
 import { Card } from '../../components/page.tsx';
+import { Select } from '../../components/selectors.tsx';
 import { now } from '../../live/connection.ts';
 import type { RunRow, StepRow } from '../../live/fragments.ts';
-import { formatDuration } from '../../texts/format.ts';
+import { compareNames, formatDuration } from '../../texts/format.ts';
 import { arrangeLanes, lineHeight, type Segment } from './lanes.ts';
 import { findRoute } from './run-model.ts';
 
@@ -29,21 +31,36 @@ const legend = [
 /** The number of `hue-` classes in the stylesheet. Further templates repeat the colors. */
 const hues = 8;
 
+/** The lines of more templates than this are too tangled to follow. */
+const maxTemplatesWithLines = 2;
+
 /**
  * Renders a Gantt chart of the steps, with one lane per node, one color per template, and a line from each sender to
- * its receiver. Each bar has an accessible label.
+ * its receiver. If the run has many templates, only the selected one has lines. Each bar has an accessible label.
  */
 export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTimelineProps) {
+  const [choice, choose] = useState('');
   const started = steps.filter((step) => step.startedAt !== null);
   const shown = useIncrementalCount(started.length, 50);
   if (startedAt === null || started.length === 0) return null;
   const from = Date.parse(startedAt);
   const to = finishedAt === null ? now.value : Date.parse(finishedAt);
   const span = finishedAt === null ? roundUpSpan(to - from) : to - from;
-  const sources = [...new Set(steps.map(({ sourceVmid }) => sourceVmid))];
+  const sources = [...new Set(steps.map(getTemplateKey))];
+  const hasSenders = started.some((step) => findRoute(step).sender !== undefined);
+  const isSelectable = hasSenders && sources.length > maxTemplatesWithLines;
+  const selected = isSelectable && sources.includes(choice) ? choice : undefined;
+  const actions = (
+    <>
+      <Legend items={listLegendItems(started, isSelectable ? selected !== undefined : hasSenders)} />
+      {isSelectable && (
+        <Select label="Show senders" value={selected} choices={listChoices(started)} change={choose} />
+      )}
+    </>
+  );
   return (
-    <Card title="Timeline" actions={<Legend items={listLegendItems(started)} />}>
-      <ul class="strip">
+    <Card title="Timeline" class="run-timeline" actions={actions}>
+      <ul class={isSelectable ? 'strip is-selectable' : 'strip'}>
         {arrangeLanes(started.slice(0, shown), { from, to, span }).map(({ node, lines, segments }) => (
           <li key={node}>
             <span>{node}</span>
@@ -53,7 +70,10 @@ export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTime
                   key={segment.step.id}
                   {...segment}
                   span={span}
-                  hue={sources.indexOf(segment.step.sourceVmid) % hues}
+                  hue={sources.indexOf(getTemplateKey(segment.step)) % hues}
+                  isSelected={getTemplateKey(segment.step) === selected}
+                  isDimmed={selected !== undefined && getTemplateKey(segment.step) !== selected}
+                  select={isSelectable ? choose : undefined}
                 />
               ))}
             </ul>
@@ -65,10 +85,22 @@ export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTime
   );
 }
 
+function getTemplateKey({ sourceVmid }: StepRow): string {
+  return String(sourceVmid);
+}
+
+/** Lists one dropdown option per template, under the name of its first bar. */
+function listChoices(steps: readonly StepRow[]): (readonly [key: string, label: string])[] {
+  const templates = [...Map.groupBy(steps, getTemplateKey)]
+    .map(([key, [first]]) => [key, first?.name ?? key] as const)
+    .sort(([, a], [, b]) => compareNames(a, b));
+  return [['', 'Select a template'], ...templates];
+}
+
 /** Explains only what the steps show. */
-function listLegendItems(steps: readonly StepRow[]) {
+function listLegendItems(steps: readonly StepRow[], hasLines: boolean) {
   const samples = new Set(steps.map(({ phase }) => `step-bar ${getPhaseClass(phase)}`));
-  if (steps.some((step) => findRoute(step).sender !== undefined)) samples.add('sender');
+  if (hasLines) samples.add('sender');
   return legend.filter(({ sample }) => samples.has(sample));
 }
 
@@ -100,8 +132,19 @@ function TimeAxis({ duration }: { duration: number }) {
   );
 }
 
-const SegmentBar = memo(function SegmentBar(props: Segment<StepRow> & { span: number; hue: number }) {
-  const { step, start, length, line, sender, rise, span, hue } = props;
+interface SegmentBarProps extends Segment<StepRow> {
+  readonly span: number;
+  readonly hue: number;
+  readonly isSelected: boolean;
+  /** Whether another template is selected. */
+  readonly isDimmed: boolean;
+  /** Selects a template, or none if the key is empty. Undefined if every template has its lines anyway. */
+  readonly select: ((key: string) => void) | undefined;
+}
+
+const SegmentBar = memo(function SegmentBar(props: SegmentBarProps) {
+  const { step, start, length, line, sender, rise, span, hue, isSelected, isDimmed, select } = props;
+  const hasLine = rise !== 0 && (isSelected || select === undefined);
   const { name, phase } = step;
   const subject = sender === undefined ? name : `${name} from ${sender}`;
   const summary = `${subject}: ${nameState(phase)}, started after ${formatDuration((start * span) / 100)}, took ${formatDuration((length * span) / 100)}`;
@@ -110,12 +153,18 @@ const SegmentBar = memo(function SegmentBar(props: Segment<StepRow> & { span: nu
     inlineSize: `${length}%`,
     insetBlockStart: `${line * lineHeight}rem`,
   };
+  // A run can have hundreds of bars, so they are not tab stops. The dropdown makes the same selection by keyboard.
   return (
-    <li class={`step-bar hue-${hue} ${getPhaseClass(phase)}`} style={position} title={summary}>
-      {rise !== 0 && (
+    <li
+      class={`step-bar ${isDimmed ? 'is-dimmed' : `hue-${hue}`} ${getPhaseClass(phase)}`}
+      style={position}
+      title={summary}
+      onClick={() => select?.(isSelected ? '' : getTemplateKey(step))}
+    >
+      {hasLine && (
         <i class={rise > 0 ? 'edge down' : 'edge up'} style={{ blockSize: `${Math.abs(rise)}rem` }} />
       )}
-      {length >= minLabelledLength && <span aria-hidden="true">{name}</span>}
+      {!isDimmed && length >= minLabelledLength && <span aria-hidden="true">{name}</span>}
       <span class="hidden">{summary}</span>
     </li>
   );

@@ -38,7 +38,7 @@ test('the run timeline keeps every step within the displayed time range', () => 
   expect(lane?.segments).toMatchObject([{ start: 100, length: 0 }]);
 });
 
-test('each copy is connected to the lane of the node that sent it', () => {
+test('each copy is connected to the nearer edge of the sending lane', () => {
   const steps = [
     createStep({ targetNode: 'lab3', startedAt: at(0) }),
     createStep({ targetNode: 'lab2', cloneSourceNode: 'lab3', startedAt: at(5) }),
@@ -46,7 +46,7 @@ test('each copy is connected to the lane of the node that sent it', () => {
   const lanes = arrangeLanes(steps, { from: 0, to: 10_000 });
   expect(lanes).toMatchObject([
     { node: 'lab1', segments: [] },
-    { node: 'lab2', segments: [{ sender: 'lab3', rise: -2.25 }] },
-    { node: 'lab3', segments: [{ sender: 'lab1', rise: 4.5 }] },
+    { node: 'lab2', segments: [{ sender: 'lab3', rise: -1.5 }] },
+    { node: 'lab3', segments: [{ sender: 'lab1', rise: 3.75 }] },
   ]);
 });
