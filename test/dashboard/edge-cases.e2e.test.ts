@@ -169,7 +169,7 @@ describe('the dashboard during the first replication of 16 nodes', () => {
   });
 
   test('lists the recent changes below the matrix', async () => {
-    expect(await page.locator('.timeline li').first().innerText()).toContain('was discovered');
+    expect(await page.locator('.recent-changes li').first().innerText()).toContain('is new');
   });
 
   test('links a queued run to the run that it waits for', async () => {

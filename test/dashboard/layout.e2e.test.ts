@@ -28,7 +28,8 @@ describe('the dashboard layout', () => {
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
 
   test('lets the user filter and sort a table', async () => {
-    const names = page.getByRole('table', { name: 'Effective configuration' }).getByRole('rowheader');
+    await page.locator('summary', { hasText: 'Environment variables' }).click();
+    const names = page.getByRole('table', { name: 'Environment variables' }).getByRole('rowheader');
     await page.getByRole('searchbox').fill('n_interval');
     await press('Setting');
     expect(await names.allInnerTexts()).toEqual(['REPLICATION_INTERVAL', 'SCAN_INTERVAL']);
@@ -151,13 +152,13 @@ describe('the dashboard layout', () => {
 
   test('offers nothing that does not apply: links, other servers, or controls on a short list', async () => {
     await go('/settings');
-    await page.getByRole('table', { name: 'Effective configuration' }).waitFor();
-    expect(await page.getByRole('table').count()).toBe(1);
+    await page.locator('summary', { hasText: 'Environment variables' }).waitFor();
+    expect(await page.getByRole('table').count()).toBe(0);
     await go('/clusters');
     await page.getByRole('table', { name: 'Clusters' }).waitFor();
     expect(await page.locator('thead button').count()).toBe(0);
     await go('/templates/alpha/9000');
-    await page.getByRole('region', { name: 'History' }).getByText('was replicated to alpha2').waitFor();
+    await page.getByRole('region', { name: 'History' }).getByText('copied to alpha2').waitFor();
     expect(await page.getByRole('button', { name: 'Replicate' }).count()).toBe(0);
     await go('/');
     await page.getByRole('grid').first().waitFor();

@@ -51,8 +51,10 @@ test('with eight nodes, the matrix, the steps and the timeline name the node tha
     sent.map(({ sender, receiver }) => `${sender} → ${receiver}`).sort(),
   );
   const edges = await page.locator('.strip').evaluate((strip) => {
+    // A line starts on the edge of its sender's lane, so allow a pixel for rounding.
     const findLane = (y: number) =>
-      [...strip.children].find((lane) => lane.getBoundingClientRect().bottom > y)?.firstChild?.textContent;
+      [...strip.children].find((lane) => lane.getBoundingClientRect().bottom + 1 > y)?.firstChild
+        ?.textContent;
     return [...strip.querySelectorAll('.edge')].map((edge) => {
       const { top, bottom } = edge.getBoundingClientRect();
       const [from, to] = edge.matches('.down') ? [top, bottom] : [bottom, top];
@@ -61,5 +63,42 @@ test('with eight nodes, the matrix, the steps and the timeline name the node tha
   });
   expect(edges).toHaveLength(7);
   expect(edges).toEqual(expect.arrayContaining(sent));
+  expect(dashboard.violations).toEqual([]);
+});
+
+test('with three templates, only the selected one has lines, and each has one line of recent copies', async () => {
+  const world = worldSchema.parse(buildWorld({ nodes: 3, local: 3, shared: 0 }));
+  const dashboard = await openDashboard({ world, speed: 200 });
+  onTestFinished(() => dashboard.close());
+  await dashboard.hub().replicator?.settled();
+  const page = await dashboard.open('/runs/1', { hasTouch: true });
+  const timeline = page.getByRole('region', { name: 'Timeline' });
+  const dropdown = timeline.getByRole('combobox');
+  const findBar = (vmid: number) => timeline.getByTitle(`template-${vmid}`).first();
+  const listLines = () =>
+    timeline
+      .locator('.step-bar:has(.edge)')
+      .evaluateAll((bars) => bars.map((bar) => Number(bar.getAttribute('title')?.match(/\d+/)?.[0])));
+  await dropdown.waitFor();
+  expect(await listLines()).toEqual([]);
+
+  await dropdown.press('ArrowDown');
+  await expect.poll(listLines).toEqual([9000, 9000]);
+  await findBar(9001).click();
+  await expect.poll(listLines).toEqual([9001, 9001]);
+  await findBar(9002).tap();
+  await expect.poll(listLines).toEqual([9002, 9002]);
+  expect(await dropdown.inputValue()).toBe('9002');
+  await findBar(9002).click();
+  await expect.poll(listLines).toEqual([]);
+
+  await page.goto(dashboard.url);
+  const copies = page.locator('.recent-changes li > span', { hasText: 'copied' });
+  await copies.first().waitFor();
+  expect((await copies.allInnerTexts()).sort()).toEqual([
+    'template-9000 copied to pve2, pve3',
+    'template-9001 copied to pve1, pve3',
+    'template-9002 copied to pve1, pve2',
+  ]);
   expect(dashboard.violations).toEqual([]);
 });

@@ -1,34 +1,22 @@
 import type { ChangeRow } from '../live/fragments.ts';
 import { useClusterNames } from '../live/use-clusters.ts';
+import { describeChange } from '../texts/changes.ts';
 import { Age } from './time.tsx';
 
-type ChangeLocation = Pick<ChangeRow, 'node' | 'fromNode'>;
+/** Returns a function that names a cluster. The function returns null if there is only one cluster. */
+export function useClusterLabel(): (clusterId: string | null) => string | null {
+  const names = useClusterNames();
+  return (id) => (Object.keys(names).length > 1 ? (names[id ?? ''] ?? id) : null);
+}
 
-const onNode = ({ node }: ChangeLocation): string => (node === null ? '' : ` on ${node}`);
-
-/** The phrase displayed after the template name for each kind of change, such as "was renamed". */
-const sentences = {
-  DISCOVERED: (location) => `was discovered${onNode(location)}`,
-  UNTRACKED_FOUND: (location) => `was found as an untracked guest${onNode(location)}`,
-  MOVED: ({ fromNode, node }) => `moved from ${fromNode ?? 'another node'} to ${node ?? 'another node'}`,
-  ORPHANED: (location) => `was orphaned${onNode(location)}`,
-  OUTDATED: (location) => `is outdated${onNode(location)}`,
-  MODIFIED: (location) => `was modified${onNode(location)}`,
-  REVOKED: () => 'was revoked',
-  UNREVOKED: () => 'is no longer revoked',
-  REBUILT: (location) => `was rebuilt${onNode(location)}`,
-  REGISTERED: (location) => `was registered as a class base template${onNode(location)}`,
-  REMOVED: (location) => `was removed${onNode(location)}`,
-  RENAMED: (location) => `was renamed${onNode(location)}`,
-  REPLICATED: ({ node }) => `was replicated to ${node ?? 'another node'}`,
-  REAPPEARED: (location) => `reappeared${onNode(location)}`,
-  MISSING: (location) => `is missing${onNode(location)}`,
-} satisfies Record<ChangeRow['kind'], (location: ChangeLocation) => string>;
+/** Renders the name of a change's template, as a link if the template still has a page. */
+export function ChangedTemplate({ change: { name, vmid, clusterId, template } }: { change: ChangeRow }) {
+  if (clusterId === null || template === null) return name;
+  return <a href={`/templates/${encodeURIComponent(clusterId)}/${vmid}`}>{name}</a>;
+}
 
 export function ChangeList({ changes }: { changes: readonly ChangeRow[] }) {
-  const clusterNames = useClusterNames();
-  const nameCluster = (id: string | null) =>
-    Object.keys(clusterNames).length > 1 ? (clusterNames[id ?? ''] ?? id) : null;
+  const labelCluster = useClusterLabel();
   if (changes.length === 0) return <p>No changes yet.</p>;
   return (
     <ol class="lines timeline">
@@ -36,7 +24,7 @@ export function ChangeList({ changes }: { changes: readonly ChangeRow[] }) {
         <li key={change.id}>
           <Age at={change.at} />
           <span>
-            <ChangeLine change={change} cluster={nameCluster(change.clusterId)} />
+            <ChangeLine change={change} cluster={labelCluster(change.clusterId)} />
           </span>
         </li>
       ))}
@@ -44,13 +32,12 @@ export function ChangeList({ changes }: { changes: readonly ChangeRow[] }) {
   );
 }
 
-/** Renders a change as a sentence, such as "debian-12 was replicated to alpha3", followed by its details. */
+/** Renders a change as a sentence, such as "debian-12 copied to alpha3", followed by its details. */
 function ChangeLine({ change, cluster }: { change: ChangeRow; cluster: string | null }) {
-  const { name, vmid, clusterId, detail, runId, template } = change;
-  const path = clusterId !== null && template && `/templates/${encodeURIComponent(clusterId)}/${vmid}`;
+  const { vmid, node, detail, runId } = change;
   return (
     <>
-      {path ? <a href={path}>{name}</a> : name} {sentences[change.kind](change)}{' '}
+      <ChangedTemplate change={change} /> {describeChange(change, [node])}{' '}
       <small>
         · {[`VMID\u{a0}${vmid}`, cluster, detail].filter(Boolean).join(' · ')}
         {runId !== null && (

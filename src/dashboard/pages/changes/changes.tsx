@@ -1,6 +1,7 @@
 import { Download, History } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
+import { ChangedTemplate } from '../../components/change-line.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { useListControls, useSearchParams } from '../../components/hooks.ts';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
@@ -179,15 +180,10 @@ function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
   ));
 }
 
-function renderTemplate({ name, vmid, clusterId, template }: ChangeRow) {
+function renderTemplate(change: ChangeRow) {
   return (
     <>
-      {clusterId !== null && template ? (
-        <a href={`/templates/${encodeURIComponent(clusterId)}/${vmid}`}>{name}</a>
-      ) : (
-        name
-      )}{' '}
-      <small>{vmid}</small>
+      <ChangedTemplate change={change} /> <small>{change.vmid}</small>
     </>
   );
 }

@@ -1,15 +1,15 @@
-import { ChangeList } from '../../components/change-line.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
 import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { changeFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useLiveQuery, useQuery, type QueryState } from '../../live/queries.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
 import { originalsQuery, type Originals } from '../templates/originals.ts';
 import { TemplateMatrix } from '../templates/template-matrix.tsx';
+import { recentChangeFields } from './change-groups.ts';
 import { Headline, headlineFields } from './headline.tsx';
 import { problemFields, ProblemsCard } from './problems.tsx';
+import { RecentChanges } from './recent-changes.tsx';
 import { StorageCard } from './storage.tsx';
 import './overview.css';
 
@@ -26,14 +26,14 @@ const overviewDocument = graphql(
       problems {
         ...ProblemRow
       }
-      templateChanges(first: 8) {
+      templateChanges(first: 60) {
         nodes {
-          ...ChangeRow
+          ...RecentChange
         }
       }
     }
   `,
-  [changeFields, headlineFields, problemFields],
+  [recentChangeFields, headlineFields, problemFields],
 );
 
 /** The home page: the headline, the problems, the matrix of templates by nodes, and then storage and recent changes. */
@@ -73,7 +73,7 @@ function Overview({ originals }: { originals: QueryState<Originals> & { refetch(
         <div class="grid">
           <StorageCard />
           <Card title="Recent changes" actions={<a href="/changes">All changes</a>}>
-            <ChangeList changes={data.templateChanges.nodes} />
+            <RecentChanges changes={data.templateChanges.nodes} />
           </Card>
         </div>
       )}

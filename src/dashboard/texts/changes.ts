@@ -1,0 +1,33 @@
+import type { ChangeRow } from '../live/fragments.ts';
+import { compareNames } from './format.ts';
+
+/** What happened to the template, and the preposition that introduces its nodes if they matter. */
+const phrases: Readonly<Record<ChangeRow['kind'], readonly [event: string, preposition?: string]>> = {
+  DISCOVERED: ['is new', 'on'],
+  UNTRACKED_FOUND: ['found as an untracked guest', 'on'],
+  MOVED: ['moved', 'to'],
+  ORPHANED: ['orphaned', 'on'],
+  OUTDATED: ['outdated', 'on'],
+  MODIFIED: ['modified', 'on'],
+  REVOKED: ['revoked'],
+  UNREVOKED: ['no longer revoked'],
+  REBUILT: ['rebuilt', 'on'],
+  REGISTERED: ['registered for a class', 'on'],
+  REMOVED: ['removed', 'from'],
+  RENAMED: ['renamed', 'on'],
+  REPLICATED: ['copied', 'to'],
+  REAPPEARED: ['reappeared', 'on'],
+  MISSING: ['disappeared', 'from'],
+};
+
+/** Returns the words that follow a template's name in a list of changes, such as "copied to pve2, pve3". */
+export function describeChange(
+  { kind, fromNode }: Pick<ChangeRow, 'kind' | 'fromNode'>,
+  nodes: readonly (string | null)[],
+): string {
+  const [event, preposition] = phrases[kind];
+  const names = [...new Set(nodes)].filter((node) => node !== null).sort(compareNames);
+  if (preposition === undefined || names.length === 0) return event;
+  const origin = fromNode === null ? '' : ` from ${fromNode}`;
+  return `${event}${origin} ${preposition} ${names.join(', ')}`;
+}
