@@ -58,10 +58,20 @@ describe('the dashboard', () => {
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor();
   });
 
-  test('previews replication of a whole cluster', async () => {
+  test('offers to replicate a whole cluster only while there is something to copy', async () => {
+    await go('/');
+    const matrix = page.getByRole('grid', { name: 'beta' });
+    await matrix.locator('.cell.state-PRESENT').first().click();
+    await press('Remove this replica');
+    await sheet().getByRole('button', { name: 'Remove replicas' }).click();
+    await matrix.locator('.cell.state-MISSING').waitFor();
     await go('/clusters/beta');
     await press('Replicate now');
     await expect.poll(() => sheet().textContent()).toContain('beta3 is offline');
+    await press('Start replication');
+    await sheet().waitFor({ state: 'detached' });
+    await dashboard.hub().replicator?.settled();
+    await page.getByText('Replicate now').waitFor({ state: 'detached' });
   });
 
   test('pauses and resumes replication of a cluster', async () => {

@@ -3,6 +3,9 @@ import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
+import { useLiveQuery } from '../../live/queries.ts';
+import { isReadyToCopy } from '../templates/filter.ts';
+import { originalsQuery } from '../templates/originals.ts';
 import { ReplicateSheet } from '../templates/replica-sheets.tsx';
 import type { ClusterView } from './documents.ts';
 
@@ -18,6 +21,9 @@ interface ClusterActionsProps {
 /** Renders the buttons that scan a cluster and start, pause or resume its replication. */
 export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   const [isReplicating, setReplicating] = useState(false);
+  // "Open in GraphiQL" should open the cluster's query, not this one.
+  const originals = useLiveQuery({ ...originalsQuery, printDocument: undefined }).state.value.data;
+  const hasWork = originals?.rows.some((row) => row.clusterId === cluster.clusterId && isReadyToCopy(row));
   const input = { clusterId: cluster.clusterId };
   const run = async (document: TadaDocumentNode<{ payload: unknown }, { input: typeof input }>) => {
     const { userErrors } = await mutate(document, input);
@@ -26,6 +32,12 @@ export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   };
   return (
     <>
+      {/* This button is first, so that the others stay in place when it appears. */}
+      {!cluster.paused && hasWork && (
+        <button type="button" class="primary" onClick={() => setReplicating(true)}>
+          Replicate now
+        </button>
+      )}
       <ActionButton action={() => run(scanDocument)} success="Scan finished.">
         Scan now
       </ActionButton>
@@ -35,11 +47,6 @@ export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
       >
         {cluster.paused ? 'Resume replication' : 'Pause replication'}
       </ActionButton>
-      {!cluster.paused && (
-        <button type="button" class="primary" onClick={() => setReplicating(true)}>
-          Replicate now
-        </button>
-      )}
       {isReplicating && <ReplicateSheet templates={[input]} onClose={() => setReplicating(false)} />}
     </>
   );

@@ -55,6 +55,11 @@ export function lacksCopies({ placements }: Pick<TemplateRow, 'placements'>): bo
   return placements.some(isCopyable);
 }
 
+/** Returns whether a run would copy a template. A blocked copy does not count, because a run would skip it. */
+export function isReadyToCopy({ placements }: Pick<TemplateRow, 'placements'>): boolean {
+  return placements.some((placement) => isCopyable(placement) && placement.status !== 'BLOCKED');
+}
+
 /** Maps each filter name to a function that returns a template's values for that filter. */
 const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string | null)[]>> = {
   cluster: ({ clusterId }) => [clusterId],

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Placement } from '../../../../src/dashboard/live/fragments.ts';
-import { findVmid, getDisplayState, matches } from '../../../../src/dashboard/pages/templates/filter.ts';
+import {
+  findVmid,
+  getDisplayState,
+  isReadyToCopy,
+  matches,
+} from '../../../../src/dashboard/pages/templates/filter.ts';
 import { createOriginal } from '../../support/rows.ts';
 
 const createRow = (placement: Partial<Placement>) =>
@@ -34,4 +39,19 @@ test('a VMID is shown only if the copy exists', () => {
 
 test('the search finds a template by the VMID of a copy', () => {
   expect(['123', '124'].map((text) => matches(createRow({}), { text }))).toEqual([true, false]);
+});
+
+test.each<[Partial<Placement>, boolean]>([
+  [{ status: 'MISSING' }, true],
+  [{ status: 'FAILED' }, true],
+  [{ status: 'OUTDATED' }, true],
+  [{ status: 'EXCLUDED', reasonCode: 'ON_DEMAND' }, true],
+  [{ cloneable: true }, false],
+  [{ status: 'EXCLUDED' }, false],
+  [{ status: 'WAITING' }, false],
+  [{ status: 'BLOCKED' }, false],
+  [{ status: 'OUTDATED', nodeState: 'OFFLINE' }, false],
+  [{ status: 'OUTDATED', integrity: 'MODIFIED' }, false],
+])('%o is ready to copy: %s', (placement, expected) => {
+  expect(isReadyToCopy(createRow(placement))).toBe(expected);
 });
