@@ -41,8 +41,7 @@ test('an edited replica is modified on every page, and its own page restores it'
   onTestFinished(() => dashboard.close());
   await dashboard.hub().replicator?.settled();
   const page = await dashboard.open('/');
-  // The matrix renders its rows lazily, so innerText is empty until the next frame.
-  const vmid = Number(await page.locator('.cell.state-PRESENT').first().textContent());
+  const vmid = Number(await page.locator('.cell.state-PRESENT').first().getAttribute('data-vmid'));
   await dashboard.simulator.control({ do: 'set-guest', cluster: 'lab', vmid, config: { memory: '64' } });
   await page.getByRole('button', { name: `Modified, VMID ${vmid}` }).waitFor();
   await page.getByRole('link', { name: 'Activity' }).click();

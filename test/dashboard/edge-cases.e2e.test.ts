@@ -139,13 +139,26 @@ test('the matrix of 32 nodes and 500 templates fits the window and can be filter
   const page = await dashboard.open('/', { viewport: { width: 1400, height: 900 } });
   const rows = page.locator('.matrix tbody tr');
   await expect.poll(() => rows.count()).toBe(500);
-  const scroller = page.locator('.cluster-matrix > .scroll');
-  expect(await scroller.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  expect(await findOverflow(page)).toEqual([]);
   expect(await page.locator('[data-cell]').count()).toBeLessThan(50 * 32);
+
+  await page.locator('[data-cell="0.0"]').focus();
+  await page.keyboard.press('Control+End');
+  for (const key of ['PageUp', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowUp']) {
+    await page.keyboard.press(key);
+    await expect.poll(() => page.locator('.cell:focus').evaluate(isInSight)).toBe(true);
+  }
+  expect(await page.locator('.matrix .node').last().evaluate(isInSight)).toBe(true);
+
   await page.getByPlaceholder('Name or VMID').fill('9499');
   await expect.poll(() => page.locator('[data-cell]').count()).toBe(32);
   await page.locator('[data-cell="0.31"]').click();
   await page.getByRole('dialog', { name: 'on pve32' }).waitFor();
+
+  await page.keyboard.press('Escape');
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.locator('.state-counts[tabindex="0"]').waitFor();
+  expect(await findOverflow(page)).toEqual([]);
 });
 
 describe('the dashboard during the first replication of 16 nodes', () => {
@@ -164,8 +177,7 @@ describe('the dashboard during the first replication of 16 nodes', () => {
 
   test('shows the whole matrix in natural order', async () => {
     await expect.poll(() => page.locator('.matrix tbody a').allInnerTexts()).toEqual(names);
-    const scroller = page.locator('.cluster-matrix > .scroll');
-    expect(await scroller.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+    expect(await findOverflow(page)).toEqual([]);
   });
 
   test('lists the recent changes below the matrix', async () => {
@@ -204,6 +216,26 @@ describe('the dashboard of an empty or offline server', () => {
     await dashboard.close();
   });
 });
+
+/** Returns the elements of the home page that have their own scroll area or are too wide for their place. */
+async function findOverflow(page: Page): Promise<string[]> {
+  await page.locator('.storage').first().waitFor();
+  return page.evaluate(() => {
+    const scrolling = [
+      ...document.querySelectorAll('main :is(div, section, table):not(tr *, [popover], dialog *)'),
+    ].filter((element) => /auto|scroll/.test(getComputedStyle(element).overflowY));
+    const tooWide = [...document.querySelectorAll('html, .matrix tr:first-child')].filter(
+      ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth,
+    );
+    return [...scrolling, ...tooWide].map(({ tagName, className }) => `${tagName} ${className}`);
+  });
+}
+
+/** Returns whether the center of an element is in the viewport and not covered. Runs in the browser. */
+function isInSight(element: Element): boolean {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}
 
 function buildWideWorld(): World {
   return worldSchema.parse({

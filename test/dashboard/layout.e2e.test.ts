@@ -96,17 +96,21 @@ describe('the dashboard layout', () => {
     await idle.waitFor();
   });
 
-  test('keeps the icon and VMID of a matrix cell on one line in a narrow window', async () => {
+  test('shows the VMID of a matrix cell only on hover, on focus and in its details', async () => {
     await page.setViewportSize({ width: 800, height: 800 });
     await go('/');
     const cell = page.getByRole('button', { name: 'debian-12 on alpha2: Synced' });
-    const height = await cell.evaluate((element) => {
-      const content = new Range();
-      content.selectNodeContents(element);
-      return content.getBoundingClientRect().height;
-    });
-    expect(height).toBeGreaterThan(10);
-    expect(height).toBeLessThan(20);
+    const vmid = (await cell.getAttribute('aria-label'))?.split('VMID ')[1];
+    const readOverlay = () => cell.evaluate((element) => getComputedStyle(element, '::after').content);
+    expect(await cell.textContent()).toBe('');
+    await cell.hover();
+    await expect.poll(readOverlay).toBe(`"${vmid}"`);
+    await page.mouse.move(0, 0);
+    await expect.poll(readOverlay).toBe('none');
+    await cell.focus();
+    await expect.poll(readOverlay).toBe(`"${vmid}"`);
+    await cell.click();
+    expect(await page.getByRole('dialog').innerText()).toContain(vmid);
     await page.setViewportSize({ width: 1400, height: 800 });
   });
 

@@ -1,6 +1,6 @@
 import type { RefObject } from 'preact';
 import { useLocation } from 'preact-iso/router';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 /** Query parameters that add a browser history entry when they change. */
 const historyParameters = ['view', 'new'];
@@ -92,4 +92,23 @@ export function useHasBeenVisible(element: RefObject<Element | null>, isInitiall
     return () => observer.disconnect();
   }, [element, wasVisible]);
   return wasVisible;
+}
+
+/** Returns the current width of an element in rem. It is undefined in the first render, which is never painted. */
+export function useWidth(element: RefObject<Element | null>): number | undefined {
+  const [width, setWidth] = useState<number>();
+  useLayoutEffect(() => {
+    const { current } = element;
+    if (!current) return undefined;
+    const measure = () => {
+      const pixelsPerRem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+      setWidth(current.clientWidth / pixelsPerRem);
+    };
+    measure();
+    // Wait for the next frame, because a render inside the callback could resize the observed element again.
+    const observer = new ResizeObserver(() => requestAnimationFrame(measure));
+    observer.observe(current);
+    return () => observer.disconnect();
+  }, [element]);
+  return width;
 }

@@ -20,7 +20,7 @@ export function StorageCard() {
     <Card title="Storage" actions={<Legend items={hasShare ? [shareLegend, ...legend] : legend} />}>
       <QueryResult result={result}>
         {({ clusters }) => (
-          <div class="storages" tabIndex={0}>
+          <div class="storages">
             {clusters.map(({ clusterId, name, storages }) => (
               <div key={clusterId}>
                 {clusters.length > 1 && <h3>{name}</h3>}

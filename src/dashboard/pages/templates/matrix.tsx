@@ -1,12 +1,10 @@
-import { signal } from '@preact/signals';
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { ClusterTags } from '../../components/cluster-tags.tsx';
-import { useHasBeenVisible, useIncrementalCount } from '../../components/hooks.ts';
+import { useHasBeenVisible, useIncrementalCount, useWidth } from '../../components/hooks.ts';
 import { memo, useRenderCache } from '../../components/memo.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
-import { StateTag } from '../../components/state-tag.tsx';
 import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
@@ -15,12 +13,10 @@ import { formatBytes, pluralize } from '../../texts/format.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
 import { listOtherNames, useAliases, type FamilyAliases } from './aliases.ts';
 import { getDisplayState, hasReplicas } from './filter.ts';
+import { chooseLayout } from './matrix-layout.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 import { RemoveSheet } from './replica-sheets.tsx';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
-
-/** Node counts above which the matrix uses compact cells or collapses each row into a summary. */
-const nodeThresholds = { compact: 10, summary: 60, narrowSummary: 6 };
 
 /** Number of matrix rows included in the initial render. */
 const initialRows = 5;
@@ -57,12 +53,29 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
                   {cluster.version !== null && <small>Proxmox VE {cluster.version}</small>}
                 </span>
               ))}
+            <Legend rows={group} />
             {canActAs('ADMIN') && group.some(hasReplicas) && <RemovalMenu clusterId={clusterId} />}
           </div>
           <ClusterMatrix clusterId={clusterId} rows={group} first={first} aliases={aliases} {...rest} />
         </section>
       ))}
     </div>
+  );
+}
+
+/** Explains the symbols that the rows use. */
+function Legend({ rows }: { rows: readonly TemplateRow[] }) {
+  const order = Object.keys(placementLabels);
+  const used = new Set(rows.flatMap(({ placements }) => placements.map(getDisplayState)));
+  const legendStates = [...used].sort((a, b) => order.indexOf(a) - order.indexOf(b));
+  return (
+    <ul class="legend" aria-label="Legend">
+      {legendStates.map((displayState) => (
+        <li key={displayState}>
+          <StateIcon state={displayState} /> {placementLabels[displayState]}
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -101,14 +114,14 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
     setOpened({ row, node: placement?.node });
   }, []);
   const nodes = rows[0]?.placements.map(({ node }) => node) ?? [];
-  const isCompact = nodes.length > nodeThresholds.compact;
-  const summarized = nodes.length > (isNarrow.value ? nodeThresholds.narrowSummary : nodeThresholds.summary);
-  const density = summarized ? 'summarized' : isCompact ? 'compact' : '';
+  const { isStacked, columns, nodesWidth } = chooseLayout(nodes, useWidth(table) ?? Infinity);
+  const summarized = columns === 'summarized';
   const hasChannels = rows.some(({ channels }) => channels.length > 0);
-  const widths = measureColumns(rows, { nodes, isCompact, summarized });
+  const size = { rows: rows.length, columns: summarized ? 1 : nodes.length };
+  // A filter or a narrower window can remove the cell that was active, and the Tab key must still reach the grid.
+  const tabStop = { row: clamp(active.row, size.rows - 1), column: clamp(active.column, size.columns - 1) };
   const move = (event: KeyboardEvent) => {
-    const size = { rows: rows.length, columns: summarized ? 1 : nodes.length };
-    const next = moveInGrid(active, { key: event.key, isControl: event.ctrlKey, size });
+    const next = moveInGrid(tabStop, { key: event.key, isControl: event.ctrlKey, size });
     if (!next) return;
     event.preventDefault();
     isMoving.current = true;
@@ -125,39 +138,37 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
   const placement = openedRow?.placements.find(({ node }) => node === opened?.node);
   return (
     <>
-      <div class="scroll" tabIndex={-1}>
-        <table
-          ref={table}
-          role="grid"
-          aria-label={clusterId}
-          class={`matrix ${density} ${hasChannels ? '' : 'without-channels'}`}
-          onKeyDown={move}
-          style={widths}
-        >
-          <MatrixHead
-            nodes={summarized ? [`On ${pluralize(nodes.length, 'node')}`] : nodes}
-            rows={rows}
-            selected={selected}
-            select={select}
-          />
-          <tbody>
-            {rows.map((row, index) => (
-              <MatrixRow
-                key={row.id}
-                row={row}
-                index={index}
-                summarized={summarized}
-                activeColumn={active.row === index ? active.column : undefined}
-                isFirst={first.has(row.id)}
-                isSelected={selected.has(row.id)}
-                alias={listOtherNames(aliases, row).join(', ')}
-                select={select}
-                open={openPlacement}
-              />
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <table
+        ref={table}
+        role="grid"
+        aria-label={clusterId}
+        class={`matrix ${columns} ${isStacked ? 'stacked' : ''} ${hasChannels ? '' : 'without-channels'}`}
+        onKeyDown={move}
+        style={{ '--name': `${measureNames(rows)}rem`, '--nodes': `${nodesWidth}rem` }}
+      >
+        <MatrixHead
+          nodes={summarized ? [`On ${pluralize(nodes.length, 'node')}`] : nodes}
+          rows={rows}
+          selected={selected}
+          select={select}
+        />
+        <tbody>
+          {rows.map((row, index) => (
+            <MatrixRow
+              key={row.id}
+              row={row}
+              index={index}
+              summarized={summarized}
+              activeColumn={tabStop.row === index ? tabStop.column : undefined}
+              isFirst={first.has(row.id)}
+              isSelected={selected.has(row.id)}
+              alias={listOtherNames(aliases, row).join(', ')}
+              select={select}
+              open={openPlacement}
+            />
+          ))}
+        </tbody>
+      </table>
       {openedRow && placement && <PlacementSheet row={openedRow} placement={placement} onClose={close} />}
       {openedRow && !placement && (
         <Sheet title={openedRow.name} layout="aside" onClose={close}>
@@ -194,8 +205,8 @@ function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: re
           </th>
         ))}
         {nodes.map((node) => (
-          <th key={node} scope="col">
-            {node} {states.get(node) === 'OFFLINE' && <StateTag state="OFFLINE" />}
+          <th key={node} scope="col" class="node">
+            {node} {states.get(node) === 'OFFLINE' && <small>{placementLabels.OFFLINE}</small>}
           </th>
         ))}
         <th scope="col" title="Number of target nodes that can clone the template">
@@ -206,24 +217,13 @@ function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: re
   );
 }
 
-interface Columns {
-  readonly nodes: readonly string[];
-  readonly isCompact: boolean;
-  readonly summarized: boolean;
-}
-
 /**
- * Computes the width of the name column and the minimum width of all node columns. Fixed widths let the
+ * Returns the preferred width of the name column in rem, including the checkbox and the VMID. Fixed widths let the
  * browser lay out each row independently.
  */
-function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summarized }: Columns) {
-  const longest = (labels: readonly string[]) => Math.max(0, ...labels.map(({ length }) => length));
-  const name = Math.min(longest(rows.map((row) => row.name)) + 24, 48);
-  const vmids = rows.map(({ placements }) => String(Math.max(...placements.map(({ vmid }) => vmid ?? 0))));
-  // A cell has an icon before its VMID, and a heading may have the Offline tag.
-  const node = isCompact ? 3 : Math.max(longest(nodes) + 1.5, longest(vmids) + 5, 8);
-  const toLength = (characters: number) => `${characters / 2}rem`;
-  return { '--name': toLength(name), '--nodes': toLength(summarized ? 40 : nodes.length * node) };
+function measureNames(rows: readonly TemplateRow[]): number {
+  const characters = Math.max(0, ...rows.map(({ name }) => name.length));
+  return Math.min(characters / 2 + 8, 24);
 }
 
 interface MatrixRowProps {
@@ -393,9 +393,3 @@ function moveInGrid(
 function clamp(value: number, last: number): number {
   return Math.max(0, Math.min(value, last));
 }
-
-const narrow = matchMedia('(width < 45rem)');
-
-/** Whether the viewport is narrow. The breakpoint must match the stylesheets. */
-const isNarrow = signal(narrow.matches);
-narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));

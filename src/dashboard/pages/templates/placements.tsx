@@ -54,7 +54,7 @@ const cellLabels: Partial<typeof placementLabels> = {
   FAILED: placementLabels.FAILED,
 };
 
-/** Renders the state of a template on one node. */
+/** Renders the state of a template on one node. The stylesheet shows `data-vmid` on hover and focus. */
 export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellProps) {
   const displayState = getDisplayState(placement);
   const state = describePlacement(placement);
@@ -65,6 +65,7 @@ export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellPr
         type="button"
         class={`cell state-${displayState}`}
         data-cell={at}
+        data-vmid={findVmid(placement) ?? undefined}
         tabIndex={isActive ? 0 : -1}
         aria-label={`${name} on ${placement.node}: ${state}`}
         title={placement.reason === null ? state : `${state}: ${placement.reason}`}
@@ -73,7 +74,7 @@ export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellPr
       >
         {/* A direct call saves a component instance in each of thousands of cells. */}
         {StateIcon({ state: displayState })}
-        {step ? describeSender(placement) : (findVmid(placement) ?? cellLabels[displayState])}
+        {step ? describeSender(placement) : cellLabels[displayState]}
       </button>
     </td>
   );

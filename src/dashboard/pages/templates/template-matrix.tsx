@@ -3,7 +3,6 @@ import { useListControls, useSearchParams } from '../../components/hooks.ts';
 import { memo } from '../../components/memo.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { FilterSelect } from '../../components/selectors.tsx';
-import { StateIcon } from '../../components/state-icon.tsx';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -12,7 +11,6 @@ import { osLabels, placementLabels } from '../../texts/states.ts';
 import {
   countChoices,
   filterNames,
-  getDisplayState,
   hasReplicas,
   lacksCopies,
   matches,
@@ -64,7 +62,6 @@ export const TemplateMatrix = memo(function TemplateMatrix({ originals }: { orig
         />
       )}
       <Matrix rows={shown} selected={selected} select={canActAs('OPERATOR') ? select : undefined} />
-      <Legend rows={shown} />
       {chosen.length > 0 && (
         <div class="selection" role="region" aria-label={`${pluralize(chosen.length, 'template')} selected`}>
           {pluralize(chosen.length, 'template')} selected
@@ -160,20 +157,3 @@ const filterLabels = {
   os: 'OS',
   storage: 'Storage',
 } satisfies Record<FilterName, string>;
-
-/** Explains the symbols that the rows use. */
-function Legend({ rows }: { rows: readonly TemplateRow[] }) {
-  const order = Object.keys(placementLabels);
-  const used = new Set(rows.flatMap(({ placements }) => placements.map(getDisplayState)));
-  const legendStates = [...used].sort((a, b) => order.indexOf(a) - order.indexOf(b));
-  return (
-    <ul class="legend above" aria-label="Legend">
-      {legendStates.map((displayState) => (
-        <li key={displayState}>
-          <StateIcon state={displayState} /> {placementLabels[displayState]}
-        </li>
-      ))}
-      <li>Numbers are VMIDs.</li>
-    </ul>
-  );
-}
