@@ -119,6 +119,12 @@ describe('a template matrix that is taller than the viewport', () => {
     await expect
       .poll(() => page.evaluate(() => document.activeElement?.getAttribute('data-cell')))
       .toBe('89.2');
+    // The node headings stay in sight, and do not cover the focused cell.
+    for (const key of ['PageUp', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowUp']) {
+      await page.keyboard.press(key);
+      await expect.poll(() => page.locator('.cell:focus').evaluate(isInSight)).toBe(true);
+    }
+    expect(await page.locator('.matrix .node').last().evaluate(isInSight)).toBe(true);
     await rows.nth(60).scrollIntoViewIfNeeded();
     await expect.poll(() => countCells(60)).toBe(3);
     expect(dashboard.violations).toEqual([]);
@@ -141,15 +147,6 @@ test('the matrix of 32 nodes and 500 templates fits the window and can be filter
   await expect.poll(() => rows.count()).toBe(500);
   expect(await findOverflow(page)).toEqual([]);
   expect(await page.locator('[data-cell]').count()).toBeLessThan(50 * 32);
-
-  await page.locator('[data-cell="0.0"]').focus();
-  await page.keyboard.press('Control+End');
-  for (const key of ['PageUp', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowUp']) {
-    await page.keyboard.press(key);
-    await expect.poll(() => page.locator('.cell:focus').evaluate(isInSight)).toBe(true);
-  }
-  expect(await page.locator('.matrix .node').last().evaluate(isInSight)).toBe(true);
-
   await page.getByPlaceholder('Name or VMID').fill('9499');
   await expect.poll(() => page.locator('[data-cell]').count()).toBe(32);
   await page.locator('[data-cell="0.31"]').click();
