@@ -120,13 +120,8 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
       ...assessIntegrity(template.vmid, scan),
       comparedSettings: toComparedSettings(template, scan, input.hasLinks),
     };
-    if (row) {
-      const describe = isVmidReused(row, template, findFamily) ? describeReusedVmid : describeChanges;
-      result.changes.push(...describe(row, columns));
-      updateRow(row, columns, result);
-    } else {
-      createRow(template, columns, result);
-    }
+    if (row) updateRow(row, columns, { isReused: isVmidReused(row, template, findFamily), result });
+    else createRow(template, columns, result);
     const duplicates = (byVmid.get(template.vmid) ?? []).filter((other) => other !== row);
     for (const duplicate of duplicates) markRowMissing(duplicate, { observation, result, isDuplicate: true });
   }
@@ -246,8 +241,13 @@ function createRow(
   });
 }
 
-function updateRow(row: TemplateRow, columns: Partial<ScannedColumns>, result: TemplateChanges): void {
+function updateRow(
+  row: TemplateRow,
+  columns: Partial<ScannedColumns>,
+  { isReused, result }: { isReused: boolean; result: TemplateChanges },
+): void {
   result.verified.push(row.id);
+  result.changes.push(...(isReused ? describeReusedVmid(row, columns) : describeChanges(row, columns)));
   const changed = findChangedColumns(row, columns);
   if (changed) result.updates.push({ id: row.id, columns: changed });
 }
