@@ -169,6 +169,6 @@ function describePreview(
   if (preview.remove.length === 0 || (excluded && !excludeSources)) return notes;
   const consequence = excludeSources
     ? 'The originals of these replicas will be excluded from replication, unless they no longer exist. This saves a policy that overrides the policy in the clusters file.'
-    : 'The next run recreates the replicas that the policy requires. If their originals still exist, add --exclude-sources to prevent that.';
+    : 'Replicas whose original was deleted cannot be made again. Others come back if the policy requires them, unless you add --exclude-sources.';
   return [...notes, createNote(styled('yellow', '!'), consequence)];
 }

@@ -157,7 +157,7 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
           hint={
             excludeSources
               ? 'Excluding the templates saves a replication policy, which overrides the policy in the clusters file.'
-              : 'Unless the templates are excluded, the next run recreates the replicas that the policy requires.'
+              : 'Replicas whose original was deleted cannot be made again. Others come back if the policy requires them, unless you exclude their templates.'
           }
           value={excludeSources}
           change={setExclude}
