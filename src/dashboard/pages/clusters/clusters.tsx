@@ -8,7 +8,6 @@ import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { formatNumber } from '../../texts/format.ts';
 import { FirstSteps } from './first-steps.tsx';
 
 const clustersDocument = graphql(
@@ -69,11 +68,8 @@ export function ClustersPage() {
                   ),
                 },
                 {
-                  name: 'Nodes online',
-                  value: ({ status, nodes }) =>
-                    status === 'UNREACHABLE'
-                      ? 'Unknown'
-                      : `${formatNumber(nodes.filter(({ state }) => state === 'ONLINE').length)} of ${formatNumber(nodes.length)}`,
+                  name: 'Nodes',
+                  value: ({ nodes }) => nodes.length,
                   isNumeric: true,
                 },
                 {
