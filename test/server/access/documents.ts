@@ -42,7 +42,8 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
   problems: () => '{ problems { kind code clusterId nodes vmid message commands } }',
   storageUsage: () => '{ storageUsage { clusterId originalBytes replicaBytes classBytes plannedBytes } }',
-  headline: () => '{ headline { state text } }',
+  // The headline names a cluster only to callers who can see several.
+  headline: () => '{ headline { state text } clusters { clusterId } }',
   placementCounts: () => '{ placementCounts { clusterId status count } }',
   replicationRun: ({ runId }) =>
     `{ replicationRun(id: ${runId}) { clusterId steps { name } cluster { name } } }`,
