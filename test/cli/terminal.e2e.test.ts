@@ -89,6 +89,9 @@ const planLine = {
   warnings: [],
 };
 
+/** The status that the CLI fetches after a plan. */
+const status = { headline: { text: '', percent: null, estimatedEndAt: null, startsAt: null }, problems: [] };
+
 describe('the CLI', () => {
   it('prints no control characters from a server response in text or JSON output', async () => {
     const cluster = {
@@ -100,7 +103,7 @@ describe('the CLI', () => {
       warnings: [],
     };
     const plans = [{ ...cluster, lines: [planLine] }];
-    const server = await startStubServer({ data: { problems: [], payload: { plans, userErrors: [] } } });
+    const server = await startStubServer({ data: { ...status, payload: { plans, userErrors: [] } } });
     try {
       const plan = await runAgainst(server, 'replicate', 'plan');
       expect(plan).toMatchObject({ code: 0, stderr: '' });
@@ -123,7 +126,7 @@ describe('the CLI', () => {
       warnings: [],
     };
     const plans = [{ ...cluster, lines: [{ ...planLine, sourceName: 'debian' }] }];
-    const server = await startStubServer({ data: { problems: [], payload: { plans, userErrors: [] } } });
+    const server = await startStubServer({ data: { ...status, payload: { plans, userErrors: [] } } });
     try {
       const { stdout } = await runAgainst(server, 'replicate', 'plan');
       expect(stdout).toMatch(/^lab: 1 blocked\n! blocked: debian \(9000\) on pve2: /);
@@ -134,7 +137,7 @@ describe('the CLI', () => {
 
   it('reports which fields are missing from a server response', async () => {
     const server = await startStubServer({
-      data: { problems: [], payload: { plans: [{ clusterId: 'lab' }], userErrors: [] } },
+      data: { ...status, payload: { plans: [{ clusterId: 'lab' }], userErrors: [] } },
     });
     try {
       const { code, stderr } = await runAgainst(server, 'replicate', 'plan');
