@@ -144,7 +144,7 @@ export function summarizeProblems(problems: readonly ProblemView[]): string {
 /** Returns the kind under which a problem is counted, or a plain noun if the kind would mislead. */
 function categorize({ kind, severity }: ProblemView): ProblemView['kind'] | 'note' | 'problem' {
   if (severity === 'INFO' && kind !== 'PENDING') return 'note';
-  // This kind collects unrelated problems, so its name tells the reader nothing.
+  // The kind DEGRADED collects unrelated problems, so the word "degraded" would tell the reader nothing.
   return kind === 'DEGRADED' ? 'problem' : kind;
 }
 

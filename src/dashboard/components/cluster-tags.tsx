@@ -11,7 +11,8 @@ type ClusterSummary = Pick<
 export function nameClusterStatus({ status, lastErrorCode, nodes }: ClusterSummary): string {
   if (status === 'UNREACHABLE') return nameRefusal(lastErrorCode) ?? nameState(status);
   if (status !== 'DEGRADED') return nameState(status);
-  // State the fact, and leave the judgement to the problems. Lost quorum has a badge of its own.
+  // Name the cause of the status DEGRADED, because the word "Degraded" could contradict the headline. Lost quorum
+  // has a badge of its own.
   if (lastErrorCode !== null) return 'Partly scanned';
   return `${nodes.filter(({ state }) => state === 'ONLINE').length} of ${nodes.length} nodes online`;
 }

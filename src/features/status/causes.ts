@@ -67,7 +67,10 @@ function widenCommands({ commands, action }: Remedy, vmids: readonly number[]): 
 /** More names would crowd the advice out of a notification. */
 const maxNamedTemplates = 5;
 
-/** Extends the first message of a group with the blocked templates or, if it names them all, the number of other messages. */
+/**
+ * Returns the message for a group of problems. Appends the names of the blocked templates to the first problem's
+ * message. If that message already has those names, appends the number of other messages instead.
+ */
 function describeGroup({ message }: Problem, group: readonly Problem[]): string {
   const templates = [...new Set(group.flatMap(({ blockedTemplate }) => blockedTemplate ?? []))].toSorted();
   if (templates.some((template) => !message.includes(template))) {
