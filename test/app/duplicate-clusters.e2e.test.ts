@@ -9,10 +9,10 @@ import type { ClusterConfig } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { startTcpProxy, type TcpProxy } from '../campaigns/fault/multi-server/tcp-proxy.ts';
 import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
 import { createTestConfig } from '../support/config.ts';
 import { createTestDatabase } from '../support/database.ts';
+import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
 
 const world = buildWorld({ nodes: 2, local: 2, shared: 0, bytes: 1024 ** 2 });
 const host = '127.0.0.1';

@@ -6,7 +6,7 @@ import { withDiagnosticClient, withDuplicateClusterGuard } from '../../../src/fe
 import { diagnoseCluster } from '../../../src/features/doctor/diagnosis.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { startSimulator } from '../../../src/simulator/simulator.ts';
-import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
+import { startTcpProxy } from '../../support/tcp-proxy.ts';
 import { buildWorld, password, user } from '../replication/support/small-world.ts';
 
 it('doctor reports an error for a duplicate cluster entry', async () => {

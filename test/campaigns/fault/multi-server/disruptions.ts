@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Clock } from '../../../../src/lib/clock.ts';
 import type { Store } from '../../../../src/store/store.ts';
-import type { TcpProxy } from './tcp-proxy.ts';
+import type { TcpProxy } from '../../../support/tcp-proxy.ts';
 import type { WriteMonitor } from './write-monitor.ts';
 
 /**

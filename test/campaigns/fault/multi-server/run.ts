@@ -9,11 +9,11 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import { buildWorld } from '../../../features/replication/support/small-world.ts';
 import { startPostgres } from '../../../support/postgres.ts';
 import { createScaledClock } from '../../../support/scaled-clock.ts';
+import { startTcpProxy } from '../../../support/tcp-proxy.ts';
 import { labelDisks } from '../support/audit.ts';
 import { countDuplicates, waitForConvergence } from './convergence.ts';
 import { disruptions, disrupt, type DisruptionContext, type Victim } from './disruptions.ts';
 import type { ServerOptions } from './server.ts';
-import { startTcpProxy } from './tcp-proxy.ts';
 import { watchWrites } from './write-monitor.ts';
 
 export interface MultiServerOptions {
