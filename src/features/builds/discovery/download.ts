@@ -128,6 +128,9 @@ async function request(url: URL, mustBePublic: boolean, limits: Limits): Promise
     throwHttpErrors: false,
     signal: limits.signal,
   });
+  // A malformed body can fail the stream before it has a reader, which would crash the process. The reader still
+  // gets the error.
+  stream.on('error', () => undefined);
   try {
     const event: unknown[] = await once(stream, 'response');
     const { statusCode: status, headers } = responseSchema.parse(event[0]);

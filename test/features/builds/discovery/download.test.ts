@@ -77,6 +77,15 @@ test('an oversized or truncated file is rejected', async () => {
   await expect(download(truncated)).rejects.toMatchObject(unreachable);
 });
 
+test.each([
+  ['an invalid chunk', '200 OK\r\ntransfer-encoding: chunked\r\n\r\nnonsense'],
+  ['an invalid chunk in an error page', '503 Unavailable\r\ntransfer-encoding: chunked\r\n\r\nnonsense'],
+  ['more bytes than announced', '200 OK\r\ncontent-length: 1\r\n\r\nnonsense'],
+])('a response with %s is rejected without an uncaught error', async (_name, response) => {
+  const url = await serveTls(({ socket }) => void socket.end(`HTTP/1.1 ${response}`));
+  await expect(download(url)).rejects.toMatchObject(unreachable);
+});
+
 test('a response that never ends is stopped by the time limit or the caller', async () => {
   const endless = await serve((_request, response) => void response.write('start'));
   await expect(createDownloader({ timeoutMs: 20 })(endless)).rejects.toMatchObject(unreachable);
