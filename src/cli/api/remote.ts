@@ -72,10 +72,11 @@ const unknownOutcome =
   'The outcome is unknown: the change may still take effect. Check the result before you try again.';
 
 async function send(endpoint: string, request: RequestInit, isMutation: boolean): Promise<Reply> {
+  let response: Response | undefined;
   let reply: Reply;
   try {
     // Do not follow redirects: the token is intended for this server only.
-    const response = await fetch(endpoint, { ...request, redirect: 'manual' });
+    response = await fetch(endpoint, { ...request, redirect: 'manual' });
     reply = { status: response.status, headers: response.headers, text: await response.text() };
   } catch (error) {
     const options = { cause: error };
@@ -88,7 +89,7 @@ async function send(endpoint: string, request: RequestInit, isMutation: boolean)
     const cause = error instanceof Error && error.cause ? error.cause : error;
     const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
     const message = describeConnectionError(endpoint, cause, code);
-    if (isMutation && lostResponse.test(code))
+    if (isMutation && (response !== undefined || lostResponse.test(code)))
       throw new CommandFailed('OUTCOME_UNKNOWN', `${message}\n${unknownOutcome}`, options);
     throw new CommandFailed('SERVER_UNREACHABLE', message, options);
   }

@@ -93,6 +93,14 @@ it.each(['{}', '[]', '{"data":null}'])(
 it.each<[string, RequestListener]>([
   ['the connection is closed', ({ socket }) => socket.destroy()],
   ['the response is cut off', ({ socket }, response) => response.write('{', () => socket.destroy())],
+  [
+    'the last response of a connection is cut off',
+    ({ socket }) => socket.end('HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-length: 9\r\n\r\n{'),
+  ],
+  [
+    'the body is malformed',
+    ({ socket }) => socket.end('HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\nnonsense'),
+  ],
   ['a proxy times out', (_request, response) => response.writeHead(504).end('Gateway Timeout')],
 ])('only the outcome of a mutation is unknown if %s', async (_name, handler) => {
   await withServer(handler, async (url) => {
