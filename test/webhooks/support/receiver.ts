@@ -1,5 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
+import { createServer as createTlsServer } from 'node:https';
 import { text } from 'node:stream/consumers';
 
 export interface ReceivedRequest {
@@ -11,8 +12,11 @@ export interface ReceivedRequest {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** A status code, a redirect, or `hang` to never respond. */
-export type ReceiverResponse = number | 'hang' | { readonly status: number; readonly location: string };
+/** A status code, a status code with headers, or `hang` to never respond. */
+export type ReceiverResponse =
+  | number
+  | 'hang'
+  | { readonly status: number; readonly location?: string; readonly connection?: string };
 
 /** A loopback HTTP server that records webhook requests. */
 export interface Receiver {
@@ -23,15 +27,16 @@ export interface Receiver {
   close(): Promise<void>;
 }
 
-/** Starts a receiver, by default on a free port. */
-export async function startReceiver(port = 0): Promise<Receiver> {
+/** Starts a receiver, by default on a free port. With a certificate and its key in PEM format, it uses HTTPS. */
+export async function startReceiver(port = 0, tls?: { cert: string; key: string }): Promise<Receiver> {
   const requests: ReceivedRequest[] = [];
-  const server = createServer((request, response) => void respond(request, response));
+  const server = tls ? createTlsServer(tls) : createServer();
+  server.on('request', (request, response) => void respond(request, response));
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('no port');
   const receiver: Receiver = {
-    url: `http://127.0.0.1:${address.port}/hook`,
+    url: `${tls ? 'https' : 'http'}://127.0.0.1:${address.port}/hook`,
     requests,
     react: () => 204,
     close: async () => {
