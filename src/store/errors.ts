@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { describeError, HubError } from '../lib/hub-error.ts';
 import { parseUnambiguousUrl } from '../lib/url-redaction.ts';
 import { parseDatabaseUrl } from './database-url.ts';
+import { isBrokenConnection } from './retry.ts';
 
 /** The operation that failed, as worded in the message "The database cannot be opened/used". */
 export type DatabaseAction = 'opened' | 'used';
@@ -199,7 +200,7 @@ function diagnosePostgresql(error: unknown): Diagnosis {
   const detail = describeError(error);
   const code = readErrorCode(error);
   const unreachable = (reason: string, advice: string) => ({ code: 'DATABASE_UNREACHABLE', reason, advice });
-  if (/^(ECONNREFUSED|ETIMEDOUT|ECONNRESET|EHOSTUNREACH|ENETUNREACH|57P03)$/.test(code))
+  if (/^(ECONNREFUSED|ETIMEDOUT|ECONNRESET|EPIPE|EHOSTUNREACH|ENETUNREACH|57P0[123])$/.test(code))
     return unreachable(`PostgreSQL is unreachable (${detail})`, startServerAdvice);
   if (/^(ENOTFOUND|EAI_AGAIN)$/.test(code))
     return unreachable('the host name cannot be resolved', correctUrlAdvice);
@@ -238,6 +239,8 @@ function diagnosePostgresql(error: unknown): Diagnosis {
     };
   if (!isProtocolViolation && /timeout/i.test(detail))
     return unreachable('the connection timed out', startServerAdvice);
+  // A load balancer or a container's port forwarder accepts and closes connections while PostgreSQL is down.
+  if (isBrokenConnection(error)) return unreachable('the connection was closed', startServerAdvice);
   return { code: 'DATABASE_REFUSED', reason: detail, advice: correctUrlAdvice };
 }
 

@@ -64,6 +64,7 @@ export async function retryRead<Result>(read: () => Promise<Result>): Promise<Re
 
 const brokenConnectionPattern = /57P01|connection terminated|closed the connection|ECONNRESET/i;
 
-function isBrokenConnection(error: unknown): boolean {
+/** Returns whether PostgreSQL or the network ended a connection that was open. */
+export function isBrokenConnection(error: unknown): boolean {
   return brokenConnectionPattern.test(describeError(error));
 }

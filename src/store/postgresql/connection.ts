@@ -8,6 +8,12 @@ const sessionTimeouts = { statement_timeout: 60_000, idle_in_transaction_session
 /** Time added to the session timeouts before an unresponsive connection is considered dead. */
 const graceMs = 15_000;
 
+/**
+ * The idle time before TCP checks that the other host still exists. Migrations and copies have no time limit, so
+ * only this ends their wait for a host that has vanished. The system's default is two hours.
+ */
+const keepAliveDelayMs = 30_000;
+
 /** Returns whether the URL has `pgbouncer=true`, which indicates PgBouncer in transaction mode. */
 export function usesPgBouncer(url: string): boolean {
   return parseUnambiguousUrl(url)?.searchParams.get('pgbouncer') === 'true';
@@ -39,8 +45,14 @@ export function createClientConfig(
       socket.destroy(new Error('PostgreSQL connection timeout'));
     });
   };
-  // PgBouncer rejects unknown startup parameters.
-  return { connectionString: url, keepAlive: true, stream, ...(usesPgBouncer(url) ? {} : sessionTimeouts) };
+  return {
+    connectionString: url,
+    keepAlive: true,
+    keepAliveInitialDelayMillis: keepAliveDelayMs,
+    stream,
+    // PgBouncer rejects unknown startup parameters.
+    ...(usesPgBouncer(url) ? {} : sessionTimeouts),
+  };
 }
 
 /** Creates an unconnected, unpooled client. Connection errors surface on the next query. */
@@ -86,7 +98,11 @@ export async function withPgClient<Result>(
 
 /** Describes the other client sessions on a database, including idle PgBouncer connections. */
 export async function listPostgresqlSessions(url: string): Promise<string[]> {
-  const client = createPgClient({ connectionString: url, connectionTimeoutMillis: 10_000 });
+  const client = createPgClient({
+    connectionString: url,
+    connectionTimeoutMillis: 10_000,
+    query_timeout: 10_000,
+  });
   await client.connect();
   try {
     const { rows } = await client.query<{ session: string }>(
