@@ -11,6 +11,7 @@ import { readBundledMigrations } from './migrations.ts';
 import { retryTransaction } from './retry.ts';
 import type { Revision } from './revision.ts';
 import { readTables, type Tables } from './tables.ts';
+import { explainTransactionError, transactionLimits } from './transaction-limits.ts';
 
 /** An open Template Hub database. */
 export interface Store {
@@ -31,11 +32,13 @@ export interface Store {
   /** Cross-process notifications. A no-op on SQLite. */
   readonly notifications: Notifications;
   /**
-   * Runs a short transaction and retries it on conflict. `work` must not call Proxmox or have other side
+   * Runs a transaction and retries it on conflict. `work` must not call Proxmox or have other side
    * effects.
    *
    * `work` must use only the client it is given. On SQLite, `store.prisma` waits for the open transaction, so
    * awaiting it inside `work` blocks the store until the transaction times out.
+   *
+   * @throws {DatabaseError} `DATABASE_TIMEOUT` if it exceeds `transactionLimits`. Nothing is written in that case.
    */
   transaction<T>(work: (database: Database) => Promise<T>): Promise<T>;
   /** Returns whether the database is writable. Performs a test write only after a failed write, or with `testWrites`. */
@@ -76,12 +79,6 @@ export interface OpenStoreOptions {
 }
 
 /**
- * Transaction time limits in milliseconds. `maxWait` exceeds `timeout` so that a transaction can wait until
- * another process releases its SQLite lock.
- */
-const transactionLimits = { maxWait: 30_000, timeout: 15_000 };
-
-/**
  * Opens a database, and creates its tables if it is new. Creates a missing SQLite file unless `mustExist` is set.
  *
  * @throws {DatabaseUrlError | DatabaseError | MigrationError} if the URL is invalid, or the database is
@@ -107,7 +104,9 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
           beforeCommit();
           return value;
         }, transactionLimits),
-      );
+      ).catch((error: unknown) => {
+        throw explainTransactionError(error);
+      });
       revision.bump();
       return result;
     },

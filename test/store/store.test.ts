@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readBundledMigrations } from '../../src/store/migrations.ts';
 import { isUnchanged } from '../../src/store/revision.ts';
 import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
@@ -103,6 +103,18 @@ describe('a store on SQLite', () => {
     });
     await expect(work).rejects.toThrow('stop');
     expect(await store.prisma.template.count()).toBe(0);
+  });
+
+  it('lets a transaction wait for a slow one that has the connection', async () => {
+    const store = await open();
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const slow = store.transaction(async ({ template }) => {
+      await template.create({ data: { name: 'a', vmid: 100 } });
+      await vi.advanceTimersByTimeAsync(5 * 60_000);
+    });
+    const [, count] = await Promise.all([slow, store.transaction(({ template }) => template.count())]);
+    expect(count).toBe(1);
   });
 
   it('detects table changes made by any connection, even after the database is reopened', async () => {

@@ -3,6 +3,7 @@ import { createToken } from '../../lib/token.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
+import { allowLongComputation } from '../../store/transaction-limits.ts';
 import { readLegacyTables, type LegacyTables } from './legacy-database.ts';
 import { convertLegacy, type ClusterDraft } from './plan/conversion.ts';
 import { mergeLegacy, type ImportPlan } from './plan/merge.ts';
@@ -39,6 +40,7 @@ async function importTables(
   tables: LegacyTables,
   options: ImportOptions,
 ): Promise<ImportReport> {
+  await allowLongComputation(database, options.store.provider);
   const notes: ImportNotes = { repaired: [], skipped: [] };
   const stored = await readStoredContent(database);
   const now = new Date(options.clock.now());

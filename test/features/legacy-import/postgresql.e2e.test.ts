@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { openStore, type Store } from '../../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
 import { dumpStore, findSample, createImportFixture, runImport } from './support.ts';
@@ -34,4 +34,21 @@ it('the legacy importer writes the same rows to PostgreSQL as to SQLite', async 
   expect((await store.prisma.template.create({ data })).id).toBe(999);
   const machine = { classId: 4, role: 'STUDENT' } as const;
   expect((await store.prisma.classMachine.create({ data: machine })).id).toBe(4);
+});
+
+it('an import may compute for longer than PostgreSQL lets other transactions idle', async () => {
+  const url = await server.createDatabase('slow');
+  await (await openStore({ url })).close();
+  const impatient = await openStore({
+    url: `${url}?idle_in_transaction_session_timeout=2000`,
+    migrate: false,
+  });
+  onTestFinished(() => impatient.close());
+  const computeSlowly = vi.fn<() => number>(Math.random).mockImplementationOnce(() => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2500);
+    return 0;
+  });
+  const { created } = await runImport(impatient, findSample('lab_portal'), { random: computeSlowly });
+  expect(computeSlowly).toHaveBeenCalled();
+  expect(await impatient.prisma.template.count()).toBe(created.templates);
 });
