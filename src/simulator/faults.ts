@@ -52,6 +52,11 @@ export const faultSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('storage-offline'), storage: z.string(), node: z.string().optional() }),
   /** Holds a storage's lock, so that operations on the storage time out after 10 s. */
   z.object({ kind: z.literal('storage-locked'), storage: z.string(), node: z.string().optional() }),
+  /**
+   * Fails a listing of a file-based storage with HTTP 500, as if another task had deleted or renamed a disk while
+   * Proxmox was reading the sizes. A listing without disks succeeds.
+   */
+  z.object({ kind: z.literal('listing-fails'), storage: z.string(), node: z.string().optional(), times }),
   /** Makes image copies fail with ENOSPC. Allocating an empty volume still succeeds. */
   z.object({
     kind: z.literal('copy-fails'),

@@ -125,6 +125,19 @@ describe('the simulator', () => {
     expect(exits.at(-1)).toContain('got timeout');
   });
 
+  test('fails the listing of a directory whose disk vanishes, but not a listing without disks', async () => {
+    await lab.fault({ kind: 'listing-fails', storage: 'local', times: 1 });
+    const list = (content: string) =>
+      lab.send('GET', `/api2/json/nodes/pve1/storage/local/content?content=${content}`);
+    const failure = "Could not open '/var/lib/vz/images/9000/base-9000-disk-0.qcow2'";
+    expect(await list('iso')).toMatchObject({ status: 200 });
+    expect(await list('images')).toMatchObject({
+      status: 500,
+      reason: `qemu-img: ${failure}: ${failure}: No such file or directory`,
+    });
+    expect(await list('images')).toMatchObject({ status: 200 });
+  });
+
   test('reports an offline storage as inactive', async () => {
     await lab.fault({ kind: 'storage-offline', storage: 'tank' });
     const { body } = await lab.send('GET', '/api2/json/nodes/pve1/storage?storage=tank');

@@ -174,14 +174,29 @@ function listContent(call: ApiCall): object[] {
   const { cluster, node, parameters } = call;
   const storage = requireActive(cluster, parameters.require('storage'), node);
   const [content, vmid] = [parameters.text('content'), parameters.integer('vmid')];
-  return cluster.volumes
+  const volumes = cluster.volumes
     .listOn(storage.id, node)
     .flatMap((volume) => classifyContent(call, storage, volume) ?? [])
     .filter((volume) => content === undefined || volume.content === content)
-    .filter((volume) => vmid === undefined || volume.vmid === vmid)
+    .filter((volume) => vmid === undefined || volume.vmid === vmid);
+  applyListingFault(call, storage, volumes);
+  return volumes
     .filter((volume) => isVisible(call, storage, volume))
     .toSorted((left, right) => (describeVolume(left) < describeVolume(right) ? -1 : 1))
     .map((volume) => describeContent(storage, volume));
+}
+
+/** Proxmox runs `qemu-img info` on each disk file that it has found, and fails the whole listing if one is gone. */
+function applyListingFault({ cluster, node }: ApiCall, storage: Storage, volumes: readonly Volume[]): void {
+  const disk = volumes.find(({ content }) => content === 'images' || content === 'rootdir');
+  if (!disk || findKind(storage.type).layout !== 'file') return;
+  const fault = cluster.faults.trigger(
+    'listing-fails',
+    (candidate) => candidate.storage === storage.id && (candidate.node ?? node) === node,
+  );
+  if (!fault) return;
+  const failure = `Could not open '${describePath(storage, disk.name)}'`;
+  throw serverError(`qemu-img: ${failure}: ${failure}: No such file or directory`);
 }
 
 /** A disk is `rootdir` only while a container has its VMID, and is listed only if the storage allows its type. */

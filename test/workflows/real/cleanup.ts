@@ -1,14 +1,25 @@
 /** Lists and removes the guests and disks in a VMID range. */
+import { systemClock } from '../../../src/lib/clock.ts';
 import { HubError } from '../../../src/lib/hub-error.ts';
 import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig, updateGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
 import { deleteGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { deleteVolume, listStorageContent } from '../../../src/proxmox/endpoints/storages.ts';
 import { listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
+import { isProxmoxError } from '../../../src/proxmox/errors.ts';
+import { withRetries, type RetryOptions } from '../../../src/proxmox/http/retry.ts';
 import { retryWhileLocked, runTask, taskLimitMs, taskPollMs, type TaskContext } from '../support/tasks.ts';
 import type { TestCluster } from './cluster.ts';
 import { testName } from './fixtures.ts';
 import { isInRange, type VmidRange } from './vmids.ts';
+
+/** A directory storage fails a whole listing if another workflow's task deletes or renames a disk meanwhile. */
+const listingRetries: RetryOptions = {
+  clock: systemClock,
+  random: Math.random,
+  attempts: 10,
+  repeatable: (error) => isProxmoxError(error) && error.status === 500,
+};
 
 /** Describes each guest in the range on any node, and each disk in the range on the test's storage. */
 export async function listContents(cluster: TestCluster, range: VmidRange): Promise<string[]> {
@@ -58,7 +69,8 @@ async function listGuests({ client }: TestCluster, range: VmidRange) {
 
 /** Backups are also named after a VMID, but the test makes none. */
 async function listDisks({ client, storage }: TestCluster, node: string, range: VmidRange) {
-  return (await listStorageContent(client, { node, storage })).filter(
+  const volumes = await withRetries(listingRetries, () => listStorageContent(client, { node, storage }));
+  return volumes.filter(
     ({ vmid, content = '' }) => isInRange(range, vmid) && ['images', 'rootdir'].includes(content),
   );
 }

@@ -114,6 +114,30 @@ test('cleans up after Ctrl-C, even if nothing reads its output any more', async 
   expect(cluster.describe()).toEqual(before);
 });
 
+test('repeats a directory listing that fails during the cleanup', async () => {
+  const cluster = await openCluster();
+  const disks = [{ key: 'scsi0', storage: 'files', size: '1G' }];
+  await cluster.simulator.control({
+    do: 'add-guest',
+    guest: { vmid: 101, node: 'pve2', name: 'web', disks },
+  });
+  const before = cluster.describe();
+  const directory = { PROXMOX_TEST_STORAGE: 'files' };
+  const run = cluster.start(shortWorkflow, directory);
+  await cluster.waitForGuest(/^hubtest/);
+  run.child.kill('SIGKILL');
+  await run.result;
+  await cluster.simulator.control({
+    do: 'fault-on',
+    fault: { kind: 'listing-fails', storage: 'files', times: 2 },
+  });
+
+  expect(await cluster.start(['--cleanup'], directory).result).toMatchObject({ code: 0 });
+
+  expect(cluster.simulator.state().clusters[0]?.faults).toEqual([]);
+  expect(cluster.describe()).toEqual(before);
+});
+
 test('neither starts nor cleans up in a range that holds other guests', async () => {
   const cluster = await openCluster();
   const before = cluster.describe();

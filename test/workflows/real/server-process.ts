@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
 import { HubError } from '../../../src/lib/hub-error.ts';
@@ -12,6 +13,9 @@ import { HubError } from '../../../src/lib/hub-error.ts';
 const program = fileURLToPath(new URL('../../../bin/template-hub.js', import.meta.url));
 const exitWithParent = new URL('exit-with-parent.ts', import.meta.url).href;
 const requestLimitMs = 60_000;
+/** A crash breaks the server's connections a moment before its exit is reported. */
+const exitGraceMs = 5000;
+const shownLogLines = 30;
 
 /** The server inherits only these variables, so that it never gets the settings of a production server. */
 const inheritedNames = /^(?:PATH|NODE_COMPILE_CACHE|HTTPS_PROXY|NO_PROXY)$/i;
@@ -26,6 +30,8 @@ export class ServerProcess {
   readonly #environment: Readonly<Record<string, string | undefined>>;
   readonly #apiToken = randomBytes(24).toString('hex');
   #child: ChildProcess | undefined;
+  /** Resolves when the process has exited, with its exit code and the end of its log. */
+  #exitReport: Promise<string> | undefined;
   #url = '';
 
   /**
@@ -53,20 +59,26 @@ export class ServerProcess {
         env: this.#environment,
       },
     );
+    const log: string[] = [];
+    const exitReport = Promise.withResolvers<string>();
     this.#child = child;
+    this.#exitReport = exitReport.promise;
     return new Promise((resolve, reject) => {
       for (const input of [child.stdout, child.stderr])
         createInterface({ input }).on('line', (line) => {
           appendFileSync(join(this.#folder, 'server.log'), `${line}\n`);
+          log.push(line);
           const [, url] = /^\{"url": ?"([^"]+)"/.exec(line) ?? [];
           if (url === undefined) return;
           this.#url = url;
           resolve();
         });
       child.on('error', reject);
-      child.on('close', (code) =>
-        reject(new HubError('SERVER_FAILED', `The server exited with code ${code}.`)),
-      );
+      child.on('close', () => {
+        const report = describeExit(child, log);
+        exitReport.resolve(report);
+        reject(new HubError('SERVER_FAILED', report));
+      });
     });
   }
 
@@ -90,14 +102,24 @@ export class ServerProcess {
   }
 
   async #send(path: string, body?: object): Promise<unknown> {
+    const fail = async (cause: unknown): Promise<never> => {
+      const report = await Promise.race([this.#exitReport, delay(exitGraceMs, undefined, { ref: false })]);
+      throw new HubError('SERVER_FAILED', report ?? `The server runs, but does not answer ${path}.`, {
+        cause,
+      });
+    };
     const response = await fetch(new URL(path, this.#url), {
       headers: { authorization: `Bearer ${this.#apiToken}`, 'content-type': 'application/json' },
       signal: AbortSignal.timeout(requestLimitMs),
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
-    }).catch((cause: unknown) => {
-      throw new HubError('SERVER_FAILED', `The server does not answer ${path}.`, { cause });
-    });
-    if (!response.ok) throw new Error(`${path} failed with ${response.status}: ${await response.text()}`);
-    return response.json();
+    }).catch(fail);
+    const text = await response.text().catch(fail);
+    if (!response.ok) throw new Error(`${path} failed with ${response.status}: ${text}`);
+    return JSON.parse(text);
   }
+}
+
+function describeExit({ exitCode, signalCode }: ChildProcess, log: readonly string[]): string {
+  const ending = signalCode === null ? `exited with code ${exitCode}` : `was ended by ${signalCode}`;
+  return [`The server ${ending}. The end of its log:`, ...log.slice(-shownLogLines)].join('\n  ');
 }

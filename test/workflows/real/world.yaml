@@ -10,6 +10,7 @@ clusters:
     storages:
       - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup] }
       - { id: local-lvm, type: lvmthin, options: { vgname: pve, thinpool: data } }
+      - { id: files, type: dir, path: /mnt/files, content: [images] }
     users:
       - { id: root@pam, password: secret }
     tokens:

@@ -1,0 +1,39 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { z } from 'zod';
+import { ServerProcess } from './server-process.ts';
+
+function createServer(environment: Record<string, string>): ServerProcess {
+  const folder = mkdtempSync(join(tmpdir(), 'template-hub-server-'));
+  // The server also starts if its cluster refuses connections.
+  const cluster = {
+    id: 'lab',
+    host: '127.0.0.1:1',
+    token: 'hub@pve!hub=00000000-0000-4000-8000-000000000001',
+  };
+  writeFileSync(join(folder, 'clusters.json'), JSON.stringify({ clusters: [cluster] }));
+  const server = new ServerProcess(folder, environment);
+  onTestFinished(async () => {
+    await server.stop('SIGKILL');
+    rmSync(folder, { recursive: true, force: true });
+  });
+  return server;
+}
+
+test('reports the exit code and the last words of a server that crashes during a request', async () => {
+  const crash = `
+    import { subscribe } from 'node:diagnostics_channel';
+    subscribe('http.server.request.start', () => {
+      console.error('last words');
+      process.exit(7);
+    });`;
+  const server = createServer({ NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(crash)}` });
+  await server.start();
+  await expect(server.query('{ result: __typename }', z.string())).rejects.toThrow(/code 7[^]*last words/);
+});
+
+test('reports why a server does not start', async () => {
+  await expect(createServer({ LOG_LEVEL: 'loud' }).start()).rejects.toThrow(/code \d[^]*LOG_LEVEL/);
+});
