@@ -1,5 +1,6 @@
 /** The ways in which people make and renew a template. Each renews it twice, which must leave no more guests than once. */
-import { deepEqual } from 'node:assert/strict';
+import { deepEqual, match } from 'node:assert/strict';
+import { getGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import type { Workflow } from './support/workflow.ts';
 
 const minute = 60_000;
@@ -107,6 +108,10 @@ const replaceDisk: Workflow = {
       // The configuration is the same as before, so only the hourly check of the storage shows the new disk.
       await admin.lab.skip(60 * minute);
       await admin.expectServed();
+      for (const node of admin.lab.nodes) {
+        const { options } = await getGuestConfig(admin.lab.client, await admin.resolve(name, node));
+        match(options['boot'] ?? '', /^order=scsi0\b/);
+      }
     }
   },
 };

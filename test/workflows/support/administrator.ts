@@ -99,11 +99,13 @@ export class Administrator {
     return { ...guest, node };
   }
 
-  /** Detaches and deletes a VM's disk, and adds one of the same size with a new label. */
+  /** Detaches and deletes a VM's disk, and adds one of the same size with a new label, as the guide describes. */
   async replaceDisk(template: Template): Promise<Template> {
     await this.edit(template, {}, ['scsi0']);
     await this.edit(template, {}, ['unused0']);
     await this.edit(template, { scsi0: `${this.lab.storage}:${diskGib}` });
+    // Detaching the disk has removed it from the boot order.
+    await this.edit(template, { boot: 'order=scsi0;net0' });
     const label = this.#observer.createLabel();
     await this.lab.writeLabel(template, label);
     return this.#observer.add({ ...template, label });
