@@ -17,6 +17,8 @@ export interface ProxmoxErrorOptions {
   advice?: string;
   /** The delay that the response's Retry-After header requests, in milliseconds. */
   retryAfterMs?: number;
+  /** Whether a host refused the connection, as it does while its API is stopped. Default: false. */
+  isConnectionRefused?: boolean;
 }
 
 /**
@@ -33,6 +35,7 @@ export class ProxmoxError extends HubError {
   readonly status: number | undefined;
   readonly serverMessage: string;
   readonly retryAfterMs: number | undefined;
+  readonly isConnectionRefused: boolean;
 
   constructor(options: ProxmoxErrorOptions) {
     super(options.failure.code, formatMessage(options));
@@ -44,6 +47,7 @@ export class ProxmoxError extends HubError {
     this.status = options.status;
     this.serverMessage = options.serverMessage;
     this.retryAfterMs = options.retryAfterMs;
+    this.isConnectionRefused = options.isConnectionRefused ?? false;
   }
 }
 

@@ -108,7 +108,8 @@ function findBest(nodes: ReadonlySet<FailoverNode>): FailoverNode | undefined {
 function summarize(failures: readonly TransportError[]): TransportError {
   const message = failures.map((failure) => failure.message).join('; ');
   const { phase = 'connect', code = 'UNREACHABLE' } = failures[0] ?? {};
-  return new TransportError({ phase, code, message });
+  const isConnectionRefused = failures.some((failure) => failure.isConnectionRefused);
+  return new TransportError({ phase, code, message, isConnectionRefused });
 }
 
 export interface NodeTransport {

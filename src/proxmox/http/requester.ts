@@ -116,6 +116,7 @@ export class Requester {
       throw this.#error(call, failure, {
         serverMessage: redact(error.message, secrets),
         advice: getConnectionHint(error.code, clusterId),
+        isConnectionRefused: error.isConnectionRefused,
       });
     }
   }
@@ -175,7 +176,10 @@ export class Requester {
   #error(
     { method, path }: Call<unknown>,
     failure: FailureClass,
-    rest: Pick<ProxmoxErrorOptions, 'status' | 'serverMessage' | 'advice' | 'retryAfterMs'>,
+    rest: Pick<
+      ProxmoxErrorOptions,
+      'status' | 'serverMessage' | 'advice' | 'retryAfterMs' | 'isConnectionRefused'
+    >,
   ): ProxmoxError {
     return new ProxmoxError({ failure, clusterId: this.#options.clusterId, method, path, ...rest });
   }

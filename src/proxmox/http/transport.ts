@@ -49,10 +49,18 @@ export type TransportPhase = 'connect' | 'exchange';
  */
 export class TransportError extends HubError {
   readonly phase: TransportPhase;
+  /** Whether any of the hosts that were tried refused the connection. */
+  readonly isConnectionRefused: boolean;
 
-  constructor(options: { phase: TransportPhase; code: string; message: string }) {
+  constructor(options: {
+    phase: TransportPhase;
+    code: string;
+    message: string;
+    isConnectionRefused?: boolean;
+  }) {
     super(options.code, options.message);
     this.phase = options.phase;
+    this.isConnectionRefused = options.isConnectionRefused ?? options.code === 'ECONNREFUSED';
   }
 }
 

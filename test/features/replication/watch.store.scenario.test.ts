@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { computePollDelay } from '../../../src/features/replication/watch.ts';
+import { computePollDelay, findScanReason } from '../../../src/features/replication/watch.ts';
 import { readServers } from '../../../src/jobs/index.ts';
 import { createTestEnvironment, silentLogger } from '../../support/environment/environment.ts';
 import { buildWorld } from './support/small-world.ts';
@@ -84,7 +84,9 @@ test('the watch backs off while the list cannot be fetched', async () => {
   await lab.simulator.control({ do: 'fault-on', fault });
   takePaths();
   await lab.wait(4 * minute);
-  expect(takePaths()).toHaveLength(4);
+  const poll = '/cluster/resources';
+  const scan = ['/cluster/status', '/cluster/resources', '/version'];
+  expect(takePaths()).toEqual([poll, poll, ...scan, poll, poll]);
 });
 
 test('the wait between polls doubles with each failure, up to the scan interval', () => {
@@ -100,3 +102,27 @@ test('a server with many large clusters polls each of them less often', () => {
   );
   expect(seconds).toEqual([15, 150, 300]);
 });
+
+test('a cluster that refuses connections is polled often, whatever the load and the scan interval', () => {
+  const refused = { failures: 0, isRefused: true };
+  expect(computePollDelay(5 * minute, { ...refused, rows: 75_000 })).toBe(15_000);
+  expect(computePollDelay(60 * minute, { ...refused, rows: 100 })).toBe(15_000);
+  expect(computePollDelay(minute, { ...refused, rows: 100 })).toBe(3000);
+});
+
+test.each([
+  ['UNCHANGED', 1, false, undefined],
+  ['CHANGED', 0, false, 'CHANGE'],
+  ['REFUSED', 0, false, undefined],
+  ['REFUSED', 1, false, 'AVAILABILITY'],
+  ['FAILED', 1, false, 'AVAILABILITY'],
+  ['REFUSED', 5, false, 'AVAILABILITY'],
+  ['REFUSED', 1, true, undefined],
+  ['CHANGED', 1, true, 'AVAILABILITY'],
+  ['UNCHANGED', 0, true, 'CHANGE'],
+] as const)(
+  'a poll that is %s after %i failures (unreachable: %s) has the scan reason %s',
+  (result, failedPolls, isUnreachable, reason) => {
+    expect(findScanReason(result, { failedPolls, isUnreachable })).toBe(reason);
+  },
+);

@@ -20,6 +20,7 @@ import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../../src/graphql/server-state.ts';
 import type { Clock, Random } from '../../../../src/lib/clock.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
+import type { Transport } from '../../../../src/proxmox/http/transport.ts';
 import { restRoutes } from '../../../../src/rest/routes.ts';
 import { backUpSqlite, restoreSqlite } from '../../../../src/store/sqlite/backup.ts';
 import type { Store } from '../../../../src/store/store.ts';
@@ -64,6 +65,8 @@ export interface InstallationOptions extends Pick<
   readonly wrapClock?: (clock: Clock) => Clock;
   /** Intercepts the server's use of its database. */
   readonly wrapStore?: (store: Store) => Store;
+  /** Intercepts each client's requests to Proxmox. */
+  readonly wrapTransport?: (transport: Transport) => Transport;
   /** Called before each server starts. */
   readonly observe?: (services: ClusterServices) => void;
   /** Defaults to an empty database without a backup. */
@@ -233,10 +236,11 @@ export class Installation {
       onTemplate: () => undefined,
       createClient: (options) => {
         const location = locations.find(({ ip }) => ip === options.connection.host);
-        const transport = createSimulatorTransport(proxmox, {
+        const direct = createSimulatorTransport(proxmox, {
           cluster: location?.clusterId,
           node: location?.node,
         });
+        const transport = this.#options.wrapTransport?.(direct) ?? direct;
         return createProxmoxClient({ ...options, transport: lifetime.watchTransport(transport) });
       },
     });
