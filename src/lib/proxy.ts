@@ -37,6 +37,8 @@ export async function openProxyTunnel(
     request.on('error', (error: NodeJS.ErrnoException) => fail(error.code ?? error.message, error));
     request.once('timeout', () => request.destroy(new Error(`no response within ${timeoutMs / 1000} s`)));
     request.once('connect', ({ statusCode = 0 }, socket) => {
+      // Node has removed its own listener, so a reset before the caller uses the socket would end the process.
+      socket.on('error', () => undefined);
       if (statusCode >= 200 && statusCode < 300) return resolve(socket.setTimeout(0));
       socket.destroy();
       fail(`HTTP ${statusCode} ${STATUS_CODES[statusCode] ?? ''}`.trimEnd());

@@ -88,7 +88,7 @@ export function createProxmoxClient(options: ProxmoxClientOptions): ProxmoxClien
   const https = { connection, clock, connectMs: timeouts.connectMs, guardHost: options.guardHost };
   const { transport, close } = options.transport
     ? { transport: options.transport, close: () => {} }
-    : createHttpsTransport({ ...https, maxSockets: maxInFlight, onCertificate });
+    : createHttpsTransport({ ...https, onCertificate });
   const requester = new Requester({
     clusterId,
     clock,

@@ -15,12 +15,7 @@ export async function readLoginPageVersion(
   connection: ProxmoxConnection,
   { clock, signal }: { clock: Clock; signal: AbortSignal },
 ): Promise<string | undefined> {
-  const { transport, close } = createHttpsTransport({
-    connection,
-    clock,
-    connectMs: timeoutMs,
-    maxSockets: 1,
-  });
+  const { transport, close } = createHttpsTransport({ connection, clock, connectMs: timeoutMs });
   try {
     const { body } = await withTimeout({ clock, signal, ms: timeoutMs }, (limited) =>
       transport({ method: 'GET', path: '/', headers: { accept: 'text/html' }, signal: limited }),

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { pipeline } from 'node:stream';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
@@ -51,7 +51,7 @@ async function openProxy(prefix = 'http://hub:p%40ss@') {
   const { port } = z.object({ port: z.number() }).parse(proxy.address());
   for (const name of ['https_proxy', 'no_proxy', 'NO_PROXY']) vi.stubEnv(name, '');
   vi.stubEnv('HTTPS_PROXY', `${prefix}127.0.0.1:${port}`);
-  return { server, send, targets };
+  return { server, send, targets, proxy };
 }
 
 describe('a forward proxy', () => {
@@ -109,6 +109,16 @@ describe('a forward proxy', () => {
       expect(socket !== undefined).toBe(isUsed);
     },
   );
+
+  test('can reset a tunnel that is not yet in use without causing an uncaught error', async () => {
+    const { proxy } = await openProxy();
+    const accepted = new Promise<Socket>((resolve) => void proxy.once('connection', resolve));
+    const tunnel = await openProxyTunnel({ host: 'localhost', port: 1 }, { timeoutMs: 10_000 });
+    (await accepted).resetAndDestroy();
+    // `once` from node:events would handle the error itself.
+    await new Promise((resolve) => void tunnel?.once('close', resolve));
+    expect(tunnel?.errored).toMatchObject({ code: 'ECONNRESET' });
+  });
 
   test('can be bypassed for a local simulator', async () => {
     const { send, targets } = await openProxy();

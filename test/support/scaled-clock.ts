@@ -7,10 +7,10 @@ export interface ScaledClock extends Clock {
 }
 
 /**
- * Creates a clock that runs at `speed` times real time. Its fixed origin keeps separate processes in sync.
+ * Creates a clock that runs at `speed` times real time. It matches real time at `origin`, in epoch milliseconds, so
+ * processes with the same origin are in sync.
  */
-export function createScaledClock(speed: number): ScaledClock {
-  const origin = Date.UTC(2026, 0, 1);
+export function createScaledClock(speed: number, origin = Date.UTC(2026, 0, 1)): ScaledClock {
   let skippedMs = 0;
   return {
     now: () => origin + (Date.now() - origin) * speed + skippedMs,

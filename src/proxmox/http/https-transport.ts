@@ -13,7 +13,7 @@ import { TransportError, type Transport, type TransportRequest } from './transpo
 /** Wraps the transport of one host, so that it can refuse to use the host. */
 export type HostGuard = (endpoint: string, transport: Transport) => Transport;
 
-interface HttpsOptions extends Pick<TrustedAgentOptions, 'connectMs' | 'maxSockets' | 'onCertificate'> {
+interface HttpsOptions extends Pick<TrustedAgentOptions, 'connectMs' | 'onCertificate'> {
   connection: ProxmoxConnection;
   clock: Clock;
   guardHost?: HostGuard;

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { Agent, type AgentOptions } from 'node:https';
+import { Agent } from 'node:https';
 import { isIP, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect, type ConnectionOptions, type PeerCertificate, type TLSSocket } from 'node:tls';
@@ -15,7 +15,6 @@ export interface TrustedAgentOptions {
   port: number;
   tls: TlsTrust;
   connectMs: number;
-  maxSockets: number;
   /** Called for each new connection with the certificate's expiry, in epoch milliseconds. */
   onCertificate?: (end: number | undefined) => void;
 }
@@ -28,14 +27,17 @@ const idleMs = 4_000;
 /**
  * A keep-alive agent that verifies the server certificate before any request can use the socket, so
  * credentials never reach an untrusted server.
+ *
+ * It must not have `maxSockets`: the client's limiter bounds the requests instead. A request in Node's own queue emits
+ * `error` for every connection that fails meanwhile (`removeSocket` in `_http_agent.js`). `got` handles only the first
+ * error, so the second would end the process.
  */
 export class TrustedAgent extends Agent {
   readonly #trust: TrustedAgentOptions;
 
   constructor(trust: TrustedAgentOptions) {
     // Disable TLS session resumption so that every connection presents a certificate.
-    const options: AgentOptions = { keepAlive: true, timeout: idleMs, maxCachedSessions: 0 };
-    super({ ...options, maxSockets: trust.maxSockets });
+    super({ keepAlive: true, timeout: idleMs, maxCachedSessions: 0 });
     this.#trust = trust;
   }
 

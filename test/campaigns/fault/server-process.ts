@@ -46,7 +46,7 @@ const scenario = findScenario(options.scenario);
 const clock = createScaledClock(speed);
 const random = createRandom(seed);
 const connection = { clusterId, host, port, user, password, tls: { mode: 'insecure' } as const };
-const https = createHttpsTransport({ connection, clock, connectMs: 5_000, maxSockets: 5 });
+const https = createHttpsTransport({ connection, clock, connectMs: 5_000 });
 const onFault = (injected: InjectedFault): void => void process.send?.({ injected } satisfies ServerMessage);
 const injector = createFaultInjector({
   random,

@@ -9,7 +9,6 @@ it('a connection error lists the host and port of every endpoint that was tried'
     connection: { clusterId: 'lab', host: '127.0.0.1', port: 2, alternatives, tls: { mode: 'system' } },
     clock: systemClock,
     connectMs: 5_000,
-    maxSockets: 1,
   });
   const pending = transport({ method: 'GET', path: '/api2/json/version', headers: {} });
   await expect(pending).rejects.toMatchObject({

@@ -23,7 +23,7 @@ const stateSchema = z.object({
 export function connectToSimulator({ endpoint, fingerprint }: Settings): SimulatorControl {
   const connection = { clusterId, ...endpoint, tls: { mode: 'fingerprint', sha256: fingerprint } } as const;
   const send = async (path: string, body?: string): Promise<unknown> => {
-    const https = createHttpsTransport({ connection, clock: systemClock, connectMs: 10_000, maxSockets: 1 });
+    const https = createHttpsTransport({ connection, clock: systemClock, connectMs: 10_000 });
     const headers = { 'content-length': String(Buffer.byteLength(body ?? '')) };
     try {
       const response = await https.transport({
