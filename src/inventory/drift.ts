@@ -4,8 +4,7 @@
  * Otherwise the copy was edited (MODIFIED). The copy's notes repeat the baseline in case the database is lost.
  */
 import type { Template } from '../../prisma/generated/sqlite/client.ts';
-import type { Disk } from '../proxmox/guests/disks.ts';
-import { isCopiedDisk, listStorageNames } from './lineage/generation.ts';
+import { isCopiedDisk, isDataDisk, listStorageNames } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import { legacyToken } from './lineage/marker.ts';
 import { findLinkedOriginal, toLinkCopy } from './link-originals.ts';
@@ -99,8 +98,7 @@ export function checkDrift(
 ): Drift | undefined {
   if (!details) return undefined;
   const row = context.rows.get(vmid);
-  if (!followsSource(vmid, context))
-    return checkDetachedDisks(vmid, details, context) ?? checkVolumes(details, row);
+  if (!followsSource(vmid, context)) return checkVolumes(details, row);
   const drift = compareCopy({ node, details }, row, findExpectation(vmid, context));
   if (drift && drift.integrity !== 'DRIFTED') return drift;
   return hasPlainDisk({ node, details }, row, context) ? replacedDisk : drift;
@@ -149,37 +147,6 @@ function isIntact(row: DriftRow | undefined): row is DriftRow {
   return row?.integrity === 'VERIFIED' || row?.integrity === 'DRIFTED';
 }
 
-/**
- * Detects an original with no remaining disks. Otherwise, it would count as a new build and its intact copies
- * would be replaced.
- */
-function checkDetachedDisks(
-  vmid: number,
-  details: TemplateDetails,
-  { rows, lineages, templatesByVmid }: DriftContext,
-): Drift | undefined {
-  if (hasDataDisk(details)) return undefined;
-  const row = rows.get(vmid);
-  const hadDisk =
-    isSameMachine(details, row) &&
-    (row.integrity === 'DISK_MISSING' || (row.diskBytes ?? 0) > details.diskBytes);
-  const hasIntactCopy = [...lineages].some(
-    ([copy, { sourceVmid, sourceReused }]) =>
-      sourceVmid === vmid && !sourceReused && hasDataDisk(templatesByVmid.get(copy)?.details),
-  );
-  return hadDisk || hasIntactCopy
-    ? { integrity: 'DISK_MISSING', integrityDetail: 'All disks were detached from the template' }
-    : undefined;
-}
-
-function hasDataDisk(details: TemplateDetails | undefined): boolean {
-  return details?.disks.some(isDataDisk) ?? false;
-}
-
-function isDataDisk(disk: Disk): boolean {
-  return isCopiedDisk(disk) && !/^(?:efidisk|tpmstate)/.test(disk.drive);
-}
-
 function isSameMachine({ machineId }: TemplateDetails, row: DriftRow | undefined): row is DriftRow {
   return machineId !== undefined && machineId === row?.machineId;
 }
@@ -188,7 +155,7 @@ function isSameMachine({ machineId }: TemplateDetails, row: DriftRow | undefined
  * Returns whether a template's settings are synchronized with its source. Class templates keep their initial
  * settings.
  */
-function followsSource(vmid: number, { lineages }: DriftContext): boolean {
+export function followsSource(vmid: number, { lineages }: DriftContext): boolean {
   const { role, origin, classId, sourceVmid = 0 } = lineages.get(vmid) ?? {};
   if (origin) return true;
   return role === 'replica' && classId === undefined && lineages.get(sourceVmid)?.role !== 'class-base';

@@ -1,7 +1,16 @@
 import type { Integrity, IntegrityCode } from '../../prisma/generated/sqlite/enums.ts';
 import { isTrusted } from '../domain/trust.ts';
-import { checkDrift, type DriftRow } from './drift.ts';
+import { checkDrift, followsSource, type DriftRow } from './drift.ts';
+import { isDataDisk } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
+import {
+  readProfile,
+  toCandidateFacts,
+  toProfile,
+  type ProfileRow,
+  type TemplateProfile,
+} from './lineage/profile.ts';
+import { findStandInObstacle, shareFamily, type FamilyLookup } from './lineage/successors.ts';
 import { findLinkedOriginal, toLinkCopy } from './link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 
@@ -14,9 +23,7 @@ export interface IntegrityResult {
 }
 
 /** The columns of a `Template` row that the integrity rules read. */
-export interface IntegrityRow extends DriftRow {
-  vmid: number;
-}
+export type IntegrityRow = DriftRow & ProfileRow;
 
 /** A cluster's scan, rows and lineages. The maps are keyed by VMID. */
 export interface IntegrityContext {
@@ -24,13 +31,14 @@ export interface IntegrityContext {
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
   rows: ReadonlyMap<number, IntegrityRow>;
   lineages: ReadonlyMap<number, Lineage>;
+  findFamily?: FamilyLookup;
 }
 
 /** Returns a template's integrity problem, or undefined if the rule finds none. */
 type IntegrityRule = (template: ObservedTemplate, context: IntegrityContext) => IntegrityResult | undefined;
 
 /** The rules in order of precedence, which is the order of the `Integrity` enum. */
-const rules: readonly IntegrityRule[] = [checkProof, checkTrust, checkRemoteTrust, checkDrift];
+const rules: readonly IntegrityRule[] = [checkProof, checkTrust, checkRemoteTrust, checkDataDisk, checkDrift];
 
 /**
  * Computes a template's integrity for both the recorder and the planners. A template that the scan could not
@@ -105,5 +113,36 @@ function checkTrust(template: ObservedTemplate, context: IntegrityContext): Inte
   const isUntrusted = source ? isOutside(source) : rows.get(template.vmid)?.integrity === 'UNTRUSTED';
   return isUntrusted
     ? { integrity: 'UNTRUSTED', integrityDetail: `Original ${sourceVmid} ${reason}` }
+    : undefined;
+}
+
+/**
+ * Reports a template that has no data disk, although one with its name or in its family has or had one. A script whose
+ * download fails leaves such a template. Other templates without a disk, which boot from the network, are intact.
+ */
+function checkDataDisk(template: ObservedTemplate, context: IntegrityContext): IntegrityResult | undefined {
+  const { vmid, details } = template;
+  const { observation, rows, lineages, findFamily } = context;
+  if (!details || details.disks.some(isDataDisk) || followsSource(vmid, context)) return undefined;
+  const profile = toProfile(template, rows.get(vmid), observation.at);
+  const candidate = { ...profile, ...toCandidateFacts('VERIFIED'), isSelected: true };
+  const others: TemplateProfile[] = [
+    ...observation.templates
+      .filter((other) => other.details && !checkProof(other) && !checkTrust(other, context))
+      .map((other) => toProfile(other, rows.get(other.vmid), observation.at)),
+    ...[...lineages.values()].flatMap(({ sourceProfile }) => sourceProfile ?? []),
+    ...[...rows.values()]
+      .filter(({ generation, integrity = 'VERIFIED' }) => generation && toCandidateFacts(integrity).isTrusted)
+      // A row with this finding has overwritten the evidence for it, so the finding lasts as long as the name.
+      .map((row) =>
+        readProfile({ ...row, hasDataDisk: row.integrity === 'DISK_MISSING' || row.hasDataDisk }),
+      ),
+  ];
+  const needsDisk = others.some(
+    (other) =>
+      findStandInObstacle(candidate, other, shareFamily(candidate, other, findFamily)) === 'NO_DATA_DISK',
+  );
+  return needsDisk
+    ? { integrity: 'DISK_MISSING', integrityDetail: 'The template has no data disk' }
     : undefined;
 }

@@ -5,20 +5,15 @@
 import { z } from 'zod';
 import { mapName } from '../domain/name-map.ts';
 import { getTemplateRole } from '../domain/template-role.ts';
-import type { GuestKind } from '../proxmox/guests/address.ts';
+import { isSelectedByLink } from '../domain/template-selector.ts';
 import type { Database } from '../store/database.ts';
 import { mayHaveChangedSinceCopy, type CopyTimes } from './lineage/generation.ts';
 import type { RemoteOrigin } from './lineage/marker.ts';
-import {
-  findRebuild,
-  isSuccessor,
-  readAge,
-  type FamilyLookup,
-  type TemplateIdentity,
-} from './lineage/successors.ts';
+import { parseProfile, readProfile, toCandidateFacts, type TemplateProfile } from './lineage/profile.ts';
+import { findRebuild, type FamilyLookup } from './lineage/successors.ts';
 import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from './observation.ts';
 import { withBridges } from './settings.ts';
-import { toRowKind, type TemplateRow } from './template-rows.ts';
+import type { TemplateRow } from './template-rows.ts';
 
 const comparedSchema = z.object({
   settings: z.record(z.string(), z.string()),
@@ -37,7 +32,14 @@ export function parseComparedSettings(json: string) {
   return comparedSchema.parse(JSON.parse(json));
 }
 
-const rulesSchema = z.object({ bridge: z.record(z.string(), z.string()).default({}) });
+const globs = z.array(z.string()).default([]);
+const selector = z.object({ names: globs, tags: globs, pools: globs, vmids: z.array(z.int()).default([]) });
+
+/** The part of `LinkState.fileRules` that the inventory reads. */
+const rulesSchema = z.object({
+  bridge: z.record(z.string(), z.string()).default({}),
+  templates: z.object({ include: selector.optional(), exclude: selector.optional() }).optional(),
+});
 
 /** Reads the recorded originals of the clusters that have a configured link to a cluster. */
 export async function readLinkedOriginals(
@@ -46,34 +48,37 @@ export async function readLinkedOriginals(
 ): Promise<LinkedOriginals | undefined> {
   const links = await linkState.findMany({ where: { toId, fileRules: { not: null } } });
   if (links.length === 0) return undefined;
-  const bridges = new Map(
-    links.map(({ fromId, fileRules }) => [fromId, rulesSchema.parse(JSON.parse(fileRules ?? '{}')).bridge]),
+  const rules = new Map(
+    links.map(({ fromId, fileRules }) => [fromId, rulesSchema.parse(JSON.parse(fileRules ?? '{}'))]),
   );
   const rows = await template.findMany({
-    where: { clusterId: { in: [...bridges.keys()] }, isReplica: false, comparedSettings: { not: null } },
+    where: { clusterId: { in: [...rules.keys()] }, isReplica: false, comparedSettings: { not: null } },
     orderBy: { id: 'asc' },
   });
-  return indexOriginals(rows, bridges);
+  return indexOriginals(rows, rules);
 }
 
-/** Indexes the originals among `rows`. `bridges` has the link's bridge mapping for each source cluster. */
+/** Indexes the originals among `rows`. `rules` has the link's rules for each source cluster. */
 export function indexOriginals(
   rows: readonly TemplateRow[],
-  bridges: ReadonlyMap<string, Readonly<Record<string, string>>>,
+  rules: ReadonlyMap<string, z.output<typeof rulesSchema>>,
 ): LinkedOriginals {
   const index = new Map<string, LinkedOriginal>();
   for (const row of rows) {
     const { clusterId, vmid, buildId, generation, comparedSettings } = row;
     const isOriginal = getTemplateRole(row) === 'original';
-    if (!isOriginal || row.state === 'MISSING' || clusterId === null || comparedSettings === null) continue;
+    if (!isOriginal || clusterId === null || comparedSettings === null) continue;
     const { settings, disks, cards, generations } = parseComparedSettings(comparedSettings);
-    const map = bridges.get(clusterId) ?? {};
+    const { bridge: map = {}, templates = {} } = rules.get(clusterId) ?? {};
     const mapped = cards.map(({ key, bridge }) => ({ key, bridge: mapName(map, bridge) }));
     const original: LinkedOriginal = {
       ...row,
       generations: generation === null ? generations : [generation, ...generations],
+      isSelected: isSelectedByLink(templates, readProfile(row)),
       expected: { settings: withBridges(settings, mapped), disks },
     };
+    index.set(`${clusterId} row ${vmid}`, original);
+    if (row.state === 'MISSING') continue;
     index.set(`${clusterId} guest ${vmid}`, original);
     if (buildId !== null) index.set(`${clusterId} build ${buildId}`, original);
   }
@@ -85,22 +90,22 @@ export interface LinkCopy {
   buildId: string | null | undefined;
   /** Undefined until the copy is recorded. */
   times?: CopyTimes;
-  /** The creation time (`ctime`) that the copy has inherited from its original, in epoch milliseconds. */
-  builtAt?: number;
+  /** See `Template.sourceProfile`. */
+  sourceProfile?: string | null;
 }
 
 /** Describes a scanned template as a link copy. Its row may still belong to an earlier guest with the same VMID. */
 export function toLinkCopy(
   origin: LinkCopy['origin'],
   { details }: Partial<Pick<ObservedTemplate, 'details'>> = {},
-  { generation, buildId, copiedAt = null, createdAt, builtAt }: Partial<TemplateRow> = {},
+  { generation, buildId, copiedAt = null, createdAt, sourceProfile }: Partial<TemplateRow> = {},
 ): LinkCopy {
   const isOwnRow = !generation || !details || generation === details.generation;
   return {
     origin,
     buildId: (isOwnRow ? buildId : undefined) ?? details?.marker?.build,
     times: createdAt && { copiedAt, createdAt },
-    builtAt: details?.builtAt ?? builtAt?.getTime(),
+    sourceProfile,
   };
 }
 
@@ -128,11 +133,36 @@ export function findLinkedBuildId(
   return original?.generations.includes(copy.buildId ?? '') ? (original.buildId ?? undefined) : undefined;
 }
 
-type NamedLinkCopy = LinkCopy & Pick<TemplateIdentity, 'name' | 'tags' | 'pool'> & { kind?: GuestKind };
+/**
+ * Returns the profile of a link copy's original, as a scan last saw it. If the database has no record of the original,
+ * estimates it from `own`, the profile of the copy itself.
+ */
+export function describeLinkedOriginal(
+  { origin, buildId, times, sourceProfile }: LinkCopy,
+  own: TemplateProfile,
+  originals: LinkedOriginals | undefined,
+): TemplateProfile {
+  const { clusterId, vmid, generation } = origin;
+  const existing = findLinkedOriginal({ origin, buildId }, originals);
+  if (existing) return { ...readProfile(existing), clusterId, generation };
+  const row = originals?.get(`${clusterId} row ${vmid}`);
+  const recorded = [
+    parseProfile(sourceProfile),
+    row && readProfile(row),
+    parseProfile(row?.previousProfile),
+  ].find((profile) => profile && profile.generation === generation);
+  if (recorded) return { ...recorded, clusterId };
+  // The lost original is at least as old as its copy.
+  const discoveredAt = times?.copiedAt?.getTime() ?? own.discoveredAt;
+  return { ...own, clusterId, vmid, discoveredAt, isEstimate: true };
+}
+
+/** A link copy with the result of `describeLinkedOriginal`. */
+type DescribedLinkCopy = LinkCopy & { original: TemplateProfile };
 
 /** Returns a link copy's state, or undefined if its original is gone and has not been rebuilt. */
 export function findLinkedState(
-  copy: NamedLinkCopy,
+  copy: DescribedLinkCopy,
   originals: LinkedOriginals | undefined,
   findFamily?: FamilyLookup,
 ): 'PRESENT' | 'OUTDATED' | undefined {
@@ -142,32 +172,23 @@ export function findLinkedState(
 
 /** Returns the rebuild that has taken the place of a link copy's original, if any (see `lineage/successors.ts`). */
 export function findLinkedSuccessor(
-  copy: NamedLinkCopy,
+  copy: DescribedLinkCopy,
   originals: LinkedOriginals | undefined,
   findFamily?: FamilyLookup,
 ): LinkedOriginal | undefined {
   if (originals === undefined || findLinkedOriginal(copy, originals)) return undefined;
-  const { origin, name, tags, pool, kind, times, builtAt } = copy;
-  const { clusterId, vmid, generation = '' } = origin;
-  const lost = { clusterId, vmid, name, tags, pool };
-  const next = originals.get(`${clusterId} guest ${vmid}`);
-  if (next && (next.generations.includes(generation) || isSuccessor(lost, identify(next), findFamily)))
-    return next;
-  const usable = [...new Set(originals.values())]
-    .filter((row) => row.clusterId === clusterId && row.integrity === 'VERIFIED')
-    .filter((row) => kind === undefined || row.kind === toRowKind(kind))
-    .sort((a, b) => a.vmid - b.vmid)
-    .map((row) => ({ row, ...identify(row), ...readAge(row) }));
-  // The lost original is at least as old as its copy.
-  const discoveredAt = (times?.copiedAt ?? times?.createdAt)?.getTime() ?? Infinity;
-  return findRebuild({ ...lost, discoveredAt, builtAt }, usable, findFamily)?.row;
-}
-
-function identify(row: LinkedOriginal): TemplateIdentity {
-  const { clusterId, vmid, name, pool } = row;
-  return { clusterId: clusterId ?? undefined, vmid, name, tags: splitTags(row), pool: pool ?? undefined };
-}
-
-export function splitTags({ tags }: Pick<TemplateRow, 'tags'>): string[] {
-  return tags === '' ? [] : tags.split(';');
+  const { origin, buildId, original } = copy;
+  // An original that got a new disk of the same size is still the same build.
+  const changed = findLinkedOriginal({ origin, buildId }, originals);
+  if (changed) return changed;
+  const candidates = [...new Set(originals.values())]
+    .filter((row) => row.clusterId === origin.clusterId && row.state !== 'MISSING')
+    .map((row) => ({
+      ...readProfile(row),
+      ...toCandidateFacts(row.integrity),
+      clusterId: origin.clusterId,
+      isSelected: row.isSelected,
+      row,
+    }));
+  return findRebuild(original, candidates, findFamily)?.row;
 }

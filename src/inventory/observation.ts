@@ -1,4 +1,4 @@
-import type { Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Template, TemplateHistory } from '../../prisma/generated/sqlite/client.ts';
 import type { Reason } from '../domain/reason.ts';
 import type { TrustRule } from '../domain/trust.ts';
 import { HubError, describeError } from '../lib/hub-error.ts';
@@ -151,6 +151,8 @@ export interface ObservedTemplate {
   details?: TemplateDetails;
   /** The result of verifying the template's lineage. Set by `proveObservation`. */
   proof?: LineageProof;
+  /** Set by `proveObservation` if the template is an original whose history is not stored yet. */
+  history?: TemplateHistory;
   failure?: Reason;
 }
 
@@ -158,6 +160,8 @@ export interface ObservedTemplate {
 export interface LinkedOriginal extends Template {
   /** The original's generation, followed by its equivalent generations (see `listEquivalentGenerations`). */
   generations: string[];
+  /** Whether the link's `templates` setting selects the original. */
+  isSelected: boolean;
   /** The settings and disk keys that its copies have after the link's bridge mapping. */
   expected: { settings: Settings; disks: string[] };
 }

@@ -99,7 +99,7 @@ function getTeacherCondition(model: string, { ownerId, clusters }: AccessScope):
 export const crossClusterColumns = {
   Template: {
     clusterColumn: 'sourceClusterId',
-    columns: ['sourceClusterId', 'sourceNode', 'sourceVmid', 'sourceGeneration'],
+    columns: ['sourceClusterId', 'sourceNode', 'sourceVmid', 'sourceGeneration', 'sourceProfile'],
   },
   ReplicationStep: {
     clusterColumn: 'remoteClusterId',

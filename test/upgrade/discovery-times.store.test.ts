@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readAge } from '../../src/inventory/lineage/successors.ts';
+import { readProfile } from '../../src/inventory/lineage/profile.ts';
 import { executeSql } from '../store/support/release-databases.ts';
 import { openTestStore } from '../support/database.ts';
 import { loadRelease } from './support/load-release.ts';
@@ -17,7 +17,7 @@ test('a template that 0.6.0 recorded is as old as its row, or as its last rebuil
   const rebuild = await store.prisma.templateChange.findFirstOrThrow({ where: { kind: 'REBUILT' } });
   const [rebuilt, other] = await store.prisma.template.findMany({ orderBy: { id: 'asc' }, take: 2 });
   expect(rebuild.at).not.toEqual(rebuilt?.createdAt);
-  expect([rebuilt, other].map((row) => row && readAge(row).discoveredAt)).toEqual([
+  expect([rebuilt, other].map((row) => row && readProfile(row).discoveredAt)).toEqual([
     rebuild.at.getTime(),
     other?.createdAt.getTime(),
   ]);

@@ -1,10 +1,7 @@
-/**
- * Evaluates a snapshot of a cluster: derives which templates each node needs, which it has, and what they should be
- * named. `index.ts` gives an overview of the rules. Everything here is pure.
- */
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { hasUnknownOrigin } from '../../inventory/assigned-name.ts';
 import { listInactiveStorages, type Availability } from '../../inventory/cloneable.ts';
+import { readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { readCloneStorages } from '../../inventory/shared-storage.ts';
@@ -27,13 +24,13 @@ import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGu
 import { computePlacement, isUpToDate, listUpdatingCopies, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
-import {
-  findRequirement,
-  findSupersedingVersion,
-  groupSameNames,
-  type RequiredOriginal,
-} from './requirements.ts';
+import { findRequirement, findSupersedingVersion, type RequiredOriginal } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
+/**
+ * Evaluates a snapshot of a cluster: derives which templates each node needs, which it has, and what they should be
+ * named. `index.ts` gives an overview of the rules. Everything here is pure.
+ */
+import { groupSameNames } from './same-names.ts';
 import type {
   Catalog,
   ClusterSnapshot,
@@ -46,6 +43,7 @@ import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
 /** An original, a link copy or a class base template. */
 export interface EvaluatedOriginal extends SnapshotTemplate {
+  readonly profile: TemplateProfile;
   readonly isRevoked: boolean;
   readonly withdrawal: RequiredOriginal['withdrawal'];
   /** The cloud image family that builds it in this cluster, if any. */
@@ -284,15 +282,14 @@ function evaluateOriginals(
   const context = createRequirementContext(cluster, facts.replicas);
   const described = rows.map((stored) => {
     const release = releases.get(stored.versionId ?? 0);
-    const row = { ...stored, isRevoked: revoked.has(getBuildKey(stored)) };
+    const profile = cluster.profiles?.get(stored.id) ?? readProfile(stored);
+    const row = { ...stored, profile, isRevoked: revoked.has(getBuildKey(stored)) };
     const isRetired = release ? isOutOfUse(release) : facts.abandoned.has(row.vmid);
     const withdrawal = isRetired ? ('RETIRED' as const) : row.isRevoked ? ('REVOKED' as const) : undefined;
     const mayRename = findCreator(row, built) === 'hub';
     const demand = release && findAliasDemand(release, { aliases: facts.aliases, mayRename });
     const original: RequiredOriginal = {
-      ...row,
-      tags: splitNames(row.tags),
-      pool: row.pool ?? undefined,
+      ...toSelectable(row),
       isClassBase: getTemplateRole(row) === 'class-base',
       storages: readCloneStorages(row),
       withdrawal,
@@ -302,7 +299,7 @@ function evaluateOriginals(
   });
   const listSameNames = groupSameNames(
     described.flatMap(({ original }) => (original.isClassBase ? [] : original)),
-    ({ versionId }) => versionId,
+    policy,
   );
   return described.map(({ row, release, original }) => {
     const sameNames = listSameNames(original);
@@ -341,6 +338,10 @@ function evaluateOriginals(
       transfersTo: listTransferTargets(ownSteps),
     };
   });
+}
+
+function toSelectable<Row extends SnapshotTemplate>({ tags, pool, ...row }: Row) {
+  return { ...row, tags: splitNames(tags), pool: pool ?? undefined };
 }
 
 /** Returns each version with its family, by version ID. */
@@ -393,9 +394,7 @@ function listUnneededReplicas(
     const hasOriginal = [original.vmid, ...original.mergedWith]
       .flatMap((vmid) => byVmid.get(vmid) ?? [])
       .filter((row) => row.node === node)
-      .some((row) =>
-        canReplaceReplica({ ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined }, policy),
-      );
+      .some((row) => canReplaceReplica(toSelectable(row), toSelectable(original), policy));
     const facts = { hasOriginal, demand: original.demand, aliasHolders };
     const current = replicas.filter((row) => isUpToDate(row) && row.integrity === 'VERIFIED');
     surplus.push(...listSurplusReplicas(current, facts));

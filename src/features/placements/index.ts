@@ -10,8 +10,8 @@
  * Rules:
  * - `requirements.ts`: a node needs one copy of each original, unless an exclusion applies. If the original's
  *   version has several aliases, the node needs one copy per alias. Under `sameName: merge`, a node needs only one
- *   of several originals that have the same name.
- * - `surplus.ts`: a replica is surplus if its node also has the original, another original that is merged with it,
+ *   of several originals that can stand in for each other (`same-names.ts`).
+ * - `surplus.ts`: a replica is surplus if its node also has the original, a newer original that is merged with it,
  *   or another replica. A replica that an alias needs is never surplus.
  * - `placement.ts`: the status of a placement comes from the first of these that exists: a template observed on the
  *   node, an unfinished step, an exclusion, a blocker.
@@ -95,8 +95,6 @@ export {
   findTemplateExclusion,
   toPolicyRules,
   getTargetStorage,
-  matchesSelector,
-  type SelectableTemplate,
 } from './policy/selection.ts';
 export {
   findNextCronTime,
@@ -129,7 +127,6 @@ export {
   findSharedStorages,
   findSupersedingVersion,
   findVersionExclusion,
-  groupSameNames,
   isDerivable,
   outdatedKept,
   type RequiredOriginal,
@@ -150,6 +147,7 @@ export {
   type PlanBasis,
   type RetryDecision,
 } from './retries.ts';
+export { canStandIn, groupSameNames } from './same-names.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
 export { canReplaceReplica, countNeededReplicas, listSurplusReplicas } from './surplus.ts';

@@ -133,6 +133,7 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
  * |            | Integrity MODIFIED                        | Someone added memory to it     | `modified` |
  * |            | Integrity DRIFTED                         | Its original got more memory   | `outdated` |
  * |            | An OUTDATED replica that is no carrier    | Its original was rebuilt       | `outdated` |
+ * | Old orphan | `hasLostName`                             | Its rebuild was deleted too    | `outdated` |
  * | Current    | The state is not OUTDATED                 | Its original is unchanged      | none       |
  * | In channel | A carrier with `aliases`                  | `stable` points to its version | none       |
  * | Replaced   | A template on its node `replaces` it      | A new `deb-1` has arrived      | `outdated` |
@@ -146,10 +147,17 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   if (refusal === 'REVOKED') return 'revoked'; // Revoked
   if (guest.creator === 'legacy' && guest.assignedName === null && !hasAliases) return undefined; // Legacy
   if (refusal) return refusalLabels[refusal] ?? refusal.toLowerCase(); // Refused
+  if (guest.state === 'ORPHANED' && !hasAliases && hasLostName(guest, onNode)) return 'outdated'; // Old orphan
   if (guest.state !== 'OUTDATED') return undefined; // Current
   if (isCarrier && hasAliases) return undefined; // In channel
   if (onNode.some((other) => replaces(other, guest))) return 'outdated'; // Replaced
   return undefined; // Last copy
+}
+
+/** Returns whether a template was withdrawn, and another template on its node now has its regular name. */
+function hasLostName({ vmid, name, assignedName }: NamedGuest, onNode: readonly NamedGuest[]): boolean {
+  if (assignedName === null || isAliasName(assignedName, vmid)) return false;
+  return onNode.some((other) => other.isReplica && getProxmoxName(other) === name);
 }
 
 const refusalLabels: Partial<Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string>> = {

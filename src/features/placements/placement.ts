@@ -11,11 +11,9 @@ import {
   type TemplateLocation,
 } from '../../inventory/cloneable.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Blocker } from './blockers.ts';
 import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
-import { hasExcludedTag } from './policy/selection.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import { describeFailure, formatTime, type FailedAttempt } from './retries.ts';
 import type { ClusterSnapshot, SnapshotLink, SnapshotNode, SnapshotTemplate } from './snapshot.ts';
@@ -348,17 +346,9 @@ export function listPlacements({
 /**
  * Lists the IDs of a cluster's outdated copies whose update or replacement is running or about to start. These
  * copies keep their names in the meantime.
- *
- * The list includes the outdated replicas of a rebuilt original that has an excluded tag, such as `building`. A
- * build pipeline uses such a tag to delay replication, and is expected to remove it soon.
  */
 export function listUpdatingCopies(
-  {
-    id: clusterId,
-    isReplicating,
-    templates,
-    policy,
-  }: Pick<ClusterSnapshot, 'id' | 'isReplicating' | 'templates' | 'policy'>,
+  { id: clusterId, isReplicating, templates }: Pick<ClusterSnapshot, 'id' | 'isReplicating' | 'templates'>,
   originals: readonly (SnapshotTemplate & { readonly placements: readonly NodePlacement[] })[],
   links: readonly SnapshotLink[],
 ): Set<number> {
@@ -367,11 +357,8 @@ export function listUpdatingCopies(
     const link = incoming.find(({ fromId }) => fromId === original.sourceClusterId);
     // The replicas of a link copy are updated just after it.
     const isDue = link?.dueVmids?.includes(original.sourceVmid ?? 0) ?? false;
-    const isHeldBack = hasExcludedTag(policy, splitNames(original.tags));
     const replicas = original.placements.flatMap(({ shortfall, isImminent }) =>
-      isDue || isImminent || (isHeldBack && shortfall?.unusable?.state === 'OUTDATED')
-        ? (shortfall?.unusable ?? [])
-        : [],
+      isDue || isImminent ? (shortfall?.unusable ?? []) : [],
     );
     return isDue ? [original, ...replicas] : replicas;
   });

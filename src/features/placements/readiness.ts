@@ -1,10 +1,10 @@
 /** Decides whether a version is ready, and explains where it cannot be cloned. */
 import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
+import { isSelectedByLink } from '../../domain/template-selector.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
 import { findObstacle, isSourceDelay, type NodePlacement } from './placement.ts';
-import { matchesSelector } from './policy/selection.ts';
 import { describeFailure } from './retries.ts';
 import type { SnapshotLink } from './snapshot.ts';
 
@@ -151,9 +151,8 @@ export function listLinkGaps(
   });
 }
 
-function isSelected({ templates: { include, exclude } }: SnapshotLink, row: EvaluatedOriginal): boolean {
-  const template = { ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined };
-  return !matchesSelector(exclude, template) && (!include || matchesSelector(include, template));
+function isSelected({ templates }: SnapshotLink, row: EvaluatedOriginal): boolean {
+  return isSelectedByLink(templates, { ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined });
 }
 
 function explainTransfer(

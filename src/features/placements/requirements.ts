@@ -1,13 +1,14 @@
-/** Decides whether a node needs replicas of an original. Plans, lookups and removals all follow this rule. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { Reason } from '../../domain/reason.ts';
 import type { ReasonCode } from '../../guests/index.ts';
 import { areShared } from '../../inventory/shared-storage.ts';
 import { latestChannel, type AliasDemand } from './aliases.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
-import { findNodeExclusion, findTemplateExclusion, type SelectableTemplate } from './policy/selection.ts';
+import { findNodeExclusion, findTemplateExclusion } from './policy/selection.ts';
+/** Decides whether a node needs replicas of an original. Plans, lookups and removals all follow this rule. */
+import type { ProfiledOriginal } from './same-names.ts';
 import type { SnapshotFamily } from './snapshot.ts';
-import { countNeededReplicas } from './surplus.ts';
+import { canReplaceReplica, countNeededReplicas } from './surplus.ts';
 
 interface Located {
   readonly vmid: number;
@@ -21,14 +22,13 @@ interface Assessed {
 }
 
 /** An original or a class base template, from a scan or from the database. */
-export interface RequiredOriginal extends Omit<SelectableTemplate, 'vmid'>, Located, Assessed {
+export interface RequiredOriginal extends ProfiledOriginal, Pick<Assessed, 'integrityDetail'> {
   readonly isClassBase: boolean;
   /** The names of the storages that a clone of the template depends on (see `listCloneStorages`). */
   readonly storages: readonly string[];
   /** RETIRED if the template's version is retired and no channel points to it. REVOKED if the version is revoked. */
   readonly withdrawal?: 'RETIRED' | 'REVOKED';
   readonly demand?: AliasDemand;
-  readonly versionId?: number | null;
 }
 
 interface StorageState {
@@ -175,7 +175,8 @@ export function findSharedStorages(
  * the choice is `original` itself, or if there is nothing to choose.
  *
  * An original that is on the node, or already has a replica there, is preferred. Otherwise a new original, or an
- * outage of the source's node, would give the node a second copy of the same template.
+ * outage of the source's node, would give the node a second copy of the same template. If the node has both, the replica
+ * is preferred unless the original can replace it.
  */
 function findPreferredOriginal(
   original: RequiredOriginal,
@@ -183,18 +184,28 @@ function findPreferredOriginal(
   context: RequirementContext,
 ): RequiredOriginal | undefined {
   const { policy, sameNames, hasReplica, isOnline, isRequested } = context;
-  if (policy.sameName !== 'merge' || sameNames.length === 0 || original.node === node) return undefined;
+  if (policy.sameName !== 'merge' || sameNames.length === 0) return undefined;
   // Prefer an original that belongs to a family's version, because its version has to be copied in any case.
+  // A restored backup comes last, because it may be an old image.
+  const isRestored = ({ profile }: RequiredOriginal) => Number(profile.history === 'RESTORED');
   const all = [original, ...sameNames]
     .filter(({ withdrawal }) => !withdrawal)
-    .sort((a, b) => Number(!a.versionId) - Number(!b.versionId) || a.vmid - b.vmid);
+    .sort(
+      (a, b) =>
+        Number(!a.versionId) - Number(!b.versionId) || isRestored(a) - isRestored(b) || a.vmid - b.vmid,
+    );
   const selected = all.filter((item) => !findSelectionExclusion(item, node, policy));
   const wanted = selected.filter(({ vmid }) => policy.mode !== 'ON_DEMAND' || isRequested(vmid, node));
   const shared = wanted.filter((item) => findSharedStorages(item, node, context));
   const sources = shared.length > 0 ? shared : wanted;
+  const onNode = [original, ...all].filter((item) => item.node === node);
+  const withReplica = selected.find(
+    (source) =>
+      hasReplica(source.vmid, node) && !onNode.some((item) => canReplaceReplica(item, source, policy)),
+  );
   const preferred =
-    all.find((item) => item.node === node) ??
-    selected.find(({ vmid }) => hasReplica(vmid, node)) ??
+    withReplica ??
+    onNode[0] ??
     sources.find(({ vmid }) => shared.length === 0 && context.canCopy?.(vmid, node)) ??
     sources.find((item) => isOnline(item.node)) ??
     sources[0];
@@ -205,30 +216,6 @@ function findPreferredOriginal(
 export function describeSameName({ vmid, node }: Located): Reason<ReasonCode> {
   const message = `No copy is needed because template ${vmid} on node ${node} has the same name and is used instead (sameName: merge)`;
   return { code: 'SAME_NAME', message };
-}
-
-/**
- * Returns a function that lists the other originals that can be used instead of a given original. Originals are
- * interchangeable if they look like copies that someone made by hand: they are verified, have the same guest type
- * and name, and are not all on one node. If the given original belongs to a family's version, only originals of the
- * same version qualify.
- *
- * @param originals - Sorted by VMID, without class base templates.
- */
-export function groupSameNames<Item extends Located & Assessed & { name: string; kind?: string }>(
-  originals: readonly Item[],
-  getVersionId: (original: Item) => number | null | undefined,
-): (original: Item) => readonly Item[] {
-  const verified = originals.filter(({ integrity, kind }) => integrity === 'VERIFIED' && kind !== undefined);
-  const groups = Map.groupBy(verified, ({ name, kind }) => `${kind} ${name}`);
-  return (original) => {
-    const group = groups.get(`${original.kind} ${original.name}`) ?? [];
-    const versionId = getVersionId(original);
-    const others = group.filter(
-      (other) => other !== original && (!versionId || getVersionId(other) === versionId),
-    );
-    return group.includes(original) && group.some(({ node }) => node !== original.node) ? others : [];
-  };
 }
 
 /** Explains why a copy that was edited by hand is left alone. */

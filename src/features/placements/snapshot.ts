@@ -1,7 +1,3 @@
-/**
- * Reads from the database everything that `evaluate.ts` needs. The number of queries does not depend on the number
- * of templates, nodes or families.
- */
 import { z } from 'zod';
 import type {
   FamilyChannel,
@@ -15,6 +11,11 @@ import type {
 import { listHomeClusters } from '../../domain/alias-scope.ts';
 import { roleColumns } from '../../domain/template-role.ts';
 import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';
+/**
+ * Reads from the database everything that `evaluate.ts` needs. The number of queries does not depend on the number
+ * of templates, nodes or families.
+ */
+import { profileColumns, readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
@@ -108,6 +109,7 @@ const templateColumns = {
   classId: true,
   sourceVmid: true,
   sourceGeneration: true,
+  mayBeNewer: true,
   versionId: true,
   buildId: true,
   cloneStorageNames: true,
@@ -129,6 +131,8 @@ export interface ClusterSnapshot extends OpenSteps, Availability {
   readonly isAvailable: boolean;
   readonly nodes: readonly SnapshotNode[];
   readonly templates: readonly SnapshotTemplate[];
+  /** The profiles of the originals and link copies, by template ID. */
+  readonly profiles?: ReadonlyMap<number, TemplateProfile>;
   readonly isReplicating: boolean;
   readonly dueWork: readonly DueWork[];
   readonly blockers: readonly PlanBlocker[];
@@ -292,6 +296,12 @@ export async function readClusterSnapshots(
     select: templateColumns,
   });
   const templates = Map.groupBy(rows, ({ clusterId }) => clusterId);
+  // A query of its own saves loading these columns for the replicas, which are most of the rows.
+  const originals = await prisma.template.findMany({
+    where: { ...where, state: { not: 'MISSING' }, isReplica: false },
+    select: { id: true, ...profileColumns },
+  });
+  const profiles = new Map(originals.map((row) => [row.id, readProfile(row)]));
   const recoveries = await prisma.recoveryState.findMany({ where });
   return clusters.map(({ id, quorate, nodes, storages, ...cluster }) => ({
     id,
@@ -301,6 +311,7 @@ export async function readClusterSnapshots(
     policy: choosePolicy(cluster),
     isAvailable: cluster.status !== 'UNREACHABLE' && quorate !== false,
     templates: templates.get(id) ?? [],
+    profiles,
     ...(steps.get(id) ?? { steps: [], failures: [] }),
     isReplicating: cluster.runs.length > 0,
     dueWork: parseDueWork(cluster.dueWork),

@@ -1,9 +1,9 @@
 /** Decides which replicas a node has too many of. Plans, status and automatic runs share this rule. It is pure. */
-import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import { isNewer } from '../../inventory/lineage/successors.ts';
 import type { AliasDemand } from './aliases.ts';
 import { isAliasName } from './names.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
-import { isSelectedTemplate, type SelectableTemplate } from './policy/selection.ts';
+import { canStandIn, type ProfiledOriginal } from './same-names.ts';
 
 interface NamedReplica {
   readonly vmid: number;
@@ -22,14 +22,16 @@ export interface SurplusFacts {
 }
 
 /**
- * Returns whether an original makes replicas on its own node unnecessary. An original that the policy does not
- * select never does, because it may belong to a tenant or may still be under test.
+ * Returns whether an original makes the replicas of `source` on its own node unnecessary. It must be able to stand in
+ * for `source`, and be either `source` itself or newer.
  */
 export function canReplaceReplica(
-  original: SelectableTemplate & { integrity: Integrity; withdrawal?: string },
+  original: ProfiledOriginal & { withdrawal?: string },
+  source: ProfiledOriginal,
   policy: ReplicationPolicy,
 ): boolean {
-  return original.integrity === 'VERIFIED' && !original.withdrawal && isSelectedTemplate(policy, original);
+  if (original.withdrawal || !canStandIn(original, source, policy)) return false;
+  return original.vmid === source.vmid || isNewer(original.profile, source.profile);
 }
 
 /**

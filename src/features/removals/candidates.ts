@@ -1,5 +1,6 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
-import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
+import { actsAsOriginal, getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
+import { readLostName } from '../../inventory/lineage/adoption.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
@@ -80,6 +81,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     operatorBuilds: await listOperatorBuilds(prisma),
     versions: new Map(versions.map((version) => [version.id, version])),
     templates: new Map(rows.map((row) => [row.vmid, row])),
+    originalsByName: new Map(rows.filter(actsAsOriginal).map(({ name, vmid }) => [name, vmid])),
     byBuild: Map.groupBy(members, getBuildKey),
     byVersion: Map.groupBy(members, ({ versionId }) => versionId),
     originalsByBuild: Map.groupBy(
@@ -127,6 +129,9 @@ function describeCandidate(
     isVerified: !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(row.integrity),
     alias: facts.aliases.get(vmid),
     isReplacedBySameBuild: replacement?.buildId === build,
+    hasLostReplacement: cause === 'REPLACED' && !isReplacedBy(row, source),
+    mayBeNewer: row.mayBeNewer,
+    namesake: cause === 'ORPHANED' ? facts.originalsByName.get(readLostName(row)) : undefined,
     isLastCopy: isLastCopy({ build, source, version }, facts),
     isGivenUp: !facts.existingBuilds.has(build) && !version?.family.spec.removeOriginals,
     ...listChannels(build, version, facts),
@@ -135,6 +140,12 @@ function describeCandidate(
     isRecovered: facts.recovery.includes(build),
     previous: findPreviousDecision(facts.pending.get(vmid), basis),
   };
+}
+
+/** Returns whether the last scan confirms that a copy follows an intact source. The plan may be hours old. */
+function isReplacedBy(copy: TemplateRow, source: TemplateRow | undefined): boolean {
+  if (source === undefined || source.integrity === 'DISK_MISSING') return false;
+  return copy.state === 'OUTDATED' || copy.buildId === source.buildId;
 }
 
 /** A family that keeps its originals relies on them as its archive, so only one with all its disks counts there. */

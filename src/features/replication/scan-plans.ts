@@ -187,6 +187,7 @@ export async function hasExecutableWork(
  * | A blocker is stored              | yes  | pve2 lacked a bridge, and only Proxmox shows if it still does |
  * | Unchanged since the last refresh | no   | A copy was found possible, and waits for the next run         |
  * | An online node awaits a copy     | yes  | A new template has appeared                                   |
+ * | A removal will need approval     | yes  | A backup was restored beside the last copy of a newer image   |
  * | A removal is pending             | yes  | A version was retired, and may have linked clones             |
  * | Otherwise                        | no   | Only a node that is off lacks a replica                       |
  *
@@ -202,6 +203,7 @@ export async function needsRefresh(
   if (evaluation.hasStoredBlockers) return true;
   if (refreshed.has(evaluation)) return false;
   if (evaluation.originals.some(({ placements }) => placements.some(awaitsCopy))) return true;
+  if (evaluation.replaced.some(({ mayBeNewer }) => mayBeNewer)) return true;
   return (await engine.store.prisma.pendingRemoval.count({ where: { clusterId: cluster.id } })) > 0;
 }
 

@@ -166,6 +166,9 @@ async function saveTemplate(
     // Clear values left by an earlier guest with this VMID. The next scan fills them in.
     assignedName: null,
     generation: null,
+    history: null,
+    sourceProfile: null,
+    mayBeNewer: false,
     versionId: null,
     ...freshCopyColumns,
     discoveredAt: now,

@@ -1,11 +1,12 @@
+import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
+import type { ObservedTemplate } from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
 /**
  * When an administrator adopts a replica as the new original, the replica receives a marker of kind
  * `original`. That marker identifies the lost original, so a single write redirects all other replicas,
  * including those on nodes that are offline.
  */
-import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
-import type { ObservedTemplate } from '../observation.ts';
-import type { TemplateRow } from '../template-rows.ts';
+import { parseProfile } from './profile.ts';
 
 /**
  * Returns whether a template is a former replica that was adopted in place of a lost original. It has kept that
@@ -24,6 +25,11 @@ export function formatOriginalToken(generation: string): string {
 /** Returns the name of the original that a replica with the default name was copied from. */
 export function stripReplicaSuffix(name: string): string {
   return name.replace(/-replica(?:-.+)?$/, '');
+}
+
+/** Returns the name of a replica's lost original. */
+export function readLostName({ name, sourceProfile }: Pick<TemplateRow, 'name' | 'sourceProfile'>): string {
+  return parseProfile(sourceProfile)?.name ?? stripReplicaSuffix(name);
 }
 
 /**

@@ -90,6 +90,11 @@ export function isCopiedDisk(disk: Disk): boolean {
   return disk.volume !== undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;
 }
 
+/** Returns whether a drive holds the guest's data, unlike its EFI and TPM disks. */
+export function isDataDisk(disk: Disk): boolean {
+  return isCopiedDisk(disk) && !(disk.drive in firmwareSizes);
+}
+
 /** Lists the storages of the disks that a full clone copies, in sorted order. */
 export function listStorageNames(disks: readonly Disk[]): string[] {
   return [...new Set(disks.filter(isCopiedDisk).flatMap(({ storage }) => storage ?? []))].sort();

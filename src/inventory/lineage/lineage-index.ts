@@ -1,15 +1,23 @@
-/** The facts from which `lineage.ts` and `orphans.ts` work out where each template came from. */
-import type { TrustRule } from '../../domain/trust.ts';
+import { isTrusted, type TrustRule } from '../../domain/trust.ts';
 import type { LinkedOriginals, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import type { RemoteOrigin } from './marker.ts';
-import type { AgeColumns, FamilyLookup, TemplateIdentity } from './successors.ts';
+/** The facts from which `lineage.ts` and `orphans.ts` work out where each template came from. */
+import {
+  readProfile,
+  toCandidateFacts,
+  toProfile,
+  type ProfiledTemplate,
+  type ProfileRow,
+  type TemplateProfile,
+} from './profile.ts';
+import type { Candidate, FamilyLookup, TemplateIdentity } from './successors.ts';
 
 /** The lineage columns of a `Template` row. */
 export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isClassTemplate' | 'classId'> &
   Pick<TemplateRow, 'sourceVmid' | 'sourceGeneration' | 'copiedAt'> &
-  Partial<Pick<TemplateRow, 'sourceClusterId' | 'state' | 'buildId' | 'tags' | 'pool' | 'integrity'>> &
-  AgeColumns;
+  Partial<Pick<TemplateRow, 'state' | 'buildId' | 'integrity' | 'previousProfile'>> &
+  ProfileRow;
 
 /** A template's role and its relationship to its source. */
 export interface Lineage {
@@ -41,10 +49,13 @@ export interface Lineage {
   renewed?: boolean;
   /** Whether `sourceVmid` belongs to an unrelated template. This makes a copy an orphan, unless it is published. */
   sourceReused?: boolean;
+  /** The original of a link copy, or the former source of a copy whose source was deleted or changed. */
+  sourceProfile?: TemplateProfile;
+  /** Whether the copy may be newer than the rebuild that it follows, so that its removal needs approval. */
+  mayBeNewer?: boolean;
 }
 
-export type LineageTemplate = Pick<ObservedTemplate, 'vmid' | 'name' | 'details'> &
-  Partial<Pick<ObservedTemplate, 'kind' | 'node' | 'tags' | 'pool' | 'proof'>>;
+export type LineageTemplate = ProfiledTemplate & Partial<Pick<ObservedTemplate, 'node' | 'proof'>>;
 
 /** What lineage needs to know about the replication policy. */
 export interface PolicyRules {
@@ -56,6 +67,8 @@ export interface PolicyRules {
 
 /** The input of `resolveLineage`, indexed by VMID. */
 export interface LineageIndex {
+  /** The start of the scan, in epoch milliseconds. */
+  at: number;
   templates: ReadonlyMap<number, LineageTemplate>;
   rows: ReadonlyMap<number, LineageRow>;
   lineages: ReadonlyMap<number, Lineage>;
@@ -67,18 +80,42 @@ export interface LineageIndex {
   gone: ReadonlySet<number>;
 }
 
-/** Describes a template from the scan or, failing that, from its row. */
-export function identify(vmid: number, { templates, rows }: LineageIndex): TemplateIdentity {
+/** Returns a template's profile from the scan or, failing that, from its row. A link copy has that of its original. */
+export function describeTemplate(
+  vmid: number,
+  { at, templates, rows, lineages }: Pick<LineageIndex, 'at' | 'templates' | 'rows' | 'lineages'>,
+): TemplateProfile {
+  const { origin, sourceProfile } = lineages.get(vmid) ?? {};
+  if (origin && sourceProfile) return sourceProfile;
   const template = templates.get(vmid);
-  if (template === undefined) return identifyRow(rows.get(vmid) ?? { vmid, name: '' });
-  return { vmid, name: template.name, tags: template.tags ?? [], pool: template.pool };
+  const row = rows.get(vmid);
+  return template ? toProfile(template, row, at) : readProfile(row ?? { vmid, name: '' });
 }
 
-export function identifyRow({
-  vmid,
-  name,
-  tags,
-  pool,
-}: Pick<LineageRow, 'vmid' | 'name' | 'tags' | 'pool'>): TemplateIdentity {
-  return { vmid, name, tags: tags ? tags.split(';') : [], pool: pool ?? undefined };
+export interface LocalCandidate extends Candidate {
+  /** The VMID in the scanned cluster. For a link copy, `vmid` is that of its original. */
+  readonly localVmid: number;
+}
+
+/** Describes an original or link copy that might take the place of another. */
+export function describeCandidate(vmid: number, index: LineageIndex): LocalCandidate {
+  const { templates, rows, lineages, trust, policyRules } = index;
+  const profile = describeTemplate(vmid, index);
+  const template: LineageTemplate = templates.get(vmid) ?? { vmid, name: profile.name };
+  const { details, proof } = template;
+  const { marked, origin } = lineages.get(vmid) ?? {};
+  const row = rows.get(vmid);
+  const recorded = toCandidateFacts(row?.integrity ?? 'UNVERIFIED');
+  // A link copy is subject to the trust rule of its source cluster, and the result is stored in its row's `integrity`.
+  const passesTrustRule = origin ? row?.integrity !== 'UNTRUSTED' : marked || isTrusted(trust, template);
+  const isUnchanged = details === undefined || details.generation === row?.generation;
+  return {
+    ...profile,
+    localVmid: vmid,
+    isTrusted: passesTrustRule && (details ? !proof?.problem : recorded.isTrusted),
+    isSelected: policyRules.isSelected({ tags: [], ...template }),
+    hasMissingDisk: details?.missingDisks
+      ? details.missingDisks.length > 0
+      : isUnchanged && recorded.hasMissingDisk,
+  };
 }

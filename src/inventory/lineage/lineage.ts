@@ -1,12 +1,12 @@
 import { getTemplateRole } from '../../domain/template-role.ts';
-import { isTrusted, type TrustRule } from '../../domain/trust.ts';
-import { findLinkedSuccessor, toLinkCopy } from '../link-originals.ts';
+import type { TrustRule } from '../../domain/trust.ts';
+import { describeLinkedOriginal, findLinkedOriginal, toLinkCopy } from '../link-originals.ts';
 import type { LinkedOriginals } from '../observation.ts';
 import { isCopiedDisk } from './generation.ts';
 import { findLegacyReplicas } from './legacy.ts';
 import {
-  identify,
-  identifyRow,
+  describeCandidate,
+  describeTemplate,
   type Lineage,
   type LineageIndex,
   type LineageRow,
@@ -20,15 +20,17 @@ import {
   type Marker,
   type MarkerTransfer,
 } from './marker.ts';
-import { followRebuilds } from './orphans.ts';
+import { createRebuildFollower } from './orphans.ts';
 import { isPublished } from './publication.ts';
-import { isSuccessor, type FamilyLookup } from './successors.ts';
+import { findRebuild, isNewer, type FamilyLookup } from './successors.ts';
 
 export type { Lineage, LineageRow, PolicyRules } from './lineage-index.ts';
 
 const defaultRules: PolicyRules = { isSelected: () => true, nameReplica: ({ name }) => `${name}-replica` };
 
 export interface LineageInput {
+  /** The start of the scan, in epoch milliseconds. */
+  at: number;
   templates: readonly LineageTemplate[];
   /** Includes the rows of templates that are gone. */
   rows: readonly LineageRow[];
@@ -51,6 +53,7 @@ export interface LineageInput {
  * marker, row or name is used only if the template's `proof` accepts it as evidence (see `LineageProof.basis`).
  */
 export function resolveLineage({
+  at,
   templates,
   rows,
   gone = [],
@@ -85,6 +88,7 @@ export function resolveLineage({
     }
   }
   const index: LineageIndex = {
+    at,
     templates: templatesByVmid,
     rows: new Map(rows.map((row) => [row.vmid, row])),
     lineages,
@@ -94,16 +98,23 @@ export function resolveLineage({
     policyRules,
     gone: goneVmids,
   };
+  for (const [vmid, lineage] of lineages) lineages.set(vmid, addLinkedOriginal(vmid, lineage, index));
   const linkCopies = indexLinkCopies(index);
+  const followRebuild = createRebuildFollower(index);
   for (const [vmid, lineage] of lineages) {
-    const followed = followLinkCopy(vmid, linkCopies, index);
-    if (followed) lineages.set(vmid, followed);
-    else if (isPublished(lineage) || isSourceReused(vmid, lineage, index))
-      lineages.set(vmid, { ...lineage, sourceReused: true });
+    if (isPublished(lineage)) lineages.set(vmid, { ...lineage, sourceReused: true });
+    else lineages.set(vmid, followLinkCopy(vmid, linkCopies, index) ?? followRebuild(vmid, lineage));
   }
   const chains = supersedeTransferredCopies(index);
-  const flat = new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));
-  return followRebuilds({ ...index, lineages: flat });
+  return new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));
+}
+
+/** Adds the profile of its original to the lineage of a link copy. */
+function addLinkedOriginal(vmid: number, lineage: Lineage, index: LineageIndex): Lineage {
+  if (lineage.origin === undefined) return lineage;
+  const copy = toLinkCopy(lineage.origin, index.templates.get(vmid), index.rows.get(vmid));
+  const sourceProfile = describeLinkedOriginal(copy, describeTemplate(vmid, index), index.originals);
+  return { ...lineage, sourceProfile };
 }
 
 /**
@@ -154,59 +165,6 @@ function readBuildId(vmid: number, { templates, rows }: LineageIndex): string | 
   const row = rows.get(vmid);
   const isOwnRow = !details || row?.generation === details.generation;
   return (isOwnRow ? row?.buildId : undefined) ?? details?.marker?.build;
-}
-
-/**
- * Returns whether a copy's source VMID now belongs to an unrelated template, that is, neither the source nor
- * a successor of the source.
- */
-function isSourceReused(vmid: number, lineage: Lineage, index: LineageIndex): boolean {
-  const { templates, rows, lineages, findFamily } = index;
-  const source = lineage.sourceVmid === undefined ? undefined : templates.get(lineage.sourceVmid);
-  if (source === undefined) return false;
-  const [copyRow, sourceRow] = [rows.get(vmid), rows.get(source.vmid)];
-  const generation = source.details?.generation ?? sourceRow?.generation ?? undefined;
-  if (generation !== undefined && generation === lineage.sourceGeneration) return false;
-
-  // Only the legacy application recorded a replica as the source of another replica, and it wrote no markers.
-  const sourceLineage = lineages.get(source.vmid);
-  if (
-    lineage.role === 'replica' &&
-    sourceLineage?.role === 'replica' &&
-    (lineage.marked || sourceLineage.marked)
-  )
-    return true;
-  if (generation === undefined) return copyRow?.state === 'ORPHANED';
-
-  // An untrusted template is never a successor, whatever its name.
-  if (source.proof?.problemCode === 'RESTORED') return true;
-  if (lineage.sourceGeneration !== undefined && !isTrusted(index.trust, source)) return true;
-
-  const current = identify(source.vmid, index);
-  if (isSourceRowTrusted(lineage, copyRow, sourceRow)) {
-    if (!sourceRow?.generation || sourceRow.generation === generation) return false;
-    if (isSuccessor(identifyRow(sourceRow), current, findFamily)) return false;
-  }
-  // The rows do not settle the question, so fall back to the copy's name. By default, it is `<source name>-replica`,
-  // which still reveals the source's name after the database is lost.
-  const copy = identify(vmid, index);
-  const name = copy.name.replace(/^(.*)-replica(?:-.+)?$/, '$1');
-  return !isSuccessor({ ...copy, vmid: source.vmid, name }, current, findFamily);
-}
-
-/**
- * Returns whether `sourceRow` is known to describe the copy's source, or a rebuild of that source that an
- * earlier scan accepted.
- */
-function isSourceRowTrusted(
-  { role, sourceGeneration }: Lineage,
-  copyRow: LineageRow | undefined,
-  sourceRow: LineageRow | undefined,
-): boolean {
-  if (sourceGeneration !== undefined && sourceGeneration === sourceRow?.generation) return true;
-  if (role === 'class-base') return copyRow?.state !== 'ORPHANED';
-  if (sourceGeneration === undefined) return copyRow?.state !== 'ORPHANED' || sourceRow?.state === 'MISSING';
-  return copyRow?.state === 'OUTDATED' && copyRow.sourceVmid === sourceRow?.vmid;
 }
 
 function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
@@ -271,29 +229,40 @@ function lineageFromRow({
  */
 function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
   const { templates, rows, lineages, findFamily, originals } = index;
-  const transferred = [...lineages].flatMap(([vmid, { origin, marked }]) => {
-    if (!origin) return [];
-    const identity = { ...identify(vmid, index), clusterId: origin.clusterId, vmid: origin.vmid };
-    return [{ vmid, origin, marked, identity }];
-  });
+  const newestFirst = [...lineages]
+    .flatMap(([vmid, { origin }]) => {
+      if (!origin) return [];
+      const { buildId } = toLinkCopy(origin, templates.get(vmid), rows.get(vmid));
+      const hasOriginal = findLinkedOriginal({ origin, buildId }, originals) !== undefined;
+      // The link has selected the copy, whether or not this cluster's policy replicates it.
+      return { ...describeCandidate(vmid, index), isSelected: true, origin, hasOriginal };
+    })
+    .sort((a, b) => b.origin.at - a.origin.at || b.localVmid - a.localVmid);
   const renewed = new Map(lineages);
-  const groups = Map.groupBy(transferred, ({ origin }) => `${origin.clusterId}/${origin.vmid}`);
-  for (const { vmid, origin, marked, identity } of transferred) {
-    const template = templates.get(vmid);
-    const copy = { ...identity, kind: template?.kind, ...toLinkCopy(origin, template, rows.get(vmid)) };
-    const rebuild = findLinkedSuccessor(copy, originals, findFamily);
-    const last = [...new Set([origin.vmid, rebuild?.vmid])]
-      .flatMap((source) => groups.get(`${origin.clusterId}/${source}`) ?? [])
-      .sort((a, b) => b.origin.at - a.origin.at || b.vmid - a.vmid)
-      .find(
-        (other) =>
-          (origin.generation !== undefined && other.origin.generation === origin.generation) ||
-          isSuccessor(identity, other.identity, findFamily),
-      );
-    if (last === undefined || last.vmid === vmid) continue;
-    const sourceGeneration = origin.generation ?? unknownGeneration;
-    renewed.set(vmid, { role: 'replica', sourceVmid: last.vmid, sourceGeneration, marked, renewed: true });
-  }
+  const groups = Map.groupBy(newestFirst, ({ origin }) => `${origin.clusterId}/${origin.vmid}`);
+  for (const group of groups.values())
+    for (const [position, copy] of group.entries()) {
+      const later = group.slice(0, position);
+      const resent = later.find(({ origin }) => origin.generation === copy.origin.generation);
+      const candidates = copy.hasOriginal
+        ? []
+        : [
+            ...later,
+            ...newestFirst.filter((other) => other.hasOriginal && other.clusterId === copy.clusterId),
+          ];
+      const next = resent ?? findRebuild(copy, candidates, findFamily);
+      if (next === undefined) continue;
+      const { marked = false, sourceProfile } = lineages.get(copy.localVmid) ?? {};
+      renewed.set(copy.localVmid, {
+        role: 'replica',
+        sourceVmid: next.localVmid,
+        sourceGeneration: copy.origin.generation ?? unknownGeneration,
+        marked,
+        renewed: true,
+        sourceProfile,
+        mayBeNewer: next !== resent && !isNewer(next, copy),
+      });
+    }
   return renewed;
 }
 
@@ -302,12 +271,15 @@ function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>):
   const visited = new Set<number>();
   let source = lineage.sourceVmid;
   let renewed = false;
-  let { sourceReused } = lineage;
+  let { sourceReused, sourceProfile, mayBeNewer } = lineage;
   while (!sourceReused && source !== undefined && !visited.has(source)) {
     const next = lineages.get(source);
     if (lineage.role !== 'replica' || next?.role !== 'replica') break;
     visited.add(source);
-    renewed ||= next.renewed === true;
+    // A replaced link copy on a node that is off is known only from its row, in which it has its original's profile.
+    renewed ||= next.renewed === true || next.sourceProfile?.clusterId !== undefined;
+    sourceProfile ??= next.sourceProfile;
+    mayBeNewer ||= next.mayBeNewer;
     source = next.sourceVmid;
     sourceReused = next.sourceReused;
   }
@@ -317,6 +289,9 @@ function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>):
       ...lineage,
       sourceVmid: source,
       sourceGeneration: lineage.sourceGeneration ?? unknownGeneration,
+      sourceReused,
+      sourceProfile,
+      mayBeNewer,
     };
   // The recorded generation belongs to the intermediate replica, not to the original.
   return { ...lineage, sourceVmid: source, sourceGeneration: undefined, sourceReused };

@@ -1,110 +1,141 @@
-/** Applies the rule of `successors.ts` to the replicas of a cluster whose original is gone. */
-import { isTrusted } from '../../domain/trust.ts';
-import { isCopiedDisk } from './generation.ts';
+/** Applies the rules of `successors.ts` to the copies in a cluster whose source was deleted or changed. */
 import {
-  identify,
-  identifyRow,
+  describeCandidate,
+  describeTemplate,
   type Lineage,
   type LineageIndex,
-  type LineageRow,
-  type LineageTemplate,
+  type LocalCandidate,
 } from './lineage-index.ts';
-import { isPublished } from './publication.ts';
-import { findRebuild, isNewlyDiscovered, readAge, type Age, type DatedTemplate } from './successors.ts';
+import { isNewlyDiscovered, parseProfile, readProfile, type TemplateProfile } from './profile.ts';
+import { findRebuild, isNewer } from './successors.ts';
 
-/** Makes each replica whose original was rebuilt under another VMID an outdated replica of that rebuild. */
-export function followRebuilds(index: LineageIndex): Map<number, Lineage> {
-  const { templates, rows, lineages, findFamily, policyRules } = index;
-  const followed = new Map(lineages);
-  const orphans = [...lineages].filter(([, lineage]) => hasLostSource(lineage, index));
-  if (orphans.length === 0) return followed;
-  const usable = [...templates.values()]
-    .filter((template) => isUsableOriginal(template, index))
-    .toSorted((a, b) => a.vmid - b.vmid)
-    .map((template) => ({
-      kind: template.kind,
-      ...identify(template.vmid, index),
-      ...findAge(template, rows.get(template.vmid)),
-    }));
-  const byKind = Map.groupBy(usable, ({ kind }) => kind);
-  for (const [vmid, { sourceReused: _, ...lineage }] of orphans) {
-    const replica = templates.get(vmid);
-    const originals = byKind.get(replica?.kind) ?? [];
-    const lost = replica && describeLostSource(replica, { lineage, originals }, index);
-    const rebuild = lost && findRebuild(lost, originals, findFamily);
-    // Follow the rebuild only if the policy replicates it. Otherwise, the replicas would be withdrawn as outdated and
-    // never replaced.
-    if (rebuild && policyRules.isSelected(rebuild))
-      followed.set(vmid, { ...lineage, sourceVmid: rebuild.vmid });
-  }
-  return followed;
+/** A replica or class base. */
+interface Copy extends Lineage {
+  vmid: number;
+  sourceVmid: number;
 }
 
 /**
- * Returns whether a replica has lost its original and could follow a rebuild. Class templates are excluded, because
- * they keep their content. So are legacy replicas, because without a source generation they could never be recognized
- * as outdated.
+ * Returns a function that checks whether a copy still has its source. If not, the lineage that it returns leads to the
+ * rebuild of that source, under any VMID, or is that of an orphan.
  */
-function hasLostSource(lineage: Lineage, { gone }: LineageIndex): boolean {
-  const { role, classId, sourceVmid = 0, sourceGeneration, sourceReused } = lineage;
-  if (role !== 'replica' || classId !== undefined || sourceGeneration === undefined) return false;
-  return !isPublished(lineage) && (sourceReused === true || gone.has(sourceVmid));
-}
-
-/** Returns whether a template is a trusted original or link copy that has its disks. */
-function isUsableOriginal(template: LineageTemplate, { lineages, rows, trust }: LineageIndex): boolean {
-  const { vmid, details, proof } = template;
-  const { role, marked, origin } = lineages.get(vmid) ?? {};
-  const integrity = rows.get(vmid)?.integrity;
-  if (role !== 'original' || proof?.problem) return false;
-  // A link copy is subject to the trust rule of its source cluster, and the result is stored in its row's `integrity`.
-  // Other originals are checked against this cluster's rule.
-  if (origin ? integrity === 'UNTRUSTED' : !marked && !isTrusted(trust, template)) return false;
-  if (details === undefined) return integrity === 'VERIFIED';
-  return details.disks.some(isCopiedDisk) && !details.missingDisks?.length;
-}
-
-/**
- * Describes the lost original of a replica, so that its rebuild can be searched for. Returns undefined if the
- * original's name cannot be determined.
- *
- * The original's own row is used if it still exists. That row may have been overwritten when the VMID was reused, or
- * lost with the database. In that case, the description is reconstructed:
- * - The age is that of the replica, because the original was at least as old.
- * - The name is that of the rebuild that an earlier scan accepted. Failing that, it is the name of an existing original
- *   from which the policy would derive this replica's name.
- */
-function describeLostSource(
-  replica: LineageTemplate,
-  { lineage, originals }: { lineage: Lineage; originals: readonly DatedTemplate[] },
-  { rows, policyRules }: LineageIndex,
-): DatedTemplate | undefined {
-  const { sourceVmid: vmid = 0, sourceGeneration } = lineage;
-  const sourceRow = rows.get(vmid);
-  if (sourceRow && sourceRow.generation === sourceGeneration)
-    return { ...identifyRow(sourceRow), ...readAge(sourceRow) };
-  const row = rows.get(replica.vmid);
-  const accepted = row?.state === 'OUTDATED' ? rows.get(row.sourceVmid ?? 0) : undefined;
-  const namesake = accepted
-    ? identifyRow(accepted)
-    : originals.find(
-        ({ name }) => policyRules.nameReplica({ vmid, name }, replica.node ?? '') === replica.name,
-      );
-  if (namesake === undefined) return undefined;
-  const { discoveredAt, builtAt } = findAge(replica, row);
-  const copiedAt = row?.copiedAt?.getTime() ?? Infinity;
-  // The deleted original's tags are unknown. They are not taken from the namesake, whose tags may name another version.
-  return {
-    vmid,
-    name: namesake.name,
-    tags: [],
-    pool: namesake.pool,
-    builtAt,
-    discoveredAt: Math.min(discoveredAt, copiedAt),
+export function createRebuildFollower(index: LineageIndex): (vmid: number, lineage: Lineage) => Lineage {
+  let candidates: LocalCandidate[] | undefined;
+  return (vmid, lineage) => {
+    const { sourceVmid } = lineage;
+    if (sourceVmid === undefined) return lineage;
+    const copy = { ...lineage, vmid, sourceVmid };
+    if (!hasLostSource(copy, index)) return lineage;
+    candidates ??= [...index.templates.keys()]
+      .filter((other) => index.lineages.get(other)?.role !== 'replica')
+      .map((other) => describeCandidate(other, index));
+    return { ...lineage, ...followRebuild(copy, narrowCandidates(copy, candidates, index), index) };
   };
 }
 
-function findAge(template: LineageTemplate, row: LineageRow | undefined): Age {
-  if (row && !isNewlyDiscovered(template, row)) return readAge(row);
-  return { discoveredAt: Infinity, builtAt: template.details?.builtAt };
+function followRebuild(
+  copy: Copy,
+  candidates: readonly LocalCandidate[],
+  index: LineageIndex,
+): Partial<Lineage> {
+  const sourceProfile = recallSource(copy, index) ?? estimateSource(copy, candidates, index);
+  const lost = { ...sourceProfile, ...readAcceptedName(copy, index) };
+  const rebuild = findRebuild(lost, candidates, index.findFamily);
+  if (rebuild) return { sourceProfile, sourceVmid: rebuild.localVmid, mayBeNewer: !isNewer(rebuild, lost) };
+  return { sourceProfile, ...(index.templates.has(copy.sourceVmid) && { sourceReused: true }) };
+}
+
+/**
+ * Lists the templates that a copy could follow. The policy replaces neither class templates nor legacy replicas, so
+ * for them the only question is whether the template with their source's VMID is still related to them.
+ */
+function narrowCandidates(copy: Copy, candidates: readonly LocalCandidate[], { lineages }: LineageIndex) {
+  if (canBeOutdated(copy) && copy.classId === undefined)
+    return candidates.filter(({ localVmid }) => lineages.get(localVmid)?.role === 'original');
+  return candidates
+    .filter(({ localVmid }) => localVmid === copy.sourceVmid)
+    .map((candidate) => ({ ...candidate, isSelected: true }));
+}
+
+/** A class base keeps its content on purpose, and a legacy replica has no source generation to compare. */
+function canBeOutdated({ role, sourceGeneration }: Lineage): boolean {
+  return role === 'replica' && sourceGeneration !== undefined;
+}
+
+/** Returns whether a copy's source VMID is known to be free, or to hold something else than what was copied. */
+function hasLostSource(copy: Copy, index: LineageIndex): boolean {
+  const { templates, rows, lineages, gone } = index;
+  const source = templates.get(copy.sourceVmid);
+  if (source === undefined) return gone.has(copy.sourceVmid);
+  const recorded = rows.get(source.vmid)?.generation ?? undefined;
+  const generation = source.details?.generation ?? recorded;
+  if (generation !== undefined && generation === copy.sourceGeneration) return false;
+
+  // Only the legacy application recorded a replica as the source of another replica, and it wrote no markers.
+  const { role, marked } = lineages.get(source.vmid) ?? {};
+  if (copy.role === 'replica' && role === 'replica' && (copy.marked || marked)) return true;
+  if (generation === undefined) return rows.get(copy.vmid)?.state === 'ORPHANED';
+  if (canBeOutdated(copy) || source.proof?.problemCode === 'RESTORED') return true;
+  return !isSourceRowOf(copy, index) || (recorded ?? generation) !== generation;
+}
+
+/**
+ * Returns whether the row with a copy's source VMID describes that source. A copy that cannot be outdated belongs to
+ * the row until a scan finds an unrelated template there.
+ */
+function isSourceRowOf(copy: Copy, { rows }: LineageIndex): boolean {
+  const sourceRow = rows.get(copy.sourceVmid);
+  if (copy.sourceGeneration !== undefined && copy.sourceGeneration === sourceRow?.generation) return true;
+  if (canBeOutdated(copy)) return false;
+  return (
+    rows.get(copy.vmid)?.state !== 'ORPHANED' || (copy.role === 'replica' && sourceRow?.state === 'MISSING')
+  );
+}
+
+/** Returns a lost source as a scan last saw it, or undefined if the database has no record of it. */
+function recallSource(copy: Copy, index: LineageIndex): TemplateProfile | undefined {
+  const sourceRow = index.rows.get(copy.sourceVmid);
+  if (sourceRow && isSourceRowOf(copy, index)) return readProfile(sourceRow);
+  return [index.rows.get(copy.vmid)?.sourceProfile, sourceRow?.previousProfile]
+    .map(parseProfile)
+    .find((profile) => profile && profile.generation === copy.sourceGeneration);
+}
+
+/**
+ * Estimates a lost source from its copy, as after the loss of the database. The source was at least as old as the copy.
+ * Its name is that of a candidate from which the policy would derive the copy's name, or else follows from the default
+ * pattern.
+ */
+function estimateSource(
+  copy: Copy,
+  candidates: readonly LocalCandidate[],
+  index: LineageIndex,
+): TemplateProfile {
+  const { templates, rows, policyRules } = index;
+  const own = describeTemplate(copy.vmid, index);
+  const vmid = copy.sourceVmid;
+  const node = templates.get(copy.vmid)?.node ?? '';
+  const namesake = candidates.find(({ name }) => policyRules.nameReplica({ vmid, name }, node) === own.name);
+  return {
+    ...own,
+    vmid,
+    name: namesake?.name ?? own.name.replace(/^(.*)-replica(?:-.+)?$/, '$1'),
+    pool: namesake?.pool ?? own.pool,
+    discoveredAt: Math.min(own.discoveredAt, rows.get(copy.vmid)?.copiedAt?.getTime() ?? Infinity),
+    isEstimate: true,
+  };
+}
+
+/** Returns the name and tags of the rebuild that an outdated copy already follows, so that renaming it changes nothing. */
+function readAcceptedName(
+  { vmid }: Copy,
+  index: LineageIndex,
+): Pick<TemplateProfile, 'name' | 'tags'> | undefined {
+  const row = index.rows.get(vmid);
+  const accepted = row?.state === 'OUTDATED' ? index.rows.get(row.sourceVmid ?? 0) : undefined;
+  if (accepted === undefined) return undefined;
+  const template = index.templates.get(accepted.vmid);
+  const isSameGuest = template !== undefined && !isNewlyDiscovered(template, accepted);
+  const { name, tags } = isSameGuest ? describeTemplate(accepted.vmid, index) : readProfile(accepted);
+  return { name, tags };
 }

@@ -1,29 +1,19 @@
 /**
- * Decides whether one template is a rebuild of another, so that it replaces the other's copies. Scans, plans and links
- * share these rules. Everything here is pure.
+ * Decides whether one template may take the place of another. A name is no proof, because another tenant's template,
+ * the result of a failed script and an old backup have the right name too. Rebuilds, links, `sameName: merge`, surplus
+ * replicas and families therefore ask two questions: `findStandInObstacle` and `isNewer`. Everything here is pure.
  *
- * | The original is gone, and                      | Its copies are | Example                                      |
- * | ---------------------------------------------- | -------------- | -------------------------------------------- |
- * | its family has `keep`, and the version differs | orphans        | `web-7` is deleted, and `web-8` is built     |
- * | its VMID has a template of its name or family  | outdated       | `packer build -force`                        |
- * | a newer original has its name                  | outdated       | `noble` was 9000, and is now 9001            |
- * | otherwise                                      | orphans        | Only an older `noble` is left                |
- *
- * The first row that matches applies. `keep` is a family's retention rule. Only a trusted template counts as a rebuild.
- * An outdated copy is removed only once its node has the new template.
+ * | The template                                  | Effect on the other one's copies                             |
+ * | --------------------------------------------- | ------------------------------------------------------------ |
+ * | Stands in, and is newer                       | It replaces them, once a scan has found its disks            |
+ * | Stands in for a lost original, may be older   | The nodes follow it, and removing the copies needs approval  |
+ * | Stands in, and is not newer                   | It saves its node a new replica, and displaces no copy       |
+ * | Cannot stand in                               | None                                                         |
  */
-import type { ObservedTemplate } from '../observation.ts';
-import type { TemplateRow } from '../template-rows.ts';
+import type { TemplateProfile } from './profile.ts';
 
-/** The properties that determine whether one template is the successor of another. */
-export interface TemplateIdentity {
-  readonly vmid: number;
-  readonly name: string;
-  readonly tags: readonly string[];
-  readonly pool?: string | undefined;
-  /** ID of the cluster in which to look up the template's family. Defaults to the cluster being scanned. */
-  readonly clusterId?: string;
-}
+/** The properties by which families and policies select a template. */
+export type TemplateIdentity = Pick<TemplateProfile, 'clusterId' | 'vmid' | 'name' | 'tags' | 'pool'>;
 
 export interface FamilyMembership {
   readonly family: string;
@@ -36,87 +26,124 @@ export interface FamilyMembership {
 /** Returns a template's family, or undefined if the template is not a valid version of any family. */
 export type FamilyLookup = (template: TemplateIdentity) => FamilyMembership | undefined;
 
-/**
- * Returns whether `next` may be a new build of `previous`: both have the same name or family. In a family with a `keep`
- * rule, that rule decides when one version gives way to another, so both must have the same version.
- */
-export function isSuccessor(
-  previous: TemplateIdentity,
-  next: TemplateIdentity,
-  findFamily?: FamilyLookup,
-): boolean {
-  const before = findFamily?.(previous);
-  if (before === undefined) return previous.name === next.name;
-  const after = findFamily?.(next);
-  if (!before.hasRetention) return previous.name === next.name || before.family === after?.family;
-  return before.family === after?.family && before.version !== undefined && before.version === after.version;
+/** An existing template that might take the place of another. */
+export interface Candidate extends TemplateProfile {
+  /** Whether its origin is verified, and it passes its cluster's trust rule. */
+  readonly isTrusted: boolean;
+  /** Whether the policy or link copies it, at least on request. */
+  readonly isSelected: boolean;
+  /** Whether one of its disks is known to be missing. */
+  readonly hasMissingDisk: boolean;
 }
 
-/** How old a template is. Times are in epoch milliseconds. */
-export interface Age {
-  /** When a scan first found the template. Infinity if no scan has recorded it yet. */
-  readonly discoveredAt: number;
-  /**
-   * The `ctime` in its configuration. A clone inherits it from its source (`clone_vm` in qemu-server), and containers
-   * have none.
-   */
-  readonly builtAt?: number | undefined;
-}
-
-export type DatedTemplate = TemplateIdentity & Age;
+export type StandInObstacle =
+  | 'OTHER_NAME'
+  | 'OTHER_GUEST_TYPE'
+  | 'NO_DATA_DISK'
+  | 'OTHER_POOL'
+  | 'UNTRUSTED'
+  | 'DISK_MISSING'
+  | 'NOT_SELECTED';
 
 /**
- * Returns the rebuild of a lost original under another VMID: the newest original that has its name and is newer.
+ * Question 1: may `candidate` stand in for `other`? Returns the first reason why not, or undefined if it may.
  *
- * A template is newer if a scan discovered it later. If the same scan discovered both, as the first scan after a
- * database loss does, the creation time in the configuration (`ctime`) decides.
- *
- * A candidate whose `ctime` is earlier than the lost original's is probably a restored old backup, and is rejected. It
- * is accepted if an original with another name has the same `ctime`: the candidate was then probably cloned from that
- * original, such as a cloud image, and inherited the time.
- *
- * @param originals - The cluster's trusted and intact originals of the same guest type, sorted by VMID.
+ * @param isSameFamily - Whether both are versions of one family (see `shareFamily`).
  */
-export function findRebuild<Original extends DatedTemplate>(
-  lost: DatedTemplate,
-  originals: readonly Original[],
+export function findStandInObstacle(
+  candidate: Candidate,
+  other: TemplateProfile,
+  isSameFamily: boolean,
+): StandInObstacle | undefined {
+  if (!isSameFamily && candidate.name !== other.name) return 'OTHER_NAME';
+  if (candidate.kind !== other.kind) return 'OTHER_GUEST_TYPE';
+  if (other.hasDataDisk && !candidate.hasDataDisk) return 'NO_DATA_DISK';
+  if (!isSameFamily && isInOtherPool(candidate, other)) return 'OTHER_POOL';
+  if (!candidate.isTrusted) return 'UNTRUSTED';
+  if (candidate.hasMissingDisk) return 'DISK_MISSING';
+  return candidate.isSelected ? undefined : 'NOT_SELECTED';
+}
+
+function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile): boolean {
+  if (candidate.isEstimate || other.isEstimate || candidate.pool === other.pool) return false;
+  // Deleting a guest removes it from its pool (`remove_vm_access` in pve-access-control), and few scripts add it again.
+  return !(hasSameVmid(candidate, other) && candidate.pool === undefined);
+}
+
+/**
+ * Question 2: is `candidate` known to be newer than `other`? The first matching row applies.
+ *
+ * | Case                                     | Newer | Example                                        |
+ * | ---------------------------------------- | ----- | ---------------------------------------------- |
+ * | One of the profiles is an estimate       | no    | The database was lost                          |
+ * | It is the same guest, changed in place   | yes   | Its disk was resized                           |
+ * | It was not discovered later              | no    | Last year's `noble` is still on pve2           |
+ * | It has a later `ctime`                   | yes   | `packer build -force`                          |
+ * | It did not come straight from a backup   | yes   | A container, or a clone of an old cloud image  |
+ * | Otherwise                                | no    | `qmrestore`, or the task history is unknown    |
+ */
+export function isNewer(candidate: TemplateProfile, other: TemplateProfile): boolean {
+  if (candidate.isEstimate || other.isEstimate) return false;
+  if (hasSameVmid(candidate, other) && candidate.discoveredAt === other.discoveredAt) return true;
+  if (compareDiscovery(candidate, other) <= 0) return false;
+  return compareBuildTimes(candidate, other) > 0 || candidate.history === 'CONVERTED';
+}
+
+/**
+ * Chooses the template that the copies of a lost original follow: a stand-in that has taken its VMID, or that has its
+ * name and was discovered after it. If the result is not `isNewer`, removing those copies needs approval.
+ *
+ * Another version of its family under another VMID is no rebuild, because versions are meant to exist side by side.
+ * Of several rebuilds, the one with the same VMID is preferred, then a newer one, and then the last discovered.
+ */
+export function findRebuild<Item extends Candidate>(
+  lost: TemplateProfile,
+  candidates: readonly Item[],
   findFamily?: FamilyLookup,
-): Original | undefined {
-  const isClone = ({ name, builtAt }: Original) =>
-    originals.some((other) => other.name !== name && other.builtAt === builtAt);
-  return originals
-    .filter((original) => original.name === lost.name && isSuccessor(lost, original, findFamily))
-    .filter((original) => compareAges(original, lost) > 0)
-    .filter((original) => compareBuildTimes(original, lost) >= 0 || isClone(original))
-    .toSorted(compareAges)
+): Item | undefined {
+  return candidates
+    .filter(
+      (item) => hasSameVmid(item, lost) || (item.name === lost.name && compareDiscovery(item, lost) > 0),
+    )
+    .filter((item) => !findStandInObstacle(item, lost, shareFamily(item, lost, findFamily)))
+    .filter((item) => !isLeftToRetention(lost, item, findFamily))
+    .toSorted(
+      (a, b) =>
+        Number(hasSameVmid(a, lost)) - Number(hasSameVmid(b, lost)) ||
+        Number(isNewer(a, lost)) - Number(isNewer(b, lost)) ||
+        compareDiscovery(a, b) ||
+        a.vmid - b.vmid,
+    )
     .at(-1);
 }
 
-/** Sorts the oldest first. */
-function compareAges(a: Age, b: Age): number {
+/** Returns whether two templates are versions of the same family. */
+export function shareFamily(a: TemplateIdentity, b: TemplateIdentity, findFamily?: FamilyLookup): boolean {
+  const family = findFamily?.(a)?.family;
+  return family !== undefined && family === findFamily?.(b)?.family;
+}
+
+/** Returns whether a family's `keep` rule decides when `lost` gives way to `next`, because that is another version. */
+export function isLeftToRetention(
+  lost: TemplateIdentity,
+  next: TemplateIdentity,
+  findFamily?: FamilyLookup,
+): boolean {
+  const before = findFamily?.(lost);
+  if (!before?.hasRetention) return false;
+  const after = findFamily?.(next);
+  return before.family !== after?.family || before.version === undefined || before.version !== after.version;
+}
+
+function hasSameVmid(a: TemplateProfile, b: TemplateProfile): boolean {
+  return a.vmid === b.vmid && a.clusterId === b.clusterId;
+}
+
+/** Sorts the first discovered first. If one scan discovered both, as the first scan does, their `ctime` decides. */
+function compareDiscovery(a: TemplateProfile, b: TemplateProfile): number {
   return a.discoveredAt === b.discoveredAt ? compareBuildTimes(a, b) : a.discoveredAt - b.discoveredAt;
 }
 
-function compareBuildTimes(a: Age, b: Age): number {
+function compareBuildTimes(a: TemplateProfile, b: TemplateProfile): number {
   return a.builtAt === undefined || b.builtAt === undefined ? 0 : a.builtAt - b.builtAt;
-}
-
-export type AgeColumns = Partial<
-  Pick<TemplateRow, 'generation' | 'machineId' | 'createdAt' | 'discoveredAt' | 'builtAt'>
->;
-
-/** Returns the age of the template that a row describes. */
-export function readAge({ discoveredAt, createdAt, builtAt }: AgeColumns): Age {
-  return { discoveredAt: (discoveredAt ?? createdAt)?.getTime() ?? Infinity, builtAt: builtAt?.getTime() };
-}
-
-/** Returns whether a scan has found a new template: its VMID has no row, or the row describes a different guest. */
-export function isNewlyDiscovered(
-  { details }: Pick<ObservedTemplate, 'details'>,
-  row: AgeColumns | undefined,
-): boolean {
-  if (row === undefined) return true;
-  if (details === undefined || !row.generation || row.generation === details.generation) return false;
-  // A new generation alone does not prove a new guest, because resizing a disk also changes it. The machine ID decides.
-  return details.machineId === undefined || details.machineId !== row.machineId;
 }

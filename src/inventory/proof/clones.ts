@@ -35,10 +35,11 @@ export function hasOwnIdentity(
  * straight from a backup. A guest that was restored and converted afterwards does not count.
  */
 export function endsWithRestore(tasks: readonly Pick<TaskStatus, 'type' | 'startTime'>[]): boolean {
+  // Times are in seconds. Proxmox lists the latest task first, and the stable sort keeps that order within a second.
   const last = tasks
     .filter(({ type }) => /^(?:qm|vz)(?:restore|template|destroy)$/.test(type))
-    .toSorted((a, b) => a.startTime - b.startTime)
-    .at(-1);
+    .toSorted((a, b) => b.startTime - a.startTime)
+    .at(0);
   return last?.type.endsWith('restore') ?? false;
 }
 

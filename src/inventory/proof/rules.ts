@@ -39,6 +39,8 @@ export const evidenceColumns = {
   integrity: true,
   integrityCode: true,
   generation: true,
+  identity: true,
+  history: true,
   buildId: true,
   imported: true,
   copiedAt: true,

@@ -1,4 +1,3 @@
-/** Loads the evidence for lineage claims and discards the claims that cannot be verified. */
 import { z } from 'zod';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -18,6 +17,8 @@ import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { listClaims, readClaim } from './claims.ts';
 import { backupProof, findOrigin, hasOwnIdentity, isKnownBackup, type GuestOrigin } from './clones.ts';
 import { readPins, unreadPin, updatePins, type Pins, type ProofContext } from './first-use.ts';
+/** Loads the evidence for lineage claims and discards the claims that cannot be verified. */
+import { addHistories } from './history.ts';
 import { readBuiltIds } from './provenance.ts';
 import { isAccepted, isRestored, readOwnMachines, restoredProof, type OwnTemplates } from './restores.ts';
 import {
@@ -52,7 +53,8 @@ export async function proveObservation(
   const origins = new Map<number, GuestOrigin | undefined>();
   for (const template of listPossibleClones(observation, { loaded, own }))
     origins.set(template.vmid, await findOrigin(context.client, template, context.signal));
-  return applyEvidence({ ...observation, originals }, { loaded, pins, own, origins });
+  const proven = applyEvidence({ ...observation, originals }, { loaded, pins, own, origins });
+  return addHistories(context, proven, new Map(loaded.map(({ claim, row }) => [claim.vmid, row])));
 }
 
 /**

@@ -1,8 +1,8 @@
 import type { Class } from '../../../prisma/generated/sqlite/client.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
-import { listStorageNames } from '../lineage/generation.ts';
+import { isDataDisk, listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
-import { isNewlyDiscovered } from '../lineage/successors.ts';
+import { formatProfile, isNewlyDiscovered, readProfile } from '../lineage/profile.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { areShared, listCloneStorages, readCloneStorages } from '../shared-storage.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
@@ -31,6 +31,7 @@ export function toTemplateColumns(
   context: RowContext,
 ): Partial<ScannedColumns> {
   const { name, node, kind, tags, pool, details } = template;
+  const isNew = isNewlyDiscovered(template, row);
   return {
     name,
     node,
@@ -42,7 +43,10 @@ export function toTemplateColumns(
     pool: pool ?? null,
     imported: false,
     missingSince: null,
-    discoveredAt: isNewlyDiscovered(template, row) ? new Date(context.observation.at) : undefined,
+    discoveredAt: isNew ? new Date(context.observation.at) : undefined,
+    history: (isNew ? undefined : row?.history) ?? template.history ?? null,
+    previousProfile: details && row && formatPreviousProfile(row, details),
+    ...toSuccessionColumns(lineage),
     // Clear the disks' creation time if the template has moved or has a new generation, because it then has different
     // volumes.
     diskCreatedAt:
@@ -51,6 +55,24 @@ export function toTemplateColumns(
     ...(details && toDetailColumns(details)),
     ...(details && toStorageColumns(details, node, row, context.observation)),
   };
+}
+
+/** Returns the profile of an original whose row gets a new generation, or undefined to keep the stored one. */
+function formatPreviousProfile(row: TemplateRow, details: TemplateDetails): string | null | undefined {
+  const { generation, isReplica } = row;
+  if (isReplica || generation === null || generation === details.generation) return undefined;
+  return formatProfile({ ...readProfile(row), generation });
+}
+
+/** Returns what a copy's row remembers about its original. The generation ties the profile to this copy's lineage. */
+export function toSuccessionColumns({
+  sourceProfile,
+  origin,
+  sourceGeneration,
+  mayBeNewer = false,
+}: Lineage) {
+  const generation = origin?.generation ?? sourceGeneration;
+  return { sourceProfile: formatProfile(sourceProfile && { ...sourceProfile, generation }), mayBeNewer };
 }
 
 const originalColumns = {
@@ -100,6 +122,8 @@ function toDetailColumns(details: TemplateDetails): Partial<ScannedColumns> {
     generation,
     ...(details.diskCreatedAt !== undefined && { diskCreatedAt: new Date(details.diskCreatedAt) }),
     machineId: details.machineId ?? null,
+    identity: details.identity ?? null,
+    hasDataDisk: details.disks.some(isDataDisk),
     configDigest: digest,
     assignedName: details.assignedName ?? null,
     diskBytes: BigInt(diskBytes),

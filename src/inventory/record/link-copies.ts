@@ -1,7 +1,3 @@
-/**
- * Carries a change of an original over to its link copies and their replicas, without reading their cluster. A scan
- * of that cluster applies the same rules to what it reads, so the order of the scans does not matter.
- */
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Store } from '../../store/store.ts';
@@ -15,19 +11,24 @@ import {
   type Expectation,
 } from '../drift.ts';
 import { describeUntrustedOriginal } from '../integrity.ts';
+/**
+ * Carries a change of an original over to its link copies and their replicas, without reading their cluster. A scan
+ * of that cluster applies the same rules to what it reads, so the order of the scans does not matter.
+ */
+import { formatProfile, readProfile } from '../lineage/profile.ts';
 import type { FamilyLookup } from '../lineage/successors.ts';
 import {
+  describeLinkedOriginal,
   findLinkedBuildId,
   findLinkedState,
   findLinkedOriginal,
   parseComparedSettings,
   readLinkedOriginals,
-  splitTags,
   toLinkCopy,
   type ComparedSettings,
 } from '../link-originals.ts';
 import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from '../observation.ts';
-import { fromRowKind, type TemplateRow } from '../template-rows.ts';
+import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, type ScannedColumns } from './columns.ts';
 import { listStateChanges } from './state-changes.ts';
 
@@ -72,17 +73,17 @@ export function compareLinkCopies(
     ({ sourceVmid }) => sourceVmid,
   );
   const results = rows.flatMap((row) => {
-    const { sourceClusterId: clusterId, sourceVmid: vmid, sourceGeneration, name, pool } = row;
+    const { sourceClusterId: clusterId, sourceVmid: vmid, sourceGeneration } = row;
     if (clusterId === null || vmid === null) return [];
     const copy = toLinkCopy({ clusterId, vmid, generation: sourceGeneration ?? undefined }, {}, row);
-    const identity = { name, kind: fromRowKind(row.kind), tags: splitTags(row), pool: pool ?? undefined };
-    const state = findLinkedState({ ...copy, ...identity }, originals, findFamily);
+    const profile = describeLinkedOriginal(copy, readProfile(row), originals);
+    const state = findLinkedState({ ...copy, original: profile }, originals, findFamily);
     const buildId = findLinkedBuildId(copy, originals);
     const original = findLinkedOriginal(copy, originals);
     return [row, ...(replicas.get(row.vmid) ?? [])].map((item) => ({
       row: item,
       wanted: {
-        ...(item === row && { state }),
+        ...(item === row && { state, sourceProfile: formatProfile(profile) }),
         ...(item.buildId === row.buildId && { buildId }),
         ...(original && compareWithOriginal(item, row, original)),
       },

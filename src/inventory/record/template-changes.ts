@@ -6,14 +6,20 @@ import { assessIntegrity } from '../integrity.ts';
 import { resolveBuildId } from '../lineage/builds.ts';
 import { mayHaveChangedSinceCopy } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
-import { identifyRow } from '../lineage/lineage-index.ts';
 import { resolveLineage, type Lineage, type PolicyRules } from '../lineage/lineage.ts';
+import { isNewlyDiscovered, readProfile } from '../lineage/profile.ts';
 import { isPublished } from '../lineage/publication.ts';
-import { isNewlyDiscovered, isSuccessor, type FamilyLookup } from '../lineage/successors.ts';
+import { isLeftToRetention, shareFamily, type FamilyLookup } from '../lineage/successors.ts';
 import { findLinkedState, toLinkCopy } from '../link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
-import { findChangedColumns, toTemplateColumns, type RowContext, type ScannedColumns } from './columns.ts';
+import {
+  findChangedColumns,
+  toSuccessionColumns,
+  toTemplateColumns,
+  type RowContext,
+  type ScannedColumns,
+} from './columns.ts';
 import { toComparedSettings } from './link-copies.ts';
 import { hasNewDisk } from './new-disks.ts';
 import { listStateChanges } from './state-changes.ts';
@@ -88,6 +94,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   );
   const nodes = observation.nodes.map(({ name }) => name);
   const lineages = resolveLineage({
+    at: observation.at,
     templates: observation.templates,
     rows: trustedRows,
     gone: observation.gone,
@@ -101,11 +108,12 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   for (const template of templates) {
     const row = primaryRows.get(template.vmid);
     const lineage = lineages.get(template.vmid) ?? { role: 'original', marked: false };
-    const copy = lineage.origin && { ...template, ...toLinkCopy(lineage.origin, template, row) };
+    const { origin, sourceProfile: original } = lineage;
+    const copy = origin && original && { ...toLinkCopy(origin, template, row), original };
     const state =
       (copy && findLinkedState(copy, observation.originals, findFamily)) ??
       computeState({ lineage, row, templatesByVmid, gone, existingRows });
-    const scan = { observation, templatesByVmid, rows: existingRows, lineages };
+    const scan = { observation, templatesByVmid, rows: existingRows, lineages, findFamily };
     const columns = {
       reopenedAt: existingRows.get(template.vmid)?.reopenedAt,
       buildId: resolveBuildId(template.vmid, {
@@ -169,6 +177,7 @@ function isRowStale(row: TemplateRow, templatesByVmid: ReadonlyMap<number, Obser
   return details !== undefined && row.generation !== null && row.generation !== details.generation;
 }
 
+/** Keeps `sourceClusterId`, so that the replicas of a replaced link copy can still read its original's profile. */
 function clearLineage(row: TemplateRow): TemplateRow {
   return {
     ...row,
@@ -176,7 +185,6 @@ function clearLineage(row: TemplateRow): TemplateRow {
     isClassTemplate: false,
     sourceVmid: null,
     sourceGeneration: null,
-    sourceClusterId: null,
     classId: null,
   };
 }
@@ -277,23 +285,26 @@ function updateUnobservedRow(
     sourceVmid: sourceVmid ?? undefined,
     sourceGeneration: row.sourceGeneration ?? undefined,
   };
-  const hasNewSource = sourceVmid !== row.sourceVmid;
-  const mayChange = row.state === 'PRESENT' || sourceReused || hasNewSource;
-  const state = mayChange ? computeState({ lineage, row, ...scanned }) : row.state;
-  const columns = { node: row.node === null ? null : node, state, ...(hasNewSource && { sourceVmid }) };
-  if (columns.node === row.node && state === row.state && !hasNewSource) return;
-  const diskCreatedAt = row.diskCreatedAt && columns.node !== row.node ? null : undefined;
+  const mayChange = row.state === 'PRESENT' || sourceReused || (isReplica && resolved?.sourceProfile);
+  const state =
+    mayChange || sourceVmid !== row.sourceVmid ? computeState({ lineage, row, ...scanned }) : row.state;
+  const columns = findChangedColumns(row, {
+    node: row.node === null ? null : node,
+    state,
+    sourceVmid,
+    ...(resolved && toSuccessionColumns(resolved)),
+  });
+  if (columns === undefined) return;
+  const diskCreatedAt = row.diskCreatedAt && columns.node !== undefined ? null : undefined;
   result.updates.push({ id: row.id, columns: { ...columns, diskCreatedAt } });
   result.changes.push(...describeChanges(row, columns));
 }
 
 /** Returns whether an unrelated template has taken a row's VMID: another guest with another name, and not a rebuild. */
 function isVmidReused(row: TemplateRow, template: ObservedTemplate, findFamily?: FamilyLookup): boolean {
-  return (
-    isNewlyDiscovered(template, row) &&
-    row.name !== template.name &&
-    !isSuccessor(identifyRow(row), template, findFamily)
-  );
+  if (!isNewlyDiscovered(template, row) || row.name === template.name) return false;
+  const previous = readProfile(row);
+  return !shareFamily(previous, template, findFamily) || isLeftToRetention(previous, template, findFamily);
 }
 
 /** Describes a reused VMID as two templates, although they share a row: the old one is gone, and the new one is found. */

@@ -74,6 +74,7 @@ export function original(version: number, change: Change = {}): SnapshotTemplate
     classId: null,
     sourceVmid: null,
     sourceClusterId: null,
+    mayBeNewer: false,
     sourceGeneration: null,
     diskBytes: 1024n,
     storageNames: 'lvm',

@@ -48,6 +48,7 @@ it('resolveLineage treats the newest transferred copy as the original of older c
     marker: { source: 700, generation: '1'.repeat(16) },
   });
   const lineages = resolveLineage({
+    at: 0,
     templates: [arrival(700, 1), arrival(701, 2), outdated],
     rows: [],
     nodes: [],
@@ -130,13 +131,13 @@ describe.each(Object.entries(histories))('with a database that is %s', (_history
 
 it('a deleted link copy does not replace an older one', () => {
   const rows = [{ ...templateRow({ vmid: 701, ...transferred }), copiedAt: new Date(900_000) }];
-  const lineages = resolveLineage({ templates: [first], rows, nodes: [], gone: [701] });
+  const lineages = resolveLineage({ at: 0, templates: [first], rows, nodes: [], gone: [701] });
   expect(lineages.get(700)?.role).toBe('original');
 });
 
 it('the recorded build of a replica counts even if its marker has another one', () => {
   const mislabeled = template({ vmid: 702, node: 'pve2', marker: { ...copied, build: copied.generation } });
   const rows = [templateRow({ vmid: 702, generation: mislabeled.details?.generation, buildId: build })];
-  const lineages = resolveLineage({ templates: [linkCopy(701), mislabeled], rows, nodes: [] });
+  const lineages = resolveLineage({ at: 0, templates: [linkCopy(701), mislabeled], rows, nodes: [] });
   expect(lineages.get(702)?.sourceVmid).toBe(701);
 });

@@ -9,6 +9,7 @@ function row(vmid: number, more: Partial<LineageRow> = {}): LineageRow {
 
 function resolve(...rows: LineageRow[]) {
   return resolveLineage({
+    at: 0,
     templates: rows.map(({ vmid, name }) => ({ vmid, name })),
     rows,
     nodes: ['pve1', 'pve2'],
@@ -41,7 +42,12 @@ describe('resolveLineage', () => {
   });
 
   it('treats a template without a marker or database row as an original', () => {
-    const lineages = resolveLineage({ templates: [{ vmid: 100, name: 'debian' }], rows: [], nodes: [] });
+    const lineages = resolveLineage({
+      at: 0,
+      templates: [{ vmid: 100, name: 'debian' }],
+      rows: [],
+      nodes: [],
+    });
     expect(lineages.get(100)).toEqual({ role: 'original', marked: false });
   });
 

@@ -30,7 +30,7 @@ function compare(original: Row, copy: Row): TemplateRow[] {
   const source = { vmid: 9000, name: 'debian', generation: 'one', buildId: 'one', ...originalWith('admin') };
   const originals = indexOriginals(
     [templateRow({ ...source, ...original })],
-    new Map([['lab', { '*': 'lan' }]]),
+    new Map([['lab', { bridge: { '*': 'lan' } }]]),
   );
   const guest = { clusterId: 'edge', name: 'debian', buildId: 'one', ...copyWith('admin') };
   const replica = { ...guest, isReplica: true, sourceVmid: 100 };

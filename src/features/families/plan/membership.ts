@@ -1,6 +1,7 @@
+import type { SelectableTemplate } from '../../../domain/template-selector.ts';
 import { isRevocationTag } from '../../../inventory/revocations.ts';
 import { matchesGlob } from '../../../lib/glob.ts';
-import { channelTagPrefix, type SelectableTemplate } from '../../placements/index.ts';
+import { channelTagPrefix } from '../../placements/index.ts';
 import { createVersionReader, type FamilySpec } from '../spec.ts';
 
 /** The properties of an original that determine its family and version. */

@@ -1,16 +1,18 @@
 import type { Reason } from '../../../domain/reason.ts';
+import { matchesSelector } from '../../../domain/template-selector.ts';
 import { createSpaceLedger, type PlannedUpdate } from '../../../guests/index.ts';
 import { formatTemplate, getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
-import { isSuccessor } from '../../../inventory/lineage/successors.ts';
+import { toCandidateFacts } from '../../../inventory/lineage/profile.ts';
+import { findRebuild } from '../../../inventory/lineage/successors.ts';
 import { findLinkedSuccessor, toLinkCopy } from '../../../inventory/link-originals.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import {
+  canStandIn,
   describeModifiedCopy,
   describeSameName,
   findIntegrityExclusion,
   formatWorkKey,
-  matchesSelector,
 } from '../../placements/index.ts';
 import {
   buildClusterModel,
@@ -141,7 +143,7 @@ function planNewCopy(
 }
 
 /**
- * Under `sameName: merge`, a link brings a name to its target once: not if the target has its own original of that name,
+ * Under `sameName: merge`, a link brings a name to its target once: not if an original of the target can stand in,
  * and from only one of several merged originals. A family's version does not yield to the target's original.
  */
 function findSameNameExclusion(
@@ -151,8 +153,9 @@ function findSameNameExclusion(
   const { input, source, target } = context;
   const isOwn = ({ lineage, integrity }: PlanTemplate) =>
     lineage.role === 'original' && !lineage.origin && integrity === 'VERIFIED';
+  const remote = { ...original, profile: { ...original.profile, clusterId: input.link.from } };
   const inTarget = target.sources.find(
-    (other) => other.name === original.name && other.kind === original.kind && isOwn(other),
+    (other) => other.name === original.name && isOwn(other) && canStandIn(other, remote, input.target.policy),
   );
   if (inTarget && input.target.policy.sameName === 'merge' && !original.row?.versionId)
     return describeSameName(inTarget);
@@ -174,33 +177,28 @@ function findSameNameExclusion(
  */
 function findCopy(original: PlanTemplate, { input, target }: TransferContext): PlanTemplate | undefined {
   const { vmid } = original;
-  const identify = ({ name, observed }: PlanTemplate) => ({
-    vmid,
-    name,
-    tags: observed?.tags ?? [],
-    pool: observed?.pool,
-  });
-  const copies = target.sources.filter(
-    ({ lineage: { origin } }) => origin?.clusterId === input.link.from && origin.vmid === vmid,
-  );
+  const { link, source } = input;
+  const linkCopies = target.sources.filter(({ lineage }) => lineage.origin?.clusterId === link.from);
+  const copies = linkCopies.filter(({ lineage }) => lineage.origin?.vmid === vmid);
+  // `findExclusion` reports an original that the link does not select.
+  const candidate = {
+    ...original.profile,
+    ...toCandidateFacts(original.integrity),
+    clusterId: link.from,
+    isSelected: true,
+  };
   return (
     copies.find((copy) => isCurrent(copy, original)) ??
     copies.find(
-      (copy) =>
-        hasGeneration(original, copy.lineage.origin?.generation) ||
-        isSuccessor(identify(copy), identify(original), input.source.findFamily),
+      ({ lineage, profile }) =>
+        hasGeneration(original, lineage.origin?.generation) ||
+        findRebuild(profile, [candidate], source.findFamily),
     ) ??
-    target.sources.find(
-      (copy) => copy.lineage.origin?.clusterId === input.link.from && hasAdoptedBuild(copy, original),
-    ) ??
-    target.sources.find((copy) => {
-      const { name, kind, lineage, observed, row } = copy;
-      if (name !== original.name || lineage.origin?.clusterId !== input.link.from) return false;
-      const described = { ...identify(copy), kind, ...toLinkCopy(lineage.origin, observed, row) };
-      return (
-        findLinkedSuccessor(described, input.target.observation.originals, input.source.findFamily)?.vmid ===
-        vmid
-      );
+    linkCopies.find((copy) => hasAdoptedBuild(copy, original)) ??
+    linkCopies.find(({ lineage: { origin }, observed, row, profile }) => {
+      if (!origin || profile.name !== original.name) return false;
+      const copy = { ...toLinkCopy(origin, observed, row), original: profile };
+      return findLinkedSuccessor(copy, input.target.observation.originals, source.findFamily)?.vmid === vmid;
     })
   );
 }

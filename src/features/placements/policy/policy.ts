@@ -114,7 +114,6 @@ export const replicationPolicySchema = z.strictObject({
 export type ReplicationPolicy = z.output<typeof replicationPolicySchema>;
 /** A policy before defaults are applied. */
 export type ReplicationPolicyInput = z.input<typeof replicationPolicySchema>;
-export type TemplateSelector = z.output<typeof templateSelectorSchema>;
 
 export const defaultPolicy: ReplicationPolicy = replicationPolicySchema.parse({});
 

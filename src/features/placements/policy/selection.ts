@@ -1,29 +1,10 @@
 import type { Reason } from '../../../domain/reason.ts';
+import { matchesSelector, type SelectableTemplate } from '../../../domain/template-selector.ts';
 import type { ReasonCode } from '../../../guests/index.ts';
 import type { PolicyRules } from '../../../inventory/lineage/lineage.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
-import type { ReplicationPolicy, TemplateSelector } from './policy.ts';
+import type { ReplicationPolicy } from './policy.ts';
 import { formatReplicaName } from './replica-name.ts';
-
-export interface SelectableTemplate {
-  vmid: number;
-  name: string;
-  tags: readonly string[];
-  pool?: string;
-}
-
-/** Returns whether the template matches any criterion of the selector. */
-export function matchesSelector(
-  selector: TemplateSelector,
-  { vmid, name, tags, pool }: SelectableTemplate,
-): boolean {
-  return (
-    selector.vmids.includes(vmid) ||
-    matchesAnyGlob(selector.names, name) ||
-    tags.some((tag) => matchesAnyGlob(selector.tags, tag)) ||
-    (pool !== undefined && matchesAnyGlob(selector.pools, pool))
-  );
-}
 
 /** Returns whether the policy replicates a template, at least on request. */
 export function isSelectedTemplate(policy: ReplicationPolicy, template: SelectableTemplate): boolean {
@@ -39,11 +20,6 @@ export function toPolicyRules(policy: ReplicationPolicy): PolicyRules {
     isSelected: (original) => isSelectedTemplate(policy, original),
     nameReplica: (original, node) => formatReplicaName(policy.namePattern, { ...original, node }),
   };
-}
-
-/** Returns whether a template has a tag that the policy excludes. */
-export function hasExcludedTag({ templates }: ReplicationPolicy, tags: readonly string[]): boolean {
-  return tags.some((tag) => matchesAnyGlob(templates.exclude.tags, tag));
 }
 
 /**

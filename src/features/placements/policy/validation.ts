@@ -1,8 +1,8 @@
+import type { SelectableTemplate } from '../../../domain/template-selector.ts';
 import { matchesGlob } from '../../../lib/glob.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy.ts';
-import type { SelectableTemplate } from './selection.ts';
 
 export interface PolicyIssue {
   /** Path within the policy, such as `['limits', 'perCluster']`. Empty for the policy as a whole. */

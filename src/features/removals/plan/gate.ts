@@ -35,6 +35,12 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
   readonly alias?: string;
   /** Whether a new copy of the same build takes the template's place. */
   readonly isReplacedBySameBuild: boolean;
+  /** Whether the template that was to replace this one has since been deleted or damaged, or is unrelated. */
+  readonly hasLostReplacement?: boolean;
+  /** Whether the template that replaces this one is not known to be newer. */
+  readonly mayBeNewer?: boolean;
+  /** For an orphan, the VMID of a template that has the name of the lost original, but does not replace it. */
+  readonly namesake?: number;
   /** Whether no original of the build would remain or, in a family that keeps its originals, no intact one. */
   readonly isLastCopy: boolean;
   /** Whether someone has deleted the build's original, in a family that has no grace period for originals. */
@@ -106,6 +112,12 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
   if (!candidate.isVerified) return keep('UNVERIFIED', 'it is unverified, untrusted or was edited manually');
   if (candidate.alias)
     return keep('STILL_WANTED', `it is the only template named ${candidate.alias} on ${node}`);
+  if (candidate.hasLostReplacement) return keep('SUCCESSOR_NOT_READY', 'no intact template replaces it');
+  if (candidate.namesake !== undefined)
+    return keep(
+      'SUCCESSOR_NOT_READY',
+      `template ${candidate.namesake} has the name of its original, but does not replace it`,
+    );
   if (candidate.isReplacedBySameBuild) return undefined;
   if (channels.length > 0) return keep('STILL_WANTED', `its version is in use by ${channels.join(', ')}`);
   // The remaining rules protect the channels and versions that were removed with the family.
@@ -144,6 +156,11 @@ function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<Defer
     return wait(
       'RULES_CHANGED',
       `its version was in use by ${formerChannels.join(', ')} until that family was renamed or removed`,
+    );
+  if (candidate.mayBeNewer)
+    return wait(
+      'MAY_BE_NEWER',
+      'the template that replaces it was restored from a backup, or is not known to be a newer build',
     );
   if (cause === 'REPLACED' || candidate.isDiscarded) return undefined;
   if (version?.revokedBy === 'OPERATOR')

@@ -2,12 +2,15 @@ import { createStorageMap, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import { assessIntegrity, type IntegrityResult } from '../../../inventory/integrity.ts';
 import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
+import { describeTemplate } from '../../../inventory/lineage/lineage-index.ts';
 import { resolveLineage, type Lineage } from '../../../inventory/lineage/lineage.ts';
+import type { TemplateProfile } from '../../../inventory/lineage/profile.ts';
 import type { ObservedNode, ObservedTemplate, TemplateDetails } from '../../../inventory/observation.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import { groupSameNames, toPolicyRules } from '../../placements/index.ts';
+import { splitNames } from '../../../proxmox/lenient-schemas.ts';
+import { defaultPolicy, groupSameNames, toPolicyRules } from '../../placements/index.ts';
 import type { PlanInput, PlanRow, RunningStep } from './types.ts';
 
 /** The planner's indexed view of a cluster, which joins the scan with the database rows. */
@@ -49,23 +52,24 @@ export function buildClusterModel({
   running,
   facts,
   findFamily,
-  policy,
+  policy = defaultPolicy,
 }: ClusterModelInput): ClusterModel {
   const gone = new Set(observation.gone);
   const alive = rows.filter(({ vmid, state }) => state !== 'MISSING' && !gone.has(vmid));
   const nodes = [...observation.nodes].sort((a, b) => compareStrings(a.name, b.name));
   const existing = new Set([...alive, ...observation.templates].map(({ vmid }) => vmid));
   const lineages = resolveLineage({
+    at: observation.at,
     templates: observation.templates,
     rows: deduplicateRows([...alive, ...rows.filter(({ vmid }) => !existing.has(vmid))]),
     gone: observation.gone,
     originals: observation.originals,
-    policyRules: policy && toPolicyRules(policy),
+    policyRules: toPolicyRules(policy),
     findFamily,
     trust: observation.trust,
     nodes: nodes.map(({ name }) => name),
   });
-  const items = joinTemplates(observation, alive, lineages);
+  const items = joinTemplates({ observation, rows: alive, findFamily }, lineages);
   const sources = items.filter(({ lineage }) => lineage.role !== 'replica');
   const replicas = items.filter(({ lineage }) => lineage.role === 'replica');
   return {
@@ -75,7 +79,7 @@ export function buildClusterModel({
     sources,
     listSameNames: groupSameNames(
       sources.filter(({ lineage }) => lineage.role === 'original'),
-      ({ row }) => row?.versionId,
+      policy,
     ),
     replicas: Map.groupBy(replicas, ({ lineage, node }) =>
       formatPlacementKey(lineage.sourceReused ? undefined : lineage.sourceVmid, node),
@@ -101,8 +105,7 @@ function deduplicateRows(rows: readonly PlanRow[]): PlanRow[] {
 }
 
 function joinTemplates(
-  observation: PlanInput['observation'],
-  rows: readonly PlanRow[],
+  { observation, rows, findFamily }: Pick<PlanInput, 'observation' | 'rows' | 'findFamily'>,
   lineages: ReadonlyMap<number, Lineage>,
 ): PlanTemplate[] {
   const lineageOf = (vmid: number): Lineage => lineages.get(vmid) ?? { role: 'original', marked: false };
@@ -110,7 +113,8 @@ function joinTemplates(
   const templatesByVmid = new Map(templates.map((template) => [template.vmid, template]));
   const chosen = deduplicateRows(rows);
   const rowsByVmid = new Map(chosen.map((row) => [row.vmid, row]));
-  const context = { observation, templatesByVmid, rows: rowsByVmid, lineages };
+  const context = { observation, templatesByVmid, rows: rowsByVmid, lineages, findFamily };
+  const index = { at: observation.at, templates: templatesByVmid, rows: rowsByVmid, lineages };
   const items = templates.map((template): PlanTemplate => {
     const { vmid, kind, name, node, details, isRead } = template;
     const lineage = lineageOf(vmid);
@@ -121,6 +125,8 @@ function joinTemplates(
       name,
       assignedName: details ? details.assignedName : row?.assignedName,
       node,
+      ...readSelection(isRead && details ? template : undefined, row),
+      profile: describeTemplate(vmid, index),
       lineage,
       row,
       ...assessIntegrity(vmid, context),
@@ -136,12 +142,23 @@ function joinTemplates(
         name,
         assignedName,
         node,
+        ...readSelection(undefined, row),
+        profile: describeTemplate(vmid, index),
         row,
         lineage: lineageOf(vmid),
         ...assessIntegrity(vmid, context),
       });
   }
   return items.sort(byVmid);
+}
+
+/** Returns the properties that select a template, from the scan or, failing that, from the database. */
+function readSelection(observed: ObservedTemplate | undefined, row: PlanRow | undefined) {
+  return {
+    tags: observed?.tags ?? splitNames(row?.tags ?? ''),
+    pool: (observed ?? row)?.pool ?? undefined,
+    versionId: row?.versionId,
+  };
 }
 
 export function isOnline({ nodes }: ClusterModel, node: string | null): boolean {
@@ -164,6 +181,10 @@ export interface PlanTemplate extends IntegrityResult {
   node: string | null;
   /** The guest type, from the scan or, failing that, from the database. */
   kind?: GuestKind;
+  tags: readonly string[];
+  pool?: string;
+  versionId?: number | null;
+  profile: TemplateProfile;
   lineage: Lineage;
   row?: PlanRow;
   /** The template's scan result, or undefined if the scan could not read the template. */

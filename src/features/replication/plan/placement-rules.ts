@@ -2,7 +2,6 @@ import type { Reason } from '../../../domain/reason.ts';
 import { createSpaceLedger, findBlocker, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
-import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import {
   describeModifiedCopy,
   findRequirement,
@@ -105,13 +104,10 @@ export function toRequiredOriginal(source: PlanTemplate, input: PlanInput): Requ
   const disks = observed?.details.disks ?? [];
   return {
     ...source,
-    tags: observed?.tags ?? splitNames(row?.tags ?? ''),
-    pool: (observed ?? row)?.pool ?? undefined,
     isClassBase: lineage.role === 'class-base',
     storages: observed ? listCloneStorages(disks) : readCloneStorages(row),
     withdrawal: input.retired?.has(vmid) ? 'RETIRED' : input.revoked?.has(vmid) ? 'REVOKED' : undefined,
     demand: input.aliases?.get(vmid),
-    versionId: row?.versionId,
   };
 }
 
@@ -185,7 +181,11 @@ const policyExclusions = new Set<ReasonCode | undefined>([
  */
 export function listExcludedReplicas({ input, model }: PlanContext, sources = model.sources): number[] {
   const requested = { input: { ...input, request: {} }, model };
+  // A merged original that is not newer displaces no replica by itself, but its node would not get a new one.
+  const hasMergedOriginal = (source: PlanTemplate, node: string) =>
+    input.policy.sameName === 'merge' && model.listSameNames(source).some((other) => other.node === node);
   const isExcluded = (source: PlanTemplate, node: string) =>
+    (source.node !== node && hasMergedOriginal(source, node)) ||
     policyExclusions.has(findRequirement(...toRequirementInput({ source, node }, requested)).exclusion?.code);
   return sources
     .filter(({ observed, integrity }) => observed && integrity === 'VERIFIED')

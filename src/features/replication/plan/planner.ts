@@ -37,7 +37,9 @@ export function planReplication(input: PlanInput): Plan {
   const results = evaluations.map((evaluation) => planPlacement(evaluation, { input, model, ledger }));
   const drafts = blocker ? [] : results.flatMap(({ draft }) => draft ?? []);
   const steps = addSources(drafts, { input, model, ledger });
-  const removals = blocker ? { now: [], later: [] } : planReplicaRemovals({ input, model }, steps);
+  const removals = blocker
+    ? { now: [], later: [], deferred: [] }
+    : planReplicaRemovals({ input, model }, steps);
   const originals = blocker ? { ready: [], deferred: [] } : planOriginalRemovals({ input, model });
   return {
     clusterId: observation.clusterId,
@@ -53,7 +55,7 @@ export function planReplication(input: PlanInput): Plan {
     }),
     notes: listSameNameNotes({ input, model }),
     removals: [...removals.now, ...originals.ready],
-    deferredRemovals: originals.deferred,
+    deferredRemovals: [...removals.deferred, ...originals.deferred],
     laterRemovals: removals.later,
   };
 }

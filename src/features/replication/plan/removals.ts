@@ -26,7 +26,7 @@ import type {
  * Selects the copies to remove: replaced and surplus replicas, copies of retired versions and, if the policy allows,
  * orphans. Considers only guests with their own lineage marker on online nodes. Blockers such as protection,
  * linked clones and locks are checked later. Removals in `now` can start; those in `later` must wait for a
- * replacement.
+ * replacement, and those in `deferred` for a scan that finds the replacement's disks.
  */
 export function planReplicaRemovals(context: PlanContext, steps: readonly PlannedStep[]) {
   const replicas = [...context.model.replicas.values()].flat();
@@ -41,12 +41,17 @@ export function planReplicaRemovals(context: PlanContext, steps: readonly Planne
     decisions
       .flatMap((decision) => (decision?.when === when ? [decision.removal] : []))
       .sort((a, b) => a.vmid - b.vmid);
-  return { now: pick('NOW'), later: pick('LATER') };
+  return { now: pick('NOW'), later: pick('LATER'), deferred: pick('UNCHECKED').map(deferUntilChecked) };
+}
+
+function deferUntilChecked(removal: PlannedRemoval): DeferredPlannedRemoval {
+  const message = `Template ${removal.vmid} is kept until a scan has found the disks of the template that replaces it.`;
+  return { ...removal, reason: { code: 'SUCCESSOR_NOT_READY', message } };
 }
 
 interface RemovalDecision {
   removal: PlannedRemoval;
-  when: 'NOW' | 'LATER';
+  when: 'NOW' | 'LATER' | 'UNCHECKED';
 }
 
 function decideRemoval(
@@ -79,11 +84,24 @@ function decideRemoval(
   }
   if (source.lineage.role === 'original' && mustRemoveCopies(sourceVmid, input)) return retirement;
   if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
-  if (isSurplus(replica, source, { input, model }))
-    return { removal: { ...removal, cause: 'REPLACED' }, when: 'NOW' };
-  if (policy.outdated !== 'replace') return undefined;
-  const when = decideOutdatedRemoval({ ...replica, observed }, { source, input, model, planned });
-  return when && { removal: { ...removal, cause: 'REPLACED' }, when };
+  const when = isSurplus(replica, source, { input, model })
+    ? 'NOW'
+    : decideOutdatedRemoval({ ...replica, observed }, { source, input, model, planned });
+  const isUnchecked = when === 'NOW' && !hasCheckedReplacement(replica, source, { input, model });
+  return when && { removal: { ...removal, cause: 'REPLACED' }, when: isUnchecked ? 'UNCHECKED' : when };
+}
+
+/**
+ * Returns whether the scan has found the disks of what remains without a replica: another replica on its node, or else
+ * its original and the originals on its node. A template whose storage cannot be listed is VERIFIED, but unchecked.
+ */
+function hasCheckedReplacement(replica: PlanTemplate, source: PlanTemplate, context: PlanContext): boolean {
+  const hasDisks = ({ observed }: PlanTemplate) => observed?.details.missingDisks?.length === 0;
+  const onNode = context.model.replicas.get(formatPlacementKey(source.vmid, replica.node)) ?? [];
+  return (
+    onNode.some((other) => other !== replica && isCurrentReplica(other, source) && hasDisks(other)) ||
+    [source, ...listReplacingOriginals(source, replica.node, context)].every(hasDisks)
+  );
 }
 
 /** Returns whether this scan has confirmed that an orphan's original is permanently gone. */
@@ -117,20 +135,21 @@ function isSurplus(replica: PlanTemplate, source: PlanTemplate, { input, model }
     (other) => other.integrity === 'VERIFIED' && isCurrentReplica(other, source),
   );
   return listSurplusReplicas(usable, {
-    hasOriginal: hasOriginal(source, replica.node, { input, model }),
+    hasOriginal: listReplacingOriginals(source, replica.node, { input, model }).length > 0,
     demand: input.aliases?.get(source.vmid),
     aliasHolders: input.aliasHolders,
   }).includes(replica);
 }
 
 /**
- * Returns whether a node has an original that makes replicas unnecessary (see `canReplaceReplica`): `source` itself
- * or, under `sameName: merge`, another original with the same name.
+ * Lists the originals on a node that make replicas unnecessary (see `canReplaceReplica`): `source` itself
+ * or, under `sameName: merge`, a newer original with the same name.
  */
-function hasOriginal(source: PlanTemplate, node: string | null, { input, model }: PlanContext): boolean {
+function listReplacingOriginals(source: PlanTemplate, node: string | null, { input, model }: PlanContext) {
   const merged = input.policy.sameName === 'merge' ? model.listSameNames(source) : [];
-  return [source, ...merged].some(
-    (other) => other.node === node && canReplaceReplica(toRequiredOriginal(other, input), input.policy),
+  return [source, ...merged].filter(
+    (other) =>
+      other.node === node && canReplaceReplica(toRequiredOriginal(other, input), source, input.policy),
   );
 }
 
@@ -196,6 +215,7 @@ function decideOutdatedRemoval(
   replica: ObservedPlanTemplate,
   { source, input, model, planned }: PlanContext & { source: PlanTemplate; planned: ReadonlySet<string> },
 ): RemovalDecision['when'] | undefined {
+  if (input.policy.outdated !== 'replace') return undefined;
   const { node } = replica.observed;
   const pair = formatPlacementKey(source.vmid, node);
   if (isCurrentReplica(replica, source) || model.running.has(pair)) return undefined;
@@ -203,7 +223,7 @@ function decideOutdatedRemoval(
     .get(pair)
     ?.some((other) => isCurrentReplica(other, source) && other.integrity === 'VERIFIED');
   const needed = countNeededReplicas({
-    hasOriginal: hasOriginal(source, node, { input, model }),
+    hasOriginal: listReplacingOriginals(source, node, { input, model }).length > 0,
     demand: input.aliases?.get(source.vmid),
   });
   if (hasReplacement || needed === 0) return 'NOW';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { matchesSelector } from '../../../../src/domain/template-selector.ts';
 import { assignOriginals, type Original } from '../../../../src/features/families/plan/membership.ts';
 import { familySchema, type FamilyInput } from '../../../../src/features/families/spec.ts';
-import { matchesSelector } from '../../../../src/features/placements/policy/selection.ts';
 import { families, originals } from './arbitraries.ts';
 
 const ubuntu = {

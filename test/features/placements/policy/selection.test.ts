@@ -1,14 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { matchesSelector, type SelectableTemplate } from '../../../../src/domain/template-selector.ts';
 import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
 } from '../../../../src/features/placements/policy/policy.ts';
 import {
-  matchesSelector,
   findNodeExclusion,
   findTemplateExclusion,
   getTargetStorage,
-  type SelectableTemplate,
 } from '../../../../src/features/placements/policy/selection.ts';
 
 const policy = (raw: ReplicationPolicyInput) => replicationPolicySchema.parse(raw);

@@ -77,6 +77,7 @@ const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Chang
       { isLastCopy: true, isGivenUp: true, version: { revokedBy: 'ADMIN', missingSuccessors: 1 } },
     ],
   },
+  MAY_BE_NEWER: { needsApproval: true, cases: [{ cause: 'REPLACED', mayBeNewer: true }] },
   DATABASE_RECOVERED: {
     needsApproval: true,
     cases: [{ isRecovered: true }, { isRecovered: true, cause: 'REPLACED' }],

@@ -85,7 +85,7 @@ export function template({
     name,
     tags: [],
     isRead: true,
-    details: { ...details, marker: own },
+    details: { ...details, marker: own, missingDisks: [] },
     ...overrides,
   };
 }

@@ -1,0 +1,56 @@
+/** Decides which existing originals count as one template under `sameName: merge`. Everything here is pure. */
+import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import type { SelectableTemplate } from '../../domain/template-selector.ts';
+import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
+import { findStandInObstacle } from '../../inventory/lineage/successors.ts';
+import type { ReplicationPolicy } from './policy/policy.ts';
+import { isSelectedTemplate } from './policy/selection.ts';
+
+/** An original or a link copy, from a scan or from the database. */
+export interface ProfiledOriginal extends SelectableTemplate {
+  readonly node: string | null;
+  readonly integrity: Integrity;
+  readonly versionId?: number | null;
+  /** For a link copy, the profile of its original. */
+  readonly profile: TemplateProfile;
+}
+
+/**
+ * Returns whether an original can be used instead of `other`, which also exists. If `other` belongs to a family's
+ * version, only an original of the same version can.
+ *
+ * @param policy - The policy of the cluster that has `original`.
+ */
+export function canStandIn(
+  original: ProfiledOriginal,
+  other: ProfiledOriginal,
+  policy: ReplicationPolicy,
+): boolean {
+  const { profile, integrity, versionId } = original;
+  if (integrity !== 'VERIFIED' || (other.versionId && other.versionId !== versionId)) return false;
+  const candidate = {
+    ...profile,
+    ...toCandidateFacts(integrity),
+    isSelected: isSelectedTemplate(policy, original),
+  };
+  return findStandInObstacle(candidate, other.profile, Boolean(other.versionId)) === undefined;
+}
+
+/**
+ * Returns a function that lists the other originals that can be used instead of a given original. They must look like
+ * copies that someone made by hand: they have its name, can stand in for it, and are not all on its node.
+ *
+ * @param originals - Sorted by VMID, without class base templates.
+ */
+export function groupSameNames<Item extends ProfiledOriginal>(
+  originals: readonly Item[],
+  policy: ReplicationPolicy,
+): (original: Item) => readonly Item[] {
+  const verified = originals.filter(({ integrity }) => integrity === 'VERIFIED');
+  const groups = Map.groupBy(verified, ({ name }) => name);
+  return (original) => {
+    const group = groups.get(original.name) ?? [];
+    const others = group.filter((other) => other !== original && canStandIn(other, original, policy));
+    return group.includes(original) && others.some(({ node }) => node !== original.node) ? others : [];
+  };
+}

@@ -1,0 +1,141 @@
+/**
+ * A profile holds the facts about an original that `successors.ts` compares. The original's row is overwritten when
+ * its VMID is reused, so profiles are also stored, in `Template.sourceProfile` and `Template.previousProfile`.
+ */
+import { z } from 'zod';
+import { TemplateHistory, type Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import type { ObservedTemplate } from '../observation.ts';
+import { fromRowKind, type TemplateRow } from '../template-rows.ts';
+import { isDataDisk } from './generation.ts';
+
+const profileSchema = z.object({
+  /** Set if the original is in the source cluster of a link. */
+  clusterId: z.string().optional(),
+  vmid: z.int(),
+  name: z.string(),
+  tags: z.array(z.string()).readonly(),
+  pool: z.string().optional(),
+  kind: z.enum(['qemu', 'lxc']),
+  hasDataDisk: z.boolean(),
+  /** When a scan first found the template, in epoch milliseconds. */
+  discoveredAt: z.number(),
+  /**
+   * The `ctime` in its configuration, in epoch milliseconds. A clone inherits it from its source (`clone_vm` in
+   * qemu-server), and containers have none.
+   */
+  builtAt: z.number().optional(),
+  history: z.enum(TemplateHistory),
+  /** The generation that the profile describes. */
+  generation: z.string().optional(),
+});
+
+export interface TemplateProfile extends Readonly<z.output<typeof profileSchema>> {
+  /** Whether the original has no record, so that a copy's facts were used. Its pool and age are then unknown. */
+  readonly isEstimate?: boolean;
+}
+
+/** Parses a stored profile. */
+export function parseProfile(json: string | null | undefined): TemplateProfile | undefined {
+  return json ? profileSchema.parse(JSON.parse(json)) : undefined;
+}
+
+/** Returns the value that stores a profile. An estimate is not stored. */
+export function formatProfile(profile: TemplateProfile | undefined): string | null {
+  return profile && !profile.isEstimate ? JSON.stringify(profileSchema.parse(profile)) : null;
+}
+
+/** Selects the columns that `readProfile` reads. */
+export const profileColumns = {
+  vmid: true,
+  name: true,
+  tags: true,
+  pool: true,
+  kind: true,
+  hasDataDisk: true,
+  createdAt: true,
+  discoveredAt: true,
+  builtAt: true,
+  history: true,
+  generation: true,
+  sourceClusterId: true,
+  sourceProfile: true,
+} as const;
+
+type GuestColumns = Partial<Pick<TemplateRow, 'generation' | 'identity'>>;
+
+export type ProfileRow = Pick<TemplateRow, 'vmid' | 'name'> &
+  Partial<Pick<TemplateRow, keyof typeof profileColumns>> &
+  GuestColumns;
+
+/** Returns the profile of a recorded original. A link copy has the profile of its original in the source cluster. */
+export function readProfile(row: ProfileRow): TemplateProfile {
+  if (!row.sourceClusterId) return readOwnProfile(row);
+  return parseProfile(row.sourceProfile) ?? { ...readOwnProfile(row), isEstimate: true };
+}
+
+function readOwnProfile(row: ProfileRow): TemplateProfile {
+  return {
+    vmid: row.vmid,
+    name: row.name,
+    tags: splitNames(row.tags ?? ''),
+    pool: row.pool ?? undefined,
+    kind: fromRowKind(row.kind ?? 'QEMU'),
+    hasDataDisk: row.hasDataDisk ?? true,
+    discoveredAt: (row.discoveredAt ?? row.createdAt)?.getTime() ?? 0,
+    builtAt: row.builtAt?.getTime(),
+    history: row.history ?? 'UNKNOWN',
+    generation: row.generation ?? undefined,
+  };
+}
+
+export type ProfiledTemplate = Pick<ObservedTemplate, 'vmid' | 'name' | 'details' | 'history'> &
+  Partial<Pick<ObservedTemplate, 'kind' | 'tags' | 'pool'>>;
+
+/**
+ * Returns a scanned template's own profile, as it will be once the scan is recorded.
+ *
+ * @param row - The row with its VMID, which may describe an earlier guest.
+ * @param at - The start of the scan, in epoch milliseconds.
+ */
+export function toProfile(
+  template: ProfiledTemplate,
+  row: ProfileRow | undefined,
+  at: number,
+): TemplateProfile {
+  const { vmid, name, kind = 'qemu', tags = [], pool, details } = template;
+  const ownRow = isNewlyDiscovered(template, row) ? undefined : row;
+  return {
+    ...readOwnProfile(ownRow ?? { vmid, name, discoveredAt: new Date(at) }),
+    name,
+    kind,
+    tags,
+    pool,
+    history: ownRow?.history ?? template.history ?? 'UNKNOWN',
+    ...(details && {
+      hasDataDisk: details.disks.some(isDataDisk),
+      builtAt: details.builtAt,
+      generation: details.generation,
+    }),
+  };
+}
+
+/** Returns whether a scan has found a new template: its VMID has no row, or the row describes a different guest. */
+export function isNewlyDiscovered(
+  { details }: Pick<ObservedTemplate, 'details'>,
+  row: GuestColumns | undefined,
+): boolean {
+  if (row === undefined) return true;
+  if (details === undefined || !row.generation || row.generation === details.generation) return false;
+  // A new generation alone does not prove a new guest, because resizing a disk also changes it. The identity decides,
+  // which a restore changes too. A guest without a machine ID has nothing by which it could be recognized.
+  return details.machineId === undefined || details.identity !== row.identity;
+}
+
+/** Returns what a template's integrity says about it as a `Candidate`. */
+export function toCandidateFacts(integrity: Integrity) {
+  return {
+    isTrusted: integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED',
+    hasMissingDisk: integrity === 'DISK_MISSING',
+  };
+}
