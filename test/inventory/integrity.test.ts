@@ -3,6 +3,7 @@ import type { TrustRule } from '../../src/domain/trust.ts';
 import { toDriftColumns } from '../../src/inventory/drift.ts';
 import { assessIntegrity, type IntegrityRow } from '../../src/inventory/integrity.ts';
 import type { Lineage } from '../../src/inventory/lineage/lineage.ts';
+import { readProfile } from '../../src/inventory/lineage/profile.ts';
 import type { ObservedTemplate } from '../../src/inventory/observation.ts';
 import { digestSettings, readSettings, writeBaselineNote } from '../../src/inventory/settings.ts';
 import { observe, template } from '../features/replication/plan/support/observed.ts';
@@ -44,7 +45,7 @@ function assess({ source = config, copy = config, copyDetails, pool, row, lineag
   const context = {
     observation: observe({ templates, trust }),
     templatesByVmid: new Map(templates.map((item) => [item.vmid, item])),
-    rows: new Map(row === null ? [] : [[100, { vmid: 100, settingsBaseline, ...row }]]),
+    rows: new Map(row === null ? [] : [[100, { vmid: 100, name: replica.name, settingsBaseline, ...row }]]),
     lineages: new Map<number, Lineage>([
       [9000, { role: 'original', marked: false }],
       [100, { role: 'replica', marked: true, sourceVmid: 9000, ...lineage }],
@@ -94,7 +95,12 @@ test.each<[string, string, Situation]>([
 });
 
 test('an original whose disks were detached is not a new build', () => {
-  expect(assess({ source: { memory: '1024' } }).original.integrity).toBe('DISK_MISSING');
+  const lineage = { sourceProfile: readProfile({ vmid: 9000, name: 't9000', hasDataDisk: true }) };
+  expect(assess({ source: { memory: '1024' }, lineage }).original.integrity).toBe('DISK_MISSING');
+});
+
+test('an original without a disk is intact if no template of its name has had one', () => {
+  expect(assess({ source: { memory: '1024' } }).original.integrity).toBe('VERIFIED');
 });
 
 const byRange = { pools: [], vmidRanges: [{ first: 9000, last: 9099 }] };

@@ -116,9 +116,12 @@ function estimateSource(
   const vmid = copy.sourceVmid;
   const node = templates.get(copy.vmid)?.node ?? '';
   const namesake = candidates.find(({ name }) => policyRules.nameReplica({ vmid, name }, node) === own.name);
+  // If a link copy has the source's VMID, the source was probably an earlier copy of the same original.
+  const origin = index.lineages.get(vmid)?.origin;
   return {
     ...own,
-    vmid,
+    clusterId: origin?.clusterId,
+    vmid: origin?.vmid ?? vmid,
     name: namesake?.name ?? own.name.replace(/^(.*)-replica(?:-.+)?$/, '$1'),
     pool: namesake?.pool ?? own.pool,
     discoveredAt: Math.min(own.discoveredAt, rows.get(copy.vmid)?.copiedAt?.getTime() ?? Infinity),

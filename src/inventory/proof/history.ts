@@ -9,6 +9,8 @@ import { findOrigin } from './clones.ts';
 import type { ProofContext } from './first-use.ts';
 import type { EvidenceRow } from './rules.ts';
 
+type HistoryContext = Pick<ProofContext, 'store' | 'client' | 'signal'>;
+
 /**
  * Sets `history` on the originals for which none is stored. It is read at once, because old tasks expire and do not
  * migrate with their guest. If a request fails, `history` stays unset and the next scan repeats the request.
@@ -16,7 +18,7 @@ import type { EvidenceRow } from './rules.ts';
  * @param rows - The rows of the templates, by VMID.
  */
 export async function addHistories(
-  context: ProofContext,
+  context: HistoryContext,
   observation: ClusterObservation,
   rows: ReadonlyMap<number, EvidenceRow | undefined>,
 ): Promise<ClusterObservation> {
@@ -52,13 +54,16 @@ function needsHistory(template: ObservedTemplate, row: EvidenceRow | undefined):
  * Without Sys.Audit, Proxmox lists only the caller's own tasks (`node_tasks` in pve-manager). Returns undefined if the
  * request fails.
  */
-async function canListAllTasks({ client, signal }: ProofContext, node: string): Promise<boolean | undefined> {
+async function canListAllTasks(
+  { client, signal }: HistoryContext,
+  node: string,
+): Promise<boolean | undefined> {
   const privileges = await ignoreProxmoxError(readPrivileges(client, [`/nodes/${node}`], signal));
   return privileges?.has(requiredTo.readCluster);
 }
 
 async function readHistory(
-  { client, signal }: ProofContext,
+  { client, signal }: HistoryContext,
   template: ObservedTemplate,
 ): Promise<TemplateHistory | undefined> {
   const origin = await findOrigin(client, template, signal);

@@ -195,11 +195,14 @@ const noSuccessor = template(101, { state: 'MISSING' });
 const linkCopy = template(100, { isReplica: false, sourceClusterId: 'former' });
 const revoked = version(1, { revokedFrom: longAgo });
 const tagged = template(100, { tags: 'channel-qa' });
-const orphan = [because('ORPHANED'), template(100, { buildId: 'orphan' })];
+const orphan = [because('ORPHANED'), template(100, { name: 'orphan', buildId: 'orphan' })];
+const replaced = [because('REPLACED'), template(100, { state: 'OUTDATED', buildId: 'earlier' })];
 
 test.each<[string, ...Change[]]>([
   ['a routine removal'],
   ['an orphan', ...orphan],
+  ['a replica that a newer build replaces', ...replaced],
+  ['an approved replica that may be newer', ...replaced, template(100, { mayBeNewer: true }), approved],
   ['an unused link copy', linkCopy],
   ['an approved removal', revoked, approved],
   ['a replica that the same build replaces', because('REPLACED'), channel('stable', 1)],
@@ -268,6 +271,20 @@ test.each<[string, string, ...Change[]]>([
     tagged,
     otherFamily('other', { dormant: true }),
     channel('qa', 3, 2),
+  ],
+  ['MAY_BE_NEWER', 'a replica that a backup replaces', ...replaced, template(100, { mayBeNewer: true })],
+  ['SUCCESSOR_NOT_READY', 'an orphan whose name another template has', ...orphan, added({ name: 'orphan' })],
+  [
+    'SUCCESSOR_NOT_READY',
+    'a surplus replica whose original has since lost a disk',
+    because('REPLACED'),
+    damagedOriginal,
+  ],
+  [
+    'SUCCESSOR_NOT_READY',
+    'a surplus replica whose original has since been deleted',
+    because('REPLACED'),
+    ...lostOriginal,
   ],
   ['SUCCESSOR_NOT_READY', 'a node without the successor', noSuccessor],
   ['SUCCESSOR_NOT_READY', 'a retired successor', noSuccessor, version(2, { retiredAt: now })],
@@ -352,7 +369,14 @@ test.each<[string, string, ...Change[]]>([
     template(100, { generation: 'new' }),
   ],
   ['REVOKED_BY_OPERATOR', 'an approval of another template', revoked, approved, template(100, { id: 77 })],
-  ['REVOKED_BY_OPERATOR', 'an approval of another cause', revoked, approved, because('ORPHANED')],
+  [
+    'REVOKED_BY_OPERATOR',
+    'an approval of another cause',
+    template(100, { name: 'orphan' }),
+    revoked,
+    approved,
+    because('ORPHANED'),
+  ],
   ['REVOKED_BY_OPERATOR', 'an approval of another version', revoked, approved, version(1, { id: 7 })],
   [
     'REVOKED_BY_OPERATOR',
@@ -406,7 +430,10 @@ test('a restore restarts the grace period of an original', async () => {
 });
 
 const others = [501, 502, 503, 504, 505];
-const sixOrphans = [...orphan, ...others.map((vmid) => added({ vmid, buildId: `build-${vmid}` }))];
+const sixOrphans = [
+  ...orphan,
+  ...others.map((vmid) => added({ vmid, isReplica: true, buildId: `build-${vmid}` })),
+];
 
 test.each<[string, ...Change[]]>([
   ['was held for another reason', tagged, plan, template(100, { tags: '' })],

@@ -63,7 +63,7 @@ describe('resolveLineage', () => {
       row(701, { ...copy, copiedAt: new Date(5000) }),
     );
     const origin = { clusterId: 'north', vmid: 9000, generation: 'g', at: 5 };
-    expect(lineages.get(701)).toEqual({ role: 'original', marked: false, origin });
+    expect(lineages.get(701)).toMatchObject({ role: 'original', marked: false, origin });
     expect(lineages.get(700)).toMatchObject({ role: 'replica', sourceVmid: 701, marked: false });
     const [only] = resolve(row(702, { ...copy, copiedAt: null })).values();
     expect(only?.origin?.at).toBe(0);

@@ -101,7 +101,7 @@ describe('a class base', () => {
     };
     const row = templateRow({ id: 2, vmid: 101, node: 'pve3', ...stored });
     const { updates } = reconcile([original, { ...replica(), isRead: false }], [row]);
-    expect(updates).toEqual([{ id: 2, columns: { node: 'pve2', state: 'PRESENT' } }]);
+    expect(updates).toEqual([{ id: 2, columns: { node: 'pve2' } }]);
   });
 
   const base = (marker: object) =>

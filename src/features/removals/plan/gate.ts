@@ -112,14 +112,14 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
   if (!candidate.isVerified) return keep('UNVERIFIED', 'it is unverified, untrusted or was edited manually');
   if (candidate.alias)
     return keep('STILL_WANTED', `it is the only template named ${candidate.alias} on ${node}`);
+  if (candidate.isReplacedBySameBuild && !candidate.hasLostReplacement) return undefined;
+  if (channels.length > 0) return keep('STILL_WANTED', `its version is in use by ${channels.join(', ')}`);
   if (candidate.hasLostReplacement) return keep('SUCCESSOR_NOT_READY', 'no intact template replaces it');
   if (candidate.namesake !== undefined)
     return keep(
       'SUCCESSOR_NOT_READY',
       `template ${candidate.namesake} has the name of its original, but does not replace it`,
     );
-  if (candidate.isReplacedBySameBuild) return undefined;
-  if (channels.length > 0) return keep('STILL_WANTED', `its version is in use by ${channels.join(', ')}`);
   // The remaining rules protect the channels and versions that were removed with the family.
   if (candidate.isDiscarded) return undefined;
   if (unknownTags.length > 0)

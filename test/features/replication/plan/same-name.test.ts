@@ -137,7 +137,7 @@ describe('the source for a node without the name', () => {
     [
       'is selected by the policy',
       input(seen, { policy: { templates: { exclude: { vmids: [100] } } } }),
-      ['101→pve3'],
+      ['101→pve1', '101→pve3'],
     ],
     ['may be on an excluded node', input(seen, { policy: { nodes: { exclude: ['pve1'] } } }), ['100→pve3']],
     ['can be copied to its storage', input(mixed), ['101→pve3']],
@@ -180,7 +180,7 @@ describe('the source for a node without the name', () => {
 });
 
 it.each(['ALL_NODES', 'ON_DEMAND'] as const)(
-  'a replica beside a namesake is removed, and any other only on request (%s)',
+  'a replica beside a newer namesake is removed, and any other only on request (%s)',
   (mode) => {
     const replicas = [
       copyOf(100, 200, 'pve2'),
@@ -188,12 +188,23 @@ it.each(['ALL_NODES', 'ON_DEMAND'] as const)(
       copyOf(101, 202, 'pve1'),
       copyOf(101, 203, 'pve3'),
     ];
-    const given = input(cluster(...byHand, ...replicas), { policy: { mode, orphans: 'remove' } });
+    const rows = [row(100), row(101, { discoveredAt: new Date(1000), history: 'CONVERTED' })];
+    const given = input(cluster(...byHand, ...replicas), { rows, policy: { mode, orphans: 'remove' } });
     expect(planReplication(given)).toMatchObject({
       steps: [],
-      removals: [{ vmid: 200 }, { vmid: 202 }],
+      removals: [{ vmid: 200 }],
       laterRemovals: [],
     });
     expect(listExcludedReplicas({ input: given, model: buildClusterModel(given) })).toEqual([200, 202, 203]);
   },
 );
+
+it('a surplus replica stays until a scan has found the disks of its original', () => {
+  const original = template({ vmid: 100, node: 'pve1', name: 'debian' });
+  const unchecked = { ...original, details: original.details && { ...original.details, missingDisks: null } };
+  expect(plan({}, [original, copyOf(100, 200, 'pve1')]).removals).toMatchObject([{ vmid: 200 }]);
+  expect(plan({}, [unchecked, copyOf(100, 200, 'pve1')])).toMatchObject({
+    removals: [],
+    deferredRemovals: [{ vmid: 200, reason: { code: 'SUCCESSOR_NOT_READY' } }],
+  });
+});
