@@ -76,21 +76,27 @@ export function writeNameNote(
   return `${description.replace(nameLine, '').trimEnd()}\n\n${line}`.trim();
 }
 
-/** Restores the regular names of the templates whose notes a scan could not read, such as those on offline nodes. */
+/**
+ * Restores the regular names that a scan did not find in the notes, because it could not read them, as on an offline
+ * node, or because someone has overwritten them. The template must still have its recorded assigned name.
+ */
 export async function keepRegularNames(
   database: Pick<Database, 'template'>,
   observation: ClusterObservation,
 ): Promise<ClusterObservation> {
-  if (observation.templates.every(({ isRead }) => isRead)) return observation;
   const rows = await database.template.findMany({
     where: { clusterId: observation.clusterId, assignedName: { not: null }, state: { not: 'MISSING' } },
-    select: { vmid: true, name: true, assignedName: true },
+    select: { vmid: true, name: true, assignedName: true, generation: true },
   });
-  const names = new Map(rows.map(({ vmid, assignedName, name }) => [`${vmid} ${assignedName}`, name]));
-  const templates = observation.templates.map((template) =>
-    template.isRead
-      ? template
-      : { ...template, name: names.get(`${template.vmid} ${template.name}`) ?? template.name },
-  );
+  const renamed = new Map(rows.map((row) => [`${row.vmid} ${row.assignedName}`, row]));
+  const templates = observation.templates.map((template) => {
+    const { vmid, name, isRead, details } = template;
+    const row = renamed.get(`${vmid} ${name}`);
+    if (row === undefined) return template;
+    if (!isRead) return { ...template, name: row.name };
+    if (!details || details.assignedName !== undefined || details.generation !== row.generation)
+      return template;
+    return { ...template, name: row.name, details: { ...details, assignedName: name } };
+  });
   return { ...observation, templates };
 }

@@ -135,23 +135,34 @@ async function listFiles(client: ProxmoxClient, key: string, signal?: AbortSigna
   return volumes.map(({ volume }) => volume);
 }
 
+/** Returns those of the named storages that certainly do not exist. */
+async function findMissingStorages(request: FactsRequest, names: readonly string[]): Promise<string[]> {
+  const storageNodes = await readStorageNodes(request, names);
+  return unique(names).filter((name) => storageNodes.get(name)?.length === 0);
+}
+
 /**
- * Returns those of the named storages that certainly do not exist. A storage that the account lacks the privilege to
- * see is not returned, because it may only be hidden.
+ * Reads the nodes to which the named storages are restricted. A storage that certainly does not exist gets an empty
+ * list. A storage is omitted if it is defined for all nodes, or if the account lacks the privilege to see it.
  *
  * @throws {ProxmoxError} If a request fails.
  */
-export async function findMissingStorages(
+export async function readStorageNodes(
   { client, signal }: Pick<FactsRequest, 'client' | 'signal'>,
   names: readonly string[],
-): Promise<string[]> {
-  if (names.length === 0) return [];
+): Promise<Map<string, readonly string[]>> {
+  const storageNodes = new Map<string, readonly string[]>();
+  if (names.length === 0) return storageNodes;
   const defined = await listStorageDefinitions(client, { signal });
   const candidates = unique(names).filter((name) => !defined.some(({ storage }) => storage === name));
   const privileges = await collect(candidates, (name) =>
     readPrivileges(client, [`/storage/${name}`], signal),
   );
-  return candidates.filter((name) => privileges.get(name)?.has(requiredTo.readStorages));
+  for (const name of candidates)
+    if (privileges.get(name)?.has(requiredTo.readStorages)) storageNodes.set(name, []);
+  for (const { storage, nodes = [] } of defined)
+    if (names.includes(storage) && nodes.length > 0) storageNodes.set(storage, nodes);
+  return storageNodes;
 }
 
 /**

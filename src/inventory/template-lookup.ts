@@ -31,6 +31,7 @@ const columns = {
   isReplica: true,
   sourceVmid: true,
   buildId: true,
+  integrity: true,
   storageNames: true,
   cloneStorageNames: true,
   lastVerifiedAt: true,
@@ -44,10 +45,14 @@ export async function findServable(
   prisma: Database,
   where: Prisma.TemplateWhereInput,
 ): Promise<ServableTemplate[]> {
-  const select = { ...columns, state: true, integrity: true } as const;
+  return (await readWithRefusals(prisma, where)).filter(({ refusal }) => !refusal);
+}
+
+async function readWithRefusals(prisma: Database, where: Prisma.TemplateWhereInput) {
+  const select = { ...columns, state: true } as const;
   const rows = await prisma.template.findMany({ where, select, orderBy: { id: 'asc' } });
   const isRevoked = await readRevocations(prisma, rows);
-  return rows.filter((row) => !findCloneRefusal({ ...row, isRevoked: isRevoked(row) }));
+  return rows.map((row) => ({ ...row, refusal: findCloneRefusal({ ...row, isRevoked: isRevoked(row) }) }));
 }
 
 /** An orphaned replica has lost its original, so an original that now has the same VMID is unrelated. */
@@ -76,6 +81,7 @@ export async function findTemplatesByName(
 
 /** The locations of an original and its replicas. */
 export interface Distribution {
+  /** Not among the instances if it has lost a disk. */
   readonly original: ServableTemplate;
   /** The original, its replicas sorted by ID, and then any stand-ins. Excludes class templates. */
   readonly instances: readonly ServableTemplate[];
@@ -91,7 +97,7 @@ export interface OriginalFilter extends ClusterFilter {
 
 /**
  * Locates an original and its replicas by the VMID of the original or, failing that, of a replica. Returns null if the
- * original may not be served.
+ * original may not be served, unless it has only lost a disk and still has an intact replica.
  */
 export async function findInstances(prisma: Database, filter: OriginalFilter): Promise<Distribution | null> {
   const found = await toDistribution(
@@ -110,8 +116,11 @@ export async function findInstances(prisma: Database, filter: OriginalFilter): P
 }
 
 /** Lists the originals with a VMID, which can exist in several clusters, and their replicas. */
-function findCandidates(prisma: Database, { vmid, ...cluster }: OriginalFilter): Promise<ServableTemplate[]> {
-  return findServable(prisma, {
+async function findCandidates(
+  prisma: Database,
+  { vmid, ...cluster }: OriginalFilter,
+): Promise<ServableTemplate[]> {
+  const rows = await readWithRefusals(prisma, {
     ...whereCluster(cluster),
     isClassTemplate: false,
     state: { not: 'ORPHANED' },
@@ -120,6 +129,14 @@ function findCandidates(prisma: Database, { vmid, ...cluster }: OriginalFilter):
       { isReplica: true, sourceVmid: vmid },
     ],
   });
+  const servable = rows.filter(({ refusal }) => !refusal);
+  const damagedOriginals = rows.filter(
+    (row) =>
+      !row.isReplica &&
+      row.refusal === 'DISK_MISSING' &&
+      servable.some((replica) => isSameCluster(replica, row)),
+  );
+  return [...servable, ...damagedOriginals];
 }
 
 async function preferNode(
@@ -144,7 +161,7 @@ async function toDistribution(
   const others = originals.filter((row) => !isSameCluster(row, original));
   return {
     original,
-    instances: [original, ...replicas],
+    instances: original.integrity === 'DISK_MISSING' ? replicas : [original, ...replicas],
     otherClusters: [
       ...new Set(others.map(({ clusterId, clusterIp }) => clusterId ?? clusterIp ?? 'unknown')),
     ],

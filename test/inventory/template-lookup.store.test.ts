@@ -136,3 +136,12 @@ test('shared storage counts only on the nodes that have it', async () => {
   expect(await find('pve3', 'onSharedStorage(node: "pve3")')).toEqual({ found: { onSharedStorage: true } });
   expect(await find('pve4', 'vmid')).toEqual({ found: null });
 });
+
+test('the VMID of an original that has lost a disk leads to its replicas, for as long as one is intact', async () => {
+  const data = { integrity: 'DISK_MISSING' } as const;
+  await hub.store.prisma.template.updateMany({ where: { vmid: 9000 }, data });
+  const replica = { vmid: 100 };
+  expect(await lookUp()).toEqual({ nearest: replica, named: [replica], distribution: { nodes: [replica] } });
+  await hub.store.prisma.template.updateMany({ where: replica, data });
+  expect(await lookUp()).toEqual({ nearest: null, named: [], distribution: null });
+});

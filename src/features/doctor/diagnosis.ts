@@ -127,6 +127,7 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<CheckResul
   const general = listRequirements({
     version,
     hasClasses: Boolean(classCount),
+    nodes: listOnlineNodes(context),
     storages: images.map(({ storage }) => storage),
     storagesHidden:
       images.length === 0 || listNodesWithoutStorage(images, listOnlineNodes(context)).length > 0,

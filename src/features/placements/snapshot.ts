@@ -110,6 +110,7 @@ const templateColumns = {
   sourceVmid: true,
   sourceGeneration: true,
   mayBeNewer: true,
+  hasLostMarker: true,
   versionId: true,
   buildId: true,
   cloneStorageNames: true,

@@ -1,4 +1,5 @@
 /** The remedies that several problems with templates share. */
+import { onNode } from '../../domain/host-commands.ts';
 import type { Remedy } from '../../domain/problem.ts';
 import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -13,6 +14,15 @@ export function createRemoveRemedy(clusterId: string | null, vmids: readonly num
     mutation: 'removeReplicas',
     input: { clusterId, vmids },
   });
+}
+
+/** Deletes a template in Proxmox, for the cases in which Template Hub may not. */
+export function createDeleteRemedy({
+  node,
+  kind,
+  vmid,
+}: Pick<TemplateRow, 'node' | 'kind' | 'vmid'>): Remedy {
+  return { commands: [onNode(node ?? '', `${kind === 'LXC' ? 'pct' : 'qm'} destroy ${vmid}`)] };
 }
 
 export function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid'>): Remedy {

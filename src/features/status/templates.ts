@@ -1,6 +1,5 @@
 /** Detects problems with existing templates. */
-import { onNode } from '../../domain/host-commands.ts';
-import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
@@ -16,9 +15,11 @@ import {
 import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
+import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
+import { readStorageSuggestions } from './lost-storages.ts';
 import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
-import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
+import { adoptAsOriginal, createDeleteRemedy, createRemoveRemedy } from './template-remedies.ts';
 
 const subject = 'templates';
 const guestColumns = { clusterId: true, node: true, vmid: true, name: true, assignedName: true } as const;
@@ -53,6 +54,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       kind: true,
       buildId: true,
       builtAt: true,
+      storageNames: true,
       integrity: true,
       integrityCode: true,
       integrityDetail: true,
@@ -68,12 +70,14 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     ...known.map(({ name }) => stripReplicaSuffix(name)),
     ...clusters.flatMap(({ reservedNames }) => [...reservedNames]),
   ]);
+  const forLostStorage = await readStorageSuggestions(prisma, rows);
   return rows.flatMap(({ integrity: code, integrityCode, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
     const cluster = clusters.find(({ id }) => id === guest.clusterId);
     const exclusion = findRepairExclusion(guest, cluster);
     const isLost = code === 'DISK_MISSING' && !guest.isReplica && guest.sourceClusterId === null;
     const { advice = '', ...suggestion }: Suggestion =
+      forLostStorage.get(guest.id) ??
       (isLost ? suggestForDamagedBuild(guest, evaluation) : undefined) ??
       (integrityCode === 'RESTORED' ? suggestForRestored(guest, known) : undefined) ??
       (integrityCode === 'PUBLICATION_UNVERIFIED'
@@ -95,10 +99,6 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
 };
 
 type Guest = Pick<TemplateRow, 'vmid' | 'node' | 'kind' | 'buildId' | 'builtAt'>;
-
-function createDeleteRemedy({ node, kind, vmid }: Guest): Remedy {
-  return { commands: [onNode(node ?? '', `${kind === 'LXC' ? 'pct' : 'qm'} destroy ${vmid}`)] };
-}
 
 function suggestForDamagedBuild(guest: Guest, evaluation: Evaluation): Suggestion | undefined {
   if (!evaluation.built.has(guest.buildId ?? '')) return undefined;
@@ -185,23 +185,25 @@ function listUnselectedAdoptions({ id, policy, originals }: ClusterEvaluation): 
 
 /** Reports the replicas that their nodes do not need. A run removes them, except those of the legacy application. */
 function listSurplus({ id: clusterId, surplus, originals }: ClusterEvaluation): Problem[] {
-  return surplus.map((replica) => {
-    const { node, vmid, sourceVmid, sourceGeneration } = replica;
-    const name = originals.find((original) => original.vmid === sourceVmid)?.name;
-    const message = `${formatGuest(replica)} is not needed, because its node already has ${name}`;
-    return createProblem(
-      { clusterId, node, vmid },
-      {
-        kind: 'DUPLICATED',
-        code: 'DUPLICATE_REPLICA',
-        title: 'Duplicate replica',
-        subject,
-        ...(sourceGeneration === null
-          ? { message, remedy: createRemoveRemedy(clusterId, [vmid]) }
-          : { message: `${message}. The next run removes it`, severity: 'INFO' }),
-      },
-    );
-  });
+  return surplus
+    .filter(({ hasLostMarker }) => !hasLostMarker)
+    .map((replica) => {
+      const { node, vmid, sourceVmid, sourceGeneration } = replica;
+      const name = originals.find((original) => original.vmid === sourceVmid)?.name;
+      const message = `${formatGuest(replica)} is not needed, because its node already has ${name}`;
+      return createProblem(
+        { clusterId, node, vmid },
+        {
+          kind: 'DUPLICATED',
+          code: 'DUPLICATE_REPLICA',
+          title: 'Duplicate replica',
+          subject,
+          ...(sourceGeneration === null
+            ? { message, remedy: createRemoveRemedy(clusterId, [vmid]) }
+            : { message: `${message}. The next run removes it`, severity: 'INFO' }),
+        },
+      );
+    });
 }
 
 /**
@@ -261,5 +263,5 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
 
 export const templateTopic: Topic = {
   rules: [listSurplus, listUnselectedAdoptions],
-  sources: [readIntegrityProblems, readLostOriginals, readDivergedOriginals],
+  sources: [readIntegrityProblems, readLostMarkers, readLostOriginals, readDivergedOriginals],
 };

@@ -96,11 +96,12 @@ async function keepGenerations(
   scanned: ClusterObservation,
 ) {
   const signer = createMarkerSigner(vault);
-  return keepRecordedGenerations(
+  const observation = await keepRecordedGenerations(
     prisma,
-    await keepRegularNames(prisma, scanned),
+    scanned,
     (marker) => verifyMarker(signer, scanned.clusterId, marker) !== undefined,
   );
+  return keepRegularNames(prisma, observation);
 }
 
 /** Reads from the database, or returns undefined if there is no usable database. */

@@ -46,6 +46,7 @@ export function toTemplateColumns(
     discoveredAt: isNew ? new Date(context.observation.at) : undefined,
     history: (isNew ? undefined : row?.history) ?? template.history ?? null,
     previousProfile: details && row && formatPreviousProfile(row, details),
+    hasLostMarker: details && hasLostMarker(template, row),
     ...toSuccessionColumns(lineage),
     // Clear the disks' creation time if the template has moved or has a new generation, because it then has different
     // volumes.
@@ -55,6 +56,12 @@ export function toTemplateColumns(
     ...(details && toDetailColumns(details)),
     ...(details && toStorageColumns(details, node, row, context.observation)),
   };
+}
+
+/** A legacy replica, which has no source generation, never had a marker. Classes track their own templates. */
+function hasLostMarker({ proof }: ObservedTemplate, row: TemplateRow | undefined): boolean {
+  if (proof?.basis !== 'row' || row === undefined) return false;
+  return row.sourceGeneration !== null && !row.isClassTemplate && row.classId === null;
 }
 
 /** Returns the profile of an original whose row gets a new generation, or undefined to keep the stored one. */

@@ -5,7 +5,7 @@ import { hasVolume, listStorageContent } from '../../proxmox/endpoints/storages.
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
-import { findMissingStorages } from '../cluster-facts.ts';
+import { readStorageNodes } from '../cluster-facts.ts';
 import { isCopiedDisk } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
@@ -61,10 +61,10 @@ export async function checkTemplateVolumes(
   options: VolumeOptions,
 ): Promise<ClusterObservation> {
   const check: VolumeCheck = { ...options, storages: observation.storages, listings: new Map() };
-  const listed = new Set(observation.storages.map(({ name }) => name));
+  const listed = new Set(observation.storages.map(({ node, name }) => `${node}/${name}`));
   const unlisted = observation.templates.flatMap((template) => listUnlistedDisks(template, listed));
-  const removed = await ignoreProxmoxError(
-    findMissingStorages(
+  const storageNodes = await ignoreProxmoxError(
+    readStorageNodes(
       options,
       unlisted.map(({ storage }) => storage),
     ),
@@ -72,35 +72,44 @@ export async function checkTemplateVolumes(
   options.signal?.throwIfAborted();
   const templates = await Promise.all(
     observation.templates.map(
-      async (template) => checkStorages(template, listed, removed) ?? checkTemplate(template, check),
+      async (template) => checkStorages(template, listed, storageNodes) ?? checkTemplate(template, check),
     ),
   );
   return { ...observation, templates };
 }
 
-/** Lists the disks and cloud-init drives whose storage no node lists, because it is hidden, disabled or removed. */
-function listUnlistedDisks({ isRead, details }: ObservedTemplate, listed: ReadonlySet<string>) {
+/**
+ * Lists the disks and cloud-init drives whose storage the template's node does not list, because it is hidden,
+ * disabled, removed or restricted to other nodes.
+ */
+function listUnlistedDisks({ node, isRead, details }: ObservedTemplate, listed: ReadonlySet<string>) {
   return (isRead && details ? details.disks : []).flatMap(({ drive, storage, cdrom, unused }) =>
-    storage === undefined || cdrom || unused || listed.has(storage) ? [] : { drive, storage },
+    storage === undefined || cdrom || unused || listed.has(`${node}/${storage}`) ? [] : { drive, storage },
   );
 }
 
 /**
- * Fills in `missingDisks` if a storage of the template was removed. This is not cached, because people also remove
- * a storage just to add it again with another address.
+ * Fills in `missingDisks` if the storage configuration says that the template's node lacks one of its storages. This
+ * is not cached, because people also remove a storage just to add it again with another address.
  *
- * @param removed - The storages that do not exist, or undefined if that could not be checked.
+ * @param storageNodes - The result of `readStorageNodes`, or undefined if it failed.
  */
 function checkStorages(
   template: ObservedTemplate,
   listed: ReadonlySet<string>,
-  removed: readonly string[] | undefined,
+  storageNodes: ReadonlyMap<string, readonly string[]> | undefined,
 ): ObservedTemplate | undefined {
-  const affected = listUnlistedDisks(template, listed)
-    .filter(({ storage }) => removed?.includes(storage) ?? true)
-    .map(({ drive, storage }) => `${drive} (storage ${storage} no longer exists)`);
-  if (!template.details || affected.length === 0) return undefined;
-  return { ...template, details: { ...template.details, missingDisks: removed ? affected : null } };
+  const { node, details } = template;
+  const unlisted = listUnlistedDisks(template, listed);
+  // A migration writes the target's storages into the configuration before it moves that file.
+  if (!details || details.lock === 'migrate' || unlisted.length === 0) return undefined;
+  if (!storageNodes) return { ...template, details: { ...details, missingDisks: null } };
+  const missingDisks = unlisted.flatMap(({ drive, storage }) => {
+    const nodes = storageNodes.get(storage);
+    if (nodes === undefined || nodes.includes(node)) return [];
+    return `${drive} (storage ${storage} ${nodes.length === 0 ? 'no longer exists' : `is not available on ${node}`})`;
+  });
+  return missingDisks.length === 0 ? undefined : { ...template, details: { ...details, missingDisks } };
 }
 
 async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Promise<ObservedTemplate> {

@@ -113,3 +113,34 @@ test('the problem of a locked template names the command that unlocks it', async
   const lab = await openScenario('broken-templates');
   expect(await listProblems(lab, 'qm unlock 802')).toMatchObject([{ code: 'SOURCE_LOCKED' }]);
 });
+
+test('a replica serves in place of an original that was moved to a node without its storage', async () => {
+  const lab = await openScenario('half-shared', {
+    policy: { templates: { include: { vmids: [300] } }, storage: { '*': 'local-lvm' } },
+  });
+  await lab.apply({
+    do: 'set-storage',
+    cluster: 'lab',
+    storage: { id: 'tank', type: 'lvmthin', nodes: ['pve1'] },
+  });
+  await lab.add(300, 'ubuntu', { disks: [{ key: 'scsi0', storage: 'tank', size: '2G' }] });
+  await lab.run();
+  const replica = await lab.resolve('ubuntu', 'pve2');
+  expect(replica).not.toBeNull();
+
+  await lab.apply({ do: 'set-guest', cluster: 'lab', vmid: 300, node: 'pve2' });
+  await lab.run();
+  expect(await listProblems(lab)).toMatchObject([{ code: 'DISK_MISSING' }]);
+  expect(await lab.resolve('ubuntu', 'pve2')).toBe(replica);
+  const commands = [
+    'mv /etc/pve/nodes/pve2/qemu-server/300.conf /root/ # as root on pve2',
+    `template-hub template adopt ${replica} --cluster lab --as-original`,
+  ];
+  expect(await lab.hubJson('status')).toContainEqual(expect.objectContaining({ vmid: 300, commands }));
+
+  await lab.delete(300);
+  expect(await lab.hub('template', 'adopt', String(replica), '--as-original')).toMatchObject({ code: 0 });
+  await lab.run();
+  expect(await listProblems(lab)).toEqual([]);
+  expect(await lab.resolve('ubuntu', 'pve2')).toBe(replica);
+});

@@ -75,6 +75,7 @@ export function original(version: number, change: Change = {}): SnapshotTemplate
     sourceVmid: null,
     sourceClusterId: null,
     mayBeNewer: false,
+    hasLostMarker: false,
     sourceGeneration: null,
     diskBytes: 1024n,
     storageNames: 'lvm',

@@ -30,6 +30,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     sourceProfile: null,
     previousProfile: null,
     mayBeNewer: false,
+    hasLostMarker: false,
     generation: null,
     buildId: null,
     integrity: 'VERIFIED',

@@ -21,6 +21,8 @@ export interface PrivilegeRequirement {
 export interface RequirementInput {
   /** Proxmox VE version. */
   readonly version: string;
+  /** The names of the online nodes. */
+  readonly nodes?: readonly string[];
   /** The storages for disk images that the Proxmox account has permission to view. */
   readonly storages: readonly string[];
   /** Whether Proxmox lists no disk image storage for some node, possibly due to missing privileges. */
@@ -46,11 +48,13 @@ export function listRequirements(input: RequirementInput): PrivilegeRequirement[
     ...requireGuests(input),
     ...requireStorages(input),
     ...requireBridges(input),
+    ...requireTaskHistories(input),
     {
       path: '/pool',
       privileges: [requiredTo.readPools],
       below: true,
-      purpose: 'listing pools',
+      purpose:
+        "seeing the templates' pools. Without it, a template of the same name in another pool counts as a rebuild",
       optional: true,
     },
     {
@@ -95,6 +99,17 @@ function requireStorages({ storages, storagesHidden }: RequirementInput): Privil
   const visible = storages.map((storage) => ({ path: `/storage/${storage}`, below: false }));
   const all = storagesHidden ? [{ path: '/storage', below: true }] : [];
   return [...visible, ...all].map((scope) => ({ ...scope, privileges, purpose }));
+}
+
+function requireTaskHistories({ nodes = [] }: RequirementInput): PrivilegeRequirement[] {
+  return nodes.map((node) => ({
+    path: `/nodes/${node}`,
+    privileges: [requiredTo.readCluster],
+    below: false,
+    purpose:
+      "reading the node's tasks. Without it, a template's history is unknown, and rebuilds may need approval",
+    optional: true,
+  }));
 }
 
 function requireBridges({ version }: RequirementInput): PrivilegeRequirement[] {

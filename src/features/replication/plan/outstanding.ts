@@ -166,11 +166,15 @@ function describeCopy(
 function listCleanUps(cluster: ClusterEvaluation): OutstandingWork[] {
   const { surplus, replaced, policy, nodes, blockers, isAvailable, isReplicating } = cluster;
   // Skip the replicas that a run would not remove: those made by the legacy application (no source generation),
-  // those edited by hand, those that need approval, and those that represent a version of their own, which a
-  // channel may need.
+  // those edited by hand or without a marker, those that need approval, and those that represent a version of their
+  // own, which a channel may need.
   const removable = [...surplus, ...(policy.outdated === 'replace' ? replaced : [])].filter(
-    ({ sourceGeneration, integrity, mayBeNewer, versionId }) =>
-      sourceGeneration !== null && integrity !== 'MODIFIED' && !mayBeNewer && versionId === null,
+    ({ sourceGeneration, integrity, hasLostMarker, mayBeNewer, versionId }) =>
+      sourceGeneration !== null &&
+      integrity !== 'MODIFIED' &&
+      !hasLostMarker &&
+      !mayBeNewer &&
+      versionId === null,
   );
   return removable.map(({ id, vmid, node }) => ({
     target: { vmid, node: node ?? undefined },

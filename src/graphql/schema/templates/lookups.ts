@@ -117,7 +117,7 @@ const NodeDistribution = builder.objectRef<Distribution>('NodeDistribution').imp
     nodes: t.expose('instances', {
       type: [NodeInstance],
       description:
-        'The original template, followed by its replicas in order of database ID. A node that a namesake serves instead (`sameName: merge`) follows with that original or its replica. Class templates are excluded.',
+        'The original template, followed by its replicas in order of database ID. An original that has lost a disk is omitted. A node that a namesake serves instead (`sameName: merge`) follows with that original or its replica. Class templates are excluded.',
     }),
     remoteCopies: t.prismaField({
       type: ['Template'],

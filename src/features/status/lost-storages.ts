@@ -1,0 +1,64 @@
+/** Advises on an original whose node lacks its storage, as after its configuration was moved off a dead node. */
+import { onNode } from '../../domain/host-commands.ts';
+import { findServable } from '../../inventory/template-lookup.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { quoteShell } from '../../lib/shell.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import type { Database } from '../../store/database.ts';
+import type { Suggestion } from './lost-builds.ts';
+import { adoptAsOriginal } from './template-remedies.ts';
+
+type Guest = Pick<
+  TemplateRow,
+  | 'id'
+  | 'clusterId'
+  | 'node'
+  | 'vmid'
+  | 'kind'
+  | 'integrity'
+  | 'isReplica'
+  | 'sourceClusterId'
+  | 'storageNames'
+>;
+
+/** Returns a suggestion, by template ID, for each such original among `guests` that has an intact replica. */
+export async function readStorageSuggestions(
+  prisma: Database,
+  guests: readonly Guest[],
+): Promise<Map<number, Suggestion>> {
+  const suggestions = new Map<number, Suggestion>();
+  for (const guest of guests) {
+    const { id, clusterId, node, vmid, integrity, isReplica, sourceClusterId } = guest;
+    const isDamagedOriginal = integrity === 'DISK_MISSING' && !isReplica && sourceClusterId === null;
+    if (!isDamagedOriginal || clusterId === null || node === null) continue;
+    const names = splitNames(guest.storageNames ?? '');
+    const available = await prisma.storage.count({
+      where: { clusterId, node, name: { in: names }, enabled: true },
+    });
+    if (available === names.length) continue;
+    const replicas = await findServable(prisma, {
+      clusterId,
+      isReplica: true,
+      sourceVmid: vmid,
+      state: 'PRESENT',
+      isClassTemplate: false,
+    });
+    const replica = replicas.find((row) => row.node === node) ?? replicas[0];
+    if (replica === undefined) continue;
+    suggestions.set(id, {
+      advice:
+        'If the storage still exists, make it available on that node, or move the configuration file back. Otherwise, set that file aside and adopt a replica as the original',
+      remedy: { commands: [formatSetAside({ ...guest, node }), ...adoptAsOriginal(replica).commands] },
+    });
+  }
+  return suggestions;
+}
+
+/**
+ * Moving the file touches no disk, and can be undone. `qm destroy` may fail, because it first asks the storage for the
+ * template's linked clones (`destroy_vm` in qemu-server).
+ */
+function formatSetAside({ node, kind, vmid }: Guest & { node: string }): string {
+  const file = `/etc/pve/nodes/${node}/${kind === 'LXC' ? 'lxc' : 'qemu-server'}/${vmid}.conf`;
+  return onNode(node, `mv ${quoteShell(file)} /root/`);
+}
