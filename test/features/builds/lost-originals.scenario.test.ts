@@ -204,3 +204,18 @@ test('a restored link copy loses its alias and is transferred again', async () =
   expect(await lab.served('latest', 'edge')).toEqual(['first', 'first']);
   await lab.endRestore(vmid, 'edge');
 });
+
+test('a cloud image keeps its versioned name when its notes are overwritten', async () => {
+  const lab = await openLab();
+  const readNames = () =>
+    lab.environment.store.prisma.template.findMany({
+      select: { vmid: true, name: true, assignedName: true },
+      orderBy: { vmid: 'asc' },
+    });
+  await lab.build();
+  const before = await readNames();
+  expect(before[0]?.assignedName).toBe('linux');
+  for (const { vmid } of before)
+    await lab.change({ do: 'set-guest', vmid, config: { description: 'Host: a' } });
+  expect(await readNames()).toEqual(before);
+});

@@ -116,7 +116,7 @@ test('the problem of a locked template names the command that unlocks it', async
 
 test('a replica serves in place of an original that was moved to a node without its storage', async () => {
   const lab = await openScenario('half-shared', {
-    policy: { templates: { include: { vmids: [300] } }, storage: { '*': 'local-lvm' } },
+    policy: { templates: { include: { names: ['ubuntu'] } }, storage: { '*': 'local-lvm' } },
   });
   await lab.apply({
     do: 'set-storage',

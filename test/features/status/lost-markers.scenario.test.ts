@@ -23,6 +23,7 @@ async function openWithLostMarker({ id, node, link }: (typeof places)[number]) {
   const vmid = cluster.listTemplates(original.name).find((guest) => guest.node === node)?.vmid ?? 0;
   const overwrite = async () => {
     await cluster.change({ do: 'set-guest', cluster: id, vmid, config: { description: 'Host: a' } });
+    await cluster.installation.mutate('scanCluster', { clusterId: id });
     await cluster.wait(minute);
   };
   await overwrite();
