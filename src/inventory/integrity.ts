@@ -142,7 +142,17 @@ function checkDataDisk(template: ObservedTemplate, context: IntegrityContext): I
     (other) =>
       findStandInObstacle(candidate, other, shareFamily(candidate, other, findFamily)) === 'NO_DATA_DISK',
   );
-  return needsDisk
-    ? { integrity: 'DISK_MISSING', integrityDetail: 'The template has no data disk' }
-    : undefined;
+  if (!needsDisk) return undefined;
+  const detached = details.disks.find(({ unused }) => unused);
+  return {
+    integrity: 'DISK_MISSING',
+    integrityDetail: detached ? `${noDataDisk}, except the detached ${detached.drive}` : noDataDisk,
+  };
+}
+
+const noDataDisk = 'The template has no data disk';
+
+/** Returns whether a damaged template has not even a detached data disk, so that deleting it loses no image. */
+export function isEmptyTemplate({ integrityDetail }: Pick<IntegrityResult, 'integrityDetail'>): boolean {
+  return integrityDetail === noDataDisk;
 }

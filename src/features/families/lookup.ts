@@ -45,7 +45,8 @@ export async function lookUpTemplate(
 ): Promise<Resolution> {
   const named = await readResolutionFacts(store, asked);
   const request = await followAlias({ store, now }, asked, named.clusterIds);
-  const facts = request === asked ? named : await readResolutionFacts(store, request);
+  const found = request === asked ? named : await readResolutionFacts(store, request);
+  const facts = await omitPassedOver({ store, now }, request, found);
   const resolution = resolveTemplate(request, facts, now);
   const { reasonCode, reason } = resolution;
   if (reasonCode === 'NAME_AMBIGUOUS') {
@@ -62,6 +63,26 @@ export async function lookUpTemplate(
   if (reasonCode === 'NOT_CLONEABLE') return resolution;
   const details = await explainUnavailable({ store, evaluation, now }, request, facts);
   return { ...resolution, reason: [reason, ...details].join(' ') };
+}
+
+/** Where the requested node has templates of several merged originals, leaves only those that serve the node. */
+async function omitPassedOver(
+  { store, now }: { store: Store; now: number },
+  { node }: ResolutionRequest,
+  facts: ResolutionFacts,
+): Promise<ResolutionFacts> {
+  const onNode = facts.instances.filter((instance) => instance.node === node);
+  if (onNode.length < 2) return facts;
+  // Teachers get no evaluation. The facts are already limited to the caller's scope.
+  const context = { store: store.unscoped ?? store, clock: { now: () => now } };
+  const cluster = await readClusterEvaluation(context, facts.clusterIds[0] ?? '');
+  const passedOver = new Set(
+    cluster?.originals
+      .flatMap(({ placements }) => placements)
+      .flatMap((item) => (item.node === node && item.servedBy !== undefined ? item.templateId : [])),
+  );
+  if (onNode.every(({ id }) => passedOver.has(id))) return facts;
+  return { ...facts, instances: facts.instances.filter(({ id }) => !passedOver.has(id)) };
 }
 
 /**

@@ -149,7 +149,13 @@ async function computeDiff(
 ): Promise<FamilyDiff> {
   const families = await readFamilies(database);
   const originals = await readOriginals(database, coverage.merged);
-  const decisions = assignBuilds({ families, originals: originals.filter(canJoinFamily), now, replacing });
+  const decisions = assignBuilds({
+    families,
+    originals: originals.filter(canJoinFamily),
+    now,
+    replacing,
+    findObstacle: coverage.findObstacle,
+  });
   const byFamily = Map.groupBy(decisions, ({ family }) => family);
   const assigned = decisions.flatMap((decision) => decision.members);
   const withTrustRule = await database.cluster.findMany({

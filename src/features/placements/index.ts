@@ -147,7 +147,7 @@ export {
   type PlanBasis,
   type RetryDecision,
 } from './retries.ts';
-export { canStandIn, groupSameNames } from './same-names.ts';
+export { canStandIn, groupSameNames, toCandidate } from './same-names.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
 export { canReplaceReplica, countNeededReplicas, listSurplusReplicas } from './surplus.ts';

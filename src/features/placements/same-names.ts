@@ -2,9 +2,11 @@
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { SelectableTemplate } from '../../domain/template-selector.ts';
 import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
-import { findStandInObstacle } from '../../inventory/lineage/successors.ts';
+import { findStandInObstacle, type Candidate } from '../../inventory/lineage/successors.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { isSelectedTemplate } from './policy/selection.ts';
+import type { SnapshotTemplate } from './snapshot.ts';
 
 /** An original or a link copy, from a scan or from the database. */
 export interface ProfiledOriginal extends SelectableTemplate {
@@ -34,6 +36,20 @@ export function canStandIn(
     isSelected: isSelectedTemplate(policy, original),
   };
   return findStandInObstacle(candidate, other.profile, Boolean(other.versionId)) === undefined;
+}
+
+/** Describes a recorded original or link copy for `findStandInObstacle`, under the policy of its cluster. */
+export function toCandidate(
+  { profile, integrity, vmid, name, tags, pool }: SnapshotTemplate & Pick<ProfiledOriginal, 'profile'>,
+  policy: ReplicationPolicy,
+): Candidate {
+  const isSelected = isSelectedTemplate(policy, {
+    vmid,
+    name,
+    tags: splitNames(tags),
+    pool: pool ?? undefined,
+  });
+  return { ...profile, ...toCandidateFacts(integrity), isSelected };
 }
 
 /**

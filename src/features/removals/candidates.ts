@@ -1,6 +1,8 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import { actsAsOriginal, getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
-import { readLostName } from '../../inventory/lineage/adoption.ts';
+import { readLostName, readLostProfile } from '../../inventory/lineage/adoption.ts';
+import { readProfile, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
+import { findStandInObstacle, isNewer } from '../../inventory/lineage/successors.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
@@ -16,7 +18,7 @@ import {
   parseStoredFamily,
   parseVersionBuilds,
 } from '../families/index.ts';
-import { channelTagPrefix, normalizeTag, readClusterEvaluation } from '../placements/index.ts';
+import { channelTagPrefix, normalizeTag, readClusterEvaluation, toCandidate } from '../placements/index.ts';
 import type { PlannedRemoval } from '../replication/index.ts';
 import type { Candidate, CandidateVersion } from './plan/gate.ts';
 import { readRecovery } from './recovery.ts';
@@ -97,6 +99,11 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
         ),
       ),
     ),
+    unselected: new Set(
+      evaluation?.originals.flatMap((row) =>
+        toCandidate(row, evaluation.policy).isSelected ? [] : row.vmid,
+      ),
+    ),
     aliases: new Map(evaluation?.aliasPlacements.map(({ holder, name }) => [holder?.vmid, name])),
     abandoned: evaluation?.abandoned,
     unconfirmed: evaluation?.unconfirmed ?? [],
@@ -118,6 +125,9 @@ function describeCandidate(
   const replacement = cause === 'REPLACED' ? source : undefined;
   const version = findVersion([row, ...copies, cause === 'RETIRED' ? source : undefined], facts);
   const basis = formatBasis({ cause, row, version }, facts);
+  const successors = version ? listSuccessors(row, { version, node }, facts) : [];
+  const isLast = isLastCopy({ build, source, version }, facts);
+  const endsBuild = cause === 'RETIRED_ORIGINAL' || (cause !== 'REPLACED' && isLast);
   const buildTags = [...tags, ...copies.flatMap((copy) => splitNames(copy.tags))];
   return {
     vmid,
@@ -125,14 +135,14 @@ function describeCandidate(
     cause,
     build,
     basis,
-    version: version && describeVersion(version, node, facts),
+    version: version && describeVersion(version, successors, facts),
     isVerified: !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(row.integrity),
     alias: facts.aliases.get(vmid),
     isReplacedBySameBuild: replacement?.buildId === build,
     hasLostReplacement: cause === 'REPLACED' && !isReplacedBy(row, source),
-    mayBeNewer: row.mayBeNewer,
+    mayBeNewer: row.mayBeNewer || (endsBuild && mayBeMisdated(row, { version, successors }, facts)),
     namesake: cause === 'ORPHANED' ? facts.originalsByName.get(readLostName(row)) : undefined,
-    isLastCopy: isLastCopy({ build, source, version }, facts),
+    isLastCopy: isLast,
     isGivenUp: !facts.existingBuilds.has(build) && !version?.family.spec.removeOriginals,
     ...listChannels(build, version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
@@ -184,15 +194,64 @@ function findPreviousDecision(pending: PendingRemoval | undefined, basis: string
   return pending.passedGate ? 'ALLOWED' : undefined;
 }
 
-function describeVersion(version: Version, node: string, facts: Facts): CandidateVersion {
+/** A later version, with its templates in this cluster. */
+interface Successor {
+  readonly name: string;
+  readonly templates: readonly TemplateRow[];
+}
+
+/**
+ * Lists the later versions that have a verified template that can stand in for `row` on a node, either because the
+ * template is on that node or because the node needs no copy.
+ */
+function listSuccessors(
+  row: TemplateRow,
+  { version: { family, name }, node }: { version: Version; node: string },
+  { now, byVersion, byBuild, exclusions, unselected }: Facts,
+): Successor[] {
+  const profile = readProfile(row);
+  return family.versions
+    .filter(
+      (later) => compareVersions(family.spec.version.order, later.name, name) > 0 && !isRevoked(later, now),
+    )
+    .flatMap((later) => {
+      const templates = (byVersion.get(later.id) ?? []).flatMap(
+        (member) => byBuild.get(getBuildKey(member)) ?? [],
+      );
+      const isUsable = templates
+        .filter(({ integrity }) => integrity === 'VERIFIED')
+        .filter((other) => other.node === node || exclusions.has(`${other.vmid}/${node}`))
+        .some((other) => {
+          // A ready version is selected somewhere, perhaps only in the target cluster of a link.
+          const isSelected = later.readySince !== null || !unselected.has(other.vmid);
+          const candidate = { ...readProfile(other), ...toCandidateFacts(other.integrity), isSelected };
+          return !findStandInObstacle(candidate, profile, true);
+        });
+      return isUsable ? { name: later.name, templates } : [];
+    });
+}
+
+/**
+ * Returns whether all later versions may really be older than a template. Under `version.from: CREATED`, a restored
+ * backup can be dated by its discovery. A version in a name or tag survives a restore.
+ */
+function mayBeMisdated(
+  row: TemplateRow,
+  { version, successors }: { version: Version | undefined; successors: readonly Successor[] },
+  { now }: Facts,
+): boolean {
+  if (version?.family.spec.version.from !== 'CREATED' || isRevoked(version, now)) return false;
+  const later = successors.flatMap(({ templates }) => templates.map(readOriginalProfile));
+  return later.length > 0 && !later.some((profile) => isNewer(profile, readOriginalProfile(row)));
+}
+
+function readOriginalProfile(row: TemplateRow): TemplateProfile {
+  return row.isReplica ? readLostProfile(row) : readProfile(row);
+}
+
+function describeVersion(version: Version, successors: readonly Successor[], facts: Facts): CandidateVersion {
   const { family, name, retiredAt, keptByRules, revokedByAdmin } = version;
   const { spec } = family;
-  const successors = family.versions.filter(
-    (other) =>
-      compareVersions(spec.version.order, other.name, name) > 0 &&
-      !isRevoked(other, facts.now) &&
-      isUsableOn(node, other.id, facts),
-  );
   const forced = successors.filter((other) =>
     facts.operatorBuilds.some((build) => build.family === family.name && build.version === other.name),
   );
@@ -217,18 +276,6 @@ function findGracePeriod(
 ): CandidateVersion['gracePeriod'] {
   if (!spec.removeOriginals || retiredAt === null) return 'NONE';
   return computeRemovalDate(spec, { since: retiredAt }).getTime() <= now ? 'ENDED' : 'RUNNING';
-}
-
-/**
- * Returns whether a version has a verified template that is usable on the node, either because the template
- * is on that node or because the node needs no copy.
- */
-function isUsableOn(node: string, versionId: number, { byVersion, byBuild, exclusions }: Facts): boolean {
-  return (byVersion.get(versionId) ?? [])
-    .flatMap((row) => byBuild.get(getBuildKey(row)) ?? [])
-    .some(
-      (row) => row.integrity === 'VERIFIED' && (row.node === node || exclusions.has(`${row.vmid}/${node}`)),
-    );
 }
 
 /**

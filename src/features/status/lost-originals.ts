@@ -1,36 +1,34 @@
 /** Reports the replicas whose original no longer exists and has not been rebuilt. */
 import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
 import {
+  actsAsOriginal,
   getTemplateRole,
   roleColumns,
   whereActsAsOriginal,
   whereReplica,
 } from '../../domain/template-role.ts';
-import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
+import { readLostName, readLostProfile } from '../../inventory/lineage/adoption.ts';
+import { profileColumns } from '../../inventory/lineage/profile.ts';
+import { findStandInObstacle, type StandInObstacle } from '../../inventory/lineage/successors.ts';
 import { isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { findSupersedingVersion, readEvaluation, type Evaluation } from '../placements/index.ts';
+import { findSupersedingVersion, readEvaluation, toCandidate, type Evaluation } from '../placements/index.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
 
-const guestColumns = {
+const orphanColumns = {
+  ...profileColumns,
   clusterId: true,
   node: true,
-  vmid: true,
-  name: true,
   assignedName: true,
   buildId: true,
-  builtAt: true,
-} as const;
-const orphanColumns = {
-  ...guestColumns,
   sourceVmid: true,
   sourceGeneration: true,
   integrity: true,
   versionId: true,
 } as const;
-const originalColumns = { ...guestColumns, ...roleColumns, state: true, machineId: true } as const;
+const originalColumns = { ...roleColumns, state: true, buildId: true } as const;
 
 type Orphan = Pick<TemplateRow, keyof typeof orphanColumns>;
 type Original = Pick<TemplateRow, keyof typeof originalColumns>;
@@ -48,10 +46,16 @@ interface Facts {
 interface LostBuild {
   readonly first: Orphan;
   readonly replicas: readonly Orphan[];
-  /** The row of the lost original, unless its VMID has been reused. */
-  readonly lost: Original | undefined;
   /** The name of the lost original. */
   readonly name: string;
+  readonly namesake: Namesake | undefined;
+}
+
+/** An original that has the name of a lost one, but has not taken its place. */
+interface Namesake {
+  /** Undefined if it could stand in, but is an earlier template or another version. */
+  readonly obstacle: StandInObstacle | undefined;
+  readonly explanation: string;
 }
 
 /** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
@@ -86,24 +90,22 @@ export const readLostOriginals: ProblemSource = async (store, clusterIds, clock)
   return [...builds.values()].flatMap((replicas) => {
     const [first] = replicas;
     if (!first) return [];
-    const lost = originals.findLast(
-      (row) => row.clusterId === first.clusterId && row.buildId === first.buildId,
-    );
-    return describeLostBuild(
-      { first, replicas, lost, name: lost?.name ?? stripReplicaSuffix(first.name) },
-      facts,
-    );
+    const namesake = findNamesake(first, evaluation);
+    return describeLostBuild({ first, replicas, name: readLostName(first), namesake }, facts);
   });
 };
 
 function describeLostBuild(build: LostBuild, facts: Facts): Problem {
-  const { first, replicas, name } = build;
+  const { first, replicas, name, namesake } = build;
   const isReleased = facts.released.has(first.buildId);
   const original = first.sourceVmid === null ? name : `${name} (${first.sourceVmid})`;
   const note = isReleased ? undefined : explainRoutine(build, facts);
   const { advice, ...suggestion } = note
     ? { advice: note, severity: 'INFO' as const }
     : suggestRemedy(build, facts);
+  const sentences = [note ? undefined : namesake?.explanation, advice].flatMap((text) =>
+    text ? `. ${text}` : [],
+  );
   const remains = replicas.map(formatGuest).join(', ');
   return createProblem(
     { ...first, nodes: [...new Set(replicas.flatMap(({ node }) => node ?? []))] },
@@ -114,7 +116,7 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
       severity: isReleased ? 'ERROR' : 'WARNING',
       subject: 'templates',
       title: 'Original missing',
-      message: `Original ${original} no longer exists, so no more copies can be created; what remains is ${remains}${advice ? `. ${advice}` : ''}`,
+      message: `Original ${original} no longer exists, so no more copies can be created; what remains is ${remains}${sentences.join('')}`,
       ...suggestion,
     },
   );
@@ -122,7 +124,7 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
 
 /** Says what will happen to the replicas without anyone acting. Returns undefined if a person must decide. */
 function explainRoutine(
-  { first, replicas, name }: LostBuild,
+  { first, replicas, name, namesake }: LostBuild,
   { evaluation, revoked }: Facts,
 ): string | undefined {
   const cluster = evaluation.clusters.find(({ id }) => id === first.clusterId);
@@ -131,7 +133,8 @@ function explainRoutine(
     return undefined;
   if (cluster.namesakes.some((guest) => guest.vmid === first.sourceVmid && guest.name === name))
     return 'A guest with the same VMID and name is being built, and replaces them once it is a template';
-  if (cluster.policy.orphans === 'remove') return 'A later run removes them (orphans: remove)';
+  // The removal gate keeps orphans for as long as a namesake exists.
+  if (cluster.policy.orphans === 'remove' && !namesake) return 'A later run removes them (orphans: remove)';
   const { versionId, vmid, buildId } = first;
   const family = evaluation.families.find(({ versions }) => versions.some(({ id }) => id === versionId));
   if (family && cluster.retiredOrphans.has(vmid))
@@ -146,17 +149,13 @@ function explainRoutine(
 }
 
 function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
-  const { first, replicas } = build;
+  const { first, replicas, namesake } = build;
   const { evaluation, originals, released, revoked } = facts;
-  const namesake = findNamesake(build, facts);
-  const comparison = namesake && {
-    advice: `If ${formatGuest(namesake)} replaces it, remove these copies once they are no longer needed`,
-  };
   // Another cluster has the original. An adopted replica of its link copy would stop following the link.
   const isLinked = originals.some(
     (row) => row.state === 'PRESENT' && getTemplateRole(row) === 'original' && row.buildId === first.buildId,
   );
-  if (isLinked) return comparison ?? {};
+  if (isLinked) return {};
   const remove = createRemoveRemedy(
     first.clusterId,
     replicas.map(({ vmid }) => vmid),
@@ -168,32 +167,54 @@ function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
       advice: 'The version is revoked. Remove these last copies unless you may want it back',
       remedy: remove,
     };
-  if (comparison) return comparison;
   // An edited replica would change the build.
   const intact = replicas.find(({ integrity }) => integrity === 'VERIFIED');
-  return intact ? offerChoice({ remove, adopt: adoptAsOriginal(intact) }, released.has(first.buildId)) : {};
+  if (!intact) return {};
+  const adopt = adoptAsOriginal(intact);
+  if (!namesake) return offerChoice({ remove, adopt }, released.has(first.buildId));
+  const advice = 'To go on using the image in these copies, adopt one as the original';
+  // An attempt to rebuild the template shows that it is still wanted.
+  if (rebuildObstacles.has(namesake.obstacle)) return { advice, remedy: adopt };
+  return {
+    advice: `${advice}. Remove them only if nobody needs that image`,
+    remedy: { ...adopt, alternative: remove },
+  };
 }
 
-/** Finds a restored or older original with which an adopted replica would compete, because it takes the lost one's name. */
-function findNamesake(
-  { first, lost, name }: LostBuild,
-  { originals, released }: Facts,
-): Original | undefined {
-  return originals
-    .filter(({ state, clusterId }) => state === 'PRESENT' && clusterId === first.clusterId)
-    .find(
-      (row) =>
-        isRestoredFrom(row, lost ?? { ...first, name, machineId: null }) ||
-        (row.name === name && !released.has(first.buildId)),
-    );
-}
+/** The obstacles that a failed or unfinished rebuild can have. */
+const rebuildObstacles: ReadonlySet<StandInObstacle | undefined> = new Set([
+  'NO_DATA_DISK',
+  'DISK_MISSING',
+  'UNTRUSTED',
+  'NOT_SELECTED',
+] as const);
 
-type Machine = Pick<TemplateRow, 'name' | 'machineId' | 'builtAt'>;
+const obstacleReasons: Record<StandInObstacle, string> = {
+  OTHER_NAME: 'it is the copy of a template with another name',
+  OTHER_GUEST_TYPE: 'one is a VM and the other a container',
+  NO_DATA_DISK: 'it has no data disk',
+  OTHER_POOL: 'it is not in the same pool',
+  UNTRUSTED: 'it is untrusted or unverified',
+  DISK_MISSING: 'one of its disks is missing',
+  NOT_SELECTED: 'the policy does not select it',
+};
 
-/** A restore keeps the machine ID. Without a record of that, it shows in the creation time, which replicas share. */
-function isRestoredFrom(row: Machine, lost: Machine): boolean {
-  if (lost.machineId) return row.machineId === lost.machineId;
-  return row.name === lost.name && row.builtAt !== null && row.builtAt.getTime() === lost.builtAt?.getTime();
+/** Finds the last discovered original that has the name of an orphan's lost original. */
+function findNamesake(orphan: Orphan, { clusters }: Evaluation): Namesake | undefined {
+  const lost = readLostProfile(orphan);
+  const cluster = clusters.find(({ id }) => id === orphan.clusterId);
+  const original = cluster?.originals
+    .filter((row) => actsAsOriginal(row) && row.name === lost.name)
+    .toSorted((a, b) => a.profile.discoveredAt - b.profile.discoveredAt)
+    .at(-1);
+  if (!cluster || !original) return undefined;
+  const areVersions = original.versionId !== null && orphan.versionId !== null;
+  const obstacle = findStandInObstacle(toCandidate(original, cluster.policy), lost, areVersions);
+  const reason = obstacle ? obstacleReasons[obstacle] : 'it is an earlier template or another version';
+  return {
+    obstacle,
+    explanation: `${formatGuest(original)} does not replace the original, because ${reason}`,
+  };
 }
 
 /** Only the administrator knows whether an original was deleted on purpose. Removal comes first unless it breaks a channel. */

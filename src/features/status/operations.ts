@@ -3,9 +3,10 @@ import type { Cluster, Node } from '../../../prisma/generated/sqlite/client.ts';
 import { onNode } from '../../domain/host-commands.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { nameRefusal } from '../../domain/state-names.ts';
-import { findConfirmationError, formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
+import { formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ReplicationPolicy } from '../placements/index.ts';
+import { readPendingApprovals } from './approvals.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { describeInUse, isInUse } from './in-use.ts';
@@ -137,35 +138,21 @@ const routineDeferrals: ReadonlySet<string> = new Set([
 
 /** Reports the automatic removals that the last plan deferred. */
 const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
-  const removals = await prisma.pendingRemoval.findMany({ where: { clusterId: { in: clusterIds } } });
-  const waiting = Map.groupBy(removals, ({ clusterId, needsApproval }) => needsApproval && clusterId);
-  return removals.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
+  const removals = await prisma.pendingRemoval.findMany({
+    where: { clusterId: { in: clusterIds }, needsApproval: false },
+  });
+  return removals.flatMap(({ reasonCode: code, reason, ...guest }) => {
     if (code === null) return [];
     if (isInUse(code)) return describeInUse(guest);
-    const { clusterId, vmid } = guest;
     const message = `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`;
     const common = { code, subject: 'removals', message };
-    if (!needsApproval)
-      return routineDeferrals.has(code)
-        ? createProblem(guest, { ...common, kind: 'PENDING', title: 'Removal pending' })
-        : createProblem(guest, {
-            ...common,
-            kind: 'BLOCKED',
-            ...identifyCause(code, guest, 'Removal blocked'),
-          });
-    const commands = [`template-hub removal approve --cluster ${clusterId}`];
-    const input = { clusterId, vmids: [vmid] };
-    // A large removal needs a typed confirmation, which an action must not supply.
-    const batch = { count: waiting.get(clusterId)?.length ?? 0, name: clusterId, confirm: undefined };
-    const action = { label: 'Approve removal', mutation: 'approveRemovals', input };
-    const remedy = findConfirmationError(batch) ? { commands } : { commands, action };
-    return createProblem(guest, {
-      ...common,
-      kind: 'PENDING_APPROVAL',
-      title: 'Removal needs approval',
-      discriminator: null,
-      remedy,
-    });
+    return routineDeferrals.has(code)
+      ? createProblem(guest, { ...common, kind: 'PENDING', title: 'Removal pending' })
+      : createProblem(guest, {
+          ...common,
+          kind: 'BLOCKED',
+          ...identifyCause(code, guest, 'Removal blocked'),
+        });
   });
 };
 
@@ -328,5 +315,6 @@ export const operationTopic: Topic = {
     readClassProblems,
     readLeftoverGuests,
     readPendingRemovals,
+    readPendingApprovals,
   ],
 };

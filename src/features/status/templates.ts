@@ -3,6 +3,7 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import { isEmptyTemplate } from '../../inventory/integrity.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
@@ -18,6 +19,7 @@ import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
 import { readStorageSuggestions } from './lost-storages.ts';
+import { listOlderNamesakes } from './older-namesakes.ts';
 import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
 import { adoptAsOriginal, createDeleteRemedy, createRemoveRemedy } from './template-remedies.ts';
 
@@ -55,6 +57,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       buildId: true,
       builtAt: true,
       storageNames: true,
+      hasDataDisk: true,
       integrity: true,
       integrityCode: true,
       integrityDetail: true,
@@ -79,6 +82,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     const { advice = '', ...suggestion }: Suggestion =
       forLostStorage.get(guest.id) ??
       (isLost ? suggestForDamagedBuild(guest, evaluation) : undefined) ??
+      (isLost ? suggestForDiskless({ ...guest, integrityDetail }) : undefined) ??
       (integrityCode === 'RESTORED' ? suggestForRestored(guest, known) : undefined) ??
       (integrityCode === 'PUBLICATION_UNVERIFIED'
         ? { advice: 'If a class still uses it, adopt it as a copy; otherwise delete it' }
@@ -99,6 +103,18 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
 };
 
 type Guest = Pick<TemplateRow, 'vmid' | 'node' | 'kind' | 'buildId' | 'builtAt'>;
+
+function suggestForDiskless(
+  guest: Guest & Pick<TemplateRow, 'hasDataDisk' | 'integrityDetail'>,
+): Suggestion | undefined {
+  if (guest.hasDataDisk ?? true) return undefined;
+  // Deleting a guest also destroys its detached disks (`destroy_vm` in qemu-server).
+  if (!isEmptyTemplate(guest)) return { advice: 'Attach that disk, or create the template again' };
+  return {
+    advice: 'If its build failed, delete it. If it is meant to have no disk, give it a name of its own',
+    remedy: createDeleteRemedy(guest),
+  };
+}
 
 function suggestForDamagedBuild(guest: Guest, evaluation: Evaluation): Suggestion | undefined {
   if (!evaluation.built.has(guest.buildId ?? '')) return undefined;
@@ -262,6 +278,6 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
 };
 
 export const templateTopic: Topic = {
-  rules: [listSurplus, listUnselectedAdoptions],
+  rules: [listSurplus, listUnselectedAdoptions, listOlderNamesakes],
   sources: [readIntegrityProblems, readLostMarkers, readLostOriginals, readDivergedOriginals],
 };

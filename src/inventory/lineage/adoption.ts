@@ -6,7 +6,7 @@ import type { TemplateRow } from '../template-rows.ts';
  * `original`. That marker identifies the lost original, so a single write redirects all other replicas,
  * including those on nodes that are offline.
  */
-import { parseProfile } from './profile.ts';
+import { parseProfile, readProfile, type ProfileRow, type TemplateProfile } from './profile.ts';
 
 /**
  * Returns whether a template is a former replica that was adopted in place of a lost original. It has kept that
@@ -30,6 +30,12 @@ export function stripReplicaSuffix(name: string): string {
 /** Returns the name of a replica's lost original. */
 export function readLostName({ name, sourceProfile }: Pick<TemplateRow, 'name' | 'sourceProfile'>): string {
   return parseProfile(sourceProfile)?.name ?? stripReplicaSuffix(name);
+}
+
+/** Returns the profile of a replica's lost original, or an estimate if none is stored. */
+export function readLostProfile(replica: ProfileRow): TemplateProfile {
+  const name = stripReplicaSuffix(replica.name);
+  return parseProfile(replica.sourceProfile) ?? { ...readProfile(replica), name, isEstimate: true };
 }
 
 /**

@@ -48,6 +48,8 @@ describe('an outdated replica', () => {
   it('is listed for removal in the plan if it is not protected', async () => {
     await outdate();
     const { stdout } = await scenario.hub('replicate', 'plan');
-    expect(stdout).toMatch(/^ {2}remove +100 debian-12-replica\S* on pve2 \(replaced by a newer replica\)$/m);
+    expect(stdout).toMatch(
+      /^ {2}remove +100 debian-12-replica\S* on pve2 \(another template replaces it\)$/m,
+    );
   });
 });

@@ -201,13 +201,13 @@ test('a channel whose original exists only in another cluster is an error where 
 
 test.each([
   { vmid: 100, name: 'other', mutations: ['removeReplicas', 'adoptTemplate'] },
-  { vmid: 100, name: 'deb-100', mutations: [undefined, undefined] },
+  { vmid: 100, name: 'deb-100', mutations: ['adoptTemplate', 'removeReplicas'] },
   { vmid: 200, name: 'deb-200', mutations: ['adoptTemplate', 'removeReplicas'] },
 ])(
-  'adoption is offered for lost original $vmid beside $name only if the name is free or a channel needs the build',
+  'adoption comes first for lost original $vmid beside $name only if the name is taken or a channel needs the build',
   async ({ vmid, name, mutations }) => {
     await change(vmid, { state: 'MISSING' });
-    await change(vmid + 1, { state: 'ORPHANED' });
+    await change(vmid + 1, { state: 'ORPHANED', name: `deb-${vmid}-replica` });
     await store.prisma.template.create({
       data: { clusterId, clusterIp: 'lab', vmid: 300, name, node: 'pve1', buildId: 'restored' },
     });

@@ -60,7 +60,7 @@ export function describeRemovals({ remove, keep }: Removals): Note[] {
 }
 
 export const removalCauses: Readonly<Record<string, string>> = {
-  REPLACED: 'replaced by a newer replica',
+  REPLACED: 'another template replaces it',
   ORPHANED: 'its original no longer exists',
   RETIRED: 'its version was retired',
   RETIRED_ORIGINAL: 'ORIGINAL of a retired version',

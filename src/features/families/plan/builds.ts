@@ -30,6 +30,7 @@ import {
   type VersionBuilds,
 } from './claims.ts';
 import type { Original } from './membership.ts';
+import type { StandInCheck } from './stand-ins.ts';
 
 export interface VersionDecision<T extends BuildOriginal> {
   readonly family: string;
@@ -57,7 +58,7 @@ export function assignBuilds<T extends BuildOriginal>(input: BuildInput<T>): Ver
     if (version === undefined) return { family, version, members: claims, builds: noBuilds, conflicts: [] };
     const stored = byName.get(key);
     const facts = collectFacts(stored, input.replacing);
-    const judged = judgeCandidates(listCandidates(claims, stored), facts);
+    const judged = judgeCandidates(listCandidates(claims, stored, input.findObstacle), facts);
     return {
       family,
       version,
@@ -96,11 +97,14 @@ interface Candidate<T extends BuildOriginal = BuildOriginal> {
   readonly clusters: ReadonlySet<string>;
   /** Whether the content belonged to the version before this decision. */
   readonly isAccepted: boolean;
+  /** Whether it can stand in for the content that the version had before this decision. */
+  readonly canStandIn: boolean;
 }
 
 function listCandidates<T extends BuildOriginal>(
   all: readonly BuildClaim<T>[],
   stored: KnownVersion | undefined,
+  findObstacle: StandInCheck | undefined,
 ): Candidate<T>[] {
   return [...Map.groupBy(all, ({ original }) => getBuildKey(original)).values()].flatMap((claims) => {
     const templates = claims.map(({ original }) => original);
@@ -111,7 +115,8 @@ function listCandidates<T extends BuildOriginal>(
       templates.flatMap((item) => [item.clusterId, item.sourceClusterId ?? item.clusterId]),
     );
     const isAccepted = stored !== undefined && hasAccepted(stored, template);
-    return { claims, hasOriginal: original !== undefined, template, clusters, isAccepted };
+    const canStandIn = !findObstacle?.([getBuildKey(template)], stored?.accepted);
+    return { claims, hasOriginal: original !== undefined, template, clusters, isAccepted, canStandIn };
   });
 }
 
@@ -177,16 +182,18 @@ function judgeCandidates<T extends BuildOriginal>(
 
 /**
  * Sorts the preferred candidate first. For example, an accepted original from May precedes a new one from June only
- * if the version is pinned. A link copy without an original comes after both.
+ * if the version is pinned, or the new one cannot stand in for it.
+ * A link copy without an original comes after both.
  */
 function comparePreference(a: Candidate, b: Candidate, { pin }: StoredFacts): number {
   const originalFirst = Number(b.hasOriginal) - Number(a.hasOriginal);
   const acceptedFirst = Number(b.isAccepted) - Number(a.isAccepted);
+  const standInFirst = Number(b.canStandIn) - Number(a.canStandIn);
   const newerFirst = (b.template.ctime ?? 0) - (a.template.ctime ?? 0);
   const lowerIdFirst = a.template.id - b.template.id;
   return pin === undefined
-    ? originalFirst || newerFirst || acceptedFirst || lowerIdFirst
-    : originalFirst || acceptedFirst || newerFirst || lowerIdFirst;
+    ? originalFirst || standInFirst || newerFirst || acceptedFirst || lowerIdFirst
+    : originalFirst || acceptedFirst || standInFirst || newerFirst || lowerIdFirst;
 }
 
 /** A clone that was made for another purpose has its source's cluster and creation time, but another name. */

@@ -4,6 +4,7 @@ import { getBuildKey } from '../../../inventory/revocations.ts';
 import type { FamilySpec } from '../spec.ts';
 import { latestChannel } from './channels.ts';
 import { createAssigner, formatTimestamp, type Assignment, type Original } from './membership.ts';
+import type { StandInCheck } from './stand-ins.ts';
 
 const idList = z.array(z.string()).default([]);
 const versionBuilds = z.object({
@@ -68,6 +69,8 @@ export interface BuildInput<T> {
   readonly now: number;
   /** The ID of a promoted version that may accept a new build in place of a build whose original is gone. */
   readonly replacing?: number;
+  /** If omitted, every build can stand in for every other. */
+  readonly findObstacle?: StandInCheck;
 }
 
 /** Lists the stored versions. Pinned versions come last, so that they take precedence when indexed. */

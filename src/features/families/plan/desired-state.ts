@@ -1,6 +1,12 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { findCloneRefusal } from '../../../inventory/cloneable.ts';
-import { findEarliest, getBuildKey, type RevocationTimes } from '../../../inventory/revocations.ts';
+import type { StandInObstacle } from '../../../inventory/lineage/successors.ts';
+import {
+  findEarliest,
+  getBuildKey,
+  isRevoked,
+  type RevocationTimes,
+} from '../../../inventory/revocations.ts';
 import { isInFuture } from '../../../lib/clock.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { computeReadiness, listGaps, type Evaluation, type Readiness } from '../../placements/index.ts';
@@ -10,6 +16,7 @@ import { describeOriginal, type VersionDecision } from './builds.ts';
 import { chooseLatest, findChannelVersion, latestChannel } from './channels.ts';
 import { parseVersionBuilds, type BuildClaim } from './claims.ts';
 import { findRetired, listRetirementWarnings } from './retention.ts';
+import { createStandInCheck, type StandInCheck } from './stand-ins.ts';
 import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
 
 export interface DesiredVersion extends VersionFacts {
@@ -34,6 +41,7 @@ export interface DesiredFamily {
 export interface Coverage {
   /** Decides the readiness of the version that consists of the originals with these template IDs. */
   readonly findReadiness: (templateIds: readonly number[]) => Readiness;
+  readonly findObstacle?: StandInCheck;
   /** IDs of the link copies whose version no longer exists in the link's source cluster. */
   readonly orphaned: ReadonlySet<number>;
   /** IDs of the versions that a node serves under an alias, with no successor there, or that may have been promoted. */
@@ -70,6 +78,7 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
           )
         : 'UNKNOWN';
     },
+    findObstacle: createStandInCheck(evaluation),
     orphaned: new Set(gaps.flatMap(({ kind, templateId }) => (kind === 'ORPHANED' ? templateId : []))),
     served: new Set([
       ...aliases.flatMap(({ holder, isCurrent, hasSuccessor }) =>
@@ -112,12 +121,12 @@ export interface FamilyWarning {
 const maxWarnings = 20;
 
 /** Computes a family's versions, `latest` channel and warnings from the templates in the family. */
-export function computeDesiredFamily(
-  family: StoredFamily,
-  { decisions, coverage, orphanedBuilds, revocations, now }: DesiredFamilyInput,
-): DesiredFamily {
+export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyInput): DesiredFamily {
+  const { decisions, coverage, orphanedBuilds, now } = input;
   const { spec, channels } = family;
-  const versions = listVersions(family, { decisions, coverage, revocations, now });
+  const obstacles = findObstacles(family, input);
+  const unfit = new Set(obstacles.keys());
+  const versions = listVersions(family, input, unfit);
   // After a database loss or restore, `latest` resumes where its alias is, whichever version is ready first.
   const current = decisions
     .filter(({ builds }) => builds.accepted.some((id) => coverage.formerLatest.has(id)))
@@ -125,14 +134,7 @@ export function computeDesiredFamily(
     .concat(findChannelVersion(family, latestChannel)?.name ?? [])
     .sort((a, b) => compareVersions(spec.version.order, a, b))
     .at(-1);
-  const orphaned = new Set(
-    decisions
-      .filter(
-        ({ members }) =>
-          members.length > 0 && members.every(({ original }) => coverage.orphaned.has(original.id)),
-      )
-      .flatMap(({ version }) => version ?? []),
-  );
+  const orphaned = listOrphanedVersions(input);
   // Link copies alone must not keep `latest` on a version that the source cluster has lost.
   const isOrphaned = current !== undefined && orphaned.has(current);
   const isCarried = versions.some(
@@ -165,6 +167,7 @@ export function computeDesiredFamily(
     versions,
     pointedTo: new Set([...pointedTo, ...served]),
     orphaned,
+    unfit,
     deleted,
     now,
   });
@@ -188,19 +191,63 @@ export function computeDesiredFamily(
       ...decisions.flatMap(({ version, conflicts }) => warn(`version/${version}`, conflicts)),
       ...warn('order', listRetirementWarnings({ family: spec, versions, now }, members, retired)),
       ...members.flatMap((member) =>
-        warn(`${member.original.clusterId}/${member.original.vmid}`, listMemberWarnings(member, spec)),
+        warn(
+          `${member.original.clusterId}/${member.original.vmid}`,
+          listMemberWarnings(member, spec, obstacles),
+        ),
       ),
     ].slice(0, maxWarnings),
   };
+}
+
+/** Lists the versions of which only link copies are left. */
+function listOrphanedVersions({ decisions, coverage }: DesiredFamilyInput): Set<string> {
+  return new Set(
+    decisions
+      .filter(
+        ({ members }) =>
+          members.length > 0 && members.every(({ original }) => coverage.orphaned.has(original.id)),
+      )
+      .flatMap(({ version }) => version ?? []),
+  );
 }
 
 function warn(about: string, messages: readonly string[]): FamilyWarning[] {
   return messages.map((message) => ({ about, message }));
 }
 
+/**
+ * Finds the versions that cannot stand in for the one in use: `latest`, or else the oldest that is kept in replicas.
+ * They are not ready, so they neither become `latest` nor count toward `keep`.
+ */
+function findObstacles(
+  family: StoredFamily,
+  { decisions, coverage, orphanedBuilds, now }: DesiredFamilyInput,
+): Map<string, StandInObstacle> {
+  const latest = findChannelVersion(family, latestChannel);
+  const inUse = family.versions
+    .filter((version) => version.retiredAt === null && !isRevoked(version, now))
+    .toSorted(
+      (a, b) =>
+        Number(b === latest) - Number(a === latest) ||
+        compareVersions(family.spec.version.order, a.name, b.name),
+    )
+    .flatMap((version) =>
+      parseVersionBuilds(version).accepted.filter((id) => version === latest || orphanedBuilds?.has(id)),
+    );
+  const obstacles = new Map<string, StandInObstacle>();
+  for (const { version, members } of decisions) {
+    const builds = members.map(({ original }) => getBuildKey(original));
+    const obstacle = coverage.findObstacle?.(builds, inUse);
+    if (version !== undefined && obstacle) obstacles.set(version, obstacle);
+  }
+  return obstacles;
+}
+
 function listVersions(
   family: StoredFamily,
   { decisions, coverage, revocations, now }: DesiredFamilyInput,
+  unfit: ReadonlySet<string>,
 ): DesiredVersion[] {
   const decided = new Map(
     decisions.flatMap((item) => (item.version === undefined ? [] : [[item.version, item]])),
@@ -211,7 +258,7 @@ function listVersions(
     const decision = decided.get(name);
     const ids = decision?.members.map(({ original }) => original.id) ?? [];
     const before = stored.get(name);
-    const readiness = coverage.findReadiness(ids);
+    const readiness = unfit.has(name) ? 'NOT_READY' : coverage.findReadiness(ids);
     const recorded = isInFuture(Number(before?.readySince), now) ? new Date(now) : before?.readySince;
     const since = recorded ?? (readiness === 'READY' ? new Date(now) : null);
     const builds = decision ? JSON.stringify(decision.builds) : (before?.builds ?? '{}');
@@ -247,6 +294,7 @@ function describeInvalidPattern({ version: { from, pattern = '' } }: FamilySpec)
 function listMemberWarnings(
   { original, family, version, others, heldAs }: BuildClaim<StoredOriginal>,
   { version: { order } }: FamilySpec,
+  obstacles: ReadonlyMap<string, StandInObstacle>,
 ): string[] {
   const name = describeOriginal(original);
   if (heldAs === 'predecessor')
@@ -265,6 +313,12 @@ function listMemberWarnings(
         ];
   if (version === undefined)
     return [...claimed, `${name} has no version because version.pattern does not match the template`];
+  // The other obstacles are intended, or are reported for the template itself.
+  if (obstacles.get(version) === 'OTHER_GUEST_TYPE')
+    return [
+      ...claimed,
+      `${name} is not ready, because its guest type differs from that of the version in use. Keep VMs and containers in separate families`,
+    ];
   if (isValidVersion(order, version)) return claimed;
   return [
     ...claimed,

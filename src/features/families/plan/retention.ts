@@ -16,6 +16,8 @@ interface RetiredSearch {
   readonly pointedTo: ReadonlySet<string>;
   /** The versions of which only link copies are left, so that the source cluster cannot get them back. */
   readonly orphaned?: ReadonlySet<string>;
+  /** The versions that cannot stand in for the others, such as one without a disk. */
+  readonly unfit?: ReadonlySet<string>;
   /** The versions whose original was deleted, and of which replicas are left. */
   readonly deleted?: ReadonlySet<string>;
   /** The current time, in epoch milliseconds. */
@@ -36,6 +38,7 @@ export function findRetired({
   versions,
   pointedTo,
   orphaned,
+  unfit,
   deleted,
   now,
 }: RetiredSearch): Set<string> {
@@ -58,7 +61,7 @@ export function findRetired({
     if (successors < (keep.versions ?? 0) || (newerReady === 0 && !isReady)) newest.add(candidate);
     if (isReady) newerReady += 1;
     if (!candidate.hasOriginal) newerDeleted += 1;
-    else if (!orphaned?.has(candidate.name)) newer += 1;
+    else if (!orphaned?.has(candidate.name) && !unfit?.has(candidate.name)) newer += 1;
   }
   const oldest = keep.days === undefined ? undefined : now - keep.days * dayMs;
   return new Set(

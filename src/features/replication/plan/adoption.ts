@@ -2,11 +2,11 @@ import { actsAsOriginal, getTemplateRole } from '../../../domain/template-role.t
 import { formatTemplate, getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { formatOriginalToken, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { registeredToken, unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
+import { parseProfile, readProfile } from '../../../inventory/lineage/profile.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { Claim } from '../../../inventory/proof/rules.ts';
 import { releasedBaseColumns, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
-import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import { isOwnTag } from '../../placements/index.ts';
 import type { AdoptionRequest } from '../types.ts';
 
@@ -121,7 +121,7 @@ function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: Adoption
   };
 }
 
-function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
+function replaceOriginal({ row, claim, rows, now }: AdoptionInput): Adoption {
   const { vmid, sourceVmid: source, sourceGeneration, buildId } = row;
   if (getTemplateRole(row) !== 'replica' || row.classId !== null || source === null)
     rejectAdoption(
@@ -142,16 +142,25 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
     );
   // Policies, links and families select an original by its name and tags. A replica does not have those, so the new
   // original takes them from the lost one.
-  const lostOriginal = originals.at(-1);
-  const name = lostOriginal?.name ?? stripReplicaSuffix(row.name);
+  const lostRow = originals.at(-1);
+  const lost = parseProfile(row.sourceProfile) ?? (lostRow && readProfile(lostRow));
+  const name = lost?.name ?? stripReplicaSuffix(row.name);
   const lineage = { isReplica: false, sourceVmid: null, sourceNode: null, sourceGeneration: null };
+  // As the last discovered original, it succeeds any template that had taken the lost one's place.
+  const succession = {
+    sourceProfile: null,
+    mayBeNewer: false,
+    discoveredAt: now,
+    history: lost?.history ?? 'UNKNOWN',
+  } as const;
   return {
-    columns: { ...verified, ...lineage, name, state: 'PRESENT', reopenedAt: null },
-    tags: splitNames(lostOriginal?.tags ?? '').filter(isOwnTag),
+    columns: { ...verified, ...lineage, ...succession, name, state: 'PRESENT', reopenedAt: null },
+    tags: (lost?.tags ?? []).filter(isOwnTag),
     marker: {
       kind: 'original',
       vmid,
-      source,
+      // The other replicas are recognized by the source in their markers. The row may already follow a rebuild.
+      source: claim.marker?.kind === 'replica' ? claim.marker.source : source,
       generation: sourceGeneration ?? unknownGeneration,
       build: buildId ?? undefined,
       token: formatOriginalToken(claim.generation),

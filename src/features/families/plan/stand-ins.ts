@@ -1,0 +1,41 @@
+/** Applies `findStandInObstacle` to the builds in a family. Everything here is pure. */
+import { actsAsOriginal } from '../../../domain/template-role.ts';
+import { readProfile } from '../../../inventory/lineage/profile.ts';
+import { findStandInObstacle, type StandInObstacle } from '../../../inventory/lineage/successors.ts';
+import { getBuildKey } from '../../../inventory/revocations.ts';
+import { toCandidate, type Evaluation } from '../../placements/index.ts';
+
+/**
+ * Returns why no original or link copy of `builds` can stand in for `others`, or undefined if one can or none is known.
+ * Both are lists of build keys. Without a template of `others`, only the faults of `builds` themselves count.
+ */
+export type StandInCheck = (
+  builds: readonly string[],
+  others?: readonly string[],
+) => StandInObstacle | undefined;
+
+export function createStandInCheck({ clusters }: Evaluation): StandInCheck {
+  const originals = Map.groupBy(
+    clusters.flatMap((cluster) =>
+      cluster.originals.filter(actsAsOriginal).map((row) => ({ row, policy: cluster.policy })),
+    ),
+    ({ row }) => getBuildKey(row),
+  );
+  const orphans = new Map(
+    clusters.flatMap((cluster) => cluster.orphans).map((row) => [getBuildKey(row), row]),
+  );
+  const findProfile = (build: string) => {
+    const orphan = orphans.get(build);
+    // The evaluation lacks the disks of orphans, but a version that needs a data disk and has none is DISK_MISSING.
+    return (
+      originals.get(build)?.[0]?.row.profile ?? (orphan && readProfile({ ...orphan, hasDataDisk: false }))
+    );
+  };
+  return (builds, others = []) => {
+    const [other] = others.flatMap((build) => findProfile(build) ?? []);
+    const obstacles = builds
+      .flatMap((build) => originals.get(build) ?? [])
+      .map(({ row, policy }) => findStandInObstacle(toCandidate(row, policy), other ?? row.profile, true));
+    return obstacles.includes(undefined) ? undefined : obstacles[0];
+  };
+}

@@ -1,0 +1,214 @@
+/** Follows the warnings about templates that have a good image's name, but must not replace it. */
+import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { familyOf, labToEdge, openScenario } from '../../support/environment/scenario.ts';
+
+type Kind = 'qemu' | 'lxc';
+
+const commands = z.object({ commands: z.array(z.string()) });
+const problemSchema = commands.extend({
+  code: z.string(),
+  severity: z.string(),
+  alternative: commands.nullable(),
+});
+
+async function openLab(options: Parameters<typeof openScenario>[1] = {}, world = 'one-template') {
+  const lab = await openScenario(world, options);
+  for (const { vmid } of lab.guests()) await lab.delete(vmid);
+  let containers = 10;
+  const make = (kind: Kind, vmid: number, name: string, node = 'pve1') => {
+    if (kind === 'qemu') return lab.add(vmid, name, { node });
+    const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
+    const config = { net0: `name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:${containers++}` };
+    const guest = { vmid, name, node, type: kind, template: true, disks, config };
+    return lab.apply({ do: 'add-guest', cluster: 'lab', guest });
+  };
+  const settle = async () => {
+    for (let pass = 0; pass < 2; pass++) {
+      await lab.advance(20_000);
+      await lab.run();
+    }
+  };
+  const listWarnings = async () =>
+    z
+      .array(problemSchema)
+      .parse(JSON.parse((await lab.hub('status', '--json')).stdout))
+      .filter(({ severity }) => severity !== 'INFO');
+  return {
+    ...lab,
+    make,
+    settle,
+    listWarnings,
+    findRemedy: async (code: string) => (await listWarnings()).find((item) => item.code === code),
+    listVmids: (cluster = 'lab') => lab.guests(cluster).map(({ vmid }) => vmid),
+    restore: async (kind: Kind, vmid: number, name: string, node = 'pve1') => {
+      await make(kind, vmid, name, node);
+      if (kind === 'qemu') await lab.set(vmid, { meta: 'creation-qemu=9.0.2,ctime=1700000000' });
+      await lab.logRestore(vmid, node);
+      await settle();
+    },
+    follow: async (remedy: z.output<typeof commands> | null | undefined) => {
+      const words = remedy?.commands[0]?.split(' ').slice(1) ?? [];
+      expect(await lab.hub(...words, '--yes')).toMatchObject({ code: 0 });
+      await settle();
+    },
+  };
+}
+
+describe.each([500, 501])('after original 500 is lost, and %i takes its name', (vmid) => {
+  test.each(['qemu', 'lxc'] as const)('adopting a kept %s copy undoes a restore', async (kind) => {
+    const lab = await openLab({ policy: { namePattern: '<name>' } }, 'three-nodes');
+    await lab.add(400, 'earlier');
+    await lab.hub('scan');
+    await lab.delete(400);
+    await lab.make(kind, 500, 'web');
+    await lab.settle();
+    const copies = [await lab.resolve('web', 'pve2'), await lab.resolve('web', 'pve3')];
+    await lab.delete(500);
+    await lab.restore(kind, vmid, 'web');
+
+    const remedy = await lab.findRemedy('MAY_BE_NEWER');
+    expect(remedy?.commands).toEqual([`template-hub removal approve ${copies.join(' ')} --cluster lab`]);
+    await lab.follow(remedy?.alternative);
+    expect((await lab.findRemedy('SAME_NAME_NOT_NEWER'))?.commands[0]).toContain(`destroy ${vmid}`);
+    await lab.delete(vmid);
+    await lab.settle();
+
+    expect([await lab.resolve('web', 'pve2'), await lab.resolve('web', 'pve3')]).toEqual(copies);
+    expect(lab.guests().map(({ name }) => name)).toEqual(['web', 'web', 'web']);
+    expect(await lab.listWarnings()).toEqual([]);
+  });
+
+  test('a link follows the adopted copy', async () => {
+    const lab = await openLab(
+      {
+        links: [labToEdge],
+        change: (cluster) => ({
+          ...cluster,
+          nodes: cluster.nodes.flatMap((node) =>
+            node.name === 'pve1'
+              ? [node, { ...node, name: 'pve2', ip: '10.0.0.12', host: '127.0.0.12' }]
+              : node,
+          ),
+        }),
+      },
+      'link',
+    );
+    await lab.add(500, 'web');
+    await lab.settle();
+    const copies = lab.listVmids('edge');
+    await lab.delete(500);
+    await lab.restore('qemu', vmid, 'web');
+
+    await lab.follow((await lab.findRemedy('MAY_BE_NEWER'))?.alternative);
+    await lab.delete(vmid);
+    await lab.settle();
+
+    expect(lab.listVmids('edge')).toEqual(copies);
+    expect(await lab.listWarnings()).toEqual([]);
+  });
+
+  test("a link's target keeps the last copies, but is not offered adoption", async () => {
+    const lab = await openLab({ links: [labToEdge] }, 'link');
+    await lab.add(500, 'web');
+    await lab.settle();
+    const copies = [await lab.resolve('web', 'edge1'), await lab.resolve('web', 'edge2')];
+    await lab.delete(500);
+    await lab.restore('qemu', vmid, 'web');
+
+    expect(await lab.findRemedy('MAY_BE_NEWER')).toMatchObject({ alternative: null });
+    expect(lab.listVmids('edge')).toEqual(expect.arrayContaining(copies));
+  });
+
+  test('an empty template is to be deleted and a copy adopted, even under orphans: remove', async () => {
+    const lab = await openLab({ policy: { orphans: 'remove' } });
+    await lab.add(500, 'web');
+    await lab.settle();
+    await lab.delete(500);
+    await lab.add(vmid, 'web', { disks: [] });
+    await lab.settle();
+
+    expect((await lab.findRemedy('DISK_MISSING'))?.commands[0]).toContain(`qm destroy ${vmid}`);
+    const remedy = await lab.findRemedy('ORIGINAL_MISSING');
+    expect(remedy?.alternative).toBeFalsy();
+    await lab.follow(remedy);
+    await lab.delete(vmid);
+    await lab.settle();
+
+    expect(lab.guests()).toHaveLength(2);
+    expect(await lab.listWarnings()).toEqual([]);
+  });
+
+  test('a family that dates a restored container by its discovery asks for approval', async () => {
+    const family = familyOf('web', { version: { from: 'CREATED' }, keep: { versions: 1 } });
+    const lab = await openLab({ families: [family] });
+    await lab.make('lxc', 500, 'web-base');
+    await lab.settle();
+    const copy = await lab.resolve('web', 'pve2');
+    await lab.delete(500);
+    await lab.restore('lxc', vmid, 'web-base');
+
+    expect(lab.listVmids()).toContain(copy);
+    await lab.follow(await lab.findRemedy('MAY_BE_NEWER'));
+    expect(lab.listVmids()).not.toContain(copy);
+  });
+});
+
+test('no command destroys a detached disk', async () => {
+  const lab = await openLab();
+  await lab.add(500, 'web');
+  await lab.settle();
+  await lab.admin('PUT', '/nodes/pve1/qemu/500/config', { delete: 'scsi0' });
+  await lab.settle();
+
+  expect(await lab.findRemedy('DISK_MISSING')).toMatchObject({ commands: [] });
+});
+
+test.each([
+  { name: 'web-1', families: [] },
+  { name: 'web', families: [familyOf('web')] },
+])('the lookup of $name prefers a replica to the backup beside it', async ({ name, families }) => {
+  const lab = await openLab({ families });
+  await lab.add(500, 'web-1');
+  await lab.settle();
+  const copy = await lab.resolve(name, 'pve2');
+  await lab.restore('qemu', 400, 'web-1', 'pve2');
+
+  expect(await lab.resolve(name, 'pve2')).toBe(copy);
+  expect((await lab.findRemedy('SAME_NAME_NOT_NEWER'))?.commands[0]).toContain('qm destroy 400');
+});
+
+describe.each(['empty', 'container', 'excluded'] as const)('in a family, an %s template', (fault) => {
+  async function openFamily() {
+    const lab = await openLab({
+      families: [familyOf('web', { keep: { versions: 1 } })],
+      policy: { templates: { exclude: { tags: ['building'] } } },
+    });
+    await lab.add(500, 'web-1');
+    await lab.settle();
+    const addFaulty = async (vmid: number, name: string) => {
+      if (fault === 'container') await lab.make('lxc', vmid, name);
+      else await lab.add(vmid, name, fault === 'empty' ? { disks: [] } : { config: { tags: 'building' } });
+      await lab.settle();
+    };
+    return { lab, addFaulty, copy: await lab.resolve('web', 'pve2') };
+  }
+
+  test.each([0, 1])('retires nothing if the VMID grows by %i each night', async (step) => {
+    const { lab, addFaulty, copy } = await openFamily();
+    for (const night of [1, 2]) {
+      await lab.delete(500 + (night - 1) * step);
+      await addFaulty(500 + night * step, `web-${night + 1}`);
+    }
+
+    expect(lab.guests().find(({ vmid }) => vmid === copy)?.name).toBe('web-1-replica');
+    expect(await lab.resolve('web', 'pve1')).toBeNull();
+  });
+
+  test('does not take the version of a good original', async () => {
+    const { lab, addFaulty, copy } = await openFamily();
+    await addFaulty(501, 'web-1');
+
+    expect(await lab.resolve('web', 'pve2')).toBe(copy);
+  });
+});
