@@ -92,6 +92,7 @@ export async function openRealLab(
     readLabel: labels.readLabel,
     query: (source, shape) => server.query(source, shape),
     get: (path, shape) => server.get(path, shape),
+    runCommand: (command) => server.runCommand(command),
     stopServer: () => server.stop('SIGTERM'),
     killServer: () => server.stop('SIGKILL'),
     startServer: () => server.start(),

@@ -1,4 +1,5 @@
 /** Decides which variants of the workflows run on a real cluster. */
+import { accidents } from '../accidents.ts';
 import { core } from '../core.ts';
 import { housekeeping, nightly } from '../housekeeping.ts';
 import { cloning, rebuilding, updating } from '../renewing.ts';
@@ -11,7 +12,15 @@ export interface TestCase {
 }
 
 /** The longest come first, so that the run does not end with one of them alone. */
-const workflows = [...updating, ...rebuilding, ...cloning, ...housekeeping, ...nightly, ...core];
+const workflows = [
+  ...updating,
+  ...accidents,
+  ...rebuilding,
+  ...cloning,
+  ...housekeeping,
+  ...nightly,
+  ...core,
+];
 
 /**
  * @param options.only - Text that a title must contain.

@@ -9,6 +9,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
 import { HubError } from '../../../src/lib/hub-error.ts';
+import { confirmCommand } from '../../campaigns/fault/support/printed-commands.ts';
+import type { Outcome } from '../../cli/support.ts';
 
 const program = fileURLToPath(new URL('../../../bin/template-hub.js', import.meta.url));
 const exitWithParent = new URL('exit-with-parent.ts', import.meta.url).href;
@@ -95,6 +97,11 @@ export class ServerProcess {
     const { data, errors } = responseSchema.parse(await this.#send('/graphql', { query: source }));
     if (errors !== undefined) throw new Error(`${source} failed: ${JSON.stringify(errors)}`);
     return shape.parse(data?.result);
+  }
+
+  /** Runs a `template-hub` command against the server, and confirms its prompt. */
+  runCommand(command: string): Promise<Outcome> {
+    return confirmCommand(command, this.#url, { API_TOKEN: this.#apiToken });
   }
 
   async get<Result>(path: string, shape: z.ZodType<Result>): Promise<Result> {

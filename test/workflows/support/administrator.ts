@@ -1,4 +1,5 @@
 /** What people do to templates, through Proxmox's API. */
+import { z } from 'zod';
 import { updateGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
 import {
   cloneGuest,
@@ -31,6 +32,12 @@ interface NewTemplate {
   readonly tags?: string;
   /** How long the guest is being installed before its conversion, in milliseconds. */
   readonly installMs?: number;
+  /** What else happens before its conversion. */
+  readonly whileInstalling?: () => Promise<void>;
+  /** The pool is created if it does not exist. */
+  readonly pool?: string;
+  /** Where a guest that is made from scratch has its disk. Defaults to the lab's storage. */
+  readonly storage?: string;
 }
 
 /** Each method returns once Proxmox has finished its task, and tells the observer what should be served now. */
@@ -50,26 +57,47 @@ export class Administrator {
   }
 
   /** Creates or clones a guest, writes a label to its disk, and converts it. */
-  async make({ from, tags, installMs = 0, ...chosen }: NewTemplate): Promise<Template> {
+  async make({
+    from,
+    tags,
+    pool,
+    storage,
+    installMs = 0,
+    whileInstalling,
+    ...chosen
+  }: NewTemplate): Promise<Template> {
     const { client, nodes, namePrefix } = this.lab;
-    const { vmid = this.#takeVmid() } = chosen;
+    const { vmid = this.takeVmid() } = chosen;
     const name = namePrefix + chosen.name;
     const label = this.#observer.createLabel();
     const guest = { kind: this.#kind, node: from?.node ?? chosen.node ?? nodes[0], vmid };
     await this.#run(() =>
-      from ? cloneGuest(client, from, { newid: vmid, name, full: true }) : this.#create(guest, name),
+      from ? cloneGuest(client, from, { newid: vmid, name, full: true }) : this.#create(guest, name, storage),
     );
+    if (pool !== undefined) await this.#addToPool(guest, pool);
     if (tags !== undefined) await this.edit(guest, { tags });
     await this.lab.writeLabel(guest, label);
     await this.wait(installMs);
+    await whileInstalling?.();
     await this.#run(() => this.#convert(guest));
     return this.#observer.add({ ...guest, name, label });
+  }
+
+  /** Converts a VM that has no disk, like a script that carries on after its download has failed. */
+  async makeEmpty(chosen: Pick<NewTemplate, 'name' | 'vmid' | 'node'>): Promise<GuestAddress> {
+    const { client, nodes, namePrefix, bridge } = this.lab;
+    const { vmid = this.takeVmid(), node = nodes[0] } = chosen;
+    const guest = { kind: 'qemu', node, vmid } as const;
+    const set = { name: namePrefix + chosen.name, memory: 512, net0: `virtio,bridge=${bridge}` };
+    await this.#run(() => createVm(client, guest, { set }));
+    await this.#run(() => this.#convert(guest));
+    return guest;
   }
 
   /** Makes a linked clone of a template, reads its label, and deletes it again. */
   async readThroughLinkedClone(template: GuestAddress): Promise<string> {
     const { client, namePrefix } = this.lab;
-    const clone = { ...template, vmid: this.#takeVmid() };
+    const clone = { ...template, vmid: this.takeVmid() };
     const parameters = { newid: clone.vmid, name: `${namePrefix}clone`, full: false };
     await this.#run(() => cloneGuest(client, template, parameters));
     const label = await this.lab.readLabel(clone);
@@ -77,7 +105,7 @@ export class Administrator {
     return label;
   }
 
-  async delete(template: Template): Promise<void> {
+  async delete(template: GuestAddress): Promise<void> {
     this.#observer.remove(template);
     await this.#observer.excuse(template, () => this.#run(() => deleteGuest(this.lab.client, template)));
   }
@@ -151,7 +179,8 @@ export class Administrator {
     return this.#observer.listWarnings();
   }
 
-  #takeVmid(): number {
+  /** Returns a VMID that the workflow has not used yet. */
+  takeVmid(): number {
     return this.lab.firstVmid + this.#usedVmids++;
   }
 
@@ -159,9 +188,22 @@ export class Administrator {
     return runTask(this.#tasks, start);
   }
 
+  async #addToPool({ vmid }: GuestAddress, poolid: string): Promise<void> {
+    const { client } = this.lab;
+    const path = buildPath('pools');
+    const pools = await client.call({
+      method: 'GET',
+      path,
+      schema: z.array(z.object({ poolid: z.string() })),
+    });
+    if (!pools.some((pool) => pool.poolid === poolid))
+      await client.call({ method: 'POST', path, parameters: { poolid }, schema: z.unknown() });
+    await client.call({ method: 'PUT', path, parameters: { poolid, vms: vmid }, schema: z.unknown() });
+  }
+
   /** Starts creating a guest with a blank disk, and returns the UPID. */
-  #create(guest: GuestAddress, name: string): Promise<string> {
-    const { client, storage, bridge, containerArchive } = this.lab;
+  #create(guest: GuestAddress, name: string, storage = this.lab.storage): Promise<string> {
+    const { client, bridge, containerArchive } = this.lab;
     const disk = `${storage}:${diskGib}`;
     if (guest.kind === 'qemu')
       return createVm(client, guest, {

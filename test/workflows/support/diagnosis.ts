@@ -15,11 +15,24 @@ const shownTasks = 12;
 const shownLogLines = 6;
 
 const problemsShape = z.array(
-  z.object({ code: z.string(), severity: z.string(), message: z.string(), vmid: z.int().nullable() }),
+  z.object({
+    code: z.string(),
+    severity: z.string(),
+    message: z.string(),
+    clusterId: z.string().nullable(),
+    vmid: z.int().nullable(),
+    commands: z.array(z.string()),
+    alternative: z.object({ commands: z.array(z.string()) }).nullable(),
+  }),
 );
 
+export type Problem = z.infer<typeof problemsShape>[number];
+
 /** Lists the guests that the workflow has made or caused. */
-export async function listOwnGuests(lab: Lab, nodes: readonly string[] = lab.nodes): Promise<Guest[]> {
+export async function listOwnGuests(
+  lab: Pick<Lab, 'client' | 'nodes' | 'isOwnGuest'>,
+  nodes: readonly string[] = lab.nodes,
+): Promise<Guest[]> {
   const guests: Guest[] = [];
   for (const node of nodes)
     for (const kind of ['qemu', 'lxc'] as const)
@@ -30,7 +43,10 @@ export async function listOwnGuests(lab: Lab, nodes: readonly string[] = lab.nod
 
 /** Lists all problems, including those about other people's guests. */
 export function listProblems(lab: Lab) {
-  return lab.query('{ result: problems { code severity message vmid } }', problemsShape);
+  return lab.query(
+    '{ result: problems { code severity message clusterId vmid commands alternative { commands } } }',
+    problemsShape,
+  );
 }
 
 /** Describes an error, followed by the guests, the problems and the last tasks. */
@@ -45,7 +61,8 @@ export async function describeFailure(lab: Lab, error: unknown): Promise<string>
 }
 
 async function describeGuests(lab: Lab): Promise<string[]> {
-  return (await listOwnGuests(lab)).map(
+  const linked = lab.linkTarget ? await listOwnGuests(lab.linkTarget) : [];
+  return [...(await listOwnGuests(lab)), ...linked].map(
     ({ node, vmid, name, template }) => `${node}: ${name} (${vmid}${template ? ', template' : ''})`,
   );
 }
@@ -54,7 +71,9 @@ async function describeGuests(lab: Lab): Promise<string[]> {
 async function describeProblems(lab: Lab): Promise<string[]> {
   return (await listProblems(lab))
     .filter((problem) => lab.isOwnProblem(problem) || problem.vmid === null)
-    .map(({ severity, code, message }) => `${severity} ${code}: ${message}`);
+    .map(({ severity, code, message, commands }) =>
+      [`${severity} ${code}: ${message}`, ...commands].join(' $ '),
+    );
 }
 
 /** A failed task comes with the end of its log, because a migration gives its reason only there. */

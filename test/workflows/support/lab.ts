@@ -2,6 +2,7 @@
 import type { z } from 'zod';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
+import type { Outcome } from '../../cli/support.ts';
 
 /** The cluster's ID in the server's clusters file. */
 export const clusterId = 'lab';
@@ -11,6 +12,31 @@ export interface Labels {
   writeLabel(guest: GuestAddress, label: string): Promise<void>;
   /** Returns an empty string if the disk has no label. Throws if it cannot be read. */
   readLabel(guest: GuestAddress): Promise<string>;
+}
+
+/** A cluster in which users look for templates. */
+export interface Cluster extends Pick<Lab, 'client' | 'nodes' | 'readLabel' | 'isOwnGuest'> {
+  readonly id: string;
+}
+
+export interface Backup {
+  /** Restores the template under a free VMID, like `qmrestore` or `pct restore`. */
+  restore(place: Pick<GuestAddress, 'node' | 'vmid'>): Promise<void>;
+}
+
+/** What a test must not do to a real cluster. */
+export interface Simulation {
+  backUp(template: GuestAddress): Backup;
+  /** Adds a storage that no other node has, and returns its ID. */
+  addLocalStorage(node: string): Promise<string>;
+  /** Turns a node off, and destroys what its storage from `addLocalStorage` holds. */
+  loseNode(node: string): Promise<void>;
+  /** Brings the lost node back without that storage. */
+  repairNode(): Promise<void>;
+  /** Moves a guest's file in `/etc/pve/nodes/`, which leaves its disks behind. */
+  moveConfiguration(guest: GuestAddress, node: string): Promise<void>;
+  /** Moves that file out of `/etc/pve/`. No task records that the guest is gone. */
+  setAsideConfiguration(vmid: number): Promise<void>;
 }
 
 /** A cluster and a server with default intervals. */
@@ -30,6 +56,10 @@ export interface Lab extends Labels {
   readonly containerArchive?: string;
   /** How much longer than in the simulator a workflow waits for a condition, in milliseconds. */
   readonly slackMs: number;
+  /** The cluster to which a link sends the templates, if the workflow asks for one. */
+  readonly linkTarget?: Cluster;
+  /** Undefined on a real cluster. */
+  readonly simulation?: Simulation;
   /** Returns whether the workflow has made or caused a guest. A cluster may have others. */
   isOwnGuest(guest: { vmid: number; name: string }): boolean;
   /** The same for a problem that Template Hub reports. */
@@ -38,6 +68,8 @@ export interface Lab extends Labels {
   query<Result>(source: string, shape: z.ZodType<Result>): Promise<Result>;
   /** Requests a path of the REST API. Throws unless the status is 200. */
   get<Result>(path: string, shape: z.ZodType<Result>): Promise<Result>;
+  /** Runs a `template-hub` command against the server, and confirms its prompt. */
+  runCommand(command: string): Promise<Outcome>;
   /** Shuts the server down in order. */
   stopServer(): Promise<void>;
   /** Ends the server like SIGKILL. */
@@ -65,6 +97,8 @@ export interface LabSettings {
   readonly families?: readonly object[];
   /** Whether two nodes are enough, which halves the number of copies. */
   readonly hasTwoNodes?: boolean;
+  /** Whether a link sends the templates to a second cluster with two nodes. */
+  readonly hasLink?: boolean;
   /** Whether Template Hub builds a cloud image with the alias `cloud` before the workflow begins. */
   readonly hasCloudImage?: boolean;
 }

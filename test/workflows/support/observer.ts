@@ -62,7 +62,7 @@ export class Observer {
     return template;
   }
 
-  remove(template: Template): void {
+  remove(template: GuestAddress): void {
     this.#originals = this.#originals.filter(({ vmid }) => vmid !== template.vmid);
   }
 

@@ -6,6 +6,7 @@ import { createSimulatedImage } from '../../../src/simulator/images.ts';
 import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../src/simulator/world/schema.ts';
 import { Installation } from '../../campaigns/fault/support/installation.ts';
+import { confirmCommand, withServer } from '../../campaigns/fault/support/printed-commands.ts';
 import { slowPolls } from '../../campaigns/fault/support/slow-polls.ts';
 import {
   buildCluster,
@@ -20,11 +21,11 @@ import { createSimulatorTransport } from '../../proxmox/support/simulator-transp
 import { drive, ManualClock } from '../../support/manual-clock.ts';
 import type { Lab, LabSettings } from './lab.ts';
 import { createSimulatedLabels } from './simulated-labels.ts';
+import { createSimulation } from './simulation.ts';
 
 const minuteMs = 60_000;
 const archive = {
   storage: 'local',
-  node: 'pve1',
   name: 'vztmpl/empty.tar.gz',
   content: 'vztmpl',
   format: 'tgz',
@@ -34,7 +35,7 @@ const archive = {
 /** The server has the role that `template-hub init` prints, and not the administrator's. */
 const server = { user: 'template-hub@pve', id: 'hub', secret: '00000000-0000-4000-8000-000000000002' };
 
-function buildWorld(moreNodes: readonly string[], hasCloudImage: boolean): WorldInput {
+function buildWorld(moreNodes: readonly string[], { hasCloudImage, hasLink }: LabSettings): WorldInput {
   const { nodes, users = [], tokens = [], acl = [], ...cluster } = buildCluster('lab', 'lvmthin');
   const privileges = [...roles.TemplateHub, ...(hasCloudImage ? roles.TemplateHubBuilds : [])];
   const staging = hasCloudImage
@@ -43,13 +44,14 @@ function buildWorld(moreNodes: readonly string[], hasCloudImage: boolean): World
   const lab = {
     ...cluster,
     nodes: [...nodes, ...moreNodes.map((name) => ({ name }))],
-    volumes: [archive],
+    volumes: ['pve1', 'pve2', ...moreNodes].map((node) => ({ ...archive, node })),
     users: [...users, { id: server.user }],
     tokens: [...tokens, { ...server, privsep: false }],
     roles: [{ id: 'TemplateHub', privileges }],
     acl: [...acl, { path: '/', id: server.user, role: 'TemplateHub' }, ...staging],
   };
-  return { clusters: [lab] };
+  const edge = buildCluster('edge', 'lvmthin');
+  return { clusters: hasLink ? [lab, { ...edge, nodes: [...edge.nodes, { name: 'edge2' }] }] : [lab] };
 }
 
 /** Publishes a cloud image, and returns the family that builds it. */
@@ -66,6 +68,7 @@ export async function openSimulatedLab({
   families = [],
   hasTwoNodes = false,
   hasCloudImage = false,
+  hasLink = false,
 }: LabSettings): Promise<Lab & { close(): Promise<void> }> {
   const clock = new ManualClock();
   const random = createRandom(1);
@@ -73,7 +76,7 @@ export async function openSimulatedLab({
   const images = mirror ? [await publishCloudImage(mirror, clock.now())] : [];
   const moreNodes = hasTwoNodes ? [] : ['pve3'];
   const simulator = createSimulator({
-    world: buildWorld(moreNodes, hasCloudImage),
+    world: buildWorld(moreNodes, { hasCloudImage, hasLink }),
     clock,
     random,
     download: mirror?.fetch,
@@ -87,20 +90,28 @@ export async function openSimulatedLab({
     environment: {},
     download: mirror?.download,
     buildClustersFile: () => ({
-      clusters: [{ ...configureCluster('lab'), token: formatToken(server), replication: policy }],
+      clusters: [
+        { ...configureCluster('lab'), token: formatToken(server), replication: policy },
+        ...(hasLink ? [{ ...configureCluster('edge'), replication: policy }] : []),
+      ],
+      links: hasLink ? [{ from: 'lab', to: 'edge', token, templates: { include: { names: ['*'] } } }] : [],
       families: [...families, ...images],
     }),
   });
   await installation.start();
   await installation.wait(hasCloudImage ? 5 * minuteMs : 1000);
   const otherVmids = new Set(listGuests(simulator.state()).map(({ vmid }) => vmid));
+  const isOwnGuest: Lab['isOwnGuest'] = ({ vmid }) => !otherVmids.has(vmid);
+  const site = { simulator, installation, clock, token, storage: 'data' };
   return {
-    ...accessSimulator({ simulator, installation, clock, token }),
+    ...accessSimulator(site),
+    linkTarget: hasLink
+      ? { ...accessSimulator(site, 'edge'), id: 'edge', nodes: ['edge1', 'edge2'], isOwnGuest }
+      : undefined,
     nodes: ['pve1', 'pve2', ...moreNodes],
-    storage: 'data',
     firstVmid: 9000,
     containerArchive: `${archive.storage}:${archive.name}`,
-    isOwnGuest: ({ vmid }) => !otherVmids.has(vmid),
+    isOwnGuest,
     isOwnProblem: () => true,
     close: () => installation.close(),
   };
@@ -112,15 +123,20 @@ interface SimulatedSite {
   readonly clock: ManualClock;
   /** An administrator's API token. */
   readonly token: string;
+  /** A storage that each node has. */
+  readonly storage: string;
 }
 
-type Access = Omit<Lab, 'nodes' | 'storage' | 'firstVmid' | 'isOwnGuest' | 'isOwnProblem'>;
+type Access = Omit<Lab, 'nodes' | 'firstVmid' | 'isOwnGuest' | 'isOwnProblem'>;
 
-/** Connects a lab to the cluster `lab` of a simulator. The server works whenever the lab waits. */
-export function accessSimulator({ simulator, installation, clock, token: secret }: SimulatedSite): Access {
+/** Connects a lab to a cluster of a simulator. The server works whenever the lab waits. */
+export function accessSimulator(
+  { simulator, installation, clock, storage, token: secret }: SimulatedSite,
+  cluster = 'lab',
+): Access {
   const client = createProxmoxClient({
-    connection: { clusterId: 'lab', host: 'lab.test', token: secret, tls: { mode: 'insecure' } },
-    transport: createSimulatorTransport(simulator, { cluster: 'lab' }),
+    connection: { clusterId: cluster, host: 'lab.test', token: secret, tls: { mode: 'insecure' } },
+    transport: createSimulatorTransport(simulator, { cluster }),
     clock,
     random: createRandom(1),
   });
@@ -134,11 +150,14 @@ export function accessSimulator({ simulator, installation, clock, token: secret 
       state: async () => simulator.state(),
     }),
     client: { ...client, call },
+    simulation: createSimulation(simulator, storage),
+    storage,
     bridge: 'vmbr0',
     namePrefix: '',
     slackMs: 0,
     query: (source, shape) => installation.query(source, {}, shape),
     get: (path, shape) => installation.get(path, shape),
+    runCommand: (command) => withServer(installation, (url) => confirmCommand(command, url)),
     stopServer: async () => {
       await installation.stop();
       isRunning = false;

@@ -18,14 +18,15 @@ function nameFirstDisk({ kind }: GuestAddress): string {
   return kind === 'lxc' ? 'rootfs' : 'scsi0';
 }
 
-/** Accesses the disks in the simulator's first cluster. */
+/** Accesses the simulator's disks. Only those of the first cluster can be written. */
 export function createSimulatedLabels(simulator: SimulatorControl): Labels {
   return {
     writeLabel: async (guest, image) => {
       await simulator.control({ do: 'write-data', vmid: guest.vmid, disk: nameFirstDisk(guest), image });
     },
     readLabel: async (guest) => {
-      const [cluster] = (await simulator.state()).clusters;
+      const { clusters } = await simulator.state();
+      const cluster = clusters.find(({ guests }) => guests.some(({ node }) => node === guest.node));
       const found = cluster?.guests.find(({ vmid, node }) => vmid === guest.vmid && node === guest.node);
       const [id] = found?.config[nameFirstDisk(guest)]?.split(',') ?? [];
       // A volume on shared storage has no node.

@@ -8,6 +8,8 @@ export interface Workflow extends LabSettings {
   readonly title: string;
   /** Whether it is also run with a container. */
   readonly hasContainer?: boolean;
+  /** The only pattern with which it is run. By default, it is run with both. */
+  readonly namePattern?: Variant['namePattern'];
   /** What it needs that a test cannot have on a real cluster, such as `a power cut`. */
   readonly needsSimulatorFor?: string;
   /** Throws if users do not get what they expect. */
@@ -20,12 +22,10 @@ export interface Variant {
 }
 
 /** Lists the variants of a workflow: with the default names and with those of the originals, for each kind of guest. */
-export function listVariants({ hasContainer }: Workflow): Variant[] {
+export function listVariants({ hasContainer, namePattern: only }: Workflow): Variant[] {
   const kinds: GuestKind[] = hasContainer ? ['qemu', 'lxc'] : ['qemu'];
-  return kinds.flatMap((kind): Variant[] => [
-    { kind, namePattern: '<name>-replica' },
-    { kind, namePattern: '<name>' },
-  ]);
+  const patterns: Variant['namePattern'][] = only ? [only] : ['<name>-replica', '<name>'];
+  return kinds.flatMap((kind) => patterns.map((namePattern) => ({ kind, namePattern })));
 }
 
 /** Runs a variant of a workflow in a lab of its own. If it fails, the error lists the guests, problems and last tasks. */

@@ -26,7 +26,7 @@ import {
   type Action,
 } from './targets.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
-import { runWorkflow } from './workflows.ts';
+import { runAccident, runWorkflow } from './workflows.ts';
 import {
   administratorToken,
   dayMs,
@@ -213,6 +213,7 @@ const hubActions = {
     await session.scan();
   },
   workflow: runWorkflow,
+  accident: runAccident,
   crash: async (session, choice) => {
     const { hub } = session;
     await hub.stop();

@@ -74,6 +74,7 @@ function summarize(reports: readonly SequenceReport[]): string {
     'wrong_image',
     'revoked_served',
     'unsafe_removals',
+    'lost',
     'false_success',
     'selector_wrong',
     'silent',

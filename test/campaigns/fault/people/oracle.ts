@@ -40,6 +40,7 @@ export interface Violation {
     | 'wrong_image'
     | 'revoked_served'
     | 'unsafe_removals'
+    | 'lost'
     | 'false_success'
     | 'selector_wrong'
     | 'silent'

@@ -1,17 +1,10 @@
 /** Plays an administrator who pastes every `template-hub` command that the status prints, and confirms every prompt. */
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import { tmpdir } from 'node:os';
-import { json } from 'node:stream/consumers';
-import { z } from 'zod';
 import { exitCodes } from '../../../../src/cli/errors.ts';
-import { runHubInProcess } from '../../../cli/support.ts';
+import { confirmCommand, withServer } from '../support/printed-commands.ts';
 import { findBuild, recordApproval, recordRollback, recordStable } from './model.ts';
 import type { Session } from './session.ts';
 import type { Problem } from './view.ts';
 import { intendedRules } from './world.ts';
-
-const requestSchema = z.object({ query: z.string(), variables: z.record(z.string(), z.unknown()) });
 
 /** Matches a command in a message, up to a quotation mark, a parenthesis or the end of the sentence. */
 const commandPattern = /\btemplate-hub [a-z].*?(?=[")]|\.?$|\. )/gm;
@@ -81,7 +74,7 @@ async function paste(session: Session, command: string) {
 }
 
 /** Runs a command with the real CLI, and records what the administrator thereby decided. */
-async function execute(session: Session, command: string) {
+export async function execute(session: Session, command: string) {
   const { model, guests } = session;
   if (command.includes(' approve')) recordApproval(model);
   const restored = guests.find(
@@ -93,16 +86,14 @@ async function execute(session: Session, command: string) {
     ({ id, vmid, clusterId }) => vmid === Number(original) && clusterId === cluster && !model.adopted.has(id),
   );
   if (adopted) model.adopted.add(adopted.id);
-  const outcome = await withServer(session, async (url) => {
-    const run = (...flags: string[]) =>
-      runHubInProcess([...command.split(' ').slice(1), '--server', url, ...flags], { folder: tmpdir() });
+  const outcome = await withServer(session.hub, async (url) => {
     if (command === 'template-hub family rollback debian stable') {
       // The preview lets the model record the decision before the resulting work acts on it.
-      const [, version] = /would point to (\S+) \(was/.exec((await run('--dry-run')).stdout) ?? [];
+      const preview = await confirmCommand(`${command} --dry-run`, url);
+      const [, version] = /would point to (\S+) \(was/.exec(preview.stdout) ?? [];
       if (version !== undefined) recordRollback(model, version);
     }
-    const first = await run();
-    return first.stderr.includes('--yes') ? run('--yes') : first;
+    return confirmCommand(command, url);
   });
   if (adopted && outcome.code !== 0) model.adopted.delete(adopted.id);
   for (const { id, config, image } of session.guests) {
@@ -117,24 +108,4 @@ async function execute(session: Session, command: string) {
       model.adopted.add(id);
   }
   return outcome;
-}
-
-/** Serves the installation's GraphQL API on a loopback port while `use` runs. */
-async function withServer<Result>({ hub }: Session, use: (url: string) => Promise<Result>): Promise<Result> {
-  const server = createServer((request, response) => {
-    json(request)
-      .then((body) => hub.request(requestSchema.parse(body)))
-      .then(
-        (text) => response.end(text),
-        (error: unknown) => server.emit('error', error),
-      );
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  try {
-    const { port } = z.object({ port: z.int() }).parse(server.address());
-    const failure = new Promise<never>((_resolve, reject) => server.on('error', reject));
-    return await Promise.race([use(`http://127.0.0.1:${port}`), failure]);
-  } finally {
-    server.close().closeAllConnections();
-  }
 }

@@ -45,6 +45,7 @@ const weights: Readonly<Record<string, number>> = {
   'stage-build': 2,
   'leave-alone': 3,
   workflow: 2,
+  accident: 5,
 };
 
 const maxRounds = 4;

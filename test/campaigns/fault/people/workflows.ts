@@ -1,27 +1,36 @@
-/** Runs the everyday workflows of `test/workflows/` in whatever state the other actions have left. */
+/** Runs the everyday workflows and the accidents of `test/workflows/` in whatever state the other actions have left. */
+import { HubError } from '../../../../src/lib/hub-error.ts';
+import { accidents } from '../../../workflows/accidents.ts';
 import { housekeeping } from '../../../workflows/housekeeping.ts';
 import { cloning, rebuilding } from '../../../workflows/renewing.ts';
 import { Administrator } from '../../../workflows/support/administrator.ts';
+import { imageLost } from '../../../workflows/support/aftermath.ts';
 import { describeFailure } from '../../../workflows/support/diagnosis.ts';
 import type { Lab } from '../../../workflows/support/lab.ts';
 import { accessSimulator } from '../../../workflows/support/simulated-lab.ts';
+import type { Workflow } from '../../../workflows/support/workflow.ts';
+import { listNamesakes } from './model.ts';
+import { execute } from './remedies.ts';
 import type { Session } from './session.ts';
 import { choose } from './targets.ts';
 import { freePools } from './thin-pools.ts';
 import { administratorToken } from './world.ts';
 
-/** The others need a policy, a family or a storage type of their own. */
-const workflows = [...rebuilding, ...cloning, ...housekeeping].filter(({ hasCloudImage }) => !hasCloudImage);
+/** The campaign has its own policy, family and link. */
+function needsNoSettings({ policy, families, hasLink, hasCloudImage }: Workflow): boolean {
+  return !policy && !families && !hasLink && !hasCloudImage;
+}
 
 /** The names that the workflows give to their templates. No other action uses them. */
 const ownNames = /\b(?:noble|ubuntu|web|firewall|trixie)\b/;
 
-function openLab({ hub, simulator, clock, storage, model }: Session): Lab {
+function openLab(session: Session): Lab {
+  const { hub, simulator, clock, storage, model } = session;
   const token = administratorToken.replace('PVEAPIToken=', '');
   return {
-    ...accessSimulator({ simulator, installation: hub, clock, token }),
+    ...accessSimulator({ simulator, installation: hub, clock, token, storage }),
     nodes: ['pve1', 'pve2', 'pve3', 'pve4'],
-    storage,
+    runCommand: (command) => execute(session, command),
     // The other actions take the lowest free VMIDs from 9000.
     firstVmid: 9500 + (model.serial % 40) * 10,
     isOwnGuest: ({ name }) => ownNames.test(name),
@@ -30,19 +39,35 @@ function openLab({ hub, simulator, clock, storage, model }: Session): Lab {
 }
 
 /** A workflow expects every node to get its copies at once. Its guests are deleted afterwards. */
+async function follow(session: Session, workflow: Workflow): Promise<void> {
+  session.log?.(`  ${workflow.title}`);
+  await freePools(session);
+  await session.setPolicy({ isSelective: false, excludedNode: undefined, isScheduled: false });
+  await session.run();
+  const admin = new Administrator(openLab(session), { kind: 'qemu', replicaSuffix: '-replica' });
+  await workflow.run(admin).catch(async (error: unknown) => {
+    const kind = error instanceof HubError && error.code === imageLost ? 'lost' : 'not_converged';
+    session.oracle.report(kind, `${workflow.title}: ${await describeFailure(admin.lab, error)}`);
+  });
+  for (const { vmid } of session.guests.filter(({ name }) => ownNames.test(name)))
+    await session.change('lab', { do: 'remove-guest', vmid, task: true });
+  await session.scan();
+}
+
 export const runWorkflow = choose(
-  () => workflows,
-  async (session, workflow) => {
-    session.log?.(`  ${workflow.title}`);
-    await freePools(session);
-    await session.setPolicy({ isSelective: false, excludedNode: undefined, isScheduled: false });
-    await session.run();
-    const admin = new Administrator(openLab(session), { kind: 'qemu', replicaSuffix: '-replica' });
-    await workflow.run(admin).catch(async (error: unknown) => {
-      session.oracle.report('not_converged', `${workflow.title}: ${await describeFailure(admin.lab, error)}`);
-    });
-    for (const { vmid } of session.guests.filter(({ name }) => ownNames.test(name)))
-      await session.change('lab', { do: 'remove-guest', vmid, task: true });
-    await session.scan();
+  () => [...rebuilding, ...cloning, ...housekeeping].filter(needsNoSettings),
+  follow,
+);
+
+/** Accidents happen under the default `sameName: merge`, which is wrong once people have given two builds one name. */
+export const runAccident = choose(
+  ({ model }) =>
+    model.builds.some((build) => listNamesakes(model, build).length > 0)
+      ? []
+      : accidents.filter(needsNoSettings),
+  async (session, accident) => {
+    await session.setPolicy({ isMerging: true });
+    await follow(session, accident);
+    await session.setPolicy({ isMerging: false });
   },
 );

@@ -55,6 +55,8 @@ export interface Policy {
   excludedNode?: string;
   /** Whether runs start daily, instead of whenever a transfer or an alias needs one. */
   isScheduled?: boolean;
+  /** Whether namesakes count as one template, as they do by default. */
+  isMerging?: boolean;
 }
 
 /** People move `stable`, while every new build moves `latest`. */
@@ -94,7 +96,7 @@ export function buildClustersFile({ family, keep }: Rules, policy: Policy, alias
       trust: { vmidRanges: [{ first: firstVmids.administrator, last: 9999 }] },
       replication: {
         // These people reuse a name for a different build, never for a copy of the same one.
-        sameName: 'separate',
+        sameName: policy.isMerging ? 'merge' : 'separate',
         vmidRange: { first: firstVmids.hub, last: 999 },
         templates: { exclude: { names: [`${excludedPrefix}*`] } },
         ...(policy.isSelective &&

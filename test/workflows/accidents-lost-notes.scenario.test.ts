@@ -1,0 +1,4 @@
+import { lostNotes } from './accidents.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(lostNotes);

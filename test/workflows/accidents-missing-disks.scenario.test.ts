@@ -1,0 +1,4 @@
+import { missingDisks } from './accidents.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(missingDisks);

@@ -1,0 +1,4 @@
+import { olderBackups } from './accidents.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(olderBackups);

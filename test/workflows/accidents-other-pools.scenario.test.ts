@@ -1,0 +1,4 @@
+import { otherPools } from './accidents.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(otherPools);

@@ -1,0 +1,182 @@
+/** Checks what users have after an accident. It knows which image people meant to keep, and none of Template Hub's rules. */
+import { equal, ok } from 'node:assert/strict';
+import { z } from 'zod';
+import { HubError } from '../../../src/lib/hub-error.ts';
+import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
+import type { Administrator } from './administrator.ts';
+import { listOwnGuests, listProblems, type Guest, type Problem } from './diagnosis.ts';
+import { clusterId, type Cluster, type Lab } from './lab.ts';
+import type { Template } from './observer.ts';
+
+const minuteMs = 60_000;
+/** The end of one problem can reveal another, and each cluster has its own. */
+const maxRemedies = 4;
+const vmidShape = z.object({ vmid: z.int().nullable() }).nullable();
+
+/** The code of the error that says that a cluster has no copy of the good image any more. */
+export const imageLost = 'IMAGE_LOST';
+
+interface LabeledTemplate extends Guest {
+  /** Undefined if it has no disk. */
+  readonly label: string | undefined;
+}
+
+function listClusters(lab: Lab): Cluster[] {
+  return [{ ...lab, id: clusterId }, ...(lab.linkTarget ? [lab.linkTarget] : [])];
+}
+
+async function listOnlineNodes({ client, nodes }: Cluster): Promise<string[]> {
+  const { members } = await getClusterStatus(client);
+  return nodes.filter((node) => members.some(({ name, online }) => name === node && online));
+}
+
+async function listTemplates(cluster: Cluster): Promise<LabeledTemplate[]> {
+  const templates = [];
+  for (const guest of await listOwnGuests(cluster, await listOnlineNodes(cluster)))
+    if (guest.template)
+      templates.push({ ...guest, label: await cluster.readLabel(guest).catch(() => undefined) });
+  return templates;
+}
+
+/** Lists the templates of all clusters that have a label, or that have no disk if it is undefined. */
+export async function listHolders(lab: Lab, label: string | undefined): Promise<Guest[]> {
+  const templates = [];
+  for (const cluster of listClusters(lab)) templates.push(...(await listTemplates(cluster)));
+  return templates.filter((template) => template.label === label);
+}
+
+/** Gives Template Hub the time to do harm. In the simulator, that includes what it does only once an hour. */
+export async function settle(lab: Lab): Promise<void> {
+  await lab.sleep(3 * minuteMs * listClusters(lab).length);
+  if (!lab.simulation) return;
+  await lab.skip(61 * minuteMs);
+  await lab.sleep(minuteMs);
+}
+
+/** Throws an error with the code `imageLost` unless each cluster has a copy of the image. */
+export async function expectCopy(lab: Lab, good: Template): Promise<void> {
+  for (const cluster of listClusters(lab))
+    if (!(await listTemplates(cluster)).some(({ label }) => label === good.label))
+      throw new HubError(imageLost, `${cluster.id} has lost the last copy of ${good.label}`);
+}
+
+/**
+ * The assertion that all accidents share: the good image still has a copy, and a warning names the template.
+ *
+ * @param mention - What the warning must contain. Defaults to the good template's name.
+ */
+export async function expectSurvival(
+  lab: Lab,
+  good: Template,
+  mention: string | number = good.name,
+): Promise<void> {
+  await settle(lab);
+  await expectCopy(lab, good);
+  const pattern = new RegExp(`\\b${mention}\\b`);
+  ok(
+    (await listWarnings(lab)).some(({ message }) => pattern.test(message)),
+    `No warning names ${mention}`,
+  );
+}
+
+/** Returns the label of the template that a lookup returns on a node, or undefined if it returns none there. */
+async function lookUp(
+  lab: Lab,
+  cluster: Cluster,
+  node: string,
+  key: string | number,
+): Promise<string | undefined> {
+  const field = typeof key === 'number' ? `nearestTemplate(vmid: ${key}` : `resolveTemplate(family: "${key}"`;
+  const answer = await lab.query(
+    `{ result: ${field}, clusterId: "${cluster.id}", node: "${node}") { vmid } }`,
+    vmidShape,
+  );
+  const guest = (await listOwnGuests(cluster, [node])).find(({ vmid }) => vmid === answer?.vmid);
+  return guest && cluster.readLabel(guest).catch(() => 'a template without a disk');
+}
+
+/**
+ * Waits until lookups return an image on each online node of each cluster. They ask for the VMID of each template that
+ * has the image, and for the name or family, if one is given.
+ */
+export async function expectLookups(lab: Lab, { label }: Template, name?: string): Promise<void> {
+  const findDefect = async () => {
+    for (const cluster of listClusters(lab)) {
+      const vmids = (await listTemplates(cluster)).flatMap((item) => (item.label === label ? item.vmid : []));
+      if (vmids.length === 0) return `${cluster.id} has no copy of ${label}`;
+      for (const node of await listOnlineNodes(cluster))
+        for (const key of name === undefined ? vmids : [name, ...vmids]) {
+          const found = await lookUp(lab, cluster, node, key);
+          if (found !== label)
+            return `The lookup of ${key} on ${node} returns ${found ?? 'nothing'} instead of ${label}`;
+        }
+    }
+    return undefined;
+  };
+  const deadline = lab.now() + 3 * minuteMs * listClusters(lab).length + lab.slackMs;
+  for (let defect = await findDefect(); defect !== undefined; defect = await findDefect()) {
+    ok(lab.now() < deadline, defect);
+    await lab.sleep(minuteMs / 2);
+  }
+}
+
+/** Checks that a lookup by a deleted template's VMID returns its image or nothing. */
+export async function expectNoSubstitute(lab: Lab, { vmid, label }: Template): Promise<void> {
+  for (const node of lab.nodes) {
+    const found = await lookUp(lab, { ...lab, id: clusterId }, node, vmid);
+    equal(found ?? label, label, `The lookup of ${vmid} on ${node} returns ${found} instead of ${label}`);
+  }
+}
+
+/** Lists the warnings and errors, beginning with those of the cluster in which the accident happened. */
+async function listWarnings(lab: Lab): Promise<Problem[]> {
+  return (await listProblems(lab))
+    .filter((problem) => problem.severity !== 'INFO' && lab.isOwnProblem(problem))
+    .toSorted((left, right) => Number(right.clusterId === clusterId) - Number(left.clusterId === clusterId));
+}
+
+/** What the administrator wants, if a warning offers a choice about the copies of a lost original. */
+export type Decision = 'adopt' | 'remove';
+
+function chooseCommands({ commands, alternative }: Problem, decision: Decision): string[] {
+  const isWanted =
+    alternative?.commands.some((command) => command.includes(' adopt ')) === (decision === 'adopt');
+  return alternative && isWanted ? alternative.commands : commands;
+}
+
+/** Runs the commands of one warning after another. Throws unless that ends all warnings. */
+export async function followWarnings(admin: Administrator, decision: Decision = 'adopt'): Promise<void> {
+  const { lab } = admin;
+  const done: string[] = [];
+  const followed = new Set<string>();
+  for (;;) {
+    const warnings = await listWarnings(lab);
+    if (warnings.length === 0) return;
+    const warning = warnings.find(({ commands, message }) => commands.length > 0 && !followed.has(message));
+    ok(
+      warning && followed.size < maxRemedies,
+      `Warnings remain after these commands: ${done.join('; ') || 'none'}`,
+    );
+    followed.add(warning.message);
+    const commands = chooseCommands(warning, decision);
+    for (const command of commands) await paste(admin, command);
+    // An approval leaves the removal to the next run.
+    if (commands.some((command) => command.includes(' approve ')))
+      await paste(admin, 'template-hub replicate run');
+    done.push(...commands);
+    await lab.sleep(3 * minuteMs * listClusters(lab).length);
+  }
+}
+
+/** Runs a printed command, or does what it would do on a node. */
+async function paste(admin: Administrator, command: string): Promise<void> {
+  const [, program, vmid, node] = /^(qm|pct) destroy (\d+) # as root on (\S+)$/.exec(command) ?? [];
+  if (node !== undefined)
+    return admin.delete({ kind: program === 'qm' ? 'qemu' : 'lxc', node, vmid: Number(vmid) });
+  const [, file] = /^mv \/etc\/pve\/nodes\/\S+\/(\d+)\.conf \/root\/ #/.exec(command) ?? [];
+  const { simulation } = admin.lab;
+  if (simulation && file !== undefined) return simulation.setAsideConfiguration(Number(file));
+  ok(command.startsWith('template-hub '), `The lab cannot run "${command}"`);
+  const { code, stdout, stderr } = await admin.lab.runCommand(command);
+  equal(code, 0, `"${command}" failed: ${stdout}${stderr}`);
+}
