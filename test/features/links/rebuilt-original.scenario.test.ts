@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { recordConfiguredLinks } from '../../../src/features/links/repository.ts';
 import { listGuests, northToSouth, openSites, pick } from './support/two-sites.ts';
 
 test('a rebuilt original template replaces its old copies on the linked cluster', async () => {
@@ -6,6 +7,8 @@ test('a rebuilt original template replaces its old copies on the linked cluster'
     policy: { mode: 'ALL_NODES' },
     links: [northToSouth({ templates: pick('debian-12') })],
   });
+  const rules = { templates: pick('debian-12') };
+  await recordConfiguredLinks(open.store.prisma, ['north'], [{ from: 'north', to: 'south', rules }]);
   const copies = () =>
     listGuests(open, 'south')
       .filter(({ name, template }) => template && name?.startsWith('debian-12'))

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { readResolutionFacts } from '../../../src/features/families/resolution-query.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
+import { recordConfiguredLinks } from '../../../src/features/links/repository.ts';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
 import { createTestEnvironment, type TestEnvironment } from '../../support/environment/environment.ts';
 import { listGuests, northToSouth, openSites, pick } from '../links/support/two-sites.ts';
@@ -135,6 +136,7 @@ test.each([
     const links = [northToSouth({ templates: { include: { ...exclude, vmids: [9000] }, exclude } })];
     const lab = await openSites({ links });
     onTestFinished(() => lab.close());
+    await recordConfiguredLinks(lab.store.prisma, ['north'], [{ from: 'north', to: 'south', rules: {} }]);
     await saveFamily(lab, 'debian');
     await run(lab);
     await rebuild(lab, name, { vmid: 9000, cluster: 'north' });
