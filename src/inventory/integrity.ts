@@ -144,15 +144,6 @@ function checkDataDisk(template: ObservedTemplate, context: IntegrityContext): I
   );
   if (!needsDisk) return undefined;
   const detached = details.disks.find(({ unused }) => unused);
-  return {
-    integrity: 'DISK_MISSING',
-    integrityDetail: detached ? `${noDataDisk}, except the detached ${detached.drive}` : noDataDisk,
-  };
-}
-
-const noDataDisk = 'The template has no data disk';
-
-/** Returns whether a damaged template has not even a detached data disk, so that deleting it loses no image. */
-export function isEmptyTemplate({ integrityDetail }: Pick<IntegrityResult, 'integrityDetail'>): boolean {
-  return integrityDetail === noDataDisk;
+  const integrityDetail = `The template has no data disk${detached ? `, except the detached ${detached.drive}` : ''}`;
+  return { integrity: 'DISK_MISSING', integrityCode: detached ? null : 'EMPTY', integrityDetail };
 }

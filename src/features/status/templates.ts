@@ -3,7 +3,6 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
-import { isEmptyTemplate } from '../../inventory/integrity.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
@@ -82,7 +81,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     const { advice = '', ...suggestion }: Suggestion =
       forLostStorage.get(guest.id) ??
       (isLost ? suggestForDamagedBuild(guest, evaluation) : undefined) ??
-      (isLost ? suggestForDiskless({ ...guest, integrityDetail }) : undefined) ??
+      (isLost ? suggestForDiskless({ ...guest, integrityCode }, cluster) : undefined) ??
       (integrityCode === 'RESTORED' ? suggestForRestored(guest, known) : undefined) ??
       (integrityCode === 'PUBLICATION_UNVERIFIED'
         ? { advice: 'If a class still uses it, adopt it as a copy; otherwise delete it' }
@@ -105,11 +104,18 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
 type Guest = Pick<TemplateRow, 'vmid' | 'node' | 'kind' | 'buildId' | 'builtAt'>;
 
 function suggestForDiskless(
-  guest: Guest & Pick<TemplateRow, 'hasDataDisk' | 'integrityDetail'>,
+  guest: Guest & Pick<TemplateRow, 'hasDataDisk' | 'integrityCode'>,
+  cluster: ClusterEvaluation | undefined,
 ): Suggestion | undefined {
-  if (guest.hasDataDisk ?? true) return undefined;
+  if (guest.hasDataDisk) return undefined;
   // Deleting a guest also destroys its detached disks (`destroy_vm` in qemu-server).
-  if (!isEmptyTemplate(guest)) return { advice: 'Attach that disk, or create the template again' };
+  if (guest.integrityCode !== 'EMPTY') return { advice: 'Attach that disk, or create the template again' };
+  // The removal gate keeps orphans only for as long as a template has their original's name.
+  if (cluster?.policy.orphans === 'remove' && cluster.orphans.length > 0)
+    return {
+      advice:
+        'Build it again, or adopt a copy of the previous build. Deleting it first would let a run remove those copies (orphans: remove)',
+    };
   return {
     advice: 'If its build failed, delete it. If it is meant to have no disk, give it a name of its own',
     remedy: createDeleteRemedy(guest),

@@ -7,7 +7,7 @@ test('a rebuilt original template replaces its old copies on the linked cluster'
     policy: { mode: 'ALL_NODES' },
     links: [northToSouth({ templates: pick('debian-12') })],
   });
-  const rules = { templates: pick('debian-12') };
+  const rules = { bridge: { '*': 'lan' }, templates: pick('debian-12') };
   await recordConfiguredLinks(open.store.prisma, ['north'], [{ from: 'north', to: 'south', rules }]);
   const copies = () =>
     listGuests(open, 'south')

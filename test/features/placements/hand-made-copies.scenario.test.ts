@@ -37,7 +37,7 @@ test('the setup names the copies, and only a node without the name gets a replic
   expect(await lab.hub('status')).toMatchObject({ code: 0, stdout: expect.stringContaining(': 1 note') });
 });
 
-test('surplus replicas do not disturb the lookup, and the next run removes them', async () => {
+test('replicas beside merged originals serve their nodes until someone removes them', async () => {
   const lab = await openScenario('hand-made-copies', { policy: { sameName: 'separate' } });
   await lab.add(9002, name, { node: 'pve3' });
   await lab.run();
@@ -46,6 +46,13 @@ test('surplus replicas do not disturb the lookup, and the next run removes them'
   lab.configure({ replication: {} });
   await lab.hub('scan');
   expect(lab.guests()).toHaveLength(9);
+  // Only 9002 is newer than the other originals.
+  const served = await resolveEverywhere(lab, name);
+  const names = served.map((vmid) => lab.guests().find((guest) => guest.vmid === vmid)?.name);
+  expect(names).toEqual([`${name}-replica`, `${name}-replica`, name]);
+
+  const removal = await lab.hub('replicate', 'remove', '--excluded', '--cluster', 'lab', '--yes');
+  expect(removal).toMatchObject({ code: 0 });
   expect(await resolveEverywhere(lab, name)).toEqual([9000, 9001, 9002]);
   expect(await lab.hub('template', 'resolve', name, '--cluster', 'lab')).toMatchObject({ stdout: '9000\n' });
 

@@ -136,7 +136,11 @@ test.each([
     const links = [northToSouth({ templates: { include: { ...exclude, vmids: [9000] }, exclude } })];
     const lab = await openSites({ links });
     onTestFinished(() => lab.close());
-    await recordConfiguredLinks(lab.store.prisma, ['north'], [{ from: 'north', to: 'south', rules: {} }]);
+    await recordConfiguredLinks(
+      lab.store.prisma,
+      ['north'],
+      [{ from: 'north', to: 'south', rules: { bridge: { '*': 'lan' } } }],
+    );
     await saveFamily(lab, 'debian');
     await run(lab);
     await rebuild(lab, name, { vmid: 9000, cluster: 'north' });

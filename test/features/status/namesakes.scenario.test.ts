@@ -120,7 +120,7 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     expect(lab.listVmids('edge')).toEqual(expect.arrayContaining(copies));
   });
 
-  test('an empty template is to be deleted and a copy adopted, even under orphans: remove', async () => {
+  test('under orphans: remove, deleting an empty template is offered only once a copy is adopted', async () => {
     const lab = await openLab({ policy: { orphans: 'remove' } });
     await lab.add(500, 'web');
     await lab.settle();
@@ -128,10 +128,11 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.add(vmid, 'web', { disks: [] });
     await lab.settle();
 
-    expect((await lab.findRemedy('DISK_MISSING'))?.commands[0]).toContain(`qm destroy ${vmid}`);
+    expect(await lab.findRemedy('DISK_MISSING')).toBeNull();
     const remedy = await lab.findRemedy('ORIGINAL_MISSING');
     expect(remedy?.alternative).toBeFalsy();
     await lab.follow(remedy);
+    expect((await lab.findRemedy('DISK_MISSING'))?.commands[0]).toContain(`qm destroy ${vmid}`);
     await lab.delete(vmid);
     await lab.settle();
 
