@@ -44,6 +44,8 @@ export interface TemplateCache {
    * They are remembered so that the same contradiction triggers only one new check.
    */
   contradictions: ReadonlySet<string>;
+  /** The pool of each possible template at the last scan, by VMID. */
+  pools: ReadonlyMap<number, string | undefined>;
   /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
   free: Set<number>;
   /** VMIDs that are in use but absent from the cluster's resource list. */
@@ -63,6 +65,7 @@ export function createTemplateCache(): TemplateCache {
     activeScans: 0,
     listings: new VolumeListings(),
     contradictions: new Set(),
+    pools: new Map(),
     free: new Set(),
     taken: new Set(),
     versions: new Map(),
@@ -76,7 +79,17 @@ export function expireCache({ guests, listings }: TemplateCache): void {
   listings.expire();
 }
 
-/** Fingerprints a guest's entry in the resource list to detect changes. The pool is ignored. */
+/**
+ * Makes a scan read the guests whose pool has changed. Another guest may have taken the VMID and the name, and with
+ * the cached configuration its pool would be recorded as that of the deleted template.
+ */
+export function expirePoolChanges(cache: TemplateCache, rows: readonly GuestResource[]): void {
+  const changed = rows.filter(({ vmid, pool }) => cache.pools.get(vmid) !== pool);
+  cache.guests.expire(changed.map(({ vmid }) => vmid));
+  cache.pools = new Map(rows.map(({ vmid, pool }) => [vmid, pool]));
+}
+
+/** Fingerprints a guest's entry in the resource list to detect changes. It omits the pool, as per-node lists do. */
 export function fingerprintRow(row: ListedGuest): string {
   const { kind, node, name, tags, lock, cores, memory, diskSize } = row;
   return JSON.stringify([kind, node, name, [...tags].sort(), lock, cores, memory, diskSize]);

@@ -15,7 +15,7 @@ import type {
   TemplateDetails,
 } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
-import type { TemplateCache } from './cache.ts';
+import { expirePoolChanges, type TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
@@ -130,6 +130,7 @@ async function observeGuests(
   const candidates = guests.filter((row) => isExpected(row) || isIncompleteName(row.name));
   // A configuration that was cached before the conversion would hide a new template.
   for (const { vmid, template } of candidates) if (template === false) cache.guests.delete(vmid);
+  expirePoolChanges(cache, candidates);
 
   const nodes = await readNodeVersions(observeNodes(resources, lists.status), { client, cache, signal });
   const online = new Set(nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));

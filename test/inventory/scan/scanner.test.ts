@@ -75,6 +75,18 @@ describe('observeCluster', () => {
     expect(cluster.takeCalls()).toEqual(lists);
   });
 
+  it.each(['tenant', undefined])(
+    'notices a new guest whose entry differs only in its pool (%s)',
+    async (pool) => {
+      const [before] = (await observe()).templates;
+      const other = fakeTemplate(100, 'pve1', { tags: 'gold', pool });
+      cluster.guests = [{ ...other, config: { ...other.config, smbios1: 'uuid=other' } }];
+      const [after] = (await observe(100)).templates;
+      expect(after?.pool).toBe(pool);
+      expect(after?.details?.generation).not.toBe(before?.details?.generation);
+    },
+  );
+
   it('finds an untracked copy that has become a template while the list shows it as incomplete', async () => {
     const stale = { name: 't102-incomplete-102', template: 0 };
     const copy = fakeTemplate(102, 'pve3', { name: stale.name, template: false, stale });

@@ -36,6 +36,7 @@ test.each([
     'cancel-run:12 request-one leave-alone',
   ],
   ['an everyday workflow works after a lost database', 'zfs lose-database workflow:1'],
+  ["another pool's template under our VMID and name costs no image", 'accident:4'],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
 });
