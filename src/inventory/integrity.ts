@@ -134,9 +134,7 @@ function checkDataDisk(template: ObservedTemplate, context: IntegrityContext): I
     ...[...rows.values()]
       .filter(({ generation, integrity = 'VERIFIED' }) => generation && toCandidateFacts(integrity).isTrusted)
       // A row with this finding has overwritten the evidence for it, so the finding lasts as long as the name.
-      .map((row) =>
-        readProfile({ ...row, hasDataDisk: row.integrity === 'DISK_MISSING' || row.hasDataDisk }),
-      ),
+      .map((row) => readProfile({ ...row, dataDisks: row.integrity === 'DISK_MISSING' ? 1 : row.dataDisks })),
   ];
   const needsDisk = others.some(
     (other) =>

@@ -151,7 +151,7 @@ export interface ObservedTemplate {
   details?: TemplateDetails;
   /** The result of verifying the template's lineage. Set by `proveObservation`. */
   proof?: LineageProof;
-  /** Set by `proveObservation` if the template is an original whose history is not stored yet. */
+  /** Set by `proveObservation` if the template is an original that is new or has other disks. */
   history?: TemplateHistory;
   failure?: Reason;
 }

@@ -95,7 +95,7 @@ test.each<[string, string, Situation]>([
 });
 
 test('an original whose disks were detached is not a new build', () => {
-  const lineage = { sourceProfile: readProfile({ vmid: 9000, name: 't9000', hasDataDisk: true }) };
+  const lineage = { sourceProfile: readProfile({ vmid: 9000, name: 't9000', dataDisks: 1 }) };
   expect(assess({ source: { memory: '1024' }, lineage }).original.integrity).toBe('DISK_MISSING');
 });
 

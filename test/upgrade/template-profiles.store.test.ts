@@ -7,6 +7,6 @@ test('the templates that 0.7.0 recorded have an unknown history, and keep their 
   const store = await openTestStore({ url, upgrade: true });
   onTestFinished(() => store.close());
 
-  const groups = await store.prisma.template.groupBy({ by: ['history', 'hasDataDisk', 'mayBeNewer'] });
-  expect(groups).toEqual([{ history: 'UNKNOWN', hasDataDisk: true, mayBeNewer: false }]);
+  const groups = await store.prisma.template.groupBy({ by: ['history', 'dataDisks', 'mayBeNewer'] });
+  expect(groups).toEqual([{ history: 'UNKNOWN', dataDisks: 1, mayBeNewer: false }]);
 });

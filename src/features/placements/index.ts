@@ -60,6 +60,7 @@ export {
   type EvaluatedOriginal,
   type Evaluation,
 } from './evaluate.ts';
+export { findFailedSuccessor } from './failed-successors.ts';
 export { findDistribution } from './lookups.ts';
 export { avoidAliases, isAliasName, listLostNames, toProxmoxName, type DesiredName } from './names.ts';
 export { findAliasConflict, recordNamesakes, recordUsedAliases, suggestAlias } from './namesakes.ts';

@@ -1,8 +1,8 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
-import { actsAsOriginal, getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
+import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
 import { readLostName, readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
-import { findStandInObstacle, isNewer } from '../../inventory/lineage/successors.ts';
+import { findStandInObstacle, supersedes } from '../../inventory/lineage/successors.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
@@ -18,7 +18,13 @@ import {
   parseStoredFamily,
   parseVersionBuilds,
 } from '../families/index.ts';
-import { channelTagPrefix, normalizeTag, readClusterEvaluation, toCandidate } from '../placements/index.ts';
+import {
+  channelTagPrefix,
+  findFailedSuccessor,
+  normalizeTag,
+  readClusterEvaluation,
+  toCandidate,
+} from '../placements/index.ts';
 import type { PlannedRemoval } from '../replication/index.ts';
 import type { Candidate, CandidateVersion } from './plan/gate.ts';
 import { readRecovery } from './recovery.ts';
@@ -83,7 +89,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     operatorBuilds: await listOperatorBuilds(prisma),
     versions: new Map(versions.map((version) => [version.id, version])),
     templates: new Map(rows.map((row) => [row.vmid, row])),
-    originalsByName: new Map(rows.filter(actsAsOriginal).map(({ name, vmid }) => [name, vmid])),
+    originals: evaluation?.originals ?? [],
     byBuild: Map.groupBy(members, getBuildKey),
     byVersion: Map.groupBy(members, ({ versionId }) => versionId),
     originalsByBuild: Map.groupBy(
@@ -141,7 +147,7 @@ function describeCandidate(
     isReplacedBySameBuild: replacement?.buildId === build,
     hasLostReplacement: cause === 'REPLACED' && !isReplacedBy(row, source),
     mayBeNewer: row.mayBeNewer || (endsBuild && mayBeMisdated(row, { version, successors }, facts)),
-    namesake: cause === 'ORPHANED' ? facts.originalsByName.get(readLostName(row)) : undefined,
+    namesake: cause === 'ORPHANED' ? findNamesake(row, facts) : undefined,
     isLastCopy: isLast,
     isGivenUp: !facts.existingBuilds.has(build) && !version?.family.spec.removeOriginals,
     ...listChannels(build, version, facts),
@@ -150,6 +156,13 @@ function describeCandidate(
     isRecovered: facts.recovery.includes(build),
     previous: findPreviousDecision(facts.pending.get(vmid), basis),
   };
+}
+
+function findNamesake(orphan: TemplateRow, { originals, families, versions }: Facts): number | undefined {
+  // In a family without a `keep` rule, an orphan has no version of its own.
+  const version = versions.values().find(({ builds }) => builds.includes(getBuildKey(orphan)));
+  const lost = { name: readLostName(orphan), versionId: version?.id ?? null };
+  return findFailedSuccessor(lost, originals, families)?.vmid;
 }
 
 /** Returns whether the last scan confirms that a copy follows an intact source. The plan may be hours old. */
@@ -242,7 +255,7 @@ function mayBeMisdated(
 ): boolean {
   if (version?.family.spec.version.from !== 'CREATED' || isRevoked(version, now)) return false;
   const later = successors.flatMap(({ templates }) => templates.map(readOriginalProfile));
-  return later.length > 0 && !later.some((profile) => isNewer(profile, readOriginalProfile(row)));
+  return later.length > 0 && !later.some((profile) => supersedes(profile, readOriginalProfile(row)));
 }
 
 function readOriginalProfile(row: TemplateRow): TemplateProfile {

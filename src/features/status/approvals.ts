@@ -66,7 +66,7 @@ function describeKeptImage(copies: readonly TemplateRow[], rows: readonly Templa
       code: 'MAY_BE_NEWER',
       discriminator: getBuildKey(first),
       message: addSentence(
-        `${replacement} may be an older backup, so the previous image of ${readLostName(first)} is kept in ${copies.map(formatGuest).join(', ')}. If you no longer need that image, approve the removal`,
+        `${replacement} may be an older backup or lack a disk, so the previous image of ${readLostName(first)} is kept in ${copies.map(formatGuest).join(', ')}. If you no longer need that image, approve the removal`,
         adoptable &&
           'To return to it, adopt a copy as the original, and then delete the template that replaced it',
       ),

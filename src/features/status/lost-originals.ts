@@ -1,7 +1,6 @@
 /** Reports the replicas whose original no longer exists and has not been rebuilt. */
 import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
 import {
-  actsAsOriginal,
   getTemplateRole,
   roleColumns,
   whereActsAsOriginal,
@@ -12,7 +11,13 @@ import { profileColumns } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle, type StandInObstacle } from '../../inventory/lineage/successors.ts';
 import { isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { findSupersedingVersion, readEvaluation, toCandidate, type Evaluation } from '../placements/index.ts';
+import {
+  findFailedSuccessor,
+  findSupersedingVersion,
+  readEvaluation,
+  toCandidate,
+  type Evaluation,
+} from '../placements/index.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
@@ -199,14 +204,11 @@ const obstacleReasons: Record<StandInObstacle, string> = {
   NOT_SELECTED: 'the policy does not select it',
 };
 
-/** Finds the last discovered original that has the name of an orphan's lost original. */
-function findNamesake(orphan: Orphan, { clusters }: Evaluation): Namesake | undefined {
+/** Explains why the result of `findFailedSuccessor` does not replace an orphan's lost original. */
+function findNamesake(orphan: Orphan, { clusters, families }: Evaluation): Namesake | undefined {
   const lost = readLostProfile(orphan);
   const cluster = clusters.find(({ id }) => id === orphan.clusterId);
-  const original = cluster?.originals
-    .filter((row) => actsAsOriginal(row) && row.name === lost.name)
-    .toSorted((a, b) => a.profile.discoveredAt - b.profile.discoveredAt)
-    .at(-1);
+  const original = findFailedSuccessor({ ...orphan, name: lost.name }, cluster?.originals ?? [], families);
   if (!cluster || !original) return undefined;
   const areVersions = original.versionId !== null && orphan.versionId !== null;
   const obstacle = findStandInObstacle(toCandidate(original, cluster.policy), lost, areVersions);

@@ -56,7 +56,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       buildId: true,
       builtAt: true,
       storageNames: true,
-      hasDataDisk: true,
+      dataDisks: true,
       integrity: true,
       integrityCode: true,
       integrityDetail: true,
@@ -104,10 +104,10 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
 type Guest = Pick<TemplateRow, 'vmid' | 'node' | 'kind' | 'buildId' | 'builtAt'>;
 
 function suggestForDiskless(
-  guest: Guest & Pick<TemplateRow, 'hasDataDisk' | 'integrityCode'>,
+  guest: Guest & Pick<TemplateRow, 'dataDisks' | 'integrityCode'>,
   cluster: ClusterEvaluation | undefined,
 ): Suggestion | undefined {
-  if (guest.hasDataDisk) return undefined;
+  if (guest.dataDisks > 0) return undefined;
   // Deleting a guest also destroys its detached disks (`destroy_vm` in qemu-server).
   if (guest.integrityCode !== 'EMPTY') return { advice: 'Attach that disk, or create the template again' };
   // The removal gate keeps orphans only for as long as a template has their original's name.

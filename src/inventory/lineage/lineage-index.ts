@@ -16,7 +16,9 @@ import type { Candidate, FamilyLookup, TemplateIdentity } from './successors.ts'
 /** The lineage columns of a `Template` row. */
 export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isClassTemplate' | 'classId'> &
   Pick<TemplateRow, 'sourceVmid' | 'sourceGeneration' | 'copiedAt'> &
-  Partial<Pick<TemplateRow, 'state' | 'buildId' | 'integrity' | 'previousProfile'>> &
+  Partial<
+    Pick<TemplateRow, 'state' | 'buildId' | 'integrity' | 'previousProfile' | 'mayBeNewer' | 'reopenedAt'>
+  > &
   ProfileRow;
 
 /** A template's role and its relationship to its source. */

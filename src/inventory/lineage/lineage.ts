@@ -22,7 +22,7 @@ import {
 } from './marker.ts';
 import { createRebuildFollower } from './orphans.ts';
 import { isPublished } from './publication.ts';
-import { findRebuild, isNewer, type FamilyLookup } from './successors.ts';
+import { findRebuild, supersedes, wasRestoredSince, type FamilyLookup } from './successors.ts';
 
 export type { Lineage, LineageRow, PolicyRules } from './lineage-index.ts';
 
@@ -260,7 +260,8 @@ function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
         marked,
         renewed: true,
         sourceProfile,
-        mayBeNewer: next !== resent && !isNewer(next, copy),
+        // The marker's time is rounded down to seconds.
+        mayBeNewer: resent ? wasRestoredSince(resent, (copy.origin.at + 1) * 1000) : !supersedes(next, copy),
       });
     }
   return renewed;

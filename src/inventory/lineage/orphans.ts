@@ -7,7 +7,7 @@ import {
   type LocalCandidate,
 } from './lineage-index.ts';
 import { isNewlyDiscovered, parseProfile, readProfile, type TemplateProfile } from './profile.ts';
-import { findRebuild, isNewer } from './successors.ts';
+import { findRebuild, supersedes, wasRestoredSince } from './successors.ts';
 
 /** A replica or class base. */
 interface Copy extends Lineage {
@@ -25,7 +25,8 @@ export function createRebuildFollower(index: LineageIndex): (vmid: number, linea
     const { sourceVmid } = lineage;
     if (sourceVmid === undefined) return lineage;
     const copy = { ...lineage, vmid, sourceVmid };
-    if (!hasLostSource(copy, index)) return lineage;
+    if (!hasLostSource(copy, index))
+      return isOlderThanRestore(copy, index) ? { ...lineage, mayBeNewer: true } : lineage;
     candidates ??= [...index.templates.keys()]
       .filter((other) => index.lineages.get(other)?.role !== 'replica')
       .map((other) => describeCandidate(other, index));
@@ -41,8 +42,20 @@ function followRebuild(
   const sourceProfile = recallSource(copy, index) ?? estimateSource(copy, candidates, index);
   const lost = { ...sourceProfile, ...readAcceptedName(copy, index) };
   const rebuild = findRebuild(lost, candidates, index.findFamily);
-  if (rebuild) return { sourceProfile, sourceVmid: rebuild.localVmid, mayBeNewer: !isNewer(rebuild, lost) };
-  return { sourceProfile, ...(index.templates.has(copy.sourceVmid) && { sourceReused: true }) };
+  if (rebuild)
+    return { sourceProfile, sourceVmid: rebuild.localVmid, mayBeNewer: !supersedes(rebuild, lost) };
+  // Deleting a wrongly restored backup must not release the copies that were kept because of it.
+  const { mayBeNewer } = index.rows.get(copy.vmid) ?? {};
+  return { sourceProfile, mayBeNewer, ...(index.templates.has(copy.sourceVmid) && { sourceReused: true }) };
+}
+
+/** Returns whether a replica is outdated because its source was restored, although the generation is the same. */
+function isOlderThanRestore(copy: Copy, index: LineageIndex): boolean {
+  const row = index.rows.get(copy.vmid);
+  const copiedAt = row?.copiedAt ?? row?.createdAt;
+  const reopenedAt = index.rows.get(copy.sourceVmid)?.reopenedAt;
+  if (!canBeOutdated(copy) || !copiedAt || !reopenedAt || reopenedAt <= copiedAt) return false;
+  return wasRestoredSince(describeTemplate(copy.sourceVmid, index), copiedAt.getTime());
 }
 
 /**

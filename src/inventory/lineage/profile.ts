@@ -17,7 +17,7 @@ const profileSchema = z.object({
   tags: z.array(z.string()).readonly(),
   pool: z.string().optional(),
   kind: z.enum(['qemu', 'lxc']),
-  hasDataDisk: z.boolean(),
+  dataDisks: z.int(),
   /** When a scan first found the template, in epoch milliseconds. */
   discoveredAt: z.number(),
   /**
@@ -52,7 +52,7 @@ export const profileColumns = {
   tags: true,
   pool: true,
   kind: true,
-  hasDataDisk: true,
+  dataDisks: true,
   createdAt: true,
   discoveredAt: true,
   builtAt: true,
@@ -62,7 +62,7 @@ export const profileColumns = {
   sourceProfile: true,
 } as const;
 
-type GuestColumns = Partial<Pick<TemplateRow, 'generation' | 'identity'>>;
+type GuestColumns = Partial<Pick<TemplateRow, 'generation' | 'identity' | 'history'>>;
 
 export type ProfileRow = Pick<TemplateRow, 'vmid' | 'name'> &
   Partial<Pick<TemplateRow, keyof typeof profileColumns>> &
@@ -81,7 +81,7 @@ function readOwnProfile(row: ProfileRow): TemplateProfile {
     tags: splitNames(row.tags ?? ''),
     pool: row.pool ?? undefined,
     kind: fromRowKind(row.kind ?? 'QEMU'),
-    hasDataDisk: row.hasDataDisk ?? true,
+    dataDisks: row.dataDisks ?? 1,
     discoveredAt: (row.discoveredAt ?? row.createdAt)?.getTime() ?? 0,
     builtAt: row.builtAt?.getTime(),
     history: row.history ?? 'UNKNOWN',
@@ -113,7 +113,7 @@ export function toProfile(
     pool,
     history: ownRow?.history ?? template.history ?? 'UNKNOWN',
     ...(details && {
-      hasDataDisk: details.disks.some(isDataDisk),
+      dataDisks: details.disks.filter(isDataDisk).length,
       builtAt: details.builtAt,
       generation: details.generation,
     }),
@@ -122,10 +122,12 @@ export function toProfile(
 
 /** Returns whether a scan has found a new template: its VMID has no row, or the row describes a different guest. */
 export function isNewlyDiscovered(
-  { details }: Pick<ObservedTemplate, 'details'>,
+  { details, history }: Pick<ObservedTemplate, 'details' | 'history'>,
   row: GuestColumns | undefined,
 ): boolean {
   if (row === undefined) return true;
+  // Only the task history shows that a container was restored under its own VMID.
+  if (history === 'RESTORED' && row.history && row.history !== 'RESTORED') return true;
   if (details === undefined || !row.generation || row.generation === details.generation) return false;
   // A new generation alone does not prove a new guest, because resizing a disk also changes it. The identity decides,
   // which a restore changes too. A guest without a machine ID has nothing by which it could be recognized.

@@ -57,7 +57,7 @@ export function findStandInObstacle(
 ): StandInObstacle | undefined {
   if (!isSameFamily && candidate.name !== other.name) return 'OTHER_NAME';
   if (candidate.kind !== other.kind) return 'OTHER_GUEST_TYPE';
-  if (other.hasDataDisk && !candidate.hasDataDisk) return 'NO_DATA_DISK';
+  if (other.dataDisks > 0 && candidate.dataDisks === 0) return 'NO_DATA_DISK';
   if (!isSameFamily && isInOtherPool(candidate, other)) return 'OTHER_POOL';
   if (!candidate.isTrusted) return 'UNTRUSTED';
   if (candidate.hasMissingDisk) return 'DISK_MISSING';
@@ -84,14 +84,30 @@ function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile): bool
  */
 export function isNewer(candidate: TemplateProfile, other: TemplateProfile): boolean {
   if (candidate.isEstimate || other.isEstimate) return false;
-  if (hasSameVmid(candidate, other) && candidate.discoveredAt === other.discoveredAt) return true;
+  if (isSameGuest(candidate, other)) return true;
   if (compareDiscovery(candidate, other) <= 0) return false;
   return compareBuildTimes(candidate, other) > 0 || candidate.history === 'CONVERTED';
 }
 
 /**
+ * Returns whether the last copies of `lost` may be deleted without approval in favour of a stand-in. The stand-in must
+ * be newer and, unless it is the same guest, have as many data disks, because a script may have failed to import one.
+ */
+export function supersedes(standIn: TemplateProfile, lost: TemplateProfile): boolean {
+  return isNewer(standIn, lost) && (isSameGuest(standIn, lost) || standIn.dataDisks >= lost.dataDisks);
+}
+
+/**
+ * Returns whether an original was restored from a backup after a copy was made, at `copiedAt` in epoch milliseconds. A
+ * container has no `vmgenid`, so its older backup can have the generation of that copy without having its content.
+ */
+export function wasRestoredSince({ history, discoveredAt }: TemplateProfile, copiedAt: number): boolean {
+  return history === 'RESTORED' && discoveredAt > copiedAt;
+}
+
+/**
  * Chooses the template that the copies of a lost original follow: a stand-in that has taken its VMID, or that has its
- * name and was discovered after it. If the result is not `isNewer`, removing those copies needs approval.
+ * name and was discovered after it. Unless the result `supersedes` it, removing those copies needs approval.
  *
  * Another version of its family under another VMID is no rebuild, because versions are meant to exist side by side.
  * Of several rebuilds, the one with the same VMID is preferred, then a newer one, and then the last discovered.
@@ -133,6 +149,10 @@ export function isLeftToRetention(
   if (!before?.hasRetention) return false;
   const after = findFamily?.(next);
   return before.family !== after?.family || before.version === undefined || before.version !== after.version;
+}
+
+function isSameGuest(a: TemplateProfile, b: TemplateProfile): boolean {
+  return hasSameVmid(a, b) && a.discoveredAt === b.discoveredAt;
 }
 
 function hasSameVmid(a: TemplateProfile, b: TemplateProfile): boolean {

@@ -35,12 +35,16 @@ export function hasOwnIdentity(
  * straight from a backup. A guest that was restored and converted afterwards does not count.
  */
 export function endsWithRestore(tasks: readonly Pick<TaskStatus, 'type' | 'startTime'>[]): boolean {
+  return findLastLifecycleTask(tasks)?.type.endsWith('restore') ?? false;
+}
+
+/** Returns the last of a VMID's restore, conversion and destroy tasks. */
+export function findLastLifecycleTask(tasks: readonly Pick<TaskStatus, 'type' | 'startTime'>[]) {
   // Times are in seconds. Proxmox lists the latest task first, and the stable sort keeps that order within a second.
-  const last = tasks
+  return tasks
     .filter(({ type }) => /^(?:qm|vz)(?:restore|template|destroy)$/.test(type))
     .toSorted((a, b) => b.startTime - a.startTime)
     .at(0);
-  return last?.type.endsWith('restore') ?? false;
 }
 
 export type GuestOrigin = 'clone' | 'backup';

@@ -1,19 +1,19 @@
 /** Reads from the task history whether a new original came straight from a backup, which `isNewer` needs to know. */
 import type { TemplateHistory } from '../../../prisma/generated/sqlite/enums.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
+import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
-import { isNewlyDiscovered } from '../lineage/profile.ts';
-import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
-import { findOrigin } from './clones.ts';
+import { listOnlineNodes, type ClusterObservation, type ObservedTemplate } from '../observation.ts';
+import { endsWithRestore, findLastLifecycleTask } from './clones.ts';
 import type { ProofContext } from './first-use.ts';
 import type { EvidenceRow } from './rules.ts';
 
 type HistoryContext = Pick<ProofContext, 'store' | 'client' | 'signal'>;
 
 /**
- * Sets `history` on the originals for which none is stored. It is read at once, because old tasks expire and do not
- * migrate with their guest. If a request fails, `history` stays unset and the next scan repeats the request.
+ * Sets `history` on the originals that are new or have other disks. It is read at once, because old tasks expire.
+ * If a request fails, `history` stays unset and the next scan repeats the request.
  *
  * @param rows - The rows of the templates, by VMID.
  */
@@ -32,7 +32,9 @@ export async function addHistories(
     const isReadable = !isFirstScan && (await canListAllTasks(context, node));
     if (isReadable === undefined) continue;
     for (const template of onNode) {
-      const history = isReadable ? await readHistory(context, template) : 'UNKNOWN';
+      const history = isReadable
+        ? await readHistory(context, template, listOnlineNodes(observation))
+        : 'UNKNOWN';
       // Further requests to the node would probably fail too, and each could take until its timeout.
       if (history === undefined) break;
       histories.set(template.vmid, history);
@@ -47,7 +49,9 @@ export async function addHistories(
 function needsHistory(template: ObservedTemplate, row: EvidenceRow | undefined): boolean {
   const { isRead, details } = template;
   if (!isRead || !details || details.marker) return false;
-  return isNewlyDiscovered(template, row) || (row?.history === null && !row.isReplica);
+  if (row?.generation !== details.generation) return true;
+  const hasNewDisk = row.diskCreatedAt !== null && (details.diskCreatedAt ?? 0) > row.diskCreatedAt.getTime();
+  return !row.isReplica && (row.history === null || hasNewDisk);
 }
 
 /**
@@ -62,10 +66,18 @@ async function canListAllTasks(
   return privileges?.has(requiredTo.readCluster);
 }
 
+/** Returns undefined if a request fails. */
 async function readHistory(
   { client, signal }: HistoryContext,
-  template: ObservedTemplate,
+  { vmid, node }: ObservedTemplate,
+  onlineNodes: readonly string[],
 ): Promise<TemplateHistory | undefined> {
-  const origin = await findOrigin(client, template, signal);
-  return origin && (origin === 'backup' ? 'RESTORED' : 'CONVERTED');
+  const listTasks = (name: string) => listNodeTasks(client, name, { source: 'all', vmid, signal });
+  const own = await ignoreProxmoxError(listTasks(node));
+  if (own === undefined) return undefined;
+  // Tasks stay behind when a guest migrates, so the other nodes are asked if the template did not arise on this one.
+  const aroseHere = findLastLifecycleTask(own)?.type.endsWith('destroy') === false;
+  const otherNodes = aroseHere ? [] : onlineNodes.filter((name) => name !== node);
+  const others = await ignoreProxmoxError(Promise.all(otherNodes.map(listTasks)));
+  return others && (endsWithRestore([...own, ...others.flat()]) ? 'RESTORED' : 'CONVERTED');
 }

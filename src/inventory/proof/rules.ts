@@ -39,7 +39,7 @@ export const evidenceColumns = {
   integrity: true,
   integrityCode: true,
   generation: true,
-  identity: true,
+  diskCreatedAt: true,
   history: true,
   buildId: true,
   imported: true,

@@ -130,7 +130,7 @@ function toDetailColumns(details: TemplateDetails): Partial<ScannedColumns> {
     ...(details.diskCreatedAt !== undefined && { diskCreatedAt: new Date(details.diskCreatedAt) }),
     machineId: details.machineId ?? null,
     identity: details.identity ?? null,
-    hasDataDisk: details.disks.some(isDataDisk),
+    dataDisks: details.disks.filter(isDataDisk).length,
     configDigest: digest,
     assignedName: details.assignedName ?? null,
     diskBytes: BigInt(diskBytes),

@@ -128,7 +128,7 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.add(vmid, 'web', { disks: [] });
     await lab.settle();
 
-    expect(await lab.findRemedy('DISK_MISSING')).toBeNull();
+    expect(await lab.findRemedy('DISK_MISSING')).toMatchObject({ commands: [] });
     const remedy = await lab.findRemedy('ORIGINAL_MISSING');
     expect(remedy?.alternative).toBeFalsy();
     await lab.follow(remedy);
@@ -211,5 +211,67 @@ describe.each(['empty', 'container', 'excluded'] as const)('in a family, an %s t
     await addFaulty(501, 'web-1');
 
     expect(await lab.resolve('web', 'pve2')).toBe(copy);
+  });
+});
+
+describe('the last copy stays', () => {
+  const disk = (key: string) => ({ key, storage: 'local-lvm', size: '1G' });
+
+  test('if a container is restored with the same MAC address', async () => {
+    const lab = await openLab();
+    const config = { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01' };
+    const guest = { vmid: 500, name: 'web', node: 'pve1', type: 'lxc' as const, template: true, config };
+    const add = () =>
+      lab.apply({ do: 'add-guest', cluster: 'lab', guest: { ...guest, disks: [disk('rootfs')] } });
+    await add();
+    await lab.settle();
+    await lab.delete(500);
+    await add();
+    await lab.logRestore(500, 'pve1');
+    await lab.settle();
+
+    expect(await lab.findRemedy('MAY_BE_NEWER')).toMatchObject({ severity: 'WARNING' });
+  });
+
+  test('if a backup is migrated before a scan, and then deleted under orphans: remove', async () => {
+    const lab = await openLab({ policy: { orphans: 'remove' } });
+    await lab.make('lxc', 500, 'web');
+    await lab.settle();
+    const copy = await lab.resolve('web', 'pve2');
+    await lab.delete(500);
+    await lab.advance(20_000);
+    await lab.make('lxc', 500, 'web', 'pve2');
+    await lab.logRestore(500, 'pve2');
+    await lab.apply({ do: 'move-guest', cluster: 'lab', vmid: 500, node: 'pve1' });
+    await lab.settle();
+    expect(lab.listVmids()).toContain(copy);
+
+    await lab.delete(500);
+    await lab.settle();
+    expect(lab.listVmids()).toEqual([copy]);
+  });
+
+  test('if a rebuild has only one of two disks', async () => {
+    const lab = await openLab();
+    await lab.add(500, 'web', { disks: [disk('scsi0'), disk('scsi1')] });
+    await lab.settle();
+    await lab.delete(500);
+    await lab.add(500, 'web', { disks: [disk('scsi1')] });
+    await lab.settle();
+
+    expect(await lab.listWarnings()).toMatchObject([{ code: 'MAY_BE_NEWER' }]);
+  });
+
+  test('if the next version is empty under orphans: remove', async () => {
+    const families = [familyOf('web', { keep: { versions: 2 } })];
+    const lab = await openLab({ families, policy: { orphans: 'remove' } });
+    await lab.add(500, 'web-1');
+    await lab.settle();
+    const copy = await lab.resolve('web', 'pve2');
+    await lab.delete(500);
+    await lab.add(501, 'web-2', { disks: [] });
+    await lab.settle();
+
+    expect(lab.listVmids()).toContain(copy);
   });
 });

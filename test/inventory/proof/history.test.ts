@@ -33,7 +33,8 @@ test.each<[string, Situation, string | undefined]>([
   const lab = simulateCluster();
 
   const observation = cluster(template({ vmid: 100, node }));
-  const rows = new Map([[100, row && templateRow(row)]]);
+  const generation = observation.templates[0]?.details?.generation ?? null;
+  const rows = new Map([[100, row && templateRow({ generation, ...row })]]);
   const result = await lab.run(addHistories({ store, client: lab.connect({ user }) }, observation, rows));
   expect(result.templates.map(({ history }) => history)).toEqual([expected]);
 });

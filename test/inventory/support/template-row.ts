@@ -26,7 +26,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     machineId: null,
     identity: null,
     history: null,
-    hasDataDisk: true,
+    dataDisks: 1,
     sourceProfile: null,
     previousProfile: null,
     mayBeNewer: false,

@@ -2,7 +2,7 @@
 CREATE TYPE "TemplateHistory" AS ENUM ('CONVERTED', 'RESTORED', 'UNKNOWN');
 
 -- AlterTable
-ALTER TABLE "templates" ADD COLUMN     "has_data_disk" BOOLEAN NOT NULL DEFAULT true,
+ALTER TABLE "templates" ADD COLUMN     "data_disks" INTEGER NOT NULL DEFAULT 1,
 ADD COLUMN     "history" "TemplateHistory",
 ADD COLUMN     "identity" TEXT COLLATE "C",
 ADD COLUMN     "may_be_newer" BOOLEAN NOT NULL DEFAULT false,
@@ -13,4 +13,4 @@ ADD COLUMN     "source_profile" TEXT COLLATE "C";
 UPDATE "templates" SET "history" = 'UNKNOWN';
 
 -- An EFI disk and a TPM disk take at most 8 MiB together. The next scan stores the exact answer.
-UPDATE "templates" SET "has_data_disk" = false WHERE "kind" = 'QEMU' AND "disk_bytes" <= 8388608;
+UPDATE "templates" SET "data_disks" = 0 WHERE "kind" = 'QEMU' AND "disk_bytes" <= 8388608;

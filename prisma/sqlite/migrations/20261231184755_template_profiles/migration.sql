@@ -1,6 +1,6 @@
 ALTER TABLE "templates" ADD COLUMN "identity" TEXT;
 ALTER TABLE "templates" ADD COLUMN "history" TEXT;
-ALTER TABLE "templates" ADD COLUMN "has_data_disk" BOOLEAN NOT NULL DEFAULT true;
+ALTER TABLE "templates" ADD COLUMN "data_disks" INTEGER NOT NULL DEFAULT 1;
 ALTER TABLE "templates" ADD COLUMN "source_profile" TEXT;
 ALTER TABLE "templates" ADD COLUMN "previous_profile" TEXT;
 ALTER TABLE "templates" ADD COLUMN "may_be_newer" BOOLEAN NOT NULL DEFAULT false;
@@ -9,4 +9,4 @@ ALTER TABLE "templates" ADD COLUMN "may_be_newer" BOOLEAN NOT NULL DEFAULT false
 UPDATE "templates" SET "history" = 'UNKNOWN';
 
 -- An EFI disk and a TPM disk take at most 8 MiB together. The next scan stores the exact answer.
-UPDATE "templates" SET "has_data_disk" = false WHERE "kind" = 'QEMU' AND "disk_bytes" <= 8388608;
+UPDATE "templates" SET "data_disks" = 0 WHERE "kind" = 'QEMU' AND "disk_bytes" <= 8388608;

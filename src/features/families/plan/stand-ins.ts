@@ -27,9 +27,7 @@ export function createStandInCheck({ clusters }: Evaluation): StandInCheck {
   const findProfile = (build: string) => {
     const orphan = orphans.get(build);
     // The evaluation lacks the disks of orphans, but a version that needs a data disk and has none is DISK_MISSING.
-    return (
-      originals.get(build)?.[0]?.row.profile ?? (orphan && readProfile({ ...orphan, hasDataDisk: false }))
-    );
+    return originals.get(build)?.[0]?.row.profile ?? (orphan && readProfile({ ...orphan, dataDisks: 0 }));
   };
   return (builds, others = []) => {
     const [other] = others.flatMap((build) => findProfile(build) ?? []);

@@ -39,7 +39,7 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
   readonly hasLostReplacement?: boolean;
   /** Whether the template that replaces this one is not known to be newer. */
   readonly mayBeNewer?: boolean;
-  /** For an orphan, the VMID of a template that has the name of the lost original, but does not replace it. */
+  /** For an orphan, the VMID of a template that has the name or family of the lost original, but does not replace it. */
   readonly namesake?: number;
   /** Whether no original of the build would remain or, in a family that keeps its originals, no intact one. */
   readonly isLastCopy: boolean;
@@ -118,7 +118,7 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
   if (candidate.namesake !== undefined)
     return keep(
       'SUCCESSOR_NOT_READY',
-      `template ${candidate.namesake} has the name of its original, but does not replace it`,
+      `template ${candidate.namesake} has the name or family of its original, but does not replace it`,
     );
   // The remaining rules protect the channels and versions that were removed with the family.
   if (candidate.isDiscarded) return undefined;
@@ -145,7 +145,7 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
 /** Returns the reason why a removal needs approval, or undefined if it is routine or already approved. */
 function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<DeferralCode> | undefined {
   const { vmid, cause, version, previous, formerChannels } = candidate;
-  if (previous === 'APPROVED' || candidate.isReplacedBySameBuild) return undefined;
+  if (previous === 'APPROVED' || (candidate.isReplacedBySameBuild && !candidate.mayBeNewer)) return undefined;
   const wait = (code: DeferralCode, reason: string) => ({
     code,
     message: `The removal of template ${vmid} needs approval because ${reason}.`,
@@ -160,7 +160,7 @@ function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<Defer
   if (candidate.mayBeNewer)
     return wait(
       'MAY_BE_NEWER',
-      'the template that replaces it was restored from a backup, or is not known to be a newer build',
+      'the template that replaces it was restored from a backup, has fewer disks, or is not known to be a newer build',
     );
   if (cause === 'REPLACED' || candidate.isDiscarded) return undefined;
   if (version?.revokedBy === 'OPERATOR')

@@ -1,0 +1,21 @@
+/** Finds the template that appears to have taken a lost original's place, but has not. Everything here is pure. */
+import { actsAsOriginal } from '../../domain/template-role.ts';
+import type { EvaluatedOriginal } from './evaluate.ts';
+
+/**
+ * Returns the last discovered original that has the name of an orphan's lost original, or is a damaged version of its
+ * family. While there is one, `orphans: remove` keeps the orphan, and status does not suggest its removal first.
+ */
+export function findFailedSuccessor(
+  lost: { name: string; versionId: number | null },
+  originals: readonly EvaluatedOriginal[],
+  families: readonly { versions: readonly { id: number }[] }[],
+): EvaluatedOriginal | undefined {
+  const family = families.find(({ versions }) => versions.some(({ id }) => id === lost.versionId));
+  const isDamagedVersion = ({ integrity, versionId }: EvaluatedOriginal) =>
+    integrity === 'DISK_MISSING' && family?.versions.some(({ id }) => id === versionId);
+  return originals
+    .filter((row) => actsAsOriginal(row) && (row.name === lost.name || isDamagedVersion(row)))
+    .toSorted((a, b) => a.profile.discoveredAt - b.profile.discoveredAt)
+    .at(-1);
+}
