@@ -28,6 +28,13 @@ function requestOriginal(cluster: FollowedCluster) {
   return cluster.query(source, z.unknown());
 }
 
+async function cancelRun(cluster: FollowedCluster, status: 'QUEUED' | 'RUNNING'): Promise<void> {
+  const run = (await cluster.readRuns()).find((candidate) => candidate.status === status);
+  expect(run).toBeDefined();
+  const source = `mutation { result: cancelReplicationRun(input: { id: "${run?.id}" }) { __typename } }`;
+  await cluster.query(source, z.unknown());
+}
+
 /** Lists the triggers of the runs, oldest first. */
 const listTriggers = async (cluster: FollowedCluster) =>
   (await cluster.readRuns()).map(({ trigger }) => trigger).toReversed();
@@ -36,10 +43,8 @@ test('a run that is cancelled after the interval has passed does not restart at 
   const cluster = await openFollowedCluster({ environment: { REPLICATION_INTERVAL: '2m' } });
   await cluster.startLongRun();
   await cluster.wait(2 * minute);
-  const run = (await cluster.readRuns()).find(({ status }) => status === 'RUNNING');
   const before = cluster.countClones();
-  const cancel = `mutation { result: cancelReplicationRun(input: { id: "${run?.id}" }) { __typename } }`;
-  await cluster.query(cancel, z.unknown());
+  await cancelRun(cluster, 'RUNNING');
   await cluster.wait(minute);
   expect(cluster.countClones()).toBe(before);
   await cluster.wait(2 * minute);
@@ -124,4 +129,49 @@ test('a failed copy is repeated by a run that is recorded as a retry', async () 
     nodes,
     ['BOOT', 'CHANGE', 'RETRY'],
   ]);
+});
+
+test('cancelling runs, with or without steps, does not delay the copies of another template', async () => {
+  const cluster = await openFollowedCluster();
+  await cluster.startLongRun({ gibibytes: 100 });
+  await addTemplate(cluster);
+  await cluster.wait(30 * second);
+  await requestOriginal(cluster);
+  await cancelRun(cluster, 'QUEUED');
+  await cancelRun(cluster, 'RUNNING');
+  await cluster.wait(5 * minute);
+  expect([cluster.listNodes(added.name), cluster.listNodes('large')]).toEqual([nodes, ['pve1']]);
+});
+
+test('the quiet minute applies to a template that was blocked for 40 minutes', async () => {
+  const cluster = await openFollowedCluster();
+  const guest = buildTemplate(added);
+  const config = { ...guest.config, hostpci0: '0000:01:00.0' };
+  await cluster.change({ do: 'add-guest', guest: { ...guest, config } });
+  await cluster.wait(40 * minute);
+  await cluster.change({ do: 'set-guest', vmid: added.vmid, config: { hostpci0: null } });
+  await keepEditing(cluster, 7);
+  expect(cluster.countClones()).toBe(0);
+  await cluster.wait(4 * minute);
+  expect(cluster.listNodes(added.name)).toEqual(nodes);
+});
+
+test('a restore that has failed does not discard the edits later', async () => {
+  const cluster = await openFollowedCluster();
+  const vmid = cluster.listTemplates(original.name)[1]?.vmid ?? 0;
+  await cluster.change({ do: 'set-guest', vmid, config: { memory: '4096' } });
+  await cluster.wait(11 * minute);
+  expect(await cluster.readWarnings()).toEqual(['MODIFIED']);
+  // Proxmox stops answering between the mutation's first scan and its second.
+  const fault = { kind: 'refuse', status: 503, reason: 'Service Unavailable', path: '/cluster/' } as const;
+  cluster.beforeRequest(`/${vmid}/config?current=1`, [{ do: 'fault-on', fault }]);
+  const errors = await cluster.query(
+    `mutation { result: restoreTemplate(input: { clusterId: "lab", vmid: ${vmid} }) { userErrors { code } } }`,
+    z.object({ userErrors: z.array(z.object({ code: z.string() })) }),
+  );
+  expect(errors.userErrors).toEqual([{ code: 'CLUSTER_UNREACHABLE' }]);
+  await cluster.change({ do: 'fault-off' });
+  await cluster.wait(6 * minute);
+  const writes = cluster.requests.filter(({ method, body }) => method !== 'GET' && body.includes('memory'));
+  expect([writes.map(({ path }) => path), await cluster.readWarnings()]).toEqual([[], ['MODIFIED']]);
 });

@@ -23,6 +23,7 @@ const idle: Omit<StartConditions, 'now'> = {
   intervalMs: 1_800_000,
   policy: defaultPolicy,
   lastAutomaticAt: 0,
+  cancellations: [],
   unfinishedRuns: [],
   hasDelivery: false,
   hasUnscannedCluster: false,
@@ -80,6 +81,13 @@ test.each<[string, number, Timeline, Partial<StartConditions>, string[]]>([
     ['1800 CHANGE'],
   ],
   [
+    'a new series of edits gets a new half hour',
+    2500,
+    (at) => ({ ...copy, isPossible: at >= 2400, fingerprint: `${at >= 2400}` }),
+    { intervalMs: 7_200_000 },
+    ['2460 CHANGE'],
+  ],
+  [
     'each edit starts an update',
     20,
     (at) => ({ ...update, fingerprint: `${at}` }),
@@ -133,14 +141,14 @@ test.each<[string, number, Timeline, Partial<StartConditions>, string[]]>([
     'a cancellation holds work and the interval back',
     1880,
     () => copy,
-    { cancelledAt: 30_000 },
+    { cancellations: [{ at: 30_000 }] },
     ['1830 INTERVAL'],
   ],
   [
     'a cancellation does not hold a later edit back',
     250,
     (at) => ({ ...update, fingerprint: `${at >= 200}` }),
-    { cancelledAt: 5000 },
+    { cancellations: [{ at: 5000 }] },
     ['200 CHANGE'],
   ],
 
@@ -158,6 +166,13 @@ test.each<[string, number, Timeline, Partial<StartConditions>, string[]]>([
     editedUntil(320),
     atFivePast,
     ['300 SCHEDULE', '380 SCHEDULE'],
+  ],
+  [
+    'a schedule does not return for failed work',
+    2000,
+    () => ({ ...copy, retryAt: 600_000 }),
+    atFivePast,
+    ['300 SCHEDULE'],
   ],
   ['a schedule does not return for later work', 2000, (at) => at > 300 && copy, atFivePast, ['300 SCHEDULE']],
 
@@ -186,11 +201,40 @@ describe('planned work', () => {
       { unfinishedRuns: [{ isReplication: true, isRunning: true, startedAt: -9e6 }] },
       [{ startsAt: 60_000 }],
     ],
-    ['has started its first run', { starts: 1 }, running, [{ startsAt: 60_000 }]],
-    ['has turned out to need a copy', { isUpdate: true, starts: 2 }, {}, [{ startsAt: 240_000 }]],
+    ['has started its first run', { starts: 1, startedAt: 60_000 }, running, [{ startsAt: 60_000 }]],
+    ['has turned out to need a copy', { isUpdate: true, starts: 2 }, {}, [{ startsAt: 0 }]],
     ['waits for a schedule', {}, atFivePast, [{ startsAt: 300_000, isDeferred: true }]],
     ['waits for quiet hours to end', {}, quietForTenMinutes, [{ startsAt: 600_000, isDeferred: true }]],
-    ['was cancelled', {}, { cancelledAt: 0 }, [{ startsAt: 1_800_000, isDeferred: true }]],
+    ['was cancelled', {}, { cancellations: [{ at: 0 }] }, [{ startsAt: 1_800_000, isDeferred: true }]],
+    [
+      'was not in the cancelled run',
+      {},
+      { cancellations: [{ at: 0, vmids: new Set([1]) }] },
+      [{ startsAt: 60_000 }],
+    ],
+    [
+      'was in the first of two cancelled runs',
+      {},
+      {
+        cancellations: [
+          { at: 0, vmids: new Set([9000]) },
+          { at: 500, vmids: new Set([1]) },
+        ],
+      },
+      [{ startsAt: 1_800_000, isDeferred: true }],
+    ],
+    [
+      'waits for the plan of the scheduled run',
+      {},
+      { ...atFivePast, unfinishedRuns: [{ isReplication: true, isRunning: true, isScheduled: true }] },
+      [{ startsAt: 60_000, isDeferred: true }],
+    ],
+    [
+      'becomes ready during quiet hours',
+      {},
+      withPolicy({ quietHours: [{ from: '00:01', to: '00:10', days: [0, 1, 2, 3, 4, 5, 6] }] }),
+      [{ startsAt: 600_000, isDeferred: true }],
+    ],
     ['keeps coming back', { starts: 2 }, {}, []],
     ['has failed', { retryAt: 300_000 }, {}, []],
     ['is blocked', { isPossible: false }, {}, []],
@@ -206,4 +250,25 @@ describe('planned work', () => {
 test('a clock that was set back holds no work for longer than a minute', () => {
   const tracked = trackWork(trackWork([], [copy], 86_400_000), [copy], 0);
   expect(decideRunStart(tracked, { ...idle, now: 0 }).changesAt).toBe(60_000);
+});
+
+test('edits that are noticed only after each quiet minute are still one series', () => {
+  let tracked: TrackedWork[] = [];
+  for (let now = 0; now <= 1_820_000; now += 70_000)
+    tracked = trackWork(tracked, [{ ...copy, fingerprint: `${now}` }], now);
+  expect(postponeWork(tracked, { ...idle, now: 1_820_000 })).toMatchObject([{ isPostponed: false }]);
+});
+
+test.each<[string, Partial<TrackedWork>, Partial<StartConditions>, number]>([
+  ['the quiet minute', {}, {}, 60_000],
+  ['a cancellation', {}, { cancellations: [{ at: 0 }] }, 1_800_000],
+  ['the retry backoff', { retryAt: 300_000 }, {}, 300_000],
+])('after %s, a copy starts a run at the moment when runs stop leaving it out', (_name, ...row) => {
+  const [change, overrides, readyAt] = row;
+  const tracked = trackWork([], [{ ...copy, ...change }], 0);
+  for (const now of [readyAt - 1, readyAt]) {
+    const conditions = { ...idle, ...overrides, now };
+    expect(decideRunStart(tracked, conditions).ready).toHaveLength(now < readyAt ? 0 : 1);
+    expect(postponeWork(tracked, conditions)).toMatchObject([{ isPostponed: now < readyAt }]);
+  }
 });
