@@ -83,7 +83,9 @@ function decideRemoval(
       : undefined;
   }
   if (source.lineage.role === 'original' && mustRemoveCopies(sourceVmid, input)) return retirement;
-  if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
+  // A link copy that needs approval is listed with its replicas, so that one approval covers the whole image.
+  if (lineage.renewed && isReferencedByMarker(vmid, model))
+    return lineage.mayBeNewer ? { removal: { ...removal, cause: 'REPLACED' }, when: 'LATER' } : undefined;
   const when = isSurplus(replica, source, { input, model })
     ? 'NOW'
     : decideOutdatedRemoval({ ...replica, observed }, { source, input, model, planned });
