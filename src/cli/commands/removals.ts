@@ -95,6 +95,11 @@ async function approveRemovals(vmids: number[], options: RemovalOptions, context
     }
     if (options.json) writeJson(context.stdout, removals);
     else
-      writeLine(context.stdout, removals.length > 0 ? `Approved ${subject}.` : 'No removals need approval.');
+      writeLine(
+        context.stdout,
+        removals.length > 0
+          ? `Approved ${subject}.\nIt takes effect with the next run.`
+          : 'No removals need approval.',
+      );
   });
 }
