@@ -90,7 +90,7 @@ export async function measure(policy: unknown): Promise<Measurement> {
     intervals: {},
     policy,
     links: [northToSouth({ endpoints })],
-    // A server's stages do the same.
+    // The application's stages do the same.
     observe: ({ replicator }) =>
       replicator.events.on('step', ({ phase, remoteClusterId }) => {
         if (phase === 'DONE' && remoteClusterId !== null) void replicator.recordDelivery(remoteClusterId);

@@ -1,7 +1,7 @@
 /** Tests when a server with default settings starts a run by itself, and what it says meanwhile. */
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { buildTemplate, original } from '../campaigns/fault/sweep/world.ts';
+import { buildTemplate, original, token } from '../campaigns/fault/sweep/world.ts';
 import {
   minute,
   nodes,
@@ -174,4 +174,22 @@ test('a restore that has failed does not discard the edits later', async () => {
   await cluster.wait(6 * minute);
   const writes = cluster.requests.filter(({ method, body }) => method !== 'GET' && body.includes('memory'));
   expect([writes.map(({ path }) => path), await cluster.readWarnings()]).toEqual([[], ['MODIFIED']]);
+});
+
+test.each([
+  ['the default settings', {}, 2],
+  ['no periodic scans', { SCAN_INTERVAL: '0' }, 2],
+  ['an interval of 0', { REPLICATION_INTERVAL: '0' }, 1],
+])('with %s, a transferred template is work without a quiet minute', async (_name, environment, copies) => {
+  const cluster = await openFollowedCluster({
+    environment,
+    link: { from: 'lab', to: 'edge', token },
+    edgeNodes: ['edge2'],
+  });
+  await addTemplate(cluster);
+  await cluster.installation.mutate('replicate', { clusterId: 'lab' });
+  const countCopies = () => cluster.listNodes(added.name).filter((node) => !nodes.includes(node)).length;
+  for (let waits = 0; waits < 60 && countCopies() === 0; waits += 1) await cluster.wait(5 * second);
+  await cluster.wait(50 * second);
+  expect(countCopies()).toBe(copies);
 });

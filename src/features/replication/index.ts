@@ -45,7 +45,7 @@ export {
   type ScanOptions,
   type ScanStages,
 } from './runtime.ts';
-export { recordDelivery } from './automatic-runs.ts';
+export { followOwnDelivery } from './deliveries.ts';
 export { readClusterKey, readFailures, readVersionFacts } from './plan-input.ts';
 export {
   emitScanEvents,

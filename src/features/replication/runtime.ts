@@ -85,6 +85,10 @@ export interface ReplicationRuntime extends JobRuntime {
   withEarlyStop: EarlyStop;
   /** By cluster ID. */
   workTrackers: ReadonlyMap<string, WorkTracker>;
+  /** The IDs of the clusters that their workers must scan without waiting for the scan interval. */
+  requestedScans: Set<string>;
+  /** Whether this process was started as a server, rather than for one command. All copies of the runtime share it. */
+  process: { isServer: boolean };
   planning: PlanningInputs;
   stages: ScanStages;
 }
@@ -95,8 +99,6 @@ export interface WorkTracker {
   tracked: readonly TrackedWork[];
   /** The due work that is currently stored in the database, kept here to avoid writing an unchanged list. */
   dueWork: readonly DueWork[];
-  /** Whether a build or a link has delivered a template since the last automatic run was queued. */
-  hasDelivery: boolean;
 }
 
 export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
@@ -132,11 +134,10 @@ export function createReplicationRuntime(
     recordLimiter,
     withEarlyStop: createEarlyStop(options.allowEarlyStop),
     workTrackers: new Map(
-      [...runtime.clusters.keys()].map((id) => [
-        id,
-        { mutex: createLimiter(1), tracked: [], dueWork: [], hasDelivery: false },
-      ]),
+      [...runtime.clusters.keys()].map((id) => [id, { mutex: createLimiter(1), tracked: [], dueWork: [] }]),
     ),
+    requestedScans: new Set(),
+    process: { isServer: false },
     ...dependencies,
   };
 }

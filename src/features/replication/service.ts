@@ -17,7 +17,8 @@ import {
 } from '../../jobs/index.ts';
 import { getDefaultClusterLimit } from '../placements/index.ts';
 import { adoptTemplate, restoreTemplate } from './adoption.ts';
-import { createWorkStarter, recordDelivery } from './automatic-runs.ts';
+import { createWorkStarter } from './automatic-runs.ts';
+import { recordDelivery } from './deliveries.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
@@ -119,6 +120,7 @@ function createLifecycle(engine: Engine & ReplicationRuntime): Pick<Replicator, 
   return {
     start: async ({ shares = false } = {}) => {
       if (joinWorkers !== undefined) return;
+      engine.process.isServer = shares;
       const clusters = [...engine.clusters.keys()];
       engine.logger.info({ clusters, trigger: 'BOOT', runAtStart }, 'Template replication startup');
       if (runAtStart) await requestAtStart(engine);

@@ -18,6 +18,8 @@ export async function runTimers(
   cluster: EngineCluster,
   signal: AbortSignal,
 ): Promise<number> {
+  // A scan that is already in progress does not count, because it may have started before the request.
+  if (engine.requestedScans.delete(cluster.id)) await scanWhileAssigned(engine, cluster, signal);
   const row = await engine.store.prisma.cluster.findUnique({
     where: { id: cluster.id },
     select: timerColumns,
@@ -38,7 +40,14 @@ export async function scanIfAssigned(
   cluster: EngineCluster,
   signal: AbortSignal,
 ): Promise<void> {
-  if (cluster.cache.activeScans > 0) return;
+  if (cluster.cache.activeScans === 0) await scanWhileAssigned(engine, cluster, signal);
+}
+
+async function scanWhileAssigned(
+  engine: ReplicationRuntime,
+  cluster: EngineCluster,
+  signal: AbortSignal,
+): Promise<void> {
   const assertAssigned = async () => {
     if (!cluster.isAssigned()) throw new LeaseLostError(clusterLeaseName(cluster.id));
   };

@@ -167,8 +167,8 @@ export interface PolicyChangeResult extends EffectivePolicy {
 export interface Replicator {
   readonly events: JobEvents;
   /**
-   * Resumes interrupted runs, queues the startup runs and starts the timers. With `shares`, the clusters are
-   * divided among the servers; otherwise this process works on any cluster whose lease is free.
+   * Resumes interrupted runs, queues the startup runs and starts the timers. With `shares`, this process is one of
+   * the servers, which divide the clusters; otherwise it is a command, and works on any cluster whose lease is free.
    */
   start(options?: { shares?: boolean }): Promise<void>;
   /** Stops the service and releases its leases. Running Proxmox tasks are not interrupted. */
@@ -184,7 +184,7 @@ export interface Replicator {
   request(request: ReplicationRequest): Promise<RunRow[]>;
   /** Queues a run in each of this server's clusters that has a copy, update or transfer to make now. */
   startOutstandingWork(): Promise<void>;
-  /** Records that a link has delivered or updated a template in a cluster, which makes a run due there. */
+  /** Records that a link has delivered or updated a template in a cluster (see `deliveries.ts`). */
   recordDelivery(clusterId: string): Promise<void>;
   /**
    * Returns the plan for a replication request without executing the plan.

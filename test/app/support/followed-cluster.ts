@@ -36,11 +36,19 @@ interface Options {
   readonly families?: object[];
   /** The entry of a link to cluster `edge`. */
   readonly link?: object;
+  /** The nodes of cluster `edge` besides edge1. */
+  readonly edgeNodes?: readonly string[];
 }
 
 export type FollowedCluster = Awaited<ReturnType<typeof openFollowedCluster>>;
 
-export async function openFollowedCluster({ environment = {}, replication, families, link }: Options = {}) {
+export async function openFollowedCluster({
+  environment = {},
+  replication,
+  families,
+  link,
+  edgeNodes = [],
+}: Options = {}) {
   const clock = new ManualClock();
   const random = createRandom(1);
   const base = buildCluster('lab', 'lvmthin', [buildTemplate(original)]);
@@ -49,8 +57,10 @@ export async function openFollowedCluster({ environment = {}, replication, famil
     nodes: [...base.nodes, { name: 'pve3' }, { name: 'pve4' }],
     storages: base.storages?.map((storage) => ({ ...storage, total: 4000 * gibibyte })),
   };
+  const edge = buildCluster('edge', 'lvmthin');
+  const linked = { ...edge, nodes: [...edge.nodes, ...edgeNodes.map((name) => ({ name }))] };
   const simulator = createSimulator({
-    world: { clusters: [lab, ...(link ? [buildCluster('edge', 'lvmthin')] : [])] },
+    world: { clusters: [lab, ...(link ? [linked] : [])] },
     clock,
     random,
   });

@@ -25,7 +25,7 @@ import {
   readFamilies,
   type ImageSource,
 } from '../../families/index.ts';
-import { recordDelivery } from '../../replication/index.ts';
+import { followOwnDelivery } from '../../replication/index.ts';
 import { checkSource, type BuildContext, type SourceCheck } from '../check.ts';
 import { nameTemplate, nameVersion } from '../plan/decision.ts';
 import { parseBuildRequest } from '../requests.ts';
@@ -37,10 +37,10 @@ export function createBuildRunHandler(context: BuildContext, retry: RunHandler['
   const { engine } = context;
   return {
     plan: (runContext, run) => planBuild(context, runContext, run),
-    followUp: async (_runContext, { clusterId, id: runId }) => {
+    followUp: async (runContext, { id: runId }) => {
       const isBuilt =
         (await engine.store.prisma.imageBuild.count({ where: { runId, state: 'SUCCEEDED' } })) > 0;
-      if (isBuilt) await recordDelivery(engine, clusterId);
+      if (isBuilt) await followOwnDelivery(engine, runContext);
       return 0;
     },
     retry,

@@ -139,6 +139,7 @@ test('`template-hub family add --server` builds the version on that server', asy
   const config = createTestConfig({
     databaseUrl: `file:${join(temp.folder, 'data', 'template-hub.db')}`,
     clusters: simulatedClusterConfigs(world, simulator.addresses),
+    replicationInterval: 30 * 60_000,
   });
   const server = await createTemplateHub({ config, clock, logger: createSilentLogger() });
   onTestFinished(() => server.stop());

@@ -18,6 +18,7 @@ const copy: OutstandingWork = {
   isPossible: true,
 };
 const update = { ...copy, isUpdate: true };
+const delivered = { ...copy, needsDebounce: false };
 /** The clock starts at midnight, just after the startup run. */
 const idle: Omit<StartConditions, 'now'> = {
   intervalMs: 1_800_000,
@@ -25,7 +26,6 @@ const idle: Omit<StartConditions, 'now'> = {
   lastAutomaticAt: 0,
   cancellations: [],
   unfinishedRuns: [],
-  hasDelivery: false,
   hasUnscannedCluster: false,
 };
 const withPolicy = (policy: Partial<StartConditions['policy']>) => ({
@@ -52,7 +52,7 @@ function listRuns(seconds: number, findWork: Timeline, overrides: Partial<StartC
     if (trigger === undefined) continue;
     runs.push(`${second} ${trigger}`);
     tracked = postponeWork(recordRunStart(tracked, ready, now), { ...conditions, now });
-    conditions = { ...conditions, lastAutomaticAt: now, hasDelivery: false };
+    conditions = { ...conditions, lastAutomaticAt: now };
   }
   return runs;
 }
@@ -65,13 +65,7 @@ const editedUntil =
 test.each<[string, number, Timeline, Partial<StartConditions>, string[]]>([
   ['an update starts at once', 50, () => update, {}, ['0 CHANGE']],
   ['a copy starts after a minute', 110, () => copy, {}, ['60 CHANGE']],
-  [
-    'a copy of our own template starts at once',
-    50,
-    () => ({ ...copy, needsDebounce: false }),
-    {},
-    ['0 CHANGE'],
-  ],
+  ['a copy of our own template starts at once', 50, () => delivered, {}, ['0 CHANGE']],
   ['each edit restarts the minute', 200, editedUntil(100), {}, ['160 CHANGE']],
   [
     'endless edits delay a copy by half an hour',
@@ -176,14 +170,9 @@ test.each<[string, number, Timeline, Partial<StartConditions>, string[]]>([
   ],
   ['a schedule does not return for later work', 2000, (at) => at > 300 && copy, atFivePast, ['300 SCHEDULE']],
 
-  [
-    'a delivery starts a run, even with an interval of 0',
-    100,
-    none,
-    { hasDelivery: true, intervalMs: 0 },
-    ['0 CHANGE'],
-  ],
-  ['a delivery waits for the schedule', 400, none, { hasDelivery: true, ...atFivePast }, ['300 SCHEDULE']],
+  ['a delivery starts no run with an interval of 0', 100, () => delivered, { intervalMs: 0 }, []],
+  ['a delivery starts no run during a pause', 100, () => delivered, withPolicy({ paused: true }), []],
+  ['a delivery waits for the schedule', 400, () => delivered, atFivePast, ['300 SCHEDULE']],
 
   ['quiet hours hold work back', 610, () => copy, quietForTenMinutes, ['600 CHANGE']],
   ['a pause holds everything back', 2000, () => copy, withPolicy({ paused: true }), []],
