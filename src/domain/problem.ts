@@ -46,6 +46,10 @@ export interface Problem extends Reason {
   readonly clusterId: string | null;
   readonly nodes: readonly string[];
   readonly vmid: number | null;
+  /** The name of the template, if the problem concerns exactly one. A replica goes by its original's name. */
+  readonly templateName?: string;
+  /** Set on the note about replicas in their waiting period. It becomes a warning at `until`, in epoch milliseconds. */
+  readonly waiting?: { readonly until: number; readonly replicaCount: number };
   readonly remedy: Remedy | null;
   /** The obstacles that the problem only waits for, each with the node on which it is. */
   readonly waitsFor?: readonly (Omit<Reason, 'message'> & { readonly node: string })[];

@@ -43,7 +43,6 @@ interface Change {
   isNoticed(cluster: FollowedCluster): Promise<boolean>;
   /** Whether Proxmox has everything that it should have. */
   isFollowed(cluster: FollowedCluster): boolean;
-  readonly warnings?: string[];
 }
 
 const isOn = (cluster: FollowedCluster, wanted: string[], name?: string) =>
@@ -87,7 +86,6 @@ const changes: Record<string, Change> = {
     make: (cluster) => cluster.change({ do: 'remove-guest', vmid, task: true }),
     isNoticed: async (cluster) => (await readNode(cluster, vmid)) === undefined,
     isFollowed: (cluster) => isOn(cluster, ['pve2', 'pve3']),
-    warnings: ['ORIGINAL_MISSING'],
   },
   'a deleted replica': {
     make: deleteReplica,
@@ -105,7 +103,7 @@ const changes: Record<string, Change> = {
   },
 };
 
-describe.each(Object.entries(changes))('%s', (_, { make, isNoticed, isFollowed, warnings = [] }) => {
+describe.each(Object.entries(changes))('%s', (_, { make, isNoticed, isFollowed }) => {
   test('is followed within two minutes, without a warning about the work', async () => {
     const cluster = await openFollowedCluster();
     await make(cluster);
@@ -115,7 +113,7 @@ describe.each(Object.entries(changes))('%s', (_, { make, isNoticed, isFollowed, 
       for (const code of await cluster.readWarnings()) seen.add(code);
     }
     expect(isFollowed(cluster)).toBe(true);
-    expect([...seen]).toEqual(warnings);
+    expect([...seen]).toEqual([]);
   });
 
   test('is noticed during a long run, and followed after it', async () => {

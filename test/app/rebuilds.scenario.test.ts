@@ -46,18 +46,43 @@ test('a replica that a rebuild under a new VMID has outdated can be removed on r
   );
 });
 
-test('a deleted original is only a note while a VM with its VMID and name is being built', async () => {
-  const cluster = await openFollowedCluster();
-  await deleteOriginal(cluster);
-  await cluster.wait(30 * second);
-  expect(await cluster.readWarnings()).toEqual(['ORIGINAL_MISSING']);
-  await cluster.change({ do: 'add-guest', guest: { ...buildTemplate(original), template: false } });
-  await cluster.wait(30 * second);
-  expect(await cluster.readWarnings()).toEqual([]);
-  await cluster.change({ do: 'set-guest', vmid: original.vmid, config: { name: 'firewall' } });
-  await cluster.wait(30 * second);
-  expect(await cluster.readWarnings()).toEqual(['ORIGINAL_MISSING']);
-});
+const readHeadline = (cluster: FollowedCluster) =>
+  cluster.query('{ result: headline { state text } }', z.object({ state: z.string(), text: z.string() }));
+
+test.each([
+  { cause: 'is never converted', change: { template: false }, replication: {} },
+  {
+    cause: 'is never converted, under orphans: remove',
+    change: { template: false },
+    replication: { orphans: 'remove' },
+  },
+  {
+    cause: 'keeps its excluded tag',
+    change: { config: { tags: 'building' } },
+    replication: { templates: { exclude: { tags: ['building'] } } },
+  },
+])(
+  'a repeated rebuild that $cause is a note for two hours, and then a warning',
+  async ({ change, replication }) => {
+    const cluster = await openFollowedCluster({ replication });
+    for (const _ of [1, 2]) {
+      await deleteOriginal(cluster);
+      await cluster.change({ do: 'add-guest', guest: { ...buildTemplate(original), ...change } });
+      await cluster.wait(minute);
+      cluster.clock.skip(57 * minute);
+      await cluster.wait(minute);
+      expect(await readHeadline(cluster)).toEqual({
+        state: 'INFO',
+        text: `${original.name} was deleted; its 2 replicas are kept`,
+      });
+    }
+    await cluster.wait(3 * minute);
+    expect(await readHeadline(cluster)).toEqual({
+      state: 'WARNING',
+      text: `Original missing (${original.name})`,
+    });
+  },
+);
 
 test('removing orphans does not exclude the next template that gets the VMID of their original', async () => {
   const cluster = await openFollowedCluster();

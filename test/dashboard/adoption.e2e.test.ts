@@ -73,6 +73,7 @@ test('the replicas of a deleted original stay in the matrix until the problem re
   await expect.poll(() => orphans.count()).toBe(2);
 
   const overview = await dashboard.open('/');
+  await overview.locator('.can-wait > summary').click();
   const answers = overview
     .locator('.problems li', { hasText: 'Original missing' })
     .locator('.actions button');

@@ -27,7 +27,7 @@ const deleteAndReuse: Workflow = {
   async run(admin) {
     const deleted = await admin.make({ name: 'noble' });
     await admin.expectServed();
-    const outcome = { kept: [deleted], warnings: ['ORIGINAL_MISSING'] };
+    const outcome = { kept: [deleted], notes: ['ORIGINAL_MISSING'] };
     await admin.delete(deleted);
     await admin.expectServed(outcome);
     await admin.make({ name: 'firewall', vmid: deleted.vmid });

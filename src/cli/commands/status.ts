@@ -90,6 +90,7 @@ const statusDocument = graphql(`
       clusterId
       nodes
       vmid
+      templateName
       title
       message
       commands
@@ -97,6 +98,7 @@ const statusDocument = graphql(`
         commands
       }
       since
+      warnsAt
       acknowledged
     }
   }
@@ -152,16 +154,23 @@ const marks = { ERROR: styled('red', '✗'), WARNING: styled('yellow', '!'), INF
 
 /** Formats each problem as a title, a message and its commands. Commands are not wrapped, so they can be copied. */
 export function describeProblems(problems: readonly ProblemView[], offersAcknowledgement = false): Block[] {
-  return problems.flatMap(({ key, severity, title, nodes, message, commands, alternative, acknowledged }) => [
-    createNote(
-      marks[acknowledged ? 'INFO' : severity],
-      `${title}${nodes.length > 0 ? ` (${nodes.join(', ')})` : ''}${acknowledged ? ', acknowledged' : ''}`,
-    ),
-    createNote(' ', message),
-    ...describeCommands(commands),
-    ...(alternative ? describeAlternative(alternative.commands) : []),
-    ...(offersAcknowledgement && severity !== 'INFO' ? [describeAcknowledgement(key, acknowledged)] : []),
-  ]);
+  return problems.flatMap((problem) => {
+    const { key, severity, message, commands, alternative, warnsAt, acknowledged } = problem;
+    const needsDecision = severity !== 'INFO' || Boolean(warnsAt);
+    return [
+      createNote(marks[acknowledged ? 'INFO' : severity], formatTitle(problem)),
+      createNote(' ', message),
+      ...describeCommands(commands),
+      ...(alternative ? describeAlternative(alternative.commands) : []),
+      ...(offersAcknowledgement && needsDecision ? [describeAcknowledgement(key, acknowledged)] : []),
+    ];
+  });
+}
+
+function formatTitle({ kind, title, templateName, nodes, acknowledged }: ProblemView): string {
+  // The nodes of orphans are those on which nothing is missing.
+  const location = kind === 'ORPHANED' ? templateName : nodes.join(', ');
+  return `${title}${location ? ` (${location})` : ''}${acknowledged ? ', acknowledged' : ''}`;
 }
 
 /** Offers the command that acknowledges a problem, or that withdraws its acknowledgement. */

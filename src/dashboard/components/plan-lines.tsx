@@ -1,3 +1,4 @@
+import { isHeldUp } from '../../domain/plan-line.ts';
 import { graphql, type FragmentOf } from '../live/graphql.ts';
 import { formatBytes, pluralize } from '../texts/format.ts';
 
@@ -15,6 +16,7 @@ export const planFields = graphql(`
       bytes
       spaceBytes
       trafficBytes
+      reasonCode
       reason
       warnings {
         message
@@ -40,9 +42,8 @@ type Plan = FragmentOf<typeof planFields>;
 /** Renders a replication plan: the replicas to create or remove, the blocked replicas and any warnings. */
 export function PlanLines({ plan }: { plan: Plan }) {
   const copies = plan.lines.filter(({ method }) => method !== null);
-  const blocked = plan.lines.filter(
-    ({ method, state }) => method === null && (state === 'BLOCKED' || state === 'FAILED'),
-  );
+  const blocked = plan.lines.filter(isHeldUp);
+  const idle = blocked.length > 0 ? 'No copy can start.' : 'Nothing to copy.';
   const total = (field: 'bytes' | 'spaceBytes' | 'trafficBytes') =>
     formatBytes(copies.reduce((sum, line) => sum + Number(line[field] ?? 0), 0));
   const warnings = new Set(copies.flatMap((line) => line.warnings.map(({ message }) => message)));
@@ -53,9 +54,7 @@ export function PlanLines({ plan }: { plan: Plan }) {
       {plan.errorMessage === null && (
         <p>
           <strong>
-            {copies.length === 0
-              ? 'Nothing to copy.'
-              : `${pluralize(copies.length, 'copy', 'copies')}, ${total('bytes')}`}
+            {copies.length === 0 ? idle : `${pluralize(copies.length, 'copy', 'copies')}, ${total('bytes')}`}
           </strong>
         </p>
       )}

@@ -66,7 +66,7 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
 
 export interface ClusterEvaluation extends Pick<
   ClusterSnapshot,
-  'id' | 'policy' | 'isAvailable' | 'nodes' | 'isReplicating' | 'dueWork' | 'namesakes'
+  'id' | 'policy' | 'isAvailable' | 'nodes' | 'isReplicating' | 'dueWork'
 > {
   /** The IDs of the outdated replicas and link copies whose update or replacement is running or about to start. */
   readonly updating: ReadonlySet<number>;
@@ -177,7 +177,6 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     nodes,
     isReplicating: cluster.isReplicating,
     dueWork: cluster.dueWork,
-    namesakes: cluster.namesakes,
     updating,
     originals,
     abandoned,

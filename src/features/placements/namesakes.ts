@@ -75,20 +75,16 @@ export function suggestAlias(alias: string, findConflict: (alias: string) => unk
   }
 }
 
-/**
- * Stores two kinds of guests that are not templates: those named like an alias of any active family, and those that
- * have the VMID of a template that is gone. A guest of the second kind may be a rebuild that is about to replace
- * the template. Writes only if the list has changed.
- */
+/** Stores the guests that are named like an alias of any active family and are not templates, if they have changed. */
 export async function recordNamesakes({
   store,
-  observation: { clusterId: id, nodes, guests, templates, gone },
+  observation: { clusterId: id, nodes, guests, templates },
 }: {
   store: Store;
   observation: ClusterObservation;
 }): Promise<void> {
   const families = await store.prisma.family.findMany({ where: { dormant: false }, select: { spec: true } });
-  if (families.length === 0 && gone.length === 0) return;
+  if (families.length === 0) return;
   const aliases = families.flatMap(({ spec }) =>
     Object.values(listAliases(aliasRulesSchema.parse(JSON.parse(spec)))),
   );
@@ -96,7 +92,7 @@ export async function recordNamesakes({
   const tracked = new Set(templates.map(({ vmid }) => vmid));
   const namesakes = JSON.stringify(
     guests.flatMap(({ vmid, node, name = '' }) =>
-      (names.has(name) || gone.includes(vmid)) && !tracked.has(vmid) ? { vmid, node, name } : [],
+      names.has(name) && !tracked.has(vmid) ? { vmid, node, name } : [],
     ),
   );
   if ((await store.prisma.cluster.count({ where: { id, namesakes } })) === 0)

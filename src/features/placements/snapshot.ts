@@ -137,10 +137,7 @@ export interface ClusterSnapshot extends OpenSteps, Availability {
   readonly isReplicating: boolean;
   readonly dueWork: readonly DueWork[];
   readonly blockers: readonly PlanBlocker[];
-  /**
-   * The guests from the last scan that are not templates, and that either are named like an alias or have the VMID
-   * of a lost original.
-   */
+  /** The guests from the last scan that are named like an alias, and are not templates. */
   readonly namesakes: readonly Namesake[];
   /** The aliases that Template Hub has ever given to a template in this cluster. */
   readonly usedAliases: readonly string[];

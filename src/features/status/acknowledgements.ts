@@ -17,8 +17,13 @@ export function createProblemService({ store, clock }: { store: Store; clock: Cl
     acknowledge: async (key, acknowledgedUntil) => {
       const problem = await requireProblem(store, clock, key);
       const state = { acknowledged: true, acknowledgedUntil };
-      const record = { ...createRecord(problem, problem.since ?? new Date(clock.now())), ...state };
-      const update = { severity: record.severity, nodes: record.nodes, announceAt: null, ...state };
+      // Whoever acknowledges a note in its waiting period has also answered the warning that it would become.
+      const severity = problem.waiting ? 'WARNING' : problem.severity;
+      const record = {
+        ...createRecord({ ...problem, severity }, problem.since ?? new Date(clock.now())),
+        ...state,
+      };
+      const update = { severity, nodes: record.nodes, announceAt: null, ...state };
       const { since } = await store.prisma.problemRecord.upsert({ where: { key }, create: record, update });
       return { ...problem, ...state, since };
     },

@@ -16,6 +16,11 @@ const sharedCauses: Readonly<Record<string, readonly [scope: 'node' | 'cluster',
   POOL_NOT_ASSIGNED: ['cluster', 'Pool not assigned'],
 };
 
+/** Returns whether a problem with this code would affect any template alike. */
+export function isSharedCause(code: string): boolean {
+  return code in sharedCauses;
+}
+
 /** Returns the title and discriminator of a problem that belongs to one template, unless its cause is shared. */
 export function identifyCause(
   code: string,
@@ -102,6 +107,7 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
     return {
       ...first,
       message,
+      templateName: collect(({ templateName }) => templateName).length === 1 ? first.templateName : undefined,
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
       remedy:
         commands.length === 0

@@ -34,10 +34,11 @@ export interface HeadlineFacts {
 
 /**
  * Returns the first of these that applies:
- * 1. The worst problem that needs action: `Storage full (pve3)`.
+ * 1. The worst problem that needs action: `Storage full (pve3)` or `Original missing (noble)`.
  * 2. The copies in progress: `Copying debian-13 to pve2, pve3`.
  * 3. The planned copies: `debian-13 is waiting to be copied to pve2, pve3`.
- * 4. The inventory, and whatever is lacking: `32 templates on 7 nodes; pve7 is off`.
+ * 4. The inventory, and whatever is lacking: `32 templates on 7 nodes; pve7 is off`. Replicas in their waiting period
+ *    take the inventory's place: `noble was deleted; its 2 replicas are kept`.
  */
 export function computeHeadline(facts: HeadlineFacts): Headline {
   return (
@@ -51,8 +52,10 @@ export function computeHeadline(facts: HeadlineFacts): Headline {
 function describeWorstProblem({ problems, clusters }: HeadlineFacts): Headline | undefined {
   const worst = problems.find(needsAction);
   if (!worst) return undefined;
-  const { severity, title, nodes, clusterId } = worst;
-  const location = [formatNodes(nodes), clusters.length > 1 && clusterId].filter(Boolean).join(' in ');
+  const { severity, title, templateName, nodes, clusterId } = worst;
+  const location = [templateName ?? formatNodes(nodes), clusters.length > 1 && clusterId]
+    .filter(Boolean)
+    .join(' in ');
   return {
     state: severity === 'ERROR' ? 'ERROR' : 'WARNING',
     text: location === '' ? title : `${title} (${location})`,
@@ -117,8 +120,25 @@ function describeInventory({ clusters, problems }: HeadlineFacts): Headline {
     problems.some(({ code }) => staleDataCodes.has(code)) && 'this may be out of date',
   ].filter((clause) => typeof clause === 'string');
   const isComplete =
-    originals.length > 0 && exceptions.length === 0 && problems.every(({ severity }) => severity === 'INFO');
-  return { state: isComplete ? 'OK' : 'INFO', text: [inventory, ...exceptions].join('; ') };
+    originals.length > 0 &&
+    exceptions.length === 0 &&
+    problems.every(({ severity, waiting }) => severity === 'INFO' && !waiting);
+  return {
+    state: isComplete ? 'OK' : 'INFO',
+    text: [describeWaiting(problems) ?? inventory, ...exceptions].join('; '),
+  };
+}
+
+/** Names the deleted templates whose replicas are in their waiting period. */
+function describeWaiting(problems: readonly Problem[]): string | undefined {
+  const notes = problems.filter(({ waiting, acknowledged }) => waiting && !acknowledged);
+  if (notes.length === 0) return undefined;
+  const names = [...new Set(notes.map(({ templateName }) => templateName ?? 'A template'))];
+  const count = notes.reduce((sum, { waiting }) => sum + (waiting?.replicaCount ?? 0), 0);
+  const kept = count === 1 ? 'replica is kept' : `${count} replicas are kept`;
+  return names.length === 1
+    ? `${names[0]} was deleted; its ${kept}`
+    : `${names.length} templates were deleted; their ${kept}`;
 }
 
 /** Names the templates that an online node needs but cannot clone, for example because no server is running. */

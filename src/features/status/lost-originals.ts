@@ -11,6 +11,8 @@ import { profileColumns } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle, type StandInObstacle } from '../../inventory/lineage/successors.ts';
 import { isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { isInWaitingPeriod, waitingPeriodMs } from '../../inventory/waiting-period.ts';
+import type { Store } from '../../store/store.ts';
 import {
   findFailedSuccessor,
   findSupersedingVersion,
@@ -19,13 +21,15 @@ import {
   type Evaluation,
 } from '../placements/index.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
-import { formatGuest, type ProblemSource } from './problem.ts';
+import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
 
 const orphanColumns = {
   ...profileColumns,
   clusterId: true,
   node: true,
+  state: true,
+  orphanedAt: true,
   assignedName: true,
   buildId: true,
   sourceVmid: true,
@@ -45,6 +49,8 @@ interface Facts {
   /** The IDs of the builds that a channel points to. */
   readonly released: ReadonlySet<string | null>;
   readonly revoked: ReadonlySet<string | null>;
+  /** See `readPassedOver`. */
+  readonly passedOver: ReadonlySet<Orphan>;
 }
 
 /** A build of which a cluster has only replicas. */
@@ -85,6 +91,7 @@ export const readLostOriginals: ProblemSource = async (store, clusterIds, clock)
   const facts: Facts = {
     evaluation,
     originals,
+    passedOver: await readPassedOver(store, orphans),
     released: new Set(released.map(({ buildId }) => buildId)),
     revoked: new Set(revoked.map(({ buildId }) => buildId)),
   };
@@ -96,9 +103,44 @@ export const readLostOriginals: ProblemSource = async (store, clusterIds, clock)
     const [first] = replicas;
     if (!first) return [];
     const namesake = findNamesake(first, evaluation);
-    return describeLostBuild({ first, replicas, name: readLostName(first), namesake }, facts);
+    const problem = describeLostBuild({ first, replicas, name: readLostName(first), namesake }, facts);
+    return postponeWarning(problem, replicas, clock.now());
   });
 };
+
+/**
+ * Selects the orphans that a run has seen without planning their removal. Under `orphans: remove`, that happens while a
+ * guest with the original's VMID may become a template, which an abandoned build never does.
+ */
+async function readPassedOver({ prisma }: Store, orphans: readonly Orphan[]): Promise<Set<Orphan>> {
+  const passedOver = new Set<Orphan>();
+  for (const [clusterId, group] of Map.groupBy(orphans, (orphan) => orphan.clusterId ?? '')) {
+    const run = await prisma.replicationRun.findFirst({
+      where: { clusterId, kind: 'REPLICATION', status: 'FINISHED', startedAt: { not: null } },
+      select: { startedAt: true },
+      orderBy: { id: 'desc' },
+    });
+    const removals = await prisma.pendingRemoval.findMany({ where: { clusterId }, select: { vmid: true } });
+    const planned = new Set(removals.map(({ vmid }) => vmid));
+    for (const orphan of group) {
+      const wasSeen = run?.startedAt && orphan.orphanedAt && run.startedAt > orphan.orphanedAt;
+      if (wasSeen && !planned.has(orphan.vmid)) passedOver.add(orphan);
+    }
+  }
+  return passedOver;
+}
+
+/** Turns a warning into a note with the same remedies for as long as its replicas are in their waiting period. */
+function postponeWarning(problem: Problem, replicas: readonly Orphan[], now: number): Problem {
+  if (problem.severity !== 'WARNING' || !replicas.every((row) => isInWaitingPeriod(row, now))) return problem;
+  const start = Math.min(...replicas.map(({ orphanedAt }) => orphanedAt?.getTime() ?? now));
+  return {
+    ...problem,
+    severity: 'INFO',
+    message: addSentence(problem.message, 'If a rebuild is under way, you need not do anything'),
+    waiting: { until: start + waitingPeriodMs, replicaCount: replicas.length },
+  };
+}
 
 function describeLostBuild(build: LostBuild, facts: Facts): Problem {
   const { first, replicas, name, namesake } = build;
@@ -129,17 +171,16 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
 
 /** Says what will happen to the replicas without anyone acting. Returns undefined if a person must decide. */
 function explainRoutine(
-  { first, replicas, name, namesake }: LostBuild,
-  { evaluation, revoked }: Facts,
+  { first, replicas, namesake }: LostBuild,
+  { evaluation, revoked, passedOver }: Facts,
 ): string | undefined {
   const cluster = evaluation.clusters.find(({ id }) => id === first.clusterId);
   // A legacy replica has no generation, and no run replaces or removes it.
   if (cluster === undefined || replicas.some(({ sourceGeneration }) => sourceGeneration === null))
     return undefined;
-  if (cluster.namesakes.some((guest) => guest.vmid === first.sourceVmid && guest.name === name))
-    return 'A guest with the same VMID and name is being built, and replaces them once it is a template';
   // The removal gate keeps orphans for as long as a namesake exists.
-  if (cluster.policy.orphans === 'remove' && !namesake) return 'A later run removes them (orphans: remove)';
+  const isKept = namesake !== undefined || replicas.every((replica) => passedOver.has(replica));
+  if (cluster.policy.orphans === 'remove' && !isKept) return 'A later run removes them (orphans: remove)';
   const { versionId, vmid, buildId } = first;
   const family = evaluation.families.find(({ versions }) => versions.some(({ id }) => id === versionId));
   if (family && cluster.retiredOrphans.has(vmid))
@@ -228,8 +269,7 @@ function offerChoice({ remove, adopt }: { remove: Remedy; adopt: Remedy }, isRel
       remedy: { ...adopt, alternative: remove },
     };
   return {
-    advice:
-      'If you deleted it on purpose, remove the copies. Otherwise, adopt one as the original. To have old builds removed automatically, define a family with a keep rule, or set orphans: remove in the policy',
+    advice: 'If you deleted it on purpose, remove the copies. Otherwise, adopt one as the original',
     remedy: { ...remove, alternative: adopt },
   };
 }

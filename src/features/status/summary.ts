@@ -21,6 +21,7 @@ import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
 import { readStalledRuns } from './stalls.ts';
 import { listStorageProblems } from './storages.ts';
+import { addTemplateNames } from './template-names.ts';
 import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
 import { readVolumeProblems } from './volumes.ts';
@@ -84,7 +85,8 @@ export async function listProblems(
     ...recorded.flat(),
   ]);
   const causes = attributeToCauses(omitFutileRuns(omitDriftInUse(addRetries(all, clusters, clock.now()))));
-  return addStates(store, groupProblems(causes.sort(compareProblems)), clock.now());
+  const named = await addTemplateNames(store, evaluation, causes);
+  return addStates(store, groupProblems(named.sort(compareProblems)), clock.now());
 }
 
 /** Returns the IDs of the clusters that are not paused and have a queued or running replication run. */

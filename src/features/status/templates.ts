@@ -278,8 +278,13 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
     );
     const isPartlyRebuilt = new Set(properties['only some were rebuilt']).size > 1;
     return isPartlyRebuilt
-      ? problem
-      : { ...problem, title: 'Copies made by hand differ', severity: 'INFO' as const };
+      ? { ...problem, templateName: group[0]?.name }
+      : {
+          ...problem,
+          templateName: group[0]?.name,
+          title: 'Copies made by hand differ',
+          severity: 'INFO' as const,
+        };
   });
 };
 

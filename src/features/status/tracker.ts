@@ -79,7 +79,7 @@ export function createProblemTracker(
  * Records which problems have started and ended, and creates their events. Writes nothing if nothing changed, and
  * may run on several servers at once.
  *
- * @returns When the next delay or acknowledgement ends, in epoch milliseconds, or Infinity.
+ * @returns When the next delay, waiting period or acknowledgement ends, in epoch milliseconds, or Infinity.
  */
 export async function trackProblems(store: Store, clock: Pick<Clock, 'now'>): Promise<number> {
   // The records are read first, so that a write based on an outdated list fails its condition.
@@ -114,9 +114,13 @@ export async function trackProblems(store: Store, clock: Pick<Clock, 'now'>): Pr
     const resolution = ended && (await readResolution(store, clock, ended, listed));
     await write(store, transition, new Date(now), resolution);
   }
+  const firstWarningAt = Math.min(...listed.flatMap(({ waiting }) => waiting?.until ?? []));
   return transitions
     .flatMap(({ record }) => [record?.announceAt, record?.acknowledgedUntil])
-    .reduce((next, time) => (time && time.getTime() > now ? Math.min(next, time.getTime()) : next), Infinity);
+    .reduce(
+      (next, time) => (time && time.getTime() > now ? Math.min(next, time.getTime()) : next),
+      firstWarningAt,
+    );
 }
 
 async function readUncertainty({ prisma }: Store): Promise<Map<string | null, Uncertainty>> {

@@ -103,6 +103,7 @@ export function decideTransition(
   const known = listNodes(record);
   const isHidden = (node: string) => isUnreachable || isBusy || offlineNodes.includes(node);
   const isUncertain = isUnreachable || isBusy || (known.length > 0 && known.every(isHidden));
+  if (problem?.waiting && isAcknowledged(problem, record, now)) return { record };
   if (problem === undefined || problem.severity === 'INFO') {
     if (isUncertain && (record.announced || record.acknowledged || record.announceAt)) return { record };
     const isKept = isDated || (problem !== undefined && record.severity === 'INFO');

@@ -13,6 +13,7 @@ import { isLeftToRetention, shareFamily, type FamilyLookup } from '../lineage/su
 import { findLinkedState, toLinkCopy } from '../link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import { computeOrphanedAt } from '../waiting-period.ts';
 import {
   findChangedColumns,
   toSuccessionColumns,
@@ -104,6 +105,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     originals: observation.originals,
     policyRules: input.policyRules,
   });
+  const scanned = { templatesByVmid, gone, existingRows, at: observation.at };
   const result: TemplateChanges = { creates: [], updates: [], verified: [], changes: [] };
   for (const template of templates) {
     const row = primaryRows.get(template.vmid);
@@ -112,10 +114,11 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const copy = origin && original && { ...toLinkCopy(origin, template, row), original };
     const state =
       (copy && findLinkedState(copy, observation.originals, findFamily)) ??
-      computeState({ lineage, row, templatesByVmid, gone, existingRows });
+      computeState({ lineage, row, ...scanned });
     const scan = { observation, templatesByVmid, rows: existingRows, lineages, findFamily };
     const columns = {
       reopenedAt: existingRows.get(template.vmid)?.reopenedAt,
+      orphanedAt: resolveOrphanedAt(state, { lineage, row, ...scanned }),
       buildId: resolveBuildId(template.vmid, {
         templatesByVmid,
         rows: existingRows,
@@ -136,13 +139,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   for (const { vmid, node, isRead } of observation.templates)
     if (!isRead)
       for (const row of byVmid.get(vmid) ?? [])
-        updateUnobservedRow(row, node, {
-          templatesByVmid,
-          gone,
-          existingRows,
-          result,
-          resolved: lineages.get(vmid),
-        });
+        updateUnobservedRow(row, node, { ...scanned, result, resolved: lineages.get(vmid) });
   for (const row of rows) if (gone.has(row.vmid)) markRowMissing(row, { observation, result });
   return result;
 }
@@ -190,6 +187,8 @@ function clearLineage(row: TemplateRow): TemplateRow {
 }
 
 interface StateInput {
+  /** The start of the scan, in epoch milliseconds. */
+  at: number;
   lineage: Lineage;
   row: TemplateRow | undefined;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
@@ -233,6 +232,12 @@ function computeState({
   return sourceGeneration === undefined || sourceGeneration === generation ? 'PRESENT' : 'OUTDATED';
 }
 
+function resolveOrphanedAt(state: TemplateRow['state'], { at, row, existingRows }: StateInput): Date | null {
+  const source = existingRows.get(row?.sourceVmid ?? 0);
+  const sourceDiscoveredAt = source?.discoveredAt?.getTime() ?? 0;
+  return computeOrphanedAt(row, { state, at, sourceDiscoveredAt });
+}
+
 function createRow(
   template: ObservedTemplate,
   columns: Partial<ScannedColumns>,
@@ -271,7 +276,10 @@ function updateUnobservedRow(
     result,
     resolved,
     ...scanned
-  }: Omit<StateInput, 'lineage' | 'row'> & { result: TemplateChanges; resolved: Lineage | undefined },
+  }: Omit<StateInput, 'lineage' | 'row'> & {
+    result: TemplateChanges;
+    resolved: Lineage | undefined;
+  },
 ): void {
   if (row.state === 'MISSING') return;
   const { sourceReused } = resolved ?? {};
@@ -291,6 +299,7 @@ function updateUnobservedRow(
   const columns = findChangedColumns(row, {
     node: row.node === null ? null : node,
     state,
+    orphanedAt: resolveOrphanedAt(state, { lineage, row, ...scanned }),
     sourceVmid,
     ...(resolved && toSuccessionColumns(resolved)),
   });

@@ -76,5 +76,6 @@ test('the ACL is read once an hour, and when the templates change', async () => 
   expect(lab.countAclRequests() - before).toBe(1);
 
   await lab.simulator.control({ do: 'remove-guest', vmid: 9000 });
-  expect(await lab.scanAfter(20_000)).toMatchObject([{ code: 'ORIGINAL_MISSING' }]);
+  expect(await lab.scanAfter(20_000)).toEqual([]);
+  expect(await lab.scanAfter(2 * hourMs)).toMatchObject([{ code: 'ORIGINAL_MISSING' }]);
 });

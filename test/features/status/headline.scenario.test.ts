@@ -61,7 +61,7 @@ async function openLab() {
   const readOverview = async () => overviewSchema.parse(await lab.drive(api.request(overviewDocument, {})));
   const wait = (seconds: number) => lab.drive(clock.sleep(seconds * 1000));
   await wait(20);
-  return { ...lab, readOverview, wait };
+  return { ...lab, prisma: hub.store.prisma, readOverview, wait };
 }
 
 type Lab = Awaited<ReturnType<typeof openLab>>;
@@ -100,6 +100,11 @@ async function toggleAcknowledgements(lab: Lab) {
 
 const wait = (seconds: number) => (lab: Lab) => lab.wait(seconds);
 
+const skipMinutes = (minutes: number) => (lab: Lab) => {
+  lab.clock.skip(minutes * 60_000);
+  return lab.wait(20);
+};
+
 interface Situation {
   readonly name: string;
   readonly events: readonly ((lab: Lab) => Promise<unknown>)[];
@@ -133,14 +138,33 @@ const situations: Situation[] = [
     name: 'an unverified template is stranded on its node',
     events: [restoreReplicaBackup, wait(60)],
     state: 'WARNING',
-    text: 'Template unverified (pve2)',
+    text: 'Template unverified (web)',
     open: ['UNVERIFIED'],
   },
   {
     name: 'the original was deleted',
     events: [(lab) => lab.delete(9000), wait(120)],
+    state: 'INFO',
+    text: 'debian-1.0.0 was deleted; its 2 replicas are kept',
+  },
+  {
+    name: 'a deletion was acknowledged in its waiting period',
+    events: [
+      (lab) => lab.add(9001, 'web'),
+      (lab) => lab.delete(9000),
+      wait(180),
+      toggleAcknowledgements,
+      wait(20),
+      skipMinutes(120),
+    ],
+    state: 'INFO',
+    text: '1 template on 3 nodes',
+  },
+  {
+    name: 'the original was deleted two hours ago',
+    events: [(lab) => lab.delete(9000), wait(60), skipMinutes(120)],
     state: 'WARNING',
-    text: 'Original missing (pve2, pve3)',
+    text: 'Original missing (debian-1.0.0)',
     open: ['ORIGINAL_MISSING'],
   },
   {
@@ -198,4 +222,29 @@ test.each(situations)('$name', async ({ events, state, text, open: openCodes = [
   expect(stdout.split('\n')[0]).toBe(text);
   expect(stdout.match(/^[✗!] .*/gm) ?? []).toEqual(open.map(({ title }) => expect.stringContaining(title)));
   expect(code).toBe(state === 'ERROR' ? 1 : 0);
+});
+
+test('time alone turns the note about a deleted original into an alert', async () => {
+  const lab = await openLab();
+  const listAlerts = () => lab.prisma.hubEvent.findMany({ where: { kind: 'PROBLEM_OPENED' } });
+  await lab.delete(9000);
+  await lab.wait(400);
+  await skipMinutes(113)(lab);
+  expect(await listAlerts()).toEqual([]);
+  await lab.wait(360);
+  expect(await listAlerts()).toMatchObject([{ code: 'ORIGINAL_MISSING' }]);
+});
+
+test('a blocked replacement is named in the headline, and counted in the plan', async () => {
+  const lab = await openLab();
+  await lab.delete(9000);
+  await lab.add(9002, 'debian-1.0.0', { config: { hostpci0: '0000:01:00.0' } });
+  await lab.wait(180);
+  expect((await lab.readOverview()).headline).toEqual({
+    state: 'WARNING',
+    text: 'Copy outdated (debian-1.0.0)',
+  });
+  const { stdout } = await lab.hub('replicate', 'plan');
+  expect(stdout).toContain('2 blocked');
+  expect(stdout).toContain('hostpci0');
 });

@@ -129,6 +129,7 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.settle();
 
     expect(await lab.findRemedy('DISK_MISSING')).toMatchObject({ commands: [] });
+    await lab.advance(2 * 3_600_000);
     const remedy = await lab.findRemedy('ORIGINAL_MISSING');
     expect(remedy?.alternative).toBeFalsy();
     await lab.follow(remedy);

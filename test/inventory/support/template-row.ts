@@ -58,6 +58,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     updatedAt: at,
     lastVerifiedAt: null,
     missingSince: null,
+    orphanedAt: null,
     reopenedAt: null,
     copiedAt: null,
     builtAt: null,

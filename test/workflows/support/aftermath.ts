@@ -71,6 +71,9 @@ export async function expectSurvival(
   mention: string | number = good.name,
 ): Promise<void> {
   await settle(lab);
+  // The warning about a deleted original may take two hours.
+  if (lab.simulation && (await listProblems(lab)).some(({ code }) => code === 'ORIGINAL_MISSING'))
+    await settle(lab);
   await expectCopy(lab, good);
   const pattern = new RegExp(`\\b${mention}\\b`);
   ok(

@@ -15,8 +15,8 @@ export interface Template extends GuestAddress {
 export interface Outcome {
   /** The deleted originals whose replicas must stay. */
   readonly kept?: readonly Template[];
-  /** The codes of the warnings. */
-  readonly warnings?: readonly string[];
+  /** The codes of the notes that must be listed. */
+  readonly notes?: readonly string[];
   /** Further time in milliseconds, for the copies of a large disk or for the lease of a killed server to expire. */
   readonly extraMs?: number;
 }
@@ -210,7 +210,7 @@ export class Observer {
     return undefined;
   }
 
-  async #findApiDefect(guests: readonly Guest[], { warnings = [] }: Outcome): Promise<string | undefined> {
+  async #findApiDefect(guests: readonly Guest[], { notes = [] }: Outcome): Promise<string | undefined> {
     for (const { name, vmid } of this.#originals) {
       for (const node of this.#lab.nodes) {
         const expected = this.#findHolders(guests, name, node)[0]?.vmid;
@@ -220,7 +220,10 @@ export class Observer {
           return `The lookups of ${name} on ${node} return ${answers.join(' and ')} instead of ${expected}`;
       }
     }
-    const found = (await this.listWarnings()).toSorted().join(', ');
-    return found === warnings.toSorted().join(', ') ? undefined : `The warnings are: ${found || 'none'}`;
+    const warnings = await this.listWarnings();
+    if (warnings.length > 0) return `The warnings are: ${warnings.join(', ')}`;
+    const problems = (await listProblems(this.#lab)).filter((problem) => this.#lab.isOwnProblem(problem));
+    const absent = notes.find((note) => !problems.some(({ code }) => code === note));
+    return absent && `The note ${absent} is not listed`;
   }
 }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { isHeldUp } from '../../../domain/plan-line.ts';
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../../api/connection.ts';
@@ -120,7 +121,7 @@ export function describePlan(plan: PlanView, recorded: readonly ProblemView[], a
       : problem,
   );
   const requested = plan.lines.filter((line) => line.reasonCode !== 'NOT_REQUESTED');
-  const visible = requested.filter((line) => (all ? !isBlockedOrFailed(line) : needsCopy(line)));
+  const visible = requested.filter((line) => (all ? !isHeldUp(line) : needsCopy(line)));
   const current = selectProblems(problems, plan.clusterId);
   // Another cluster's problem, such as a blocked link, can keep templates from reaching this cluster.
   const idle = problems.length === 0 ? 'everything is synced' : 'nothing to copy';
@@ -173,10 +174,6 @@ function needsCopy({ state, method }: PlanLine): boolean {
   return state === 'PLANNED' || state === 'IN_PROGRESS' || (state === 'OUTDATED' && method !== null);
 }
 
-function isBlockedOrFailed({ state }: PlanLine): boolean {
-  return state === 'BLOCKED' || state === 'FAILED';
-}
-
 function needsNoAction({ state }: PlanLine): boolean {
   return state === 'PRESENT' || state === 'EXCLUDED';
 }
@@ -187,7 +184,8 @@ function summarizePlan(lines: readonly PlanLine[], { remove, keep }: PlanView): 
   );
   const updates = lines.filter(({ method }) => method === 'UPDATE');
   const bytes = work.reduce((sum, line) => sum + (line.bytes ?? 0n), 0n);
-  const [blocked, failed, running] = ['BLOCKED', 'FAILED', 'IN_PROGRESS'].map(
+  const blocked = lines.filter((line) => isHeldUp(line) && line.state !== 'FAILED').length;
+  const [failed, running] = ['FAILED', 'IN_PROGRESS'].map(
     (expected) => lines.filter(({ state }) => state === expected).length,
   );
   const parts = [

@@ -1,5 +1,6 @@
 import { ArrowLeftRight } from 'lucide-preact';
 import { useState } from 'preact/hooks';
+import { isHeldUp } from '../../../domain/plan-line.ts';
 import { ActionButton, UserErrors } from '../../actions/action.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { DataTable } from '../../components/data-table.tsx';
@@ -254,7 +255,7 @@ function renderTransfers({ transfers }: Link) {
 }
 
 const planLinksDocument = graphql(
-  mutation('planLinks', 'plans { errorMessage lines { sourceName bytes reason } }'),
+  mutation('planLinks', 'plans { errorMessage lines { sourceName state bytes reasonCode reason } }'),
 );
 
 type LinkClusters = Pick<Link, 'fromClusterId' | 'toClusterId'>;
@@ -275,7 +276,9 @@ function PlanSheet({ link, title, onClose }: LinkSheetProps) {
       {plan && plan.errorMessage !== null && <ErrorNotice message={plan.errorMessage} />}
       {plan && plan.errorMessage === null && (
         <>
-          {sent.length === 0 && <p>Nothing to copy.</p>}
+          {sent.length === 0 && (
+            <p>{plan.lines.some(isHeldUp) ? 'No copy can start.' : 'Nothing to copy.'}</p>
+          )}
           <Lines
             items={sent.map(
               ({ sourceName, bytes }) => `${sourceName} → ${toClusterId}, ${formatBytes(bytes ?? 0)}`,

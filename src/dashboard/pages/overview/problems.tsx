@@ -29,6 +29,7 @@ export const problemFields = graphql(`
     nodes
     vmid
     since
+    warnsAt
     acknowledged
     acknowledgedUntil
     commands
@@ -58,10 +59,11 @@ interface ProblemsProps {
 /** More problems would push the matrix out of sight. */
 const firstProblems = 3;
 
-/** Lists the problems that need action, and folds away the acknowledged ones. Pending work is left out. */
+/** Lists the problems that need action, and folds away those that can wait or are acknowledged. Pending work is left out. */
 export function ProblemsCard({ clusters, problems }: ProblemsProps) {
   const [limit, setLimit] = useState(firstProblems);
   const open = problems.filter(needsAction);
+  const waiting = problems.filter(({ warnsAt, acknowledged }) => warnsAt !== null && !acknowledged);
   const known = problems.filter(({ acknowledged }) => acknowledged);
   const renderList = (list: readonly Problem[]) => (
     <ul class="problems">
@@ -86,6 +88,12 @@ export function ProblemsCard({ clusters, problems }: ProblemsProps) {
           )}
         </Card>
       )}
+      {waiting.length > 0 && (
+        <details class="can-wait">
+          <summary>Not rebuilding? Decide about the kept replicas</summary>
+          {renderList(waiting)}
+        </details>
+      )}
       {known.length > 0 && (
         <details class="acknowledged">
           <summary>{pluralize(known.length, 'acknowledged problem')}</summary>
@@ -96,9 +104,11 @@ export function ProblemsCard({ clusters, problems }: ProblemsProps) {
   );
 }
 
+const severityIcons = { ERROR: 'FAILED', WARNING: 'ORPHANED', INFO: 'WAITING' } as const;
+
 function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string | undefined }) {
   const { key, severity, title, message, nodes, since, action, acknowledged, acknowledgedUntil } = problem;
-  const { alternative } = problem;
+  const { alternative, warnsAt } = problem;
   const [dialog, setDialog] = useState<'action' | 'alternative' | 'acknowledge'>();
   const chosen = dialog === 'alternative' ? alternative?.action : dialog === 'action' && action;
   const [day, setDay] = useState('');
@@ -112,7 +122,7 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
     execute('acknowledgeProblem', { key, until: day ? new Date(`${day}T00:00`) : null });
   return (
     <li>
-      <StateIcon state={severity === 'ERROR' ? 'FAILED' : 'ORPHANED'} />
+      <StateIcon state={severityIcons[severity]} />
       <div class="problem">
         <h3>{title}</h3>
         <div>{message}</div>
@@ -124,6 +134,9 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
             </span>
           ))}
           <Age at={since} />
+          {warnsAt !== null && !acknowledged && (
+            <span>Becomes a warning on {formatDateTime(Date.parse(warnsAt))}</span>
+          )}
           {acknowledgedUntil !== null && (
             <span>Acknowledged until {formatDateTime(Date.parse(acknowledgedUntil))}</span>
           )}

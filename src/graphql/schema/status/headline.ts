@@ -11,7 +11,7 @@ const HeadlineState = defineEnum('HeadlineState', {
     WARNING: 'A warning that nobody has acknowledged.',
     COPYING: 'Copies that are in progress.',
     PLANNED: 'Copies that have yet to start.',
-    INFO: 'The inventory, which is empty, lacks something or has an acknowledged problem.',
+    INFO: 'The inventory, which is empty, lacks something or has an acknowledged problem, or a recently deleted original.',
     OK: 'The inventory, which lacks nothing.',
   },
 });

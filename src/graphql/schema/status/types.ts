@@ -76,6 +76,18 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
       nullable: true,
       description: 'VMID of the first affected guest, or of the original if a copy is missing.',
     }),
+    templateName: t.exposeString('templateName', {
+      nullable: true,
+      description:
+        "Name of the affected template, or of a replica's original. Null unless the problem concerns exactly one.",
+    }),
+    warnsAt: t.field({
+      type: 'DateTime',
+      nullable: true,
+      description:
+        'When the note about the replicas of a deleted original becomes a warning. Null for other problems.',
+      resolve: ({ waiting }) => (waiting ? new Date(waiting.until) : null),
+    }),
     message: t.exposeString('message', { description: 'Human-readable explanation.' }),
     commands: t.stringList({
       description:

@@ -181,7 +181,10 @@ async function letPersonAct(experiment: Experiment, item: PersonCase, log?: Log)
       'stuck',
       `two minutes after a scan: ${outcome.missing.join('; ')}; ${describeProblems(outcome.problems)}`,
     );
-  return outcome;
+  if (!outcome.problems.some(({ code }) => code === 'ORIGINAL_MISSING')) return outcome;
+  // The warning about a deleted original may take two hours.
+  await lab.wait(2 * hourMs);
+  return oracle.inspect();
 }
 
 /** The hang ends only once the cluster is free. If a run has given up on the task by itself, it must have warned. */

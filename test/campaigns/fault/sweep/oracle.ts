@@ -70,8 +70,6 @@ export interface Outcome {
 /** What a person's action changes about the result that users expect. */
 export interface Consequence extends Partial<Pick<Operation, 'images' | 'settings' | 'nodes'>> {
   readonly isOriginalGone?: boolean;
-  /** Whether a VM has the original's VMID and name. A note is then enough to report its orphans. */
-  readonly isBeingRebuilt?: boolean;
   /** Set if someone has changed a class's base template. `nodes` then lists only those of the students. */
   readonly isBaseOptional?: boolean;
 }
@@ -186,7 +184,7 @@ export class Oracle {
     }
     if (openRuns.length === 0) this.#checkDisks(state);
     const warnings = problems.filter(({ severity }) => severity !== 'INFO');
-    const orphanWarnings = (this.#consequence.isBeingRebuilt ? problems : warnings).filter(
+    const orphanWarnings = warnings.filter(
       ({ code }) => this.#consequence.isOriginalGone && orphanCodes.has(code),
     );
     const isOrphan = ({ template, vmid }: Guest) =>

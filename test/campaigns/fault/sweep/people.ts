@@ -168,7 +168,7 @@ function planAction(action: Action, scene: Scene): { steps: ControlStepInput[]; 
     case 'source-becomes-vm':
       return {
         steps: replaceWith({ ...successor, template: false, running: true }),
-        consequence: { isOriginalGone: true, isBeingRebuilt: true },
+        consequence: { isOriginalGone: true },
       };
     case 'source-becomes-template':
       return { steps: replaceWith(successor), consequence: { images: listImages(successor), settings: {} } };

@@ -1,0 +1,41 @@
+/**
+ * The waiting period of replicas that have lost their original. Most rebuilds begin with a deletion, so for two hours
+ * nobody is asked to decide about the replicas.
+ */
+import type { TemplateRow } from './template-rows.ts';
+
+export const waitingPeriodMs = 2 * 3_600_000;
+
+/** A rebuild that is deleted or excluded sooner than this after its discovery was only a failed attempt. */
+const minRebuildAgeMs = 10 * 60_000;
+
+type Replica = Pick<TemplateRow, 'state' | 'orphanedAt'>;
+
+/** Returns whether a replica lost its original less than two hours before `now`, which is in epoch milliseconds. */
+export function isInWaitingPeriod({ state, orphanedAt }: Replica, now: number): boolean {
+  // A start far in the future was recorded by a wrong clock, and must not prolong the wait.
+  return (
+    state === 'ORPHANED' && orphanedAt !== null && Math.abs(now - orphanedAt.getTime()) < waitingPeriodMs
+  );
+}
+
+interface ScannedReplica {
+  readonly state: TemplateRow['state'];
+  /** The start of the scan, in epoch milliseconds. */
+  readonly at: number;
+  /** When the template that the replica followed before this scan was discovered, in epoch milliseconds. */
+  readonly sourceDiscoveredAt: number;
+}
+
+/** Returns a row's `orphanedAt` after a scan. Only the original's return or a rebuild that lasts clears it. */
+export function computeOrphanedAt(
+  previous: Replica | undefined,
+  { state, at, sourceDiscoveredAt }: ScannedReplica,
+): Date | null {
+  const isStillWaiting =
+    previous?.state === 'ORPHANED' ||
+    (previous?.state === 'OUTDATED' && at - sourceDiscoveredAt < minRebuildAgeMs);
+  const start = isStillWaiting ? previous.orphanedAt : null;
+  if (state === 'ORPHANED') return start ?? new Date(at);
+  return state === 'OUTDATED' ? start : null;
+}
