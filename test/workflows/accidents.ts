@@ -42,6 +42,10 @@ function alsoOverLink(workflow: Workflow): Workflow[] {
   return [workflow, { ...workflow, title, hasLink: true, hasContainer: false, needsSimulatorFor: 'a link' }];
 }
 
+function markAsAccident(workflow: Workflow): Workflow {
+  return { ...workflow, isAccident: true };
+}
+
 function simulate({ simulation }: Lab): Simulation {
   ok(simulation, 'This workflow must declare needsSimulatorFor');
   return simulation;
@@ -295,17 +299,17 @@ export const otherPools = [
   ...[tenantAndRebuild('before'), tenantAfterDeletion].flatMap(withBothVmids).flatMap(alsoOverLink),
   ...withBothVmids(tenantAndRebuild('while')),
   tenantBeforeDeletion,
-];
+].map(markAsAccident);
 export const missingDisks = [
   ...[...withBothVmids(emptyRebuild), emptyNamesake].flatMap(alsoOverLink),
   ...withBothVmids(emptyVersion),
   movedConfiguration,
-];
+].map(markAsAccident);
 export const olderBackups = [
   ...[backupOfLostOriginal('remove'), backupOfLostOriginal('adopt')]
     .flatMap(withBothVmids)
     .flatMap(alsoOverLink),
   ...withBothVmids(backupBesideReplica),
-];
-export const lostNotes = withBothVmids(overwrittenNotes);
+].map(markAsAccident);
+export const lostNotes = withBothVmids(overwrittenNotes).map(markAsAccident);
 export const accidents = [...lostNotes, ...otherPools, ...missingDisks, ...olderBackups];

@@ -38,6 +38,7 @@ const deleteAndReuse: Workflow = {
 const bulkMigrate: Workflow = {
   title: 'empty a node with Bulk Migrate, and reboot it',
   needsSimulatorFor: 'a power cut',
+  warnings: ['NODE_OFFLINE'],
   async run(admin) {
     const [first, second, third = first] = admin.lab.nodes;
     await admin.make({ name: 'noble', node: second });

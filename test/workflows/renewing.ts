@@ -1,6 +1,10 @@
 /** The ways in which people make and renew a template. Each renews it twice, which must leave no more guests than once. */
 import { deepEqual, match } from 'node:assert/strict';
 import { getGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
+import type { Administrator } from './support/administrator.ts';
+import { expectLookups } from './support/aftermath.ts';
+import { listOwnGuests } from './support/diagnosis.ts';
+import type { Template } from './support/observer.ts';
 import type { Workflow } from './support/workflow.ts';
 
 const minute = 60_000;
@@ -142,7 +146,7 @@ const buildingTag: Workflow = {
     for (const _ of twice) {
       const before = await listReplicas();
       const template = await admin.make({ name, vmid, tags: 'building' });
-      await admin.wait(2 * minute);
+      await admin.work(2 * minute);
       deepEqual(
         await listReplicas(),
         before,
@@ -157,6 +161,56 @@ const buildingTag: Workflow = {
   },
 };
 
+/** Changes the memory of an original, and waits until each node's template has it. */
+async function editMemory(admin: Administrator, template: Template, memory: string): Promise<void> {
+  const { lab } = admin;
+  await admin.edit(template, { memory });
+  const findDefect = async () => {
+    for (const cluster of [lab, ...(lab.linkTarget ? [lab.linkTarget] : [])])
+      for (const guest of await listOwnGuests(cluster)) {
+        const { options } = await getGuestConfig(cluster.client, guest);
+        if (options['memory'] !== memory) return `${guest.name} on ${guest.node} has the old memory`;
+      }
+    return undefined;
+  };
+  // An edit starts no task in Proxmox, so it may be noticed only by the next periodic scan.
+  await admin.waitUntil(findDefect, { extraMs: 5 * minute });
+}
+
+const overLink: Workflow = {
+  title: 'edit and rebuild an original that a link transfers',
+  hasLink: true,
+  hasTwoNodes: true,
+  namePattern: '<name>-replica',
+  needsSimulatorFor: 'a link',
+  async run(admin) {
+    let template = await admin.make({ name });
+    await expectLookups(admin.lab, template, name);
+    await editMemory(admin, template, '1024');
+    for (const vmid of [template.vmid, admin.takeVmid()]) {
+      await admin.wait(minute);
+      await admin.delete(template);
+      template = await admin.make({ name, vmid, installMs: minute });
+      await expectLookups(admin.lab, template, name);
+    }
+    await admin.wait(2 * minute);
+  },
+};
+
+function slowDown(workflow: Workflow): Workflow {
+  return {
+    ...workflow,
+    title: `${workflow.title}, in 45 minutes`,
+    isSlow: true,
+    hasContainer: false,
+    hasTwoNodes: true,
+    namePattern: '<name>-replica',
+    needsSimulatorFor: 'simulated hours',
+  };
+}
+
+export const linking = [overLink, slowDown(overLink)];
+export const slow = [sameVmid, deleteFirst, buildingTag].map(slowDown);
 export const rebuilding = [sameVmid, deleteFirst, deleteLast];
 export const cloning = [cloneOriginal, cloneReplica, cloneCloudImage];
 export const updating = [replaceDisk, eachNode, buildingTag];

@@ -76,6 +76,11 @@ export async function openRealLab(
   );
   const server = new ServerProcess(folder, { [`PVE_TOKEN_${clusterId.toUpperCase()}`]: site.token });
   await server.start();
+  let isRunning = true;
+  const stop = (cause: 'SIGTERM' | 'SIGKILL') => {
+    isRunning = false;
+    return server.stop(cause);
+  };
   const needSimulator = () => Promise.reject(new Error('This workflow must declare needsSimulatorFor'));
   return {
     client: cluster.client,
@@ -93,13 +98,17 @@ export async function openRealLab(
     query: (source, shape) => server.query(source, shape),
     get: (path, shape) => server.get(path, shape),
     runCommand: (command) => server.runCommand(command),
-    stopServer: () => server.stop('SIGTERM'),
-    killServer: () => server.stop('SIGKILL'),
-    startServer: () => server.start(),
+    stopServer: () => stop('SIGTERM'),
+    killServer: () => stop('SIGKILL'),
+    startServer: async () => {
+      await server.start();
+      isRunning = true;
+    },
+    isServerRunning: () => isRunning,
     now: () => clock.now(),
     sleep: (ms) => clock.sleep(ms, signal),
     skip: needSimulator,
     reboot: needSimulator,
-    close: () => server.stop('SIGKILL'),
+    close: () => stop('SIGKILL'),
   };
 }

@@ -2,7 +2,7 @@
 import { accidents } from '../accidents.ts';
 import { core } from '../core.ts';
 import { housekeeping, nightly } from '../housekeeping.ts';
-import { cloning, rebuilding, updating } from '../renewing.ts';
+import { cloning, linking, rebuilding, slow, updating } from '../renewing.ts';
 import { listVariants, type Variant, type Workflow } from '../support/workflow.ts';
 
 export interface TestCase {
@@ -19,6 +19,8 @@ const workflows = [
   ...cloning,
   ...housekeeping,
   ...nightly,
+  ...linking,
+  ...slow,
   ...core,
 ];
 

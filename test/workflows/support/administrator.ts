@@ -13,6 +13,7 @@ import type { GuestAddress, GuestKind } from '../../../src/proxmox/guests/addres
 import { buildPath } from '../../../src/proxmox/http/call.ts';
 import { upidSchema } from '../../../src/proxmox/tasks/upid.ts';
 import { listOwnGuests, type Guest } from './diagnosis.ts';
+import type { HeadlineWatch } from './headline-watch.ts';
 import type { Lab } from './lab.ts';
 import { Observer, type Outcome, type Template } from './observer.ts';
 import { retryWhileLocked, runTask, type TaskContext } from './tasks.ts';
@@ -40,19 +41,34 @@ interface NewTemplate {
   readonly storage?: string;
 }
 
+interface Habits {
+  readonly kind: GuestKind;
+  /** What the policy's `namePattern` appends to the name of an original. */
+  readonly replicaSuffix: string;
+  /** Whether installations and tests take `slowWorkMs`, instead of the time that the workflow gives. */
+  readonly isSlow?: boolean;
+  /** Without it, the status is checked only once things have settled. */
+  readonly headline?: HeadlineWatch;
+}
+
+const slowWorkMs = 45 * 60_000;
+
 /** Each method returns once Proxmox has finished its task, and tells the observer what should be served now. */
 export class Administrator {
   readonly lab: Lab;
   readonly #kind: GuestKind;
+  readonly #isSlow: boolean;
+  readonly #headline: HeadlineWatch | undefined;
   readonly #observer: Observer;
   readonly #tasks: TaskContext;
   #usedVmids = 0;
 
-  /** @param replicaSuffix - What the policy's `namePattern` appends to the name of an original. */
-  constructor(lab: Lab, { kind, replicaSuffix }: { kind: GuestKind; replicaSuffix: string }) {
+  constructor(lab: Lab, { kind, replicaSuffix, isSlow = false, headline }: Habits) {
     this.lab = lab;
     this.#kind = kind;
-    this.#observer = new Observer(lab, replicaSuffix);
+    this.#isSlow = isSlow;
+    this.#headline = headline;
+    this.#observer = new Observer(lab, replicaSuffix, headline);
     this.#tasks = { client: lab.client, now: () => lab.now(), sleep: (ms) => this.wait(ms) };
   }
 
@@ -77,7 +93,7 @@ export class Administrator {
     if (pool !== undefined) await this.#addToPool(guest, pool);
     if (tags !== undefined) await this.edit(guest, { tags });
     await this.lab.writeLabel(guest, label);
-    await this.wait(installMs);
+    if (installMs > 0) await this.work(installMs);
     await whileInstalling?.();
     await this.#run(() => this.#convert(guest));
     return this.#observer.add({ ...guest, name, label });
@@ -139,8 +155,13 @@ export class Administrator {
     return this.#observer.add({ ...template, label });
   }
 
-  edit(guest: GuestAddress, set: Record<string, string>, remove: readonly string[] = []): Promise<void> {
-    return retryWhileLocked(this.#tasks, () => updateGuestConfig(this.lab.client, guest, { set, remove }));
+  async edit(
+    guest: GuestAddress,
+    set: Record<string, string>,
+    remove: readonly string[] = [],
+  ): Promise<void> {
+    await retryWhileLocked(this.#tasks, () => updateGuestConfig(this.lab.client, guest, { set, remove }));
+    this.#headline?.noteEdit();
   }
 
   /** Says that the nodes no longer need a name. */
@@ -165,6 +186,11 @@ export class Administrator {
     return this.#observer.wait(ms);
   }
 
+  /** Lets the time pass in which someone installs or tests a guest. */
+  work(ms: number): Promise<void> {
+    return this.#isSlow ? this.#observer.waitLong(slowWorkMs) : this.wait(ms);
+  }
+
   /** The assertion that all workflows share. See `Observer.expectServed`. */
   expectServed(outcome?: Outcome): Promise<void> {
     return this.#observer.expectServed(outcome);
@@ -185,6 +211,7 @@ export class Administrator {
   }
 
   #run(start: () => Promise<string>): Promise<void> {
+    this.#headline?.noteEdit();
     return runTask(this.#tasks, start);
   }
 

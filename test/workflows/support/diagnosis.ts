@@ -42,7 +42,7 @@ export async function listOwnGuests(
 }
 
 /** Lists all problems, including those about other people's guests. */
-export function listProblems(lab: Lab) {
+export function listProblems(lab: Pick<Lab, 'query'>) {
   return lab.query(
     '{ result: problems { code severity message clusterId vmid commands alternative { commands } } }',
     problemsShape,

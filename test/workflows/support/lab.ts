@@ -39,6 +39,14 @@ export interface Simulation {
   setAsideConfiguration(vmid: number): Promise<void>;
 }
 
+/** What a test can see only if the server runs in the test's process. */
+interface WatchedDatabase {
+  /** Calls `look` after each commit that has changed something. Its queries see exactly that state. */
+  watchCommits(look: (query: Lab['query']) => Promise<void>): void;
+  /** Lists the codes of the problems that have been announced to webhooks. */
+  listAlerts(): Promise<string[]>;
+}
+
 /** A cluster and a server with default intervals. */
 export interface Lab extends Labels {
   /** An administrator's client. */
@@ -60,6 +68,8 @@ export interface Lab extends Labels {
   readonly linkTarget?: Cluster;
   /** Undefined on a real cluster. */
   readonly simulation?: Simulation;
+  /** Undefined on a real cluster. */
+  readonly database?: WatchedDatabase;
   /** Returns whether the workflow has made or caused a guest. A cluster may have others. */
   isOwnGuest(guest: { vmid: number; name: string }): boolean;
   /** The same for a problem that Template Hub reports. */
@@ -75,6 +85,7 @@ export interface Lab extends Labels {
   /** Ends the server like SIGKILL. */
   killServer(): Promise<void>;
   startServer(): Promise<void>;
+  isServerRunning(): boolean;
   /** Returns the time in epoch milliseconds. */
   now(): number;
   sleep(ms: number): Promise<void>;
@@ -91,7 +102,7 @@ export const vmidsPerWorkflow = 8;
 export interface LabSettings {
   /** The cluster's `replication` entry in the clusters file. */
   readonly policy?: {
-    readonly templates?: { readonly exclude: object };
+    readonly templates?: { readonly exclude: { readonly tags: readonly string[] } };
     readonly [setting: string]: unknown;
   };
   readonly families?: readonly object[];

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { describeError } from '../../../src/lib/hub-error.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import { listOwnGuests, listProblems, type Guest } from './diagnosis.ts';
+import type { HeadlineWatch } from './headline-watch.ts';
 import type { Lab } from './lab.ts';
 
 /** An original, and the label on its disk. */
@@ -27,11 +28,15 @@ const labelPollMs = 20_000;
 /** Two minutes until a copy has arrived, and one more for removing what it replaces. */
 const deadlineMs = 3 * 60_000;
 
+/** After a longer skip, the server would rightly report that it has missed its scans. */
+const maxSkipMs = 4 * 60_000;
+
 const vmidShape = z.object({ vmid: z.int().nullable() }).nullable();
 
 export class Observer {
   readonly #lab: Lab;
   readonly #replicaSuffix: string;
+  readonly #headline: HeadlineWatch | undefined;
   /** The existing originals, oldest first. */
   #originals: Template[] = [];
   /** The names that the nodes need. A name is still needed while its original is being rebuilt. */
@@ -44,7 +49,8 @@ export class Observer {
   readonly #labels = new Set<string>();
   #labelsReadAt = -Infinity;
 
-  constructor(lab: Lab, replicaSuffix: string) {
+  constructor(lab: Lab, replicaSuffix: string, headline?: HeadlineWatch) {
+    this.#headline = headline;
     this.#lab = lab;
     this.#replicaSuffix = replicaSuffix;
   }
@@ -103,6 +109,16 @@ export class Observer {
     }
   }
 
+  /** Like `wait`, but skips most of the time. Only the simulator can. */
+  async waitLong(ms: number): Promise<void> {
+    const end = this.#lab.now() + ms;
+    await this.wait(60_000);
+    while (this.#lab.now() < end) {
+      await this.#lab.skip(Math.min(end - this.#lab.now(), maxSkipMs));
+      await this.#look();
+    }
+  }
+
   /**
    * Waits until every node has exactly one template under each expected name, with the newest label; lookups agree;
    * no other guest is left; and there is no unexpected warning. Throws if that takes too long.
@@ -135,6 +151,7 @@ export class Observer {
   async #look(): Promise<Guest[]> {
     const guests = await listOwnGuests(this.#lab);
     this.#checkNames(guests);
+    await this.#headline?.poll();
     if (this.#lab.now() - this.#labelsReadAt >= labelPollMs) await this.#checkLabels();
     return guests;
   }

@@ -19,6 +19,7 @@ import { createMirror, type Mirror } from '../../features/builds/support/mirror.
 import { createRandom } from '../../features/replication/support/random.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { drive, ManualClock } from '../../support/manual-clock.ts';
+import { Commits } from './commits.ts';
 import type { Lab, LabSettings } from './lab.ts';
 import { createSimulatedLabels } from './simulated-labels.ts';
 import { createSimulation } from './simulation.ts';
@@ -81,6 +82,7 @@ export async function openSimulatedLab({
     random,
     download: mirror?.fetch,
   });
+  const commits = new Commits();
   const installation = new Installation({
     ...slowPolls,
     proxmox: simulator,
@@ -88,6 +90,7 @@ export async function openSimulatedLab({
     random,
     locations,
     environment: {},
+    wrapStore: (store) => commits.wrapStore(store),
     download: mirror?.download,
     buildClustersFile: () => ({
       clusters: [
@@ -109,6 +112,13 @@ export async function openSimulatedLab({
       ? { ...accessSimulator(site, 'edge'), id: 'edge', nodes: ['edge1', 'edge2'], isOwnGuest }
       : undefined,
     nodes: ['pve1', 'pve2', ...moreNodes],
+    database: {
+      watchCommits: (look) =>
+        commits.watch(async () => {
+          if (installation.hasServer) await look((source, shape) => installation.peek(source, shape));
+        }),
+      listAlerts: () => installation.waitFor(commits.listAlerts()),
+    },
     firstVmid: 9000,
     containerArchive: `${archive.storage}:${archive.name}`,
     isOwnGuest,
@@ -170,6 +180,7 @@ export function accessSimulator(
       await installation.start();
       isRunning = true;
     },
+    isServerRunning: () => isRunning,
     now: () => clock.now(),
     sleep: (ms) => waitFor(clock.sleep(ms)),
     skip: async (ms) => {

@@ -1,10 +1,11 @@
 import type { GuestKind } from '../../../src/proxmox/guests/address.ts';
 import { Administrator } from './administrator.ts';
 import { describeFailure } from './diagnosis.ts';
+import { HeadlineWatch, type Expectations } from './headline-watch.ts';
 import type { LabSettings, OpenLab } from './lab.ts';
 
 /** Something that people do to templates on an ordinary day. */
-export interface Workflow extends LabSettings {
+export interface Workflow extends LabSettings, Expectations {
   readonly title: string;
   /** Whether it is also run with a container. */
   readonly hasContainer?: boolean;
@@ -12,6 +13,10 @@ export interface Workflow extends LabSettings {
   readonly namePattern?: Variant['namePattern'];
   /** What it needs that a test cannot have on a real cluster, such as `a power cut`. */
   readonly needsSimulatorFor?: string;
+  /** Whether it must cause warnings, so that the headline is not watched. */
+  readonly isAccident?: boolean;
+  /** Whether each installation and test takes 45 minutes. */
+  readonly isSlow?: boolean;
   /** Throws if users do not get what they expect. */
   run(admin: Administrator): Promise<void>;
 }
@@ -37,7 +42,10 @@ export async function runWorkflow(
   const policy = { ...workflow.policy, ...(namePattern === '<name>' && { namePattern }) };
   const lab = await openLab({ ...workflow, policy });
   try {
-    await workflow.run(new Administrator(lab, { kind, replicaSuffix: namePattern.replace('<name>', '') }));
+    const headline = workflow.isAccident ? undefined : new HeadlineWatch(lab, workflow);
+    const replicaSuffix = namePattern.replace('<name>', '');
+    await workflow.run(new Administrator(lab, { kind, replicaSuffix, isSlow: workflow.isSlow, headline }));
+    await headline?.finish();
   } catch (error) {
     throw new Error(await describeFailure(lab, error), { cause: error });
   } finally {

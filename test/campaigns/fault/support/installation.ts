@@ -74,6 +74,7 @@ export interface InstallationOptions extends Pick<
 }
 
 interface Server {
+  readonly lifetime: ServerLifetime;
   readonly clusters: ClusterServices;
   readonly context: Pick<ContextOptions, 'store' | 'services' | 'clock' | 'server'>;
 }
@@ -92,6 +93,11 @@ export class Installation {
     if (!options.files) return;
     writeFileSync(this.#files.database, options.files.database, { mode: 0o600 });
     writeFileSync(this.#files.file, options.files.backup, { mode: 0o600 });
+  }
+
+  /** Whether a server has started far enough to answer queries. */
+  get hasServer(): boolean {
+    return this.#server?.lifetime.killed === false;
   }
 
   async start(killAt?: KillPoint): Promise<void> {
@@ -129,6 +135,11 @@ export class Installation {
     shape: z.ZodType<Result>,
   ): Promise<Result> {
     return shape.parse(await this.#drive(this.#execute(source, variables, 'ADMIN')));
+  }
+
+  /** Like `query`, but does not drive the clock, so it can be called while the server is in the middle of something. */
+  async peek<Result>(source: string, shape: z.ZodType<Result>): Promise<Result> {
+    return shape.parse(await this.#execute(source, {}, 'ADMIN'));
   }
 
   /** Answers a request to the REST API without HTTP. Throws unless the status is 200. */
@@ -248,7 +259,11 @@ export class Installation {
       ...clusters,
       families: createFamilyService(dependencies, () => clusters.reconcileFamilies()),
     };
-    this.#server = { clusters, context: { store, services, clock, server: createServerState(dependencies) } };
+    this.#server = {
+      lifetime,
+      clusters,
+      context: { store, services, clock, server: createServerState(dependencies) },
+    };
     observe?.(clusters);
     await clusters.start();
   }

@@ -1,0 +1,4 @@
+import { linking } from './renewing.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(linking);

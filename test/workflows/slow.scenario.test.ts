@@ -1,0 +1,4 @@
+import { slow } from './renewing.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(slow);

@@ -1,0 +1,53 @@
+/** Lets a test look at each state of a server's SQLite database, however briefly it lasts. */
+import { isDeepStrictEqual } from 'node:util';
+import { createLimiter } from '../../../src/lib/concurrency.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { watchStore } from '../../support/environment/watched-store.ts';
+
+const writeOperation = /^transaction$|^\$executeRaw|\.(?:create|update|upsert|delete)/;
+
+/** Reads values that change with everything but heartbeats, the times of scans and the progress within a step. */
+function readFingerprint({ prisma }: Store): Promise<unknown> {
+  return prisma.$queryRaw`SELECT
+    (SELECT max(position) FROM changed_rows
+      WHERE kind NOT IN ('Cluster', 'TemplateChange', 'ReplicationRun', 'ReplicationStep')) AS inventory,
+    (SELECT group_concat(id || status) FROM replication_runs WHERE finished_at IS NULL) AS runs,
+    (SELECT group_concat(id || coalesce(error_code, '')) FROM replication_steps WHERE finished_at IS NULL) AS steps,
+    (SELECT group_concat(key) FROM problem_records WHERE severity <> 'INFO') AS warnings`;
+}
+
+export class Commits {
+  #look: (() => Promise<void>) | undefined;
+  #store: Store | undefined;
+
+  /** Calls `look` after each commit that has changed something. No other write begins until it has returned. */
+  watch(look: () => Promise<void>): void {
+    this.#look = look;
+  }
+
+  /** Lists the codes of the problems that have been announced to webhooks. */
+  async listAlerts(): Promise<string[]> {
+    const events = await this.#store?.prisma.hubEvent.findMany({ where: { kind: 'PROBLEM_OPENED' } });
+    return (events ?? []).map(({ code }) => code ?? 'UNKNOWN');
+  }
+
+  /** Returns the store that a starting server must use. */
+  wrapStore(store: Store): Store {
+    this.#store = store;
+    const mutex = createLimiter(1);
+    let last: unknown;
+    return watchStore(store, {
+      run: (name, operation, isInTransaction) => {
+        const look = this.#look;
+        if (!look || isInTransaction || !writeOperation.test(name)) return operation();
+        return mutex.run(async () => {
+          const result = await operation();
+          const fingerprint = await readFingerprint(store);
+          if (!isDeepStrictEqual(fingerprint, last)) await look();
+          last = fingerprint;
+          return result;
+        });
+      },
+    });
+  }
+}
