@@ -80,7 +80,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         createClient: options.createClient,
         download: options.download,
         reconcile: stages.reconcile,
-        scanListeners: [createExpiryMonitor(config.clusters)],
+        scanListeners: [createExpiryMonitor(config.clusters), stages.checkAgenda],
       });
   const replicator = jobs?.replicator;
   if (replicator) {

@@ -1,6 +1,6 @@
 /** The order of the work that follows a scan, a run or a change of settings, in the server and in commands. */
 import { createFamilyReconciler, createTagReconciler } from '../features/families/index.ts';
-import type { Replicator } from '../features/replication/index.ts';
+import { clearAbandonedAgenda, type RecordedScan, type Replicator } from '../features/replication/index.ts';
 import {
   createProblemTracker,
   recordStageFailure,
@@ -33,6 +33,8 @@ export interface Stages {
   attach(replicator: Replicator): void;
   /** Reconciles after each scan and run, and when this process takes over a cluster. Also records each transfer. */
   follow(events: JobEvents): void;
+  /** Called within a scan. What a command finds is planned only if a server is running. */
+  readonly checkAgenda: (scan: RecordedScan) => Promise<void>;
   /** Resolves when versions and channels are up to date. */
   settled(): Promise<void>;
   /** Makes this process a server, which runs all stages. */
@@ -62,8 +64,8 @@ export function createStages(context: StageContext): Stages {
     // 1. Versions and channels follow the inventory.
     await families.run();
     if (last === 'families') return;
-    // 2. Outstanding work gets a run, or is marked as planned. This comes before the names, because an outdated
-    //    replica keeps its name while its replacement is planned.
+    // 2. Outstanding work gets a run, or a start time. This comes before the names, because an outdated
+    //    replica keeps its name only while its replacement is planned.
     if (last === 'problems' || role === 'server') await attached?.runs.run();
     // 3. Names and tags in Proxmox follow the channels. A slow cluster must not delay the last stage.
     if (last === 'names') return attached?.names.flush();
@@ -82,6 +84,9 @@ export function createStages(context: StageContext): Stages {
   return {
     reconcile,
     afterChange,
+    checkAgenda: async ({ store, observation }) => {
+      if (role !== 'server') await clearAbandonedAgenda({ ...context, store }, observation.clusterId);
+    },
     settled: families.settled,
     attach: (replicator) => {
       attached = {

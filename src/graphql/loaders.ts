@@ -17,7 +17,6 @@ import type {
   TemplateChange,
   VersionClone,
 } from '../../prisma/generated/sqlite/client.ts';
-import type { Problem } from '../domain/problem.ts';
 import {
   findIncompleteGuests,
   readDeployedStates,
@@ -45,7 +44,8 @@ import {
 } from '../features/placements/index.ts';
 import { readRunTitles, readRunWaits, type RunWait } from '../features/replication/index.ts';
 import {
-  listProblems,
+  readStatus,
+  type Status,
   readClassFailures,
   readOverdueScans,
   readTemplateSizes,
@@ -120,8 +120,8 @@ export interface Loaders {
   readonly nodeList: ListLoader<Prisma.NodeFindManyArgs, Node>;
   readonly storageList: ListLoader<Prisma.StorageFindManyArgs, Storage>;
   readonly scanOverdue: DataLoader<string, boolean>;
-  /** Loads the problems of a cluster, or of all clusters for ''. A DataLoader refuses null keys. */
-  readonly problems: DataLoader<string, Problem[]>;
+  /** Loads the status of a cluster, or of all clusters for ''. A DataLoader refuses null keys. */
+  readonly status: DataLoader<string, Status | null>;
   /** Loads the `measures` column of a cluster, which would otherwise be parsed once per node and storage. */
   readonly measures: DataLoader<string, unknown>;
   /** Loads the sizes of a cluster's templates. */
@@ -202,10 +202,10 @@ export function createLoaders(options: LoaderOptions): Loaders {
       const overdue = await readOverdueScans(store, [...ids], clock);
       return new Map(overdue.map(({ clusterId }) => [clusterId ?? '', true]));
     }, false),
-    problems: createLoader<string, Problem[]>(async (ids) => {
-      const load = async (id: string) => [id, await readProblems(options, id || undefined)] as const;
+    status: createLoader<string, Status | null>(async (ids) => {
+      const load = async (id: string) => [id, await readVisibleStatus(options, id || undefined)] as const;
       return new Map(await Promise.all([...new Set(ids)].map(load)));
-    }, []),
+    }, null),
     measures: createLoader<string, unknown>(async (ids) => {
       const where = { id: { in: [...new Set(ids)] } };
       const clusters = await store.prisma.cluster.findMany({ where, select: { id: true, measures: true } });
@@ -244,12 +244,13 @@ export function createLoaders(options: LoaderOptions): Loaders {
   };
 }
 
-async function readProblems(
+async function readVisibleStatus(
   { store, clock, expectsNoScans }: LoaderOptions,
   clusterId?: string,
-): Promise<Problem[]> {
-  const problems = await listProblems(store, clock, clusterId);
-  return expectsNoScans ? problems.filter(({ code }) => code !== 'SCAN_OVERDUE') : problems;
+): Promise<Status> {
+  const status = await readStatus(store, clock, clusterId);
+  if (!expectsNoScans) return status;
+  return { ...status, problems: status.problems.filter(({ code }) => code !== 'SCAN_OVERDUE') };
 }
 
 const maxMoves = 100;

@@ -91,7 +91,16 @@ export const feedTriggers: readonly FeedTrigger[] = [
     kind: 'Placements',
     ...clustersTable,
     columns: {
-      only: ['removed', 'status', 'quorate', 'file_policy', 'namesakes', 'used_aliases', 'due_work'],
+      only: [
+        'removed',
+        'status',
+        'quorate',
+        'file_policy',
+        'namesakes',
+        'used_aliases',
+        'due_work',
+        'paused',
+      ],
     },
   },
   { kind: 'Placements', table: 'nodes', ...keyedByCluster, columns: { only: ['state', 'last_error_code'] } },

@@ -12,6 +12,7 @@ import { evaluateCluster, type ClusterEvaluation, type Evaluation } from './eval
 import { avoidAliases } from './names.ts';
 import type { NameParts } from './policy/replica-name.ts';
 import { readCatalog, readClusterSnapshots } from './snapshot.ts';
+import { addTransfers } from './transfers.ts';
 
 interface EvaluationContext {
   readonly store: Store;
@@ -113,10 +114,27 @@ async function refresh(
   const ids = (await prisma.cluster.findMany({ where: { removed: false }, select: { id: true } })).map(
     ({ id }) => id,
   );
+  const evaluate = async (staleIds: readonly string[], links: Evaluation['links']): Promise<Evaluation> => {
+    const catalog = { ...shared.catalog, links };
+    for (const batch of chunk(staleIds, clustersPerSnapshot))
+      for (const snapshot of await readClusterSnapshots(prisma, batch, databaseId))
+        clusters.set(snapshot.id, evaluateCluster(snapshot, catalog));
+    return { ...catalog, clusters: [...clusters.values()].sort((a, b) => compareStrings(a.id, b.id)) };
+  };
   const stale = ids.filter((id) => !clusters.has(id));
-  for (const batch of chunk(stale, clustersPerSnapshot))
-    for (const snapshot of await readClusterSnapshots(prisma, batch, databaseId))
-      clusters.set(snapshot.id, evaluateCluster(snapshot, shared.catalog));
-  const sorted = [...clusters.values()].sort((a, b) => compareStrings(a.id, b.id));
-  return { ...shared, cursor, evaluation: { ...shared.catalog, clusters: sorted } };
+  const draft = await evaluate(stale, isSameCatalog ? cached.evaluation.links : shared.catalog.links);
+  // A link's transfers follow from both of its clusters, and decide which copies in its target are being updated.
+  // That has no bearing on the transfers, so evaluating those targets once more is enough.
+  const links = addTransfers(draft, now);
+  const targets = links
+    .filter(({ transfers = [] }, index) => !isDeepStrictEqual(transfers, draft.links[index]?.transfers ?? []))
+    .map(({ toId }) => toId);
+  return {
+    ...shared,
+    cursor,
+    evaluation: await evaluate(
+      ids.filter((id) => targets.includes(id)),
+      links,
+    ),
+  };
 }

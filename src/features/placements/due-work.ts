@@ -1,7 +1,10 @@
 /**
- * Stores due work: the copies, updates and transfers for which the server will start a run automatically. The
- * template matrix and the status can then show such work as planned rather than as a problem, and an outdated copy
- * can keep its name until it is replaced.
+ * Decides which work is planned: the copies, updates and transfers for which the server will start a run by itself.
+ * The matrix and the status show such work as planned rather than as a problem, and an outdated copy keeps its name
+ * until it is replaced.
+ *
+ * The server stores in advance how it treats new work, so work is planned in the same state in which it first appears.
+ * What the server stores about it afterwards only adds the start time, or makes an exception.
  */
 import { z } from 'zod';
 import { parseJson } from '../../lib/json.ts';
@@ -27,22 +30,51 @@ const dueWorkSchema = workTargetSchema.extend({
    * a wait can be long, so the work does not count as imminent.
    */
   isDeferred: z.literal(true).optional(),
+  /** Set if the work is possible but must not count as planned, for example because it keeps coming back. */
+  isUnplanned: z.literal(true).optional(),
 });
 
 export type DueWork = z.output<typeof dueWorkSchema>;
+
+const agendaSchema = z.object({
+  /** How the server treats work that is not in `dueWork`. Undefined if no server would start it. */
+  newWork: z.enum(['IMMINENT', 'DEFERRED']).optional(),
+  dueWork: z.array(dueWorkSchema).readonly(),
+});
+
+/** What the server will start by itself in a cluster. */
+export type Agenda = Readonly<z.output<typeof agendaSchema>>;
 
 /** Returns a string that identifies the work within its cluster. */
 export function formatWorkKey({ vmid, node = '', linkTo = '' }: WorkTarget): string {
   return `${vmid} ${node} ${linkTo}`;
 }
 
-/** Reads a cluster's `dueWork` column. */
-export function parseDueWork(text: string): DueWork[] {
-  return z.array(dueWorkSchema).parse(parseJson(text));
+/**
+ * Returns a function that says when the server will start some work that nothing blocks, or returns undefined if the
+ * work is not planned. Work that is among the original's `failures` is planned only once the server has found its
+ * retry due.
+ */
+export function createDueFinder({ newWork, dueWork, isPaused }: Agenda & { readonly isPaused: boolean }) {
+  const known = new Map(dueWork.map((work) => [formatWorkKey(work), work]));
+  return (target: WorkTarget, failures: readonly Omit<WorkTarget, 'vmid'>[]): DueWork | undefined => {
+    const work = known.get(formatWorkKey(target));
+    if (isPaused || work?.isUnplanned) return undefined;
+    if (work !== undefined) return work;
+    const hasFailed = failures.some(({ node, linkTo }) => node === target.node && linkTo === target.linkTo);
+    if (hasFailed || newWork === undefined) return undefined;
+    return newWork === 'DEFERRED' ? { ...target, isDeferred: true } : target;
+  };
 }
 
-/** Replaces the due work of a cluster. */
-export async function recordDueWork(store: Store, id: string, work: readonly DueWork[]): Promise<void> {
-  const data = { dueWork: JSON.stringify(work) };
+/** Reads a cluster's `dueWork` column. Its default, and what releases up to 0.7.0 wrote, is only the list. */
+export function parseAgenda(text: string): Agenda {
+  const stored = parseJson(text);
+  return agendaSchema.parse(Array.isArray(stored) ? { dueWork: stored } : stored);
+}
+
+/** Replaces the agenda of a cluster. */
+export async function recordAgenda(store: Store, id: string, { newWork, dueWork }: Agenda): Promise<void> {
+  const data = { dueWork: JSON.stringify({ newWork, dueWork }) };
   await store.transaction(({ cluster }) => cluster.update({ where: { id }, data }));
 }

@@ -19,7 +19,7 @@ import {
 } from './alias-rules.ts';
 import { expandAlias, latestChannel, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
-import { formatWorkKey } from './due-work.ts';
+import { createDueFinder } from './due-work.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
 import { computePlacement, isUpToDate, listUpdatingCopies, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
@@ -66,7 +66,14 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
 
 export interface ClusterEvaluation extends Pick<
   ClusterSnapshot,
-  'id' | 'policy' | 'isAvailable' | 'nodes' | 'isReplicating' | 'dueWork'
+  | 'id'
+  | 'policy'
+  | 'isAvailable'
+  | 'nodes'
+  | 'isReplicating'
+  | 'isPaused'
+  | 'newWork'
+  | 'dueWork'
 > {
   /** The IDs of the outdated replicas and link copies whose update or replacement is running or about to start. */
   readonly updating: ReadonlySet<number>;
@@ -176,6 +183,8 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     isAvailable: cluster.isAvailable,
     nodes,
     isReplicating: cluster.isReplicating,
+    isPaused: cluster.isPaused,
+    newWork: cluster.newWork,
     dueWork: cluster.dueWork,
     updating,
     originals,
@@ -277,7 +286,7 @@ function evaluateOriginals(
   const failureMap = Map.groupBy(failures, ({ sourceVmid }) => sourceVmid);
   const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
   const blockerMap = new Map(copyBlockers.map((item) => [`${item.templateId} ${item.node}`, item]));
-  const due = new Map(cluster.dueWork.map((work) => [formatWorkKey(work), work]));
+  const findDue = cluster.isAvailable ? createDueFinder(cluster) : undefined;
   const context = createRequirementContext(cluster, facts.replicas);
   const described = rows.map((stored) => {
     const release = releases.get(stored.versionId ?? 0);
@@ -321,7 +330,7 @@ function evaluateOriginals(
           ({ targetNode, remoteClusterId }) => targetNode === node.name && !remoteClusterId,
         ),
         failure: findFailure(ownFailures, { kind: 'REPLICA', sourceVmid: row.vmid, node: node.name }),
-        due: due.get(formatWorkKey({ vmid: row.vmid, node: node.name })),
+        findDue: () => findDue?.({ vmid: row.vmid, node: node.name }, ownFailures),
         blocker: blockerMap.get(`${row.id} ${node.name}`),
       }),
     );

@@ -28,6 +28,7 @@
  * - `abandoned.ts`: the templates that a removed family built count as retired, but are deleted only on request.
  * - `retries.ts`: the wait before a retry grows with each failure, up to a day. It ends early if the inputs of the
  *   work change.
+ * - `outstanding.ts`: the copies, updates, transfers and clean-ups that a cluster needs, and which are possible.
  * - `due-work.ts`: work for which the server will start a run automatically is shown as planned. If the run is
  *   imminent, the work causes no warning, and the copy that it will update or replace keeps its name.
  * - `blockers.ts`: a stored blocker is ignored once its template or the policy has changed. The next scan refreshes
@@ -53,7 +54,14 @@ export {
 } from './aliases.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
-export { formatWorkKey, recordDueWork, type DueWork, type WorkTarget } from './due-work.ts';
+export {
+  formatWorkKey,
+  parseAgenda,
+  recordAgenda,
+  type Agenda,
+  type DueWork,
+  type WorkTarget,
+} from './due-work.ts';
 export {
   listExpectingNodes,
   type ClusterEvaluation,
@@ -64,11 +72,14 @@ export { findFailedSuccessor } from './failed-successors.ts';
 export { findDistribution } from './lookups.ts';
 export { avoidAliases, isAliasName, listLostNames, toProxmoxName, type DesiredName } from './names.ts';
 export { findAliasConflict, recordNamesakes, recordUsedAliases, suggestAlias } from './namesakes.ts';
+export { listOutstandingWork, type OutstandingWork } from './outstanding.ts';
 export {
   findObstacle,
   countPlacements,
   listPlacements,
+  needsRepair,
   needsReplica,
+  permitsUpdate,
   type NodePlacement,
   type Placement,
   type PlacementCount,

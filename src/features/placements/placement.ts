@@ -110,8 +110,8 @@ export interface PlacementFacts {
   readonly step?: Pick<SnapshotStep, 'id' | 'phase' | 'vmid' | 'errorCode' | 'errorMessage' | 'errorCause'>;
   /** The details of the failure, if `step` has failed. */
   readonly failure?: FailedAttempt;
-  /** Set if the server will start a run for this placement by itself. */
-  readonly due?: Pick<DueWork, 'startsAt' | 'isDeferred'>;
+  /** Returns when the server would start a copy or update for this placement by itself. See `createDueFinder`. */
+  readonly findDue?: () => DueWork | undefined;
   readonly blocker?: Pick<Blocker, 'kind' | 'code' | 'message' | 'cause'>;
 }
 
@@ -169,16 +169,52 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
 /**
  * Returns the automatic run that is planned for a missing or outdated replica, if the placement should be shown as
  * waiting for that run. Returns undefined in two cases:
- * - A step, a blocker or a failure has appeared since the run was planned, and describes the placement better.
+ * - A step, an exclusion, a blocker or a failure describes the placement better.
  * - The replica is outdated and the run is deferred, for example by quiet hours. The replica cannot be cloned
  *   during that long wait, so the placement must stay OUTDATED.
  */
-function findDueWork({ status, isBlocked }: Shortfall, { due }: PlacementFacts): PlacementFacts['due'] {
-  const isWaiting = status === 'MISSING' || (status === 'OUTDATED' && !due?.isDeferred);
-  return isWaiting && !isBlocked ? due : undefined;
+function findDueWork(
+  shortfall: Shortfall,
+  { requirement, node, blocker, findDue }: PlacementFacts,
+): DueWork | undefined {
+  const isPossible =
+    node.state === 'ONLINE' && blocker?.kind !== 'BLOCKED' && isOpenGap(shortfall, requirement.exclusion);
+  const due = isPossible ? findDue?.() : undefined;
+  return shortfall.status === 'OUTDATED' && due?.isDeferred ? undefined : due;
 }
 
-function describePlanned({ startsAt }: NonNullable<PlacementFacts['due']>): StatusWithReason {
+/** Returns whether a run must update or replace a copy. */
+export function needsRepair({ integrity }: Pick<SnapshotTemplate, 'integrity'>): boolean {
+  return integrity === 'DRIFTED' || integrity === 'DISK_MISSING';
+}
+
+/**
+ * Returns whether a replica may be updated in place, given the reason (if any) why no new copy can be
+ * created.
+ */
+export function permitsUpdate(reason: Reason | undefined): boolean {
+  const copyOnly = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
+  return reason === undefined || copyOnly.includes(reason.code);
+}
+
+/** Returns whether a node has the replica that it needs, but with outdated settings. */
+export function needsUpdate({ unusable }: Shortfall): boolean {
+  return unusable?.state === 'PRESENT' && unusable.integrity === 'DRIFTED';
+}
+
+/** Returns whether the policy lets an automatic run fill a shortfall. */
+export function isWanted(shortfall: Shortfall, exclusion: Requirement['exclusion']): boolean {
+  return exclusion === undefined || (needsUpdate(shortfall) && permitsUpdate(exclusion));
+}
+
+/** Returns whether a replica is wanted, and is missing or outdated only because no run has begun to work on it. */
+export function isOpenGap(shortfall: Shortfall, exclusion: Requirement['exclusion']): boolean {
+  const { status, reasonCode } = shortfall;
+  const isLacking = status === 'MISSING' || status === 'OUTDATED';
+  return isLacking && isWanted(shortfall, exclusion) && reasonCode === (exclusion?.code ?? null);
+}
+
+function describePlanned({ startsAt }: DueWork): StatusWithReason {
   const when = startsAt === undefined ? 'soon' : `at about ${formatTime(startsAt)}`;
   return explain('WAITING', {
     code: 'PLANNED',
@@ -356,7 +392,9 @@ export function listUpdatingCopies(
   const copies = originals.flatMap((original) => {
     const link = incoming.find(({ fromId }) => fromId === original.sourceClusterId);
     // The replicas of a link copy are updated just after it.
-    const isDue = link?.dueVmids?.includes(original.sourceVmid ?? 0) ?? false;
+    const isDue = link?.transfers?.some(
+      ({ vmid, isDeferred }) => vmid === original.sourceVmid && !isDeferred,
+    );
     const replicas = original.placements.flatMap(({ shortfall, isImminent }) =>
       isDue || isImminent ? (shortfall?.unusable ?? []) : [],
     );

@@ -22,7 +22,7 @@ import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
-import { parseDueWork, type DueWork } from './due-work.ts';
+import { parseAgenda, type Agenda, type DueWork } from './due-work.ts';
 import { namesakesSchema, type Namesake } from './namesakes.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
 import { readOpenSteps, type OpenSteps } from './steps.ts';
@@ -76,8 +76,8 @@ export interface SnapshotLink
   readonly canResume?: boolean;
   readonly fromId: string;
   readonly toId: string;
-  /** The VMIDs of the originals whose transfer or update is about to start. */
-  readonly dueVmids?: readonly number[];
+  /** The transfers and updates that are planned or in a run. They are derived by `addTransfers`. */
+  readonly transfers?: readonly DueWork[];
 }
 
 /** The part of the state that all clusters share. */
@@ -125,7 +125,7 @@ export type SnapshotTemplate = Pick<Template, keyof typeof templateColumns>;
 export type SnapshotNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
 
 /** The state of one cluster. Its lists may be in any order. */
-export interface ClusterSnapshot extends OpenSteps, Availability {
+export interface ClusterSnapshot extends OpenSteps, Availability, Agenda {
   readonly id: string;
   readonly policy: ReplicationPolicy;
   /** False if the last scan found the cluster unreachable or without quorum. */
@@ -135,7 +135,8 @@ export interface ClusterSnapshot extends OpenSteps, Availability {
   /** The profiles of the originals and link copies, by template ID. */
   readonly profiles?: ReadonlyMap<number, TemplateProfile>;
   readonly isReplicating: boolean;
-  readonly dueWork: readonly DueWork[];
+  /** Whether someone has paused replication. The policy can pause it too. */
+  readonly isPaused: boolean;
   readonly blockers: readonly PlanBlocker[];
   /** The guests from the last scan that are named like an alias, and are not templates. */
   readonly namesakes: readonly Namesake[];
@@ -206,7 +207,7 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
         previous: previous.get(`${id} ${channel}`) ?? null,
       })),
     })),
-    links: await describeLinks(prisma, links),
+    links: describeLinks(links),
     revoked: new Set(revocations.flatMap((row) => (isRevoked(row, now) ? row.buildId : []))),
     built: new Set(builds.flatMap(({ buildId }) => buildId ?? [])),
     abandoned: findAbandonedBuilds(
@@ -227,13 +228,7 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
   return { catalog, changesAt, revision };
 }
 
-async function describeLinks(prisma: Database, links: readonly LinkState[]): Promise<SnapshotLink[]> {
-  if (links.length === 0) return [];
-  const senders = await prisma.cluster.findMany({
-    where: { dueWork: { contains: '"linkTo"' } },
-    select: { id: true, dueWork: true },
-  });
-  const dueWork = new Map(senders.map((sender) => [sender.id, parseDueWork(sender.dueWork)]));
+function describeLinks(links: readonly LinkState[]): SnapshotLink[] {
   return links.map(({ fromId, toId, fileRules, editedRules, pausedAt }) => {
     const { paused, ...rules } = linkRules.parse(JSON.parse(fileRules ?? '{}'));
     return {
@@ -242,9 +237,6 @@ async function describeLinks(prisma: Database, links: readonly LinkState[]): Pro
       ...rules,
       paused: paused || pausedAt !== null,
       canResume: !paused && editedRules === null,
-      dueVmids: dueWork
-        .get(fromId)
-        ?.flatMap(({ vmid, linkTo, isDeferred }) => (linkTo === toId && !isDeferred ? vmid : [])),
     };
   });
 }
@@ -280,6 +272,7 @@ export async function readClusterSnapshots(
       filePolicy: true,
       namesakes: true,
       usedAliases: true,
+      paused: true,
       dueWork: true,
       policy: true,
       nodes: { select: { name: true, state: true, lastErrorCode: true, lastErrorMessage: true } },
@@ -312,7 +305,8 @@ export async function readClusterSnapshots(
     profiles,
     ...(steps.get(id) ?? { steps: [], failures: [] }),
     isReplicating: cluster.runs.length > 0,
-    dueWork: parseDueWork(cluster.dueWork),
+    isPaused: cluster.paused,
+    ...parseAgenda(cluster.dueWork),
     blockers: cluster.planBlockers,
     namesakes: namesakesSchema.parse(parseJson(cluster.namesakes)),
     usedAliases: z.array(z.string()).parse(parseJson(cluster.usedAliases)),

@@ -4,6 +4,7 @@
  * `service.ts` creates the Replicator, through which the API and other features request, inspect and cancel runs.
  */
 
+export { clearAbandonedAgenda } from './automatic-runs.ts';
 export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listWarningsToStore } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
@@ -80,12 +81,6 @@ export type {
   Replicator,
   Schedule,
 } from './types.ts';
-export {
-  draftUpdate,
-  findRepairExclusion,
-  listRepairWarnings,
-  needsRepair,
-  type UpdateDraft,
-} from './plan/drift.ts';
+export { draftUpdate, findRepairExclusion, listRepairWarnings, type UpdateDraft } from './plan/drift.ts';
 export { removalRunHandler } from './removal-requests.ts';
 export { readRunTitles } from './run-titles.ts';

@@ -20,7 +20,7 @@ import { createLimiter, withBackpressure, type Limiter } from '../../lib/concurr
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { DueWork, FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
+import type { Agenda, FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
 import type { TrackedWork } from './plan/run-start.ts';
 import type {
   DeferralCode,
@@ -97,8 +97,8 @@ export interface ReplicationRuntime extends JobRuntime {
 export interface WorkTracker {
   readonly mutex: Limiter;
   tracked: readonly TrackedWork[];
-  /** The due work that is currently stored in the database, kept here to avoid writing an unchanged list. */
-  dueWork: readonly DueWork[];
+  /** The agenda that is currently stored in the database, kept here to avoid writing an unchanged one. */
+  agenda: Agenda;
 }
 
 export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
@@ -134,7 +134,10 @@ export function createReplicationRuntime(
     recordLimiter,
     withEarlyStop: createEarlyStop(options.allowEarlyStop),
     workTrackers: new Map(
-      [...runtime.clusters.keys()].map((id) => [id, { mutex: createLimiter(1), tracked: [], dueWork: [] }]),
+      [...runtime.clusters.keys()].map((id) => [
+        id,
+        { mutex: createLimiter(1), tracked: [], agenda: { dueWork: [] } },
+      ]),
     ),
     requestedScans: new Set(),
     process: { isServer: false },

@@ -3,7 +3,7 @@ import { needsAction, type Problem } from '../../domain/problem.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { estimateRunEnd, measureRun, type RunRow } from '../../jobs/index.ts';
-import type { ClusterEvaluation, EvaluatedOriginal, NodePlacement } from '../placements/index.ts';
+import type { ClusterEvaluation, EvaluatedOriginal, Evaluation, NodePlacement } from '../placements/index.ts';
 import type { RunWait } from '../replication/index.ts';
 
 export interface Headline {
@@ -27,6 +27,7 @@ export interface HeadlineFacts {
   /** Most severe first, as `listProblems` returns them. */
   readonly problems: readonly Problem[];
   readonly clusters: readonly ClusterEvaluation[];
+  readonly links?: Evaluation['links'];
   readonly runs: readonly StartedRun[];
   /** The time in epoch milliseconds. */
   readonly now: number;
@@ -65,11 +66,13 @@ function describeWorstProblem({ problems, clusters }: HeadlineFacts): Headline |
 /** A run that waits for one of these reasons copies nothing, although it has started. */
 const haltReasons: ReadonlySet<RunWait['reason']> = new Set(['PAUSED', 'QUIET_HOURS', 'NO_SERVER']);
 
-function describeCopying({ clusters, runs, now }: HeadlineFacts): Headline | undefined {
+function describeCopying({ clusters, links, runs, now }: HeadlineFacts): Headline | undefined {
   const working = runs.filter(({ wait }) => wait === null || !haltReasons.has(wait.reason));
   const busyClusters = clusters.filter(({ id }) => working.some(({ clusterId }) => clusterId === id));
-  // A copy whose start lies in the future belongs to a later run.
-  const copies = busyClusters.flatMap(listPendingCopies).filter(({ startsAt }) => (startsAt ?? now) <= now);
+  // A copy whose start is unknown or lies in the future belongs to a later run.
+  const copies = busyClusters
+    .flatMap((cluster) => listPendingCopies(cluster, links))
+    .filter(({ hasStep, startsAt }) => hasStep || (startsAt ?? Infinity) <= now);
   if (copies.length === 0) return undefined;
   const [templates, targets] = [formatTemplates(copies), formatTargets(copies)];
   const text = copies.every(({ isUpdate }) => isUpdate)
@@ -88,8 +91,8 @@ function describeCopying({ clusters, runs, now }: HeadlineFacts): Headline | und
   };
 }
 
-function describePlanned({ clusters }: HeadlineFacts): Headline | undefined {
-  const copies = clusters.flatMap(listPendingCopies);
+function describePlanned({ clusters, links }: HeadlineFacts): Headline | undefined {
+  const copies = clusters.flatMap((cluster) => listPendingCopies(cluster, links));
   if (copies.length === 0) return undefined;
   const verb = listOriginals(copies).length === 1 ? 'is' : 'are';
   const action = copies.every(({ isUpdate }) => isUpdate) ? 'updated on' : 'copied to';
@@ -161,22 +164,29 @@ interface Copy {
   readonly node: string | null;
   /** Whether the node already has an outdated replica. */
   readonly isUpdate: boolean;
+  /** Whether a run has a step for it. */
+  readonly hasStep: boolean;
   /** When the server will start the copy, in epoch milliseconds. Null if that is unknown or a run has the step. */
   readonly startsAt: number | null;
 }
 
 function toCopy(original: EvaluatedOriginal, { node, shortfall, startsAt }: NodePlacement): Copy {
-  return { original, node, isUpdate: shortfall?.unusable !== undefined, startsAt };
+  const hasStep = shortfall?.status === 'WAITING' || shortfall?.status === 'IN_PROGRESS';
+  return { original, node, isUpdate: shortfall?.unusable !== undefined, hasStep, startsAt };
 }
 
-/** Lists the copies that are in a run, and the replicas for which the server will start a run by itself. */
-function listPendingCopies({ originals }: ClusterEvaluation): Copy[] {
+/** Lists the copies and transfers that are in a run, or for which the server will start a run by itself. */
+function listPendingCopies({ id, originals }: ClusterEvaluation, links: Evaluation['links'] = []): Copy[] {
+  const outgoing = links.flatMap(({ fromId, transfers = [] }) => (fromId === id ? transfers : []));
+  const planned = new Map(outgoing.map((work) => [work.vmid, work]));
   return originals.filter(actsAsOriginal).flatMap((original) => {
     const replicas = original.placements
       .filter(({ status, isImminent }) => isImminent || status === 'WAITING')
       .map((placement) => toCopy(original, placement));
-    const transfer = { original, node: null, isUpdate: false, startsAt: null };
-    return original.transfersTo.length > 0 ? [...replicas, transfer] : replicas;
+    const hasStep = original.transfersTo.length > 0;
+    const due = planned.get(original.vmid);
+    const transfer = { original, node: null, isUpdate: false, hasStep, startsAt: due?.startsAt ?? null };
+    return hasStep || due ? [...replicas, transfer] : replicas;
   });
 }
 

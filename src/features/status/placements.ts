@@ -34,13 +34,14 @@ export function listCopyProblems({
   originals,
   orphans,
   storageNames,
+  updating,
 }: ClusterEvaluation): Problem[] {
   return originals
     .filter((row) => actsAsOriginal(row) && row.integrity !== 'UNVERIFIED' && row.integrity !== 'UNTRUSTED')
     .flatMap((original) =>
       original.placements
         .flatMap((placement) => {
-          const described = describeCopy({ id, policy }, original, placement);
+          const described = describeCopy({ id, policy, updating }, original, placement);
           if (!described) return [];
           const problem = addBlockedTemplate(described, original);
           const isBlocked = ({ placements }: EvaluatedOriginal) =>
@@ -139,7 +140,7 @@ function findCopyFailure(
 }
 
 function describeCopy(
-  { id: clusterId, policy }: Pick<ClusterEvaluation, 'id' | 'policy'>,
+  { id: clusterId, policy, updating }: Pick<ClusterEvaluation, 'id' | 'policy' | 'updating'>,
   original: EvaluatedOriginal,
   placement: NodePlacement,
 ): Problem | undefined {
@@ -181,7 +182,9 @@ function describeCopy(
       remedy: helps ? { commands: [...grant, run], action: { label, mutation: 'replicate', input } } : null,
     },
   );
-  if (!failure && status === 'OUTDATED' && placement.isImminent)
+  // The replicas of a link copy are replaced just after it.
+  const isOnItsWay = placement.isImminent || updating.has(original.id);
+  if (!failure && status === 'OUTDATED' && isOnItsWay)
     return { ...described, ...onItsWay, message: addSentence(message, placement.reason ?? undefined) };
   if (!failure) return described;
   if (exclusion && failure.kind === 'REPLICA')

@@ -1,9 +1,9 @@
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
-import type { Problem } from '../../domain/problem.ts';
+import { needsAction, type Problem } from '../../domain/problem.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Store } from '../../store/store.ts';
-import { readEvaluation } from '../placements/index.ts';
+import { readEvaluation, type Evaluation } from '../placements/index.ts';
 import { aliasTopic } from './aliases.ts';
 import { buildTopic } from './builds.ts';
 import { attributeToCauses, groupProblems, omitFutileRuns } from './causes.ts';
@@ -56,14 +56,58 @@ export async function listProblems(
   clock: Pick<Clock, 'now'>,
   clusterId?: string,
 ): Promise<Problem[]> {
+  return (await readStatus(store, clock, clusterId)).problems;
+}
+
+/** The problems, and the evaluation from which they were derived. */
+export interface Status {
+  readonly problems: Problem[];
+  readonly evaluation: Evaluation;
+}
+
+/** A server whose templates change all the time must still answer. */
+const maxReadings = 3;
+
+/**
+ * Like `listProblems`, but also returns the evaluation.
+ *
+ * The status takes many queries. If a template changes between two of them, they can show a problem that neither state
+ * has, such as an outdated copy without its planned update. A warning from such a reading is therefore read again.
+ */
+export async function readStatus(
+  store: Store,
+  clock: Pick<Clock, 'now'>,
+  clusterId?: string,
+): Promise<Status> {
+  const { changes } = store.unscoped ?? store;
+  for (let reading = 1; ; reading += 1) {
+    const cursor = await changes.findEnd();
+    const evaluation = await readEvaluation({ store, clock });
+    const problems = await readProblems({ store, clock }, evaluation, clusterId);
+    const isDoubtful = problems.some(needsAction) && (await haveTemplatesChanged(changes, cursor));
+    if (!isDoubtful || reading === maxReadings) return { problems, evaluation };
+  }
+}
+
+async function haveTemplatesChanged(changes: Store['changes'], after: string): Promise<boolean> {
+  const until = await changes.findEnd(after);
+  if (until === after) return false;
+  const entries = await changes.read({ after, until, limit: 1000 });
+  return entries?.some(({ kind }) => kind === 'Template' || kind === 'Family') ?? true;
+}
+
+async function readProblems(
+  { store, clock }: { store: Store; clock: Pick<Clock, 'now'> },
+  evaluation: Evaluation,
+  clusterId: string | undefined,
+): Promise<Problem[]> {
   const { prisma, scope } = store;
   const configured = (
     await prisma.cluster.findMany({ where: { configured: true }, select: { id: true } })
   ).map(({ id }) => id);
   const clusterIds = configured.filter((id) => id === (clusterId ?? id));
   if (clusterIds.length === 0) return addStates(store, await readHubProblems(store, [], clock), clock.now());
-  const [evaluation, scanFindings, moves, ...recorded] = await Promise.all([
-    readEvaluation({ store, clock }),
+  const [scanFindings, moves, ...recorded] = await Promise.all([
     readScanFindings(store, configured, clock),
     prisma.channelMove.findMany({
       select: { familyId: true, channel: true, toVersion: true },

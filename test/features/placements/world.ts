@@ -32,7 +32,7 @@ interface WorldBlocker extends Partial<Pick<PlanBlocker, 'kind' | 'code'>> {
 }
 
 export interface World extends Partial<
-  Pick<ClusterSnapshot, 'namesakes' | 'usedAliases' | 'isReplicating' | 'dueWork'>
+  Pick<ClusterSnapshot, 'namesakes' | 'usedAliases' | 'isReplicating' | 'isPaused' | 'newWork' | 'dueWork'>
 > {
   readonly templates: readonly SnapshotTemplate[];
   readonly policy?: ReplicationPolicyInput;
@@ -165,6 +165,8 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
     isReplicating: world.isReplicating ?? false,
     namesakes: world.namesakes ?? [],
     usedAliases: world.usedAliases ?? [],
+    isPaused: world.isPaused ?? false,
+    newWork: world.newWork,
     dueWork: world.dueWork ?? [],
     recorded: new Set(templates.map(({ vmid, generation }) => `${vmid} ${generation}`)),
   };

@@ -33,7 +33,7 @@ async function listPresent(
   after: string | null = null,
 ): Promise<z.infer<typeof templateShape>[]> {
   const { nodes, pageInfo } = await query(
-    `{ result: templates(first: 100, after: ${JSON.stringify(after)}, where: { state: { equals: PRESENT } }) {
+    `{ result: templates(first: 100, after: ${JSON.stringify(after)}, where: { state: { in: [PRESENT] } }) {
       nodes { clusterId node vmid name role integrity buildId tags }
       pageInfo { hasNextPage endCursor }
     } }`,

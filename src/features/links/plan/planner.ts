@@ -13,6 +13,7 @@ import {
   describeSameName,
   findIntegrityExclusion,
   formatWorkKey,
+  needsRepair,
 } from '../../placements/index.ts';
 import {
   buildClusterModel,
@@ -20,7 +21,6 @@ import {
   isObserved,
   isRequested,
   listRepairWarnings,
-  needsRepair,
   postponedReason,
   type ClusterModel,
   type PlanTemplate,

@@ -1,7 +1,6 @@
 import type { Reason } from '../../../domain/reason.ts';
 import { planUpdate, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
-import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import { digestSettings } from '../../../inventory/settings.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { digest } from '../../../lib/digest.ts';
@@ -10,17 +9,14 @@ import {
   findFailure,
   findVersionExclusion,
   formatBasis,
+  needsRepair,
+  permitsUpdate,
   type ClusterEvaluation,
   type RetryDecision,
 } from '../../placements/index.ts';
 import { digestPrivileges } from './basis.ts';
 import type { PlanContext, PlanTemplate } from './cluster-model.ts';
 import type { PlanInput } from './types.ts';
-
-/** Returns whether a run must update or replace a copy. */
-export function needsRepair({ integrity }: Pick<IntegrityResult, 'integrity'>): boolean {
-  return integrity === 'DRIFTED' || integrity === 'DISK_MISSING';
-}
 
 /** Explains why a copy is repaired. Returns an empty list if the copy needs no repair. */
 export function listRepairWarnings(copy: PlanTemplate | undefined): Reason<WarningCode>[] {
@@ -40,15 +36,6 @@ export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason<
   if (damaged.length < 2) return undefined;
   const message = `No new replica will be created because several replicas on this node have missing disks. Check the storage, then run: template-hub replicate remove ${damaged.join(' ')}`;
   return { code: 'REPEATED_DISK_LOSS', message };
-}
-
-/**
- * Returns whether a replica may be updated in place, given the reason (if any) why no new copy can be
- * created.
- */
-export function permitsUpdate(reason: Reason<ReasonCode> | undefined): boolean {
-  const copyOnly: readonly ReasonCode[] = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
-  return reason === undefined || copyOnly.includes(reason.code);
 }
 
 /**

@@ -6,7 +6,9 @@ import {
   describeModifiedCopy,
   findRequirement,
   findSharedStorages,
+  needsRepair,
   outdatedKept,
+  permitsUpdate,
   type RequiredOriginal,
 } from '../../placements/index.ts';
 import {
@@ -17,13 +19,7 @@ import {
   type PlanContext,
   type PlanTemplate,
 } from './cluster-model.ts';
-import {
-  findRepeatedDiskLoss,
-  needsRepair,
-  permitsUpdate,
-  planReplicaUpdate,
-  type UpdateDraft,
-} from './drift.ts';
+import { findRepeatedDiskLoss, planReplicaUpdate, type UpdateDraft } from './drift.ts';
 import { listCopies, listSubstitutes } from './sources.ts';
 import { draftStep } from './step-draft.ts';
 import type { PlanInput, PlannedPlacement, PlanRequest } from './types.ts';

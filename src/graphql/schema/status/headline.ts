@@ -1,4 +1,3 @@
-import { readEvaluation } from '../../../features/placements/index.ts';
 import { computeHeadline, type Headline } from '../../../features/status/index.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
@@ -48,14 +47,16 @@ builder.queryField('headline', (t) =>
       'Sums up the status: the worst open problem, or else the copies that are in progress or planned, or else the inventory.',
     complexity: expensiveFieldCost,
     resolve: async (_parent, args, context) => {
-      const { prisma, store, clock, loaders } = context;
-      const [problems, { clusters }, runs] = await Promise.all([
+      const { prisma, clock, loaders } = context;
+      const [problems, status, runs] = await Promise.all([
         loadProblems(args, context),
-        readEvaluation({ store, clock }),
+        loaders.status.load(args.clusterId ?? ''),
         prisma.replicationRun.findMany({ where: { kind: 'REPLICATION', status: 'RUNNING' } }),
       ]);
+      const { clusters = [], links } = status?.evaluation ?? {};
       return computeHeadline({
         problems,
+        links,
         clusters: clusters.filter(({ id }) => id === (args.clusterId ?? id)),
         runs: await Promise.all(
           runs.map(async (run) => ({ ...run, wait: await loaders.runWait.load(run.id) })),

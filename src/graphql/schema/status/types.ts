@@ -147,9 +147,9 @@ export async function loadProblems(
   args: { readonly clusterId?: string | null },
   { prisma, loaders }: GraphqlContext,
 ): Promise<Problem[]> {
-  const [problems] = await Promise.all([
-    loaders.problems.load(args.clusterId ?? ''),
+  const [status] = await Promise.all([
+    loaders.status.load(args.clusterId ?? ''),
     requireCluster(prisma, args),
   ]);
-  return problems;
+  return status?.problems ?? [];
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
-import type { OutstandingWork } from '../../../../src/features/replication/plan/outstanding.ts';
+import type { OutstandingWork } from '../../../../src/features/placements/outstanding.ts';
 import {
   recordRunStart,
   decideRunStart,

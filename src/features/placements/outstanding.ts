@@ -1,21 +1,13 @@
 /**
- * Lists the copies, updates, transfers and clean-ups that a cluster needs. `run-start.ts` decides when this work
- * starts a run.
+ * Lists the copies, updates, transfers and clean-ups that a cluster needs. `replication/plan/run-start.ts` decides
+ * when this work starts a run.
  */
-import {
-  findFailure,
-  findRetryTime,
-  isAwaitingRetry,
-  listLinkGaps,
-  type Blocker,
-  type ClusterEvaluation,
-  type EvaluatedOriginal,
-  type Evaluation,
-  type FailedAttempt,
-  type NodePlacement,
-  type WorkTarget,
-} from '../../placements/index.ts';
-import { needsRepair, permitsUpdate } from './drift.ts';
+import type { Blocker } from './blockers.ts';
+import type { WorkTarget } from './due-work.ts';
+import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
+import { isOpenGap, isWanted, needsRepair, needsUpdate, type NodePlacement } from './placement.ts';
+import { listLinkGaps } from './readiness.ts';
+import { findFailure, findRetryTime, isAwaitingRetry, type FailedAttempt } from './retries.ts';
 
 /** A copy, update or transfer that is needed, or the removal of a replica that is surplus or has been replaced. */
 export interface OutstandingWork {
@@ -39,12 +31,12 @@ export interface OutstandingWork {
 /**
  * Lists the outstanding work of a cluster, on its nodes and over the links from it.
  *
- * @param conditions.pausedIds - The paused clusters, to which no link transfers anything.
+ * @param now - In epoch milliseconds.
  */
 export function listOutstandingWork(
   cluster: ClusterEvaluation,
   evaluation: Evaluation,
-  { pausedIds, now }: { pausedIds: readonly string[]; now: number },
+  now: number,
 ): OutstandingWork[] {
   const links = evaluation.links.filter(({ fromId }) => fromId === cluster.id);
   const context = { cluster, built: evaluation.built, families: evaluation.families, now };
@@ -53,9 +45,7 @@ export function listOutstandingWork(
       original.placements.flatMap((placement) => describeCopy(context, original, placement) ?? []),
     ),
     ...listCleanUps(cluster),
-    ...links.flatMap((link) =>
-      listTransfers(context, { ...link, paused: link.paused || pausedIds.includes(link.toId) }, evaluation),
-    ),
+    ...links.flatMap((link) => listTransfers(context, link, evaluation)),
   ];
 }
 
@@ -126,17 +116,13 @@ function describeCopy(
   original: EvaluatedOriginal,
   { node, nodeState, shortfall, exclusion, isUsable }: NodePlacement,
 ): OutstandingWork | undefined {
-  if (shortfall === undefined) return undefined;
+  if (shortfall === undefined || !isWanted(shortfall, exclusion)) return undefined;
   const { vmid, failures } = original;
-  const isUpdate = shortfall.unusable?.state === 'PRESENT' && shortfall.unusable.integrity === 'DRIFTED';
-  if (exclusion && !(isUpdate && permitsUpdate(exclusion))) return undefined;
+  const isUpdate = needsUpdate(shortfall);
   const failure =
     (isUpdate ? findFailure(failures, { kind: 'UPDATE', sourceVmid: vmid, node }) : undefined) ??
     (shortfall.isFailure ? findFailure(failures, { kind: 'REPLICA', sourceVmid: vmid, node }) : undefined);
-  const isUnblockedGap =
-    (shortfall.status === 'MISSING' || shortfall.status === 'OUTDATED') &&
-    shortfall.reasonCode === (exclusion?.code ?? null);
-  const isEligible = shortfall.isFailure ? failure !== undefined : isUnblockedGap;
+  const isEligible = shortfall.isFailure ? failure !== undefined : isOpenGap(shortfall, exclusion);
   const findings = blockers.filter(
     (item) => item.subject === 'replicas' && item.vmid === vmid && item.node === node,
   );
@@ -191,7 +177,8 @@ function listCleanUps(cluster: ClusterEvaluation): OutstandingWork[] {
   }));
 }
 
-function listTransfers(
+/** Lists the outstanding transfers and updates of one link. */
+export function listTransfers(
   { cluster: from, built, now }: WorkContext,
   link: Evaluation['links'][number],
   evaluation: Evaluation,
@@ -205,7 +192,8 @@ function listTransfers(
   const broken = to.originals.filter((copy) => copy.sourceClusterId === from.id && needsRepair(copy));
   const findings = from.blockers.filter(({ linkTo }) => linkTo === to.id);
   // A link with a schedule starts no run. Its transfers are part of the first run after the scheduled time.
-  const isEligible = from.isAvailable && to.isAvailable && !link.paused && link.schedule === undefined;
+  const isEligible =
+    from.isAvailable && to.isAvailable && !to.isPaused && !link.paused && link.schedule === undefined;
   return from.originals.flatMap((original) => {
     const { id, vmid, buildId, failures } = original;
     const copy = broken.find((row) => row.buildId === buildId);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Blocker, FailedAttempt } from '../../../../src/features/placements/index.ts';
-import { assessWork } from '../../../../src/features/replication/plan/outstanding.ts';
+import type { Blocker, FailedAttempt } from '../../../src/features/placements/index.ts';
+import { assessWork } from '../../../src/features/placements/outstanding.ts';
 
 const failure: FailedAttempt = {
   kind: 'REPLICA',
