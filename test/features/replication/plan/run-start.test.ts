@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
 import type { OutstandingWork } from '../../../../src/features/placements/outstanding.ts';
 import {
+  buildAgenda,
   recordRunStart,
   decideRunStart,
   postponeWork,
@@ -260,4 +261,23 @@ test.each<[string, Partial<TrackedWork>, Partial<StartConditions>, number]>([
     expect(decideRunStart(tracked, conditions).ready).toHaveLength(now < readyAt ? 0 : 1);
     expect(postponeWork(tracked, conditions)).toMatchObject([{ isPostponed: now < readyAt }]);
   }
+});
+
+describe('the agenda', () => {
+  test.each<[string, Partial<StartConditions>, string | undefined]>([
+    ['by default', {}, 'IMMINENT'],
+    ['with a schedule', atFivePast, 'DEFERRED'],
+    ['in quiet hours', quietForTenMinutes, 'DEFERRED'],
+    ['during a pause', withPolicy({ paused: true }), undefined],
+    ['with an interval of 0', { intervalMs: 0 }, undefined],
+  ])('says how new work is treated %s', (_case, overrides, expected) => {
+    expect(buildAgenda([], { planned: [] }, { ...idle, ...overrides, now: 0 }).newWork).toBe(expected);
+  });
+
+  test('makes an exception for work that keeps coming back', () => {
+    const conditions = { ...idle, now: 0 };
+    const tracked = trackWork([], [copy], 0).map((work) => ({ ...work, starts: 2 }));
+    const { dueWork } = buildAgenda(tracked, decideRunStart(tracked, conditions), conditions);
+    expect(dueWork).toEqual([{ ...copy.target, isUnplanned: true }]);
+  });
 });
