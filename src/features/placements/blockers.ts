@@ -37,6 +37,7 @@ export const basisColumns = {
 } as const;
 
 type BasisTemplate = Pick<Template, keyof typeof basisColumns>;
+type AssessedTemplate = BasisTemplate & Pick<Template, 'integrity'>;
 
 /**
  * Computes a blocker's basis: a hash of the template's node, disks and storages, and of the policy. The hash
@@ -50,20 +51,22 @@ export function computeBlockerBasis(template: BasisTemplate, policy: Replication
 
 /**
  * Lists the stored blockers that still apply. A blocker is stale, and is omitted, if its template is gone, or if
- * the template or the policy has changed since the blocker was stored (see `computeBlockerBasis`).
+ * the template or the policy has changed since the blocker was stored (see `computeBlockerBasis`). So is one that
+ * waits for the repair of a template that has been repaired, as a link copy is by a run of another cluster.
  */
 export function listCurrentBlockers(
   stored: readonly PlanBlocker[],
-  templates: readonly BasisTemplate[],
+  templates: readonly AssessedTemplate[],
   policy: ReplicationPolicy,
 ): Blocker[] {
-  const byId = new Map<number | null, BasisTemplate>(
+  const byId = new Map<number | null, AssessedTemplate>(
     stored.length > 0 ? templates.map((row) => [row.id, row]) : [],
   );
   return stored.flatMap(({ templateId, subject, kind, code, message, cause, node, linkTo, basis }) => {
     const template = byId.get(templateId);
     if (templateId !== null && !template) return [];
     if (template && basis !== null && basis !== computeBlockerBasis(template, policy)) return [];
+    if (code === 'SOURCE_NOT_VERIFIED' && template?.integrity === 'VERIFIED') return [];
     const location = {
       templateId,
       vmid: template?.vmid,

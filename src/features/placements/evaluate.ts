@@ -66,14 +66,7 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
 
 export interface ClusterEvaluation extends Pick<
   ClusterSnapshot,
-  | 'id'
-  | 'policy'
-  | 'isAvailable'
-  | 'nodes'
-  | 'isReplicating'
-  | 'isPaused'
-  | 'newWork'
-  | 'dueWork'
+  'id' | 'policy' | 'isAvailable' | 'nodes' | 'isReplicating' | 'isPaused' | 'newWork' | 'dueWork'
 > {
   /** The IDs of the outdated replicas and link copies whose update or replacement is running or about to start. */
   readonly updating: ReadonlySet<number>;

@@ -5,6 +5,7 @@ import { formatBytes } from '../../guests/index.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { waitingPeriodMs } from '../../inventory/waiting-period.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import {
   findTemplateExclusion,
@@ -230,7 +231,7 @@ function listSurplus({ id: clusterId, surplus, originals }: ClusterEvaluation): 
 
 /**
  * Reports originals that `sameName: merge` treats as one template although they differ. Copies made by hand often do,
- * so this is only a note, unless a rebuild has left some of them behind.
+ * so this is only a note, unless a rebuild has left some of them behind for longer than the waiting period.
  */
 const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) => {
   const { clusters } = await readEvaluation({ store, clock });
@@ -240,7 +241,7 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
   if (ids.length === 0) return [];
   const originals = await store.prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, isReplica: false, state: 'PRESENT' },
-    include: { changes: { where: { kind: 'REBUILT' }, select: { id: true } } },
+    include: { changes: { where: { kind: 'REBUILT' }, select: { at: true } } },
     orderBy: { vmid: 'asc' },
   });
   const merged = new Set(ids);
@@ -277,7 +278,10 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
       },
     );
     const isPartlyRebuilt = new Set(properties['only some were rebuilt']).size > 1;
-    return isPartlyRebuilt
+    const isBeingRebuilt = group.some(({ changes }) =>
+      changes.some(({ at }) => Math.abs(clock.now() - at.getTime()) < waitingPeriodMs),
+    );
+    return isPartlyRebuilt && !isBeingRebuilt
       ? { ...problem, templateName: group[0]?.name }
       : {
           ...problem,

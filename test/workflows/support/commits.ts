@@ -6,13 +6,13 @@ import { watchStore } from '../../support/environment/watched-store.ts';
 
 const writeOperation = /^transaction$|^\$executeRaw|\.(?:create|update|upsert|delete)/;
 
-/** Reads values that change with everything but heartbeats, the times of scans and the progress within a step. */
+/** Reads values that change with everything but heartbeats, the times of scans and the progress of steps. */
 function readFingerprint({ prisma }: Store): Promise<unknown> {
   return prisma.$queryRaw`SELECT
     (SELECT max(position) FROM changed_rows
       WHERE kind NOT IN ('Cluster', 'TemplateChange', 'ReplicationRun', 'ReplicationStep')) AS inventory,
     (SELECT group_concat(id || status) FROM replication_runs WHERE finished_at IS NULL) AS runs,
-    (SELECT group_concat(id || coalesce(error_code, '')) FROM replication_steps WHERE finished_at IS NULL) AS steps,
+    (SELECT group_concat(id || error_code) FROM replication_steps) AS failures,
     (SELECT group_concat(key) FROM problem_records WHERE severity <> 'INFO') AS warnings`;
 }
 

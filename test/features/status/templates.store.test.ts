@@ -1,0 +1,25 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { listProblems } from '../../../src/features/status/index.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { clusterId, original } from '../placements/world.ts';
+
+test.each([
+  [119, 'INFO'],
+  [120, 'WARNING'],
+])('%i minutes after the rebuild of one of two namesakes, the problem is %s', async (minutes, severity) => {
+  const { store, remove } = await openTemporaryStore();
+  onTestFinished(remove);
+  const { prisma } = store;
+  await prisma.cluster.create({ data: { id: clusterId, name: 'Lab', host: 'lab', status: 'ONLINE' } });
+  await prisma.node.createMany({
+    data: ['pve1', 'pve2'].map((name) => ({ clusterId, name, state: 'ONLINE' as const })),
+  });
+  await prisma.template.createMany({
+    data: [1, 2].map((index) => original(index, { name: 'deb', node: `pve${index}`, versionId: null })),
+  });
+  await prisma.templateChange.create({
+    data: { at: new Date(0), kind: 'REBUILT', templateId: 100, clusterId, vmid: 100, name: 'deb' },
+  });
+  const problems = await listProblems(store, { now: () => minutes * 60_000 });
+  expect(problems.filter(({ code }) => code === 'SAME_NAME_MISMATCH')).toMatchObject([{ severity }]);
+});
