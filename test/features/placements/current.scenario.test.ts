@@ -64,7 +64,7 @@ beforeEach(async () => {
       channels: { create: ['latest', 'stable'].map((name) => ({ name, movedAt: epoch })) },
     },
   });
-  await prisma.template.createMany({ data: [...templates] });
+  await prisma.template.createMany({ data: templates.map((row) => ({ ...row, createdAt: epoch })) });
   await prisma.revokedBuild.createMany({ data: versionIds.map((id) => ({ buildId: `build-${id}` })) });
   const image = {
     family: 'deb',
@@ -107,7 +107,7 @@ function listEvents(world: World): (() => Promise<unknown>)[] {
     updateCluster({ usedAliases: JSON.stringify(cluster.usedAliases) }),
     each(cluster.nodes, ({ name, state }) => prisma.node.updateMany({ where: { name }, data: { state } })),
     each(cluster.templates, (row) =>
-      prisma.template.upsert({ where: { id: row.id }, create: row, update: row }),
+      prisma.template.upsert({ where: { id: row.id }, create: { ...row, createdAt: epoch }, update: row }),
     ),
     () => prisma.template.updateMany({ where: { vmid: { notIn: vmids } }, data: { state: 'MISSING' } }),
     () => prisma.family.updateMany({ data: { spec: formatSpec(world.aliases) } }),
