@@ -100,3 +100,8 @@ test.each<[string, World, Problem[]]>([
 test('a note does not keep a complete inventory from being OK', () => {
   expect(compute({ templates: synced }, { problems: [problem({ severity: 'INFO' })] }).state).toBe('OK');
 });
+
+test("the headline is not OK while a transfer waits for its link's schedule", () => {
+  const problems = [problem({ severity: 'INFO', code: 'TRANSFER_SCHEDULED' })];
+  expect(compute({ templates: synced }, { problems }).state).toBe('INFO');
+});
