@@ -157,7 +157,12 @@ export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliCon
 
 function toProblem({ commands, alternative, ...view }: ProblemView): Problem {
   const remedy = { commands, ...(alternative && { alternative }) };
-  return { ...view, since: null, remedy: commands.length > 0 ? remedy : null };
+  return {
+    ...view,
+    templateName: view.templateName ?? undefined,
+    since: null,
+    remedy: commands.length > 0 ? remedy : null,
+  };
 }
 
 /** Reads the recorded problems. A missing SQLite database is not a failure, because the first scan creates it. */

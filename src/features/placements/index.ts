@@ -54,14 +54,7 @@ export {
 } from './aliases.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
-export {
-  formatWorkKey,
-  parseAgenda,
-  recordAgenda,
-  type Agenda,
-  type DueWork,
-  type WorkTarget,
-} from './due-work.ts';
+export { formatWorkKey, parseAgenda, recordAgenda, type Agenda, type DueWork } from './due-work.ts';
 export {
   listExpectingNodes,
   type ClusterEvaluation,
@@ -149,7 +142,6 @@ export {
   describeFailure,
   findFailure,
   findRetryTime,
-  isAwaitingRetry,
   formatBasis,
   formatTime,
   hasBasisChanged,

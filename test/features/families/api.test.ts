@@ -177,7 +177,7 @@ test.each([
   ['kali', 200, { vmid: 7103, version: null }],
   ['arch', 404, { code: 'FAMILY_NOT_FOUND' }],
   ['alpine-1.0', 404, { code: 'NOT_ON_NODE' }],
-  ['twin', 200, { vmid: 7006 }],
+  ['twin', 200, { vmid: 7105 }],
   ['double', 409, { code: 'NAME_AMBIGUOUS' }],
   ['alpine-1.1', 410, { code: 'REVOKED' }],
   ['copy', 410, { code: 'REVOKED' }],

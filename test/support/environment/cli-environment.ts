@@ -4,7 +4,6 @@ import { join, resolve } from 'node:path';
 import '../../../src/app/main.ts';
 import '../../../src/cli/api/local.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
-import type { Clock } from '../../../src/lib/clock.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { Simulator, SimulatorAddress } from '../../../src/simulator/simulator.ts';
 import type { ClusterState } from '../../../src/simulator/state.ts';
@@ -24,7 +23,7 @@ export interface CliEnvironment {
   /** The folder that contains the clusters file and the database. */
   readonly folder: string;
   /** The simulator's clock. */
-  readonly clock: Clock;
+  readonly clock: ManualClock;
   /** Connects to the simulator in process. Undefined with `tls`. */
   readonly createClient: typeof createProxmoxClient | undefined;
   /** Returns the simulator state of the first cluster. */

@@ -11,7 +11,7 @@ const concurrency = z.int().min(1).max(64);
 const dayTime = z.string().regex(/^(?:[01]\d|2[0-3]):[0-5]\d$/, 'must be a time of day such as 22:30');
 
 /** Matches templates by name, tag, pool or VMID. An empty selector matches nothing. */
-export const templateSelectorSchema = z.strictObject({
+const templateSelectorSchema = z.strictObject({
   names: z.array(glob).default([]),
   tags: z.array(glob).default([]),
   pools: z.array(glob).default([]),

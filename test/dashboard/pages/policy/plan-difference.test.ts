@@ -11,6 +11,7 @@ function line(targetNode: string, state: Line['state'], method: string | null = 
     targetNode,
     state,
     method,
+    reasonCode: null,
     bytes: 1,
     spaceBytes: null,
     trafficBytes: null,
