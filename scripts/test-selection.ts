@@ -40,7 +40,7 @@ export const gateTests = {
     'lib/secret-leaks.',
   ],
   'stored data and the job engine': ['upgrade/', 'jobs/{attempt,exceptions,lease,queue}.'],
-  'failing sockets': ['campaigns/fault/sockets/sample.', 'proxmox/socket-faults.'],
+  'failing sockets': ['cli/commands/serve/socket-faults.', 'proxmox/socket-faults.'],
   'the main path of each other feature': [
     'features/builds/templates.',
     'features/classes/lifecycle.',

@@ -1,5 +1,5 @@
 import { describe } from 'vitest';
-import { testFaults } from './apply-faults.ts';
+import { testFaults } from '../../../campaigns/fault/sockets/apply-faults.ts';
 
 describe('a server process', () => {
   testFaults(['refuse', 'reset-handshake']);
