@@ -66,13 +66,15 @@ describe('status reporting', () => {
   });
 
   it.each(['8G', '2G'])(
-    'warns if one of several merged originals is rebuilt with a %s disk',
+    'warns two hours after one of several merged originals is rebuilt with a %s disk',
     async (size) => {
       const lab = await openScenario('hand-made-copies', { policy: { sameName: 'merge' } });
       expect(await lab.hubJson('replicate', 'run')).toMatchObject([{ problems: [] }]);
       const { name, node } = lab.guests().find(({ vmid }) => vmid === 9001) ?? {};
       await lab.delete(9001);
       await lab.add(9001, name ?? '', { node, disks: [{ key: 'scsi0', storage: 'local-lvm', size }] });
+      expect(await lab.run()).toMatchObject({ code: 0 });
+      lab.clock.skip(2 * 3_600_000);
       expect((await lab.run()).stdout).toMatch(/^lab: 1 conflict$/m);
     },
   );
