@@ -48,7 +48,8 @@ export interface DeployableClass extends ClassRow {
 export async function findClass(database: Pick<Database, 'class'>, classId: number): Promise<ClassRow> {
   const classRow = await database.class.findUnique({ where: { id: classId } });
   if (classRow !== null) return classRow;
-  throw new ClassError('CLASS_NOT_FOUND', `Class ${classId} does not exist.`, { field: ['classId'] });
+  const message = `Class ${classId} does not exist. Check the ID, or create the class first (createClass) and use the ID that it gets.`;
+  throw new ClassError('CLASS_NOT_FOUND', message, { field: ['classId'] });
 }
 
 /** Loads a class that has not been deleted. Throws `CLASS_NOT_FOUND` or `CLASS_DELETED`. */

@@ -30,7 +30,7 @@ export function installCors(app: FastifyInstance, { settings, logger, clock }: H
     if (isRejected && warnings.take('all', 1) === undefined)
       logger.warn(
         { origin: origin.slice(0, maxLoggedOriginLength) },
-        'Rejected a cross-origin request. If you trust this origin, add it to CORS_ORIGINS.',
+        'Rejected a cross-origin request. If you trust this origin, add it to CORS_ORIGINS. Authentication must also be on, or its requests still get 403.',
       );
     next();
   });
