@@ -34,6 +34,7 @@ const orphanColumns = {
   buildId: true,
   sourceVmid: true,
   sourceGeneration: true,
+  hasLostMarker: true,
   integrity: true,
   versionId: true,
 } as const;
@@ -202,10 +203,7 @@ function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
     (row) => row.state === 'PRESENT' && getTemplateRole(row) === 'original' && row.buildId === first.buildId,
   );
   if (isLinked) return {};
-  const remove = createRemoveRemedy(
-    first.clusterId,
-    replicas.map(({ vmid }) => vmid),
-  );
+  const remove = createRemoveRemedy(first.clusterId, replicas);
   const forBuild = suggestForLostBuild(first.buildId, evaluation, remove);
   if (forBuild) return forBuild;
   if (revoked.has(first.buildId))

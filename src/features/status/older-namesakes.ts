@@ -4,7 +4,7 @@ import { getTemplateRole } from '../../domain/template-role.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import type { ClusterEvaluation, EvaluatedOriginal } from '../placements/index.ts';
 import { formatGuest } from './problem.ts';
-import { createDeleteRemedy, createRemoveRemedy } from './template-remedies.ts';
+import { createDeleteRemedy, createRemovalRequest } from './template-remedies.ts';
 
 type Conflict = Pick<Problem, 'message' | 'remedy'>;
 
@@ -43,7 +43,7 @@ function describePreferredReplica(
     };
   return {
     message: `${formatGuest(original)} is not known to be a newer build, so ${effect}. Remove the replica if the node should use ${original.vmid}. Otherwise, rename ${original.vmid}`,
-    remedy: createRemoveRemedy(original.clusterId, [replica.vmid]),
+    remedy: createRemovalRequest(original.clusterId, [replica.vmid]),
   };
 }
 

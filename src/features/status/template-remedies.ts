@@ -5,7 +5,23 @@ import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createRemedy } from './causes.ts';
 
-export function createRemoveRemedy(clusterId: string | null, vmids: readonly number[]): Remedy {
+type Replica = Pick<TemplateRow, 'node' | 'kind' | 'vmid' | 'sourceGeneration' | 'hasLostMarker'>;
+
+/** Removes replicas. Template Hub refuses those without a marker, such as legacy replicas, so Proxmox must delete them. */
+export function createRemoveRemedy(clusterId: string | null, replicas: readonly Replica[]): Remedy {
+  const isMarked = ({ sourceGeneration, hasLostMarker }: Replica) =>
+    sourceGeneration !== null && !hasLostMarker;
+  const vmids = replicas.filter(isMarked).map(({ vmid }) => vmid);
+  const deletions = replicas.flatMap((replica) =>
+    isMarked(replica) ? [] : createDeleteRemedy(replica).commands,
+  );
+  if (vmids.length === 0) return { commands: deletions };
+  const request = createRemovalRequest(clusterId, vmids);
+  return deletions.length === 0 ? request : { commands: [...request.commands, ...deletions] };
+}
+
+/** Asks Template Hub to remove replicas that have their markers. */
+export function createRemovalRequest(clusterId: string | null, vmids: readonly number[]): Remedy {
   const command = `template-hub replicate remove ${vmids.join(' ')} --cluster ${clusterId}`;
   // Removing this many replicas needs a confirmation. The command asks for it, but a button cannot.
   if (vmids.length > maxUnconfirmedRemovals) return { commands: [command] };

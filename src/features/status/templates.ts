@@ -15,6 +15,7 @@ import {
 } from '../placements/index.ts';
 import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
+import { readClassBaseReplicas } from './class-base-replicas.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
@@ -222,7 +223,7 @@ function listSurplus({ id: clusterId, surplus, originals }: ClusterEvaluation): 
           title: 'Duplicate replica',
           subject,
           ...(sourceGeneration === null
-            ? { message, remedy: createRemoveRemedy(clusterId, [vmid]) }
+            ? { message, remedy: createRemoveRemedy(clusterId, [replica]) }
             : { message: `${message}. The next run removes it`, severity: 'INFO' }),
         },
       );
@@ -294,5 +295,11 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
 
 export const templateTopic: Topic = {
   rules: [listSurplus, listUnselectedAdoptions, listOlderNamesakes],
-  sources: [readIntegrityProblems, readLostMarkers, readLostOriginals, readDivergedOriginals],
+  sources: [
+    readIntegrityProblems,
+    readLostMarkers,
+    readLostOriginals,
+    readDivergedOriginals,
+    readClassBaseReplicas,
+  ],
 };

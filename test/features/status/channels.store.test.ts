@@ -227,6 +227,17 @@ test('the remedy for the remaining replicas of a revoked build is removal, not a
   ]);
 });
 
+test.each([{ sourceGeneration: null }, { hasLostMarker: true }])(
+  'an orphan with %j must be deleted in Proxmox',
+  async (unmarked) => {
+    await change(100, { state: 'MISSING' });
+    await change(101, { state: 'ORPHANED', ...unmarked });
+    const lost = (await listProblems(store, clock)).find(({ code }) => code === 'ORIGINAL_MISSING');
+    expect(lost?.remedy?.commands).toEqual(['qm destroy 101 # as root on pve2']);
+    expect(lost?.remedy?.action).toBeUndefined();
+  },
+);
+
 test('channels without any template left are errors', async () => {
   await store.prisma.template.updateMany({ data: { state: 'MISSING' } });
   await reconcileFamilies({ store, clock });

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { ClassRow } from '../../../../src/features/classes/model.ts';
 import { createClassService } from '../../../../src/features/classes/service.ts';
 import { createFamilyService } from '../../../../src/features/families/service.ts';
+import { listProblems } from '../../../../src/features/status/index.ts';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import { openClassEnvironment, type ClassEnvironment } from '../support/class-environment.ts';
 import { clusterId, createGuestInput, original, unmanagedVmid } from '../support/class-world.ts';
@@ -62,6 +63,29 @@ describe('registerClassTemplate', () => {
     expect(await countRegistered()).toBe(1);
     expect(environment.guests().find(({ vmid }) => vmid === base)?.config['description']).toBeUndefined();
   });
+
+  it.each([false, true])(
+    'reports earlier replicas until they are removed (writeMarker: %s)',
+    async (writeMarker) => {
+      const { id } = await open();
+      const { store, clock, replicator, simulator } = environment;
+      const readProblems = async () => {
+        await scan();
+        return (await listProblems(store, clock)).filter(({ code }) => code === 'CLASS_BASE_REPLICATED');
+      };
+      await simulator.control({ do: 'broadcast' });
+      await environment.drive(replicator.request({ trigger: 'COMMAND' }));
+      await environment.drive(replicator.settled());
+      const { vmid } = await store.prisma.template.findFirstOrThrow({ where: { sourceVmid: base } });
+      await register(id, { writeMarker });
+      const input = { clusterId, vmids: [vmid] };
+      expect(await readProblems()).toMatchObject([{ severity: 'WARNING', remedy: { action: { input } } }]);
+
+      await environment.drive(replicator.removeReplicas({ ...input, trigger: 'COMMAND' }));
+      await environment.drive(replicator.settled());
+      expect(await readProblems()).toEqual([]);
+    },
+  );
 
   it('looks up the cluster and the node', async () => {
     const { id } = await open();
