@@ -25,7 +25,10 @@ export interface LockWait {
   readonly onGranted?: () => void;
 }
 
-/** A set of named reader-writer locks, granted in FIFO order. */
+/**
+ * A set of named reader-writer locks. As with `flock` on Linux, only the holders can block a request, so a new reader
+ * passes a waiting writer. Waiters that a release unblocks are served in order.
+ */
 export class LockTable {
   readonly #clock: Clock;
   readonly #entries = new Map<string, Entry>();
@@ -38,7 +41,7 @@ export class LockTable {
   async acquire(name: string, wait: LockWait): Promise<Release | undefined> {
     const mode = wait.mode ?? 'exclusive';
     const entry = this.#entry(name);
-    if (entry.waiters.length === 0 && isFree(entry, mode)) return this.#hold(name, entry, mode);
+    if (isFree(entry, mode)) return this.#hold(name, entry, mode);
     wait.onWait?.();
     const release = await this.#wait(name, mode, wait);
     if (release) wait.onGranted?.();
@@ -48,9 +51,7 @@ export class LockTable {
   /** Acquires the lock exclusively without waiting. Returns undefined if it is busy. */
   tryAcquire(name: string): Release | undefined {
     const entry = this.#entry(name);
-    return entry.waiters.length === 0 && isFree(entry, 'exclusive')
-      ? this.#hold(name, entry, 'exclusive')
-      : undefined;
+    return isFree(entry, 'exclusive') ? this.#hold(name, entry, 'exclusive') : undefined;
   }
 
   #entry(name: string): Entry {
@@ -96,9 +97,9 @@ export class LockTable {
   }
 
   #grantNext(name: string, entry: Entry): void {
-    for (let next = entry.waiters[0]; next && isFree(entry, next.mode); next = entry.waiters[0]) {
-      entry.waiters.shift();
-      next.grant();
+    for (const waiter of entry.waiters.splice(0)) {
+      if (isFree(entry, waiter.mode)) waiter.grant();
+      else entry.waiters.push(waiter);
     }
     if (entry.holders.size === 0 && entry.waiters.length === 0) this.#entries.delete(name);
   }

@@ -24,6 +24,23 @@ describe('the simulated lock manager', () => {
     expect(clock.sleeping).toBe(0);
   });
 
+  test.each(['shared', 'exclusive'] as const)(
+    'lets readers pass a writer that met a %s lock',
+    async (mode) => {
+      const clock = new ManualClock();
+      const locks = new LockTable(clock);
+      const release = await locks.acquire('a', { mode, timeout: 0 });
+      const requests = [
+        locks.acquire('a', { mode: 'shared', timeout: 500 }),
+        locks.acquire('a', { timeout: 1000 }),
+        locks.acquire('a', { mode: 'shared', timeout: 500 }),
+      ];
+      release?.();
+      await clock.advance(1000);
+      expect((await Promise.all(requests)).map(Boolean)).toEqual([true, false, true]);
+    },
+  );
+
   test('returns undefined if a lock request times out', async () => {
     const clock = new ManualClock();
     const locks = new LockTable(clock);
