@@ -26,7 +26,7 @@ const deleteReplica = (cluster: FollowedCluster) =>
 const listUsers = (cluster: FollowedCluster) =>
   cluster.listTemplates(original.name).map(({ config }) => config['ciuser']);
 const listRenames = ({ requests }: FollowedCluster) =>
-  requests.filter(({ body }) => body.includes('-outdated-'));
+  requests.filter(({ body }) => body.includes('outdated-'));
 
 async function readNode(cluster: FollowedCluster, wanted: number) {
   const source = '{ result: templates { nodes { vmid node state } } }';

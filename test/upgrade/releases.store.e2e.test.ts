@@ -107,3 +107,17 @@ test.each(releases)('a server continues the work of version %s', async (release)
   );
   expect(site.errors).toEqual([]);
 });
+
+test('a template that 0.7.0 withdrew is renamed once', async () => {
+  const { site } = await upgrade('0.7.0');
+  const readName = () => listGuests(site).find(({ vmid, node }) => vmid === 90_014 && node === 'lab1')?.name;
+  expect(readName()).toBe('debian-20261231.3-revoked-90014');
+
+  await site.drive(site.hub.start());
+  await site.settle();
+  expect(readName()).toBe('revoked-90014-debian-20261231.3');
+
+  await site.apply('replicate', {});
+  expect(readName()).toBe('revoked-90014-debian-20261231.3');
+  await expectServed(site, { latest: 4, stable: 2 });
+});

@@ -2,7 +2,7 @@
  * Decides the names of templates in Proxmox, so that tools which select by name agree with the lookups.
  *
  * Proxmox shows a template's regular name, such as `deb-1`, unless Template Hub has assigned it another one: a
- * channel's alias, such as `deb`, or a name that ends with its VMID, such as `deb-1-revoked-900`. A template that
+ * channel's alias, such as `deb`, or a name that contains its VMID, such as `revoked-900-deb-1`. A template that
  * has an alias is its holder.
  *
  * `computeNames` asks three questions about each template. Each has a table, whose first matching row decides.
@@ -120,7 +120,7 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
 
 /**
  * Question 1: returns why a template must give up its name, or undefined if it need not. The reason is a word that
- * becomes part of the new name, such as `revoked` in `deb-1-revoked-900`.
+ * starts the new name, such as `revoked` in `revoked-900-deb-1`.
  * A carrier is a replica with its own `versionId`: it stands in for an original that was rebuilt or lost.
  *
  * | Case       | Condition                                 | Example                        | Reason     |
@@ -146,7 +146,7 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   const refusal = findCloneRefusal({ ...guest, isCarrier });
   if (refusal === 'REVOKED') return 'revoked'; // Revoked
   if (guest.creator === 'legacy' && guest.assignedName === null && !hasAliases) return undefined; // Legacy
-  if (refusal) return refusalLabels[refusal] ?? refusal.toLowerCase(); // Refused
+  if (refusal) return refusalLabels[refusal]; // Refused
   if (guest.state === 'ORPHANED' && !hasAliases && hasLostName(guest, onNode)) return 'outdated'; // Old orphan
   if (guest.state !== 'OUTDATED') return undefined; // Current
   if (isCarrier && hasAliases) return undefined; // In channel
@@ -160,7 +160,12 @@ function hasLostName({ vmid, name, assignedName }: NamedGuest, onNode: readonly 
   return onNode.some((other) => other.isReplica && getProxmoxName(other) === name);
 }
 
-const refusalLabels: Partial<Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string>> = {
+const refusalLabels: Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string> = {
+  MISSING: 'missing',
+  REVOKED: 'revoked',
+  MODIFIED: 'modified',
+  UNTRUSTED: 'untrusted',
+  OUTDATED: 'outdated',
   DISK_MISSING: 'damaged',
   UNVERIFIED: 'restored',
   DRIFTED: 'outdated',
@@ -185,7 +190,7 @@ function replaces(other: NamedGuest, outdated: NamedGuest): boolean {
  *
  * | Case       | Condition                               | Example                  | Name                |
  * | ---------- | --------------------------------------- | ------------------------ | ------------------- |
- * | Withdrawn  | Question 1 gave a reason                | `damaged`                | `deb-1-damaged-900` |
+ * | Withdrawn  | Question 1 gave a reason                | `damaged`                | `damaged-900-deb-1` |
  * | Holder     | Not `other`, and an alias is not taken  | `deb-<node>`, on pve3    | `deb-pve3`          |
  * | In the way | `hub`, and its regular name is reserved | `deb-1` is also an alias | `deb-1-copy-900`    |
  * | Regular    | Otherwise                               | 901 has taken its alias  | `deb-1`             |
@@ -197,7 +202,8 @@ function chooseName(
 ): DesiredName {
   const { name, creator } = guest;
   if (reason) {
-    const assigned = formatReplicaName(`<name>-${reason}-<vmid>`, guest);
+    // The reason comes first, so that a pattern such as `deb-.*` no longer selects the template.
+    const assigned = formatReplicaName(`${reason}-<vmid>-<name>`, guest);
     return { regular: name, assigned, role: 'withdrawn' }; // Withdrawn
   }
   const regular = creator === 'hub' ? (guest.policyName ?? name) : name;
@@ -224,7 +230,7 @@ function listNodeAliases({ creator, aliases, node }: NamedGuest): string[] {
  * | Case        | Condition                                   | Example                       | Timing     |
  * | ----------- | ------------------------------------------- | ----------------------------- | ---------- |
  * | Unsafe      | Revoked, or any reason except `outdated`    | `deb` has lost its disk       | rename     |
- * | Disposable  | Its current name is `disposable`            | `deb-1-damaged-900`, repaired | rename     |
+ * | Disposable  | Its current name is `disposable`            | `damaged-900-deb-1`, repaired | rename     |
  * | Promoted    | From a regular name to an alias             | `deb-1` becomes `deb`         | rename     |
  * | Handed over | Its successor already has the name          | 900 and 901 are both `deb`    | rename     |
  * | Swap        | The chain of successors leads back to it    | `deb` and `deb-qa` swap       | rename     |
@@ -271,7 +277,7 @@ function decideLastHolderTiming({ guest, wanted, current }: NamePlan, context: T
 /**
  * Classifies a template's current name. Tools may clone by an alias or by a regular name, so those names are given
  * up with care. A name is `disposable`, and can change at once, if it is a regular name that collides with an
- * alias, or an assigned name that is not an alias, such as `deb-1-damaged-900`.
+ * alias, or an assigned name that is not an alias, such as `damaged-900-deb-1`.
  */
 function classifyCurrentName(
   { name, assignedName, vmid }: NamedGuest,
@@ -356,9 +362,15 @@ export function avoidAliases(
   return reserved?.has(name) ? formatReplicaName('<name>-copy-<vmid>', { ...parts, name }) : name;
 }
 
-/** Returns whether an assigned name is an alias. Every other kind of assigned name ends with the template's VMID. */
+/**
+ * Returns whether an assigned name is an alias. Any other starts with a reason and the template's VMID, or ends with
+ * that VMID: `deb-1-copy-900`, and `deb-1-revoked-900` from release 0.7.0 and earlier.
+ */
 export function isAliasName(assigned: string, vmid: number): boolean {
-  return !assigned.endsWith(`-${vmid}`);
+  const isWithdrawn = Object.values(refusalLabels).some((reason) =>
+    assigned.startsWith(`${reason}-${vmid}-`),
+  );
+  return !isWithdrawn && !assigned.endsWith(`-${vmid}`);
 }
 
 /**

@@ -54,7 +54,7 @@ async function openLab(options: Parameters<typeof openBuildLab>[0] = {}) {
     /** Expects that the only alarm is about a restored guest, and that its remedy ends it. */
     endRestore: async (vmid: number, cluster = 'lab') => {
       const { node, name } = lab.state(cluster).guests.find((guest) => guest.vmid === vmid) ?? {};
-      expect(name?.match(/-restored-\d+/g)).toEqual([`-restored-${vmid}`]);
+      expect(name?.match(/restored-\d+-/g)).toEqual([`restored-${vmid}-`]);
       const commands = [`qm destroy ${vmid} # as root on ${node}`];
       expect(await alarms()).toMatchObject([{ code: 'UNVERIFIED', vmid, remedy: { commands } }]);
       await change({ do: 'remove-guest', cluster, vmid, task: true });

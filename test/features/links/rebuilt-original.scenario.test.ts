@@ -11,7 +11,7 @@ test('a rebuilt original template replaces its old copies on the linked cluster'
   await recordConfiguredLinks(open.store.prisma, ['north'], [{ from: 'north', to: 'south', rules }]);
   const copies = () =>
     listGuests(open, 'south')
-      .filter(({ name, template }) => template && name?.startsWith('debian-12'))
+      .filter(({ name, template }) => template && name?.includes('debian-12'))
       .map(({ vmid, node }) => ({ vmid, node }));
   const pass = async () => {
     const server = open.boot();

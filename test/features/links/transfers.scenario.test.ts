@@ -110,7 +110,7 @@ test('a template is transferred once and then replicated within the target clust
   await environment.settle(server);
   await environment.drive(server.replicator.request({ clusterId: 'south', trigger: 'COMMAND' }));
   await environment.drive(server.replicator.settled());
-  const copies = listGuests(environment, 'south').filter(({ name }) => name?.startsWith('debian-12'));
+  const copies = listGuests(environment, 'south').filter(({ name }) => name?.includes('debian-12'));
   expect(copies.map(({ node, template }) => `${node} ${template}`).sort()).toEqual([
     'south1 true',
     'south2 true',

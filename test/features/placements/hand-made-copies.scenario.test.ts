@@ -109,11 +109,11 @@ test('a link transfers one of the copies, and no name that its target has', asyn
   await lab.add(9003, 'tools', { node: edgeNodes[0] }, 'edge');
   await lab.run();
   await lab.run();
-  for (const prefix of [name, 'tools'])
+  for (const original of [name, 'tools'])
     expect(
       lab
         .guests('edge')
-        .flatMap((guest) => (guest.name.startsWith(prefix) ? guest.node : []))
+        .flatMap((guest) => (guest.name.includes(original) ? guest.node : []))
         .sort(),
     ).toEqual(edgeNodes);
   expect(await lab.resolve('debian', 'pve2')).toBe(9001);

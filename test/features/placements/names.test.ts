@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import {
   computeNames,
+  isAliasName,
   listLostNames,
   toProxmoxName,
   type NamedGuest,
@@ -67,29 +68,29 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
     [holder, { creator: 'other', name: 'os' }, { ...next, node: 'pve2' }],
     ['os', 'os', 'os'],
   ],
-  ['a revoked holder does not wait', [{ ...holder, isRevoked: true }, next], ['v1-revoked-100', 'os'], true],
-  ['a modified copy does not wait', [{ ...next, integrity: 'MODIFIED' }], ['v2-modified-100'], true],
-  ['a copy with outdated settings is withdrawn', [{ integrity: 'DRIFTED' }], ['v1-outdated-100']],
+  ['a revoked holder does not wait', [{ ...holder, isRevoked: true }, next], ['revoked-100-v1', 'os'], true],
+  ['a modified copy does not wait', [{ ...next, integrity: 'MODIFIED' }], ['modified-100-v2'], true],
+  ['a copy with outdated settings is withdrawn', [{ integrity: 'DRIFTED' }], ['outdated-100-v1']],
   ['unless its update is on its way', [{ integrity: 'DRIFTED', isUpdating: true }], ['v1']],
   [
     'which does not save a revoked one',
     [{ integrity: 'DRIFTED', isUpdating: true, isRevoked: true }],
-    ['v1-revoked-100'],
+    ['revoked-100-v1'],
   ],
   ['an outdated copy waits for the run', [outdated], ['v1'], true],
-  ['an outdated copy is withdrawn after the run', [outdated], ['v1-outdated-100']],
-  ['an outdated copy is withdrawn once it is replaced', [outdated, {}], ['v1-outdated-100', 'v1'], true],
+  ['an outdated copy is withdrawn after the run', [outdated], ['outdated-100-v1']],
+  ['an outdated copy is withdrawn once it is replaced', [outdated, {}], ['outdated-100-v1', 'v1'], true],
   ['an outdated link copy is served until it is replaced', [{ ...outdated, isReplica: false }], ['v1']],
   ['it keeps its alias next to a build outside its version', [linkCopy, { isReplica: false }], ['os', 'v1']],
   ['it keeps its alias next to another version', [linkCopy, { aliases: ['new'] }], ['os', 'new']],
   [
     'it leaves its alias to a build of its version',
     [linkCopy, { ...holder, aliases: ['os'] }],
-    ['v1-outdated-100', 'os'],
+    ['outdated-100-v1', 'os'],
   ],
   [
     'a repaired copy gets its name back',
-    [{ assignedName: 'v1-modified-100', isRecorded: false }],
+    [{ assignedName: 'modified-100-v1', isRecorded: false }],
     ['v1'],
     true,
   ],
@@ -108,9 +109,30 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
     [{ ...carrier, ...holder, aliases: ['os'] }, {}],
     ['os', 'v1'],
   ],
-  ['it takes the alias back', [{ ...carrier, assignedName: 'v1-outdated-100', aliases: ['os'] }], ['os']],
+  ['it takes the alias back', [{ ...carrier, assignedName: 'outdated-100-v1', aliases: ['os'] }], ['os']],
   ['without an alias, it keeps its name', [carrier], ['v1']],
-  ['it leaves that name to a replacement', [carrier, {}], ['v1-outdated-100', 'v1']],
+  ['it leaves that name to a replacement', [carrier, {}], ['outdated-100-v1', 'v1']],
+  [
+    'the suffix of 0.7.0 becomes a prefix at once',
+    [{ ...outdated, assignedName: 'v1-outdated-100' }],
+    ['outdated-100-v1'],
+    true,
+  ],
+  [
+    'a withdrawn name gets no second prefix',
+    [{ ...outdated, assignedName: 'outdated-100-v1' }],
+    ['outdated-100-v1'],
+  ],
+  [
+    'a withdrawn name is cut to 63 characters',
+    [{ ...outdated, name: 'a'.repeat(63) }],
+    [`outdated-100-${'a'.repeat(50)}`],
+  ],
+  [
+    'a cut name does not end with a dot',
+    [{ ...outdated, name: `${'a'.repeat(49)}.1` }],
+    [`outdated-100-${'a'.repeat(49)}`],
+  ],
   ['a removed alias is withdrawn', [holder], ['v1']],
   ['every holder remains after a lost database', [unrecorded, unrecorded], ['os', 'os']],
   [
@@ -136,7 +158,7 @@ test.each([
   ['an alias', [{ assignedName: 'os' }], ['os']],
   ["its original's name", [{ name: 'v1' }], ['v1']],
   ['a name of its own', [{}], []],
-  ['a withdrawn name', [{ name: 'v1', assignedName: 'v1-revoked-101' }], []],
+  ['a withdrawn name', [{ name: 'v1', assignedName: 'revoked-101-v1' }], []],
   ['an alias that another template on its node has', [{ assignedName: 'os' }, { assignedName: 'os' }], []],
 ])('the names that are lost with a replica that has %s', (_title, replicas, expected) => {
   const original = { vmid: 100, node: 'pve1', name: 'v1', assignedName: null, sourceVmid: null };
@@ -145,4 +167,13 @@ test.each([
   expect(listLostNames([original, ...copies], new Set([101]))).toEqual(
     expected.map((name) => ({ name, nodes: ['pve2'] })),
   );
+});
+
+test.each([
+  ['revoked-2404-ubuntu', false],
+  ['ubuntu-revoked-2404', false],
+  ['ubuntu-copy-2404', false],
+  ['ubuntu-2404-lts', true],
+])('whether %s is an alias of template 2404', (name, expected) => {
+  expect(isAliasName(name, 2404)).toBe(expected);
 });

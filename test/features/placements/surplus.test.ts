@@ -22,7 +22,7 @@ test.each<[string, Partial<SurplusFacts>, { vmid: number; assignedName?: string 
     [{ vmid: 1, assignedName: 'debian' }],
     [],
   ],
-  ['a withdrawn name does not', { hasOriginal: true }, [{ vmid: 1, assignedName: 'debian-outdated-1' }], [1]],
+  ['a withdrawn name does not', { hasOriginal: true }, [{ vmid: 1, assignedName: 'outdated-1-debian' }], [1]],
 ])('%s', (_name, facts, replicas, expected) => {
   const defaults = { hasOriginal: false, demand: undefined, aliasHolders: undefined };
   expect(listSurplusReplicas(replicas, { ...defaults, ...facts }).map(({ vmid }) => vmid)).toEqual(expected);

@@ -24,7 +24,7 @@ async function open(world: string, options: CliEnvironmentOptions) {
     },
     /** Counts the templates of version 1.0.0. */
     countOld: (cluster?: string) =>
-      scenario.guests(cluster).filter(({ name }) => name?.startsWith('debian-1.0.0')).length,
+      scenario.guests(cluster).filter(({ name }) => name?.includes('debian-1.0.0')).length,
     reasons: async () =>
       pendingSchema.parse(await scenario.hubJson('removal', 'list')).map(({ reasonCode }) => reasonCode),
   };

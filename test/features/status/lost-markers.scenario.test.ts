@@ -57,7 +57,7 @@ test.each(places)('a $role without its marker is reported until it is deleted', 
   }
   const problems = await readLostMarkers(cluster);
   expect(problems).toMatchObject([{ commands: [`qm destroy ${vmid} # as root on ${place.node}`] }]);
-  expect(problems[0]?.message.match(/-outdated-/g)).toHaveLength(1);
+  expect(problems[0]?.message.match(/outdated-\d+-/g)).toHaveLength(1);
   expect(await countLaterRuns(cluster)).toBe(0);
 
   await cluster.change({ do: 'remove-guest', cluster: place.id, vmid, task: true });

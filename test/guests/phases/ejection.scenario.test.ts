@@ -32,7 +32,7 @@ test('a link copy and its replica keep the boot order, and recover if they were 
 
   await setBoot('order=ide0;scsi0');
   expect((await observe()).served).toEqual([null, null]);
-  expect(lab.guests('edge').filter(({ name }) => name?.includes('-modified-'))).toHaveLength(2);
+  expect(lab.guests('edge').filter(({ name }) => name?.startsWith('modified-'))).toHaveLength(2);
 
   // The copies are now as Template Hub 0.3.0 left them: marked, renamed, and with appended drives.
   await setBoot('order=scsi0;ide1;ide0');

@@ -7,6 +7,7 @@ import { ManualClock } from '../../../support/manual-clock.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
 import { outageMs, SourceDisruptor, type Disruption } from '../sources/disruption.ts';
 import type { DatabaseFiles } from '../support/installation.ts';
+import { stripWithdrawal } from '../sweep/world.ts';
 import { isWaiting } from './health.ts';
 import { Hub } from './hub.ts';
 import { checkRemoval, isPeoples, type Model } from './model.ts';
@@ -102,7 +103,7 @@ export class Session {
         template &&
         image !== undefined &&
         vmid < firstVmids.administrator &&
-        /^(?:debian|tools)/.test(name) &&
+        /^(?:debian|tools)/.test(stripWithdrawal(name)) &&
         !foreign.has(id) &&
         !edited.has(id) &&
         !adopted.has(id),

@@ -1,5 +1,6 @@
 /** Checks that the status, the state of versions and the outcome of runs do not claim more than the clusters have. */
 import { z } from 'zod';
+import { stripWithdrawal } from '../sweep/world.ts';
 import { listSilentLookups } from './health.ts';
 import type { Hub } from './hub.ts';
 import {
@@ -209,7 +210,9 @@ function hasCopy(
 ): boolean {
   return guests.some(
     (guest) =>
-      guest.name.startsWith('debian') && !isTampered(model, guest) && isCurrent(guest, build, location),
+      stripWithdrawal(guest.name).startsWith('debian') &&
+      !isTampered(model, guest) &&
+      isCurrent(guest, build, location),
   );
 }
 

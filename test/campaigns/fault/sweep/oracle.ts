@@ -6,6 +6,7 @@ import type { Request } from './faults.ts';
 import type { Lab } from './lab.ts';
 import { findNearest, type Operation } from './operations.ts';
 import {
+  stripWithdrawal,
   bystander,
   describeGuest,
   findGuest,
@@ -277,7 +278,8 @@ export class Oracle {
   }
 
   #listLeftGuests(state: SimulatorState, unused: readonly Guest[]): Leftover[] {
-    const isBystander = ({ name, template }: Guest) => template && name.startsWith(bystander.name);
+    const isBystander = ({ name, template }: Guest) =>
+      template && stripWithdrawal(name).startsWith(bystander.name);
     const left = unused.filter((guest) => !this.#existedBefore(guest) && !isBystander(guest));
     const locked = listGuests(state).filter(({ lock }) => lock !== undefined);
     return [...locked, ...left.filter(({ lock }) => lock === undefined)].map((guest) => ({

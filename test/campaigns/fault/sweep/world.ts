@@ -141,3 +141,8 @@ export function listDisks({ clusters }: SimulatorState, guest: Guest) {
 export function describeGuest({ vmid, name, node, lock }: Guest): string {
   return `${name} (${vmid} on ${node}${lock === undefined ? '' : `, lock ${lock}`})`;
 }
+
+/** Returns a guest's name without the prefix of a withdrawn copy, such as `revoked-900-`. */
+export function stripWithdrawal(name: string): string {
+  return name.replace(/^(?:(?:outdated|revoked|modified|damaged|restored|untrusted)-\d+-)+/, '');
+}

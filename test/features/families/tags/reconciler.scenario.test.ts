@@ -173,7 +173,7 @@ it('moves an alias without changing the versioned names', async () => {
   await service.revoke({ family: 'template', version: '9001', reason: 'a key', actor: 'anna' });
   await reconcile();
   expect(listSources(/^linux$/)).toEqual([9000]);
-  expect(listSources(/^template-9001-replica-revoked-\d+$/)).toEqual([9001, 9001]);
+  expect(listSources(/^revoked-\d+-template-9001-replica$/)).toEqual([9001, 9001]);
 
   await configure(9001, { name: 'linux' });
   await sleep(20_000);
