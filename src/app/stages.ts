@@ -97,6 +97,7 @@ export function createStages(context: StageContext): Stages {
     },
     follow: (events) => {
       events.on('scan', () => void reconcile(role === 'server' ? 'problems' : 'families'));
+      events.on('poll', (clusterId) => attached?.names.retryInUse(clusterId));
       events.on('assigned', afterWork);
       events.on('step', ({ phase, remoteClusterId }) => {
         if (phase !== 'DONE' || remoteClusterId === null) return;

@@ -52,7 +52,7 @@ export {
   type Ownership,
 } from './ownership.ts';
 export { isPlannedGuest } from './planned-guest.ts';
-export { inspectAfterBackup } from './locks.ts';
+export { inspectAfterBackup, describeBeingCloned, isBeingCloned } from './locks.ts';
 export { readMarkedClass } from './marked-class.ts';
 export {
   allocatePhase,

@@ -1,7 +1,9 @@
 /** Distinguishes a stale lock on a guest from a lock that a running task will release. */
+import type { Reason } from '../domain/reason.ts';
 import type { StepContext } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
+import { ignoreProxmoxError } from '../proxmox/errors.ts';
 import {
   findGuestConfig,
   inspectVmid,
@@ -59,4 +61,21 @@ export async function inspectAfterBackup(
     if (await hasStaleLock(context, guest)) return guest;
     await context.waitFor(`the backup of guest ${guest.address.vmid} on ${guest.address.node}`);
   }
+}
+
+/**
+ * Returns whether a task is cloning a guest, and so holds its lock (`clone_vm` in qemu-server and pve-container).
+ * Returns false if the tasks cannot be read. Other users' tasks are visible only with `Sys.Audit` on the node.
+ */
+export async function isBeingCloned(
+  { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
+  { node, vmid }: { node: string; vmid: number },
+): Promise<boolean> {
+  const tasks = (await ignoreProxmoxError(listNodeTasks(client, node, { source: 'active', signal }))) ?? [];
+  return tasks.some(({ running, type, id }) => running && cloneTypes.includes(type) && Number(id) === vmid);
+}
+
+/** Returns the reason for deferring the removal of a template that is being cloned. */
+export function describeBeingCloned(vmid: number): Reason<'BEING_CLONED'> {
+  return { code: 'BEING_CLONED', message: `Template ${vmid} is being cloned. A later run removes it.` };
 }

@@ -17,6 +17,8 @@ export interface JobEventMap {
   step: [StepRow];
   template: [];
   scan: [ClusterScanned];
+  /** Emitted with a cluster's ID when the cluster has answered a poll for changes. */
+  poll: [string];
   /** Emitted with a cluster's ID when another server changes that cluster's runs. */
   remoteChange: [string];
   /**

@@ -3,8 +3,10 @@ import {
   checkOriginalRemoval,
   checkRemoval,
   checkRepurposed,
+  describeBeingCloned,
   describeHidden,
   inspectVmid,
+  isBeingCloned,
   type RetiredOriginal,
 } from '../../guests/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -33,11 +35,11 @@ export interface PartitionedRemovals<Candidate> {
 export async function partitionRemovals<Candidate extends RemovalCandidate>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
   candidates: readonly Candidate[],
-  check = checkCandidate,
+  check = (candidate: Candidate) => checkCandidate(access, candidate),
 ): Promise<PartitionedRemovals<Candidate>> {
   const partitioned: PartitionedRemovals<Candidate> = { remove: [], keep: [] };
   for (const candidate of candidates) {
-    const result = await check(access, candidate);
+    const result = await check(candidate);
     if (result === 'REMOVABLE') partitioned.remove.push(candidate);
     else if (result !== 'GONE') partitioned.keep.push({ ...candidate, reason: result });
   }
@@ -46,19 +48,27 @@ export async function partitionRemovals<Candidate extends RemovalCandidate>(
 
 /**
  * Partitions the removals of a plan. A guest whose check fails is kept and reported, so that the rest of the
- * plan can proceed.
+ * plan can proceed. A template that is being cloned is left to a later plan.
  */
-export function partitionPlannedRemovals<Candidate extends RemovalCandidate>(
+export function partitionPlannedRemovals<Candidate extends RemovalCandidate & { node: string }>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
   candidates: readonly Candidate[],
 ): Promise<PartitionedRemovals<Candidate>> {
-  return partitionRemovals(access, candidates, (_access, candidate) =>
-    checkCandidate(access, candidate).catch((error: unknown) => {
+  return partitionRemovals(access, candidates, async (candidate) => {
+    try {
+      const result = await checkCandidate(access, candidate);
+      if (result === 'GONE') return result;
+      // A clone shows as a lock in a container's configuration, and not at all in that of a VM.
+      const mayBeCloned = result === 'REMOVABLE' || result.code === 'LOCKED';
+      return mayBeCloned && (await isBeingCloned(access, candidate))
+        ? describeBeingCloned(candidate.vmid)
+        : result;
+    } catch (error) {
       if (!isProxmoxError(error)) throw error;
       const message = `Cannot check whether guest ${candidate.vmid} is safe to remove, so the next run will check again: ${error.message}`;
       return { code: 'CHECK_FAILED', message };
-    }),
-  );
+    }
+  });
 }
 
 async function checkCandidate(

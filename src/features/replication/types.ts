@@ -244,7 +244,12 @@ export interface Replicator {
 }
 
 /** The reason a removal is deferred. */
-export type RemovalDeferralCode = OriginalBlockerCode | DeferralCode | 'NODE_UNREACHABLE' | 'CHECK_FAILED';
+export type RemovalDeferralCode =
+  | OriginalBlockerCode
+  | DeferralCode
+  | 'NODE_UNREACHABLE'
+  | 'BEING_CLONED'
+  | 'CHECK_FAILED';
 
 /** The schedule of automatic scans and runs. Times are in epoch milliseconds. */
 export interface Schedule {

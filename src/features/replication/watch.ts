@@ -115,6 +115,7 @@ export async function watchCluster(
     if (signal.aborted || !cluster.isAssigned() || cluster.cache.activeScans > 0) continue;
     try {
       const result = await poll(cluster, pollIndex, signal);
+      if (!isFailure(result)) engine.events.emit('poll', cluster.id);
       const isUnreachable = await isRecordedUnreachable(engine, cluster.id);
       const reason = findScanReason(result, { failedPolls, isUnreachable });
       failedPolls = isFailure(result) ? failedPolls + 1 : 0;

@@ -6,6 +6,7 @@ const code = 'TEMPLATES_IN_USE';
 
 const useCodes: ReadonlySet<string | null> = new Set([
   'HAS_LINKED_CLONES',
+  'BEING_CLONED',
   'STILL_IN_USE',
   'HAS_REPLICAS',
   'USED_BY_CLASS',

@@ -163,8 +163,9 @@ const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => {
   });
   return rows.map((row) => {
     const commands = listGrantCommands(row.errorCode, row.clusterId);
+    const title = row.errorCode === 'BEING_CLONED' ? 'Old template still cloned' : 'Tags not updated';
     return createProblem(row, {
-      ...identifyCause(row.errorCode ?? '', row, 'Tags not updated'),
+      ...identifyCause(row.errorCode ?? '', row, title),
       kind: 'BLOCKED',
       code: 'TAGS_NOT_APPLIED',
       subject: 'tags',

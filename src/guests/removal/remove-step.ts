@@ -14,7 +14,7 @@ import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Database } from '../../store/database.ts';
 import { getOwnGuestLookup } from '../expected-address.ts';
 import { describeHidden, inspectProvenVmid, type PresentGuest } from '../inspection.ts';
-import { hasStaleLock } from '../locks.ts';
+import { describeBeingCloned, hasStaleLock, isBeingCloned } from '../locks.ts';
 import { readMarkedClass } from '../marked-class.ts';
 import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep, recordDeletedTemplate } from '../phases/register.ts';
@@ -87,10 +87,23 @@ async function removePhase(context: StepContext, step: StepRow, hooks: RemovalHo
   try {
     return await advanceRemoval(context, step, hooks);
   } catch (error) {
-    if (error instanceof StepFailure || isProxmoxError(error))
-      await hooks.onFailed(context, step, error.code);
+    if (!(error instanceof StepFailure || isProxmoxError(error))) throw error;
+    await hooks.onFailed(context, step, error.code);
+    if (error.code === 'LOCK_TIMEOUT' || error.code === 'LOCKED') await deferIfBeingCloned(context, step);
     throw error;
   }
+}
+
+/**
+ * Leaves an automatic removal to a later run if a clone has started since it was planned. Other removals are retried
+ * instead, because no later plan would select them again.
+ */
+async function deferIfBeingCloned(context: StepContext, step: StepRow): Promise<void> {
+  const { cause } = readRemoveOptions(step);
+  if (cause === undefined || cause === 'REQUESTED') return;
+  const vmid = requireVmid(step);
+  if (await isBeingCloned(context, { node: step.targetNode, vmid }))
+    throw new StepFailure('replan', describeBeingCloned(vmid));
 }
 
 async function advanceRemoval(context: StepContext, step: StepRow, hooks: RemovalHooks): Promise<StepRow> {

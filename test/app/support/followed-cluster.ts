@@ -2,7 +2,8 @@
 import { onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
-import { migrateGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
+import { cloneGuest, migrateGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
+import { listNodeTasks, stopTask } from '../../../src/proxmox/endpoints/tasks.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { createSimulator } from '../../../src/simulator/simulator.ts';
 import { Installation } from '../../campaigns/fault/support/installation.ts';
@@ -40,6 +41,8 @@ interface Options {
   readonly edgeNodes?: readonly string[];
 }
 
+type Change = readonly ControlStepInput[] | (() => Promise<void>);
+
 export type FollowedCluster = Awaited<ReturnType<typeof openFollowedCluster>>;
 
 export async function openFollowedCluster({
@@ -66,7 +69,7 @@ export async function openFollowedCluster({
   });
   const requests: { method: string; path: string; body: string }[] = [];
   let hasJoined = false;
-  let trap: { suffix: string; steps: readonly ControlStepInput[] } | undefined;
+  let trap: { suffix: string; steps: Change } | undefined;
   // The simulator cannot add a node, so the lists omit pve4 until it joins.
   const handle: RequestHandler['handle'] = async (request) => {
     const { method, path, body } = request;
@@ -74,7 +77,8 @@ export async function openFollowedCluster({
     if (trap && path.endsWith(trap.suffix)) {
       const { steps } = trap;
       trap = undefined;
-      for (const step of steps) await simulator.control(step);
+      if (typeof steps === 'function') await steps();
+      else for (const step of steps) await simulator.control(step);
     }
     const response = await simulator.handle(request);
     if (hasJoined || response.status !== 200 || !/\/(?:cluster\/(?:resources|status)|nodes)$/.test(path))
@@ -115,6 +119,9 @@ export async function openFollowedCluster({
     });
     return (await query('{ result: replicationRuns { nodes { id status trigger } } }', shape)).nodes;
   };
+  const transport = createSimulatorTransport(simulator, { cluster: 'lab' });
+  const connection = { clusterId: 'lab', host: 'lab.test', token, tls: { mode: 'insecure' } as const };
+  const client = createProxmoxClient({ connection, clock, random, transport });
   const cluster = {
     clock,
     installation,
@@ -132,14 +139,27 @@ export async function openFollowedCluster({
       for (const step of steps) await simulator.control(step);
     },
     /** Changes the cluster once, just before the next request whose path ends with `suffix` reaches Proxmox. */
-    beforeRequest: (suffix: string, steps: readonly ControlStepInput[]) => void (trap = { suffix, steps }),
+    beforeRequest: (suffix: string, steps: Change) => void (trap = { suffix, steps }),
     migrate: async (vmid: number, target: string) => {
-      const transport = createSimulatorTransport(simulator, { cluster: 'lab' });
-      const connection = { clusterId: 'lab', host: 'lab.test', token, tls: { mode: 'insecure' } as const };
-      const client = createProxmoxClient({ connection, clock, random, transport });
       const started = migrateGuest(client, { kind: 'qemu', node: 'pve1', vmid }, { target });
       await Promise.all([started, cluster.wait(second)]);
     },
+    /** Starts a user's full clone, which locks its source until `stopClones`. The caller must advance the clock. */
+    startEndlessClone: async (node: string, vmid: number) => {
+      // The task hangs while it copies the first disk, when it no longer holds the storage's lock.
+      await simulator.control({
+        do: 'fault-on',
+        fault: { kind: 'task-hangs', type: 'qmclone', vmid, afterMs: 120 },
+      });
+      await cloneGuest(client, { kind: 'qemu', node, vmid }, { newid: 500, full: true });
+    },
+    stopClones: async (node: string) => {
+      const tasks = await installation.waitFor(
+        listNodeTasks(client, node, { source: 'active', typefilter: 'qmclone' }),
+      );
+      for (const { upid } of tasks) await installation.waitFor(stopTask(client, upid));
+    },
+    hasGuest: (vmid: number) => listGuests(simulator.state()).some((guest) => guest.vmid === vmid),
     wait: (ms: number) => installation.wait(ms),
     /** Lists the codes of the warnings and errors. */
     readWarnings: async () => {

@@ -46,7 +46,7 @@ test.each<[string, string[], Change, Partial<RemovalCandidate>?]>([
   await change(lab);
   const { remove, keep } = await drive(
     lab.clock,
-    partitionPlannedRemovals(lab, [{ vmid, sourceVmid: 9000, ...candidate }]),
+    partitionPlannedRemovals(lab, [{ vmid, node: 'pve2', sourceVmid: 9000, ...candidate }]),
   );
   expect([...remove.map(() => 'removed'), ...keep.map(({ reason }) => reason.code)]).toEqual(expected);
 });

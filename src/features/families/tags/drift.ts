@@ -15,6 +15,8 @@ import type { Database } from '../../../store/database.ts';
 import {
   channelTagPrefix,
   normalizeTag,
+  isAliasName,
+  toProxmoxName,
   type ClusterEvaluation,
   type DesiredName,
   type ReplicaTags,
@@ -145,6 +147,22 @@ export const tagBackoff = { firstMs: 60_000, maxMs: 3_600_000 };
 function isWaiting({ guest: { note }, isReachable }: DriftedGuest, now: number): boolean {
   if (!isReachable) return note?.errorCode === 'NODE_OFFLINE';
   return isWaitingUntil(note?.retryAt, now, tagBackoff.maxMs);
+}
+
+const maxNameDelayMs = 10 * 60_000;
+
+/**
+ * Returns whether clones have delayed a rename for long enough to warn. That applies only if tools still select the
+ * template by a name that it must give up: the regular name of a withdrawn copy, or an alias.
+ */
+export function isRenameOverdue(
+  { vmid, assignedName }: Pick<Template, 'vmid' | 'assignedName'>,
+  wanted: DesiredName,
+  delayMs: number,
+): boolean {
+  if (delayMs < maxNameDelayMs) return false;
+  if (assignedName === null) return wanted.role === 'withdrawn';
+  return isAliasName(assignedName, vmid) && assignedName !== toProxmoxName(wanted);
 }
 
 /** Returns whether a template holds the alias of a lost channel. It must get no record, which would release the alias. */

@@ -14,6 +14,8 @@ import { syncClusterTags, type TagSyncContext } from './sync.ts';
 export interface TagReconciler {
   /** Requests a reconciliation. If one is already running, another starts when it finishes. */
   trigger(): void;
+  /** Requests a reconciliation if clones kept the last one from updating a template of this cluster. */
+  retryInUse(clusterId: string): void;
   /** Resolves when the reconciler is idle. */
   settled(): Promise<void>;
   /** Requests a reconciliation and waits for it, but no longer than 15 seconds. */
@@ -54,6 +56,7 @@ export function createTagReconciler(
   const { signal } = stopping;
   const wakeSignal = createWakeSignal(options.clock);
   const inSync = new WeakSet<ClusterEvaluation>();
+  const inUse = new Set<string>();
   const comparisons = createLimiter(maxConcurrentComparisons);
   let isPending = false;
   let isStopping = false;
@@ -63,7 +66,7 @@ export function createTagReconciler(
       isPending = false;
       let results: PromiseSettledResult<boolean>[] = [];
       await attempt(async () => {
-        results = await reconcileClusters({ ...options, signal, inSync, comparisons });
+        results = await reconcileClusters({ ...options, signal, inSync, inUse, comparisons });
         const failed = results.find((result) => result.status === 'rejected');
         if (failed && !signal.aborted) throw failed.reason;
       });
@@ -86,6 +89,9 @@ export function createTagReconciler(
   };
   return {
     trigger,
+    retryInUse: (clusterId) => {
+      if (inUse.delete(clusterId)) trigger();
+    },
     flush: () => {
       trigger();
       return waitUntilIdle(flushTimeoutMs);
@@ -106,6 +112,8 @@ interface ReconcileContext extends TagReconcilerOptions {
   readonly signal: AbortSignal;
   /** The evaluations whose names and tags Proxmox has. A cluster is skipped until its evaluation changes. */
   readonly inSync: WeakSet<ClusterEvaluation>;
+  /** The IDs of the clusters in which an update waits for a gap between clones. */
+  readonly inUse: Set<string>;
   readonly comparisons: Limiter;
 }
 
@@ -131,8 +139,9 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
     if (!drift.isWaiting) inSync.add(cluster.evaluation);
     return true;
   }
+  const onInUse = () => void options.inUse.add(clusterId);
   return replicator.withLease({ clusterId, purpose: 'tags', signal }, (leased) =>
-    syncClusterTags({ ...leased, clock, random, logger }, async () => {
+    syncClusterTags({ ...leased, clock, random, logger, onInUse }, async () => {
       const [reloaded] = await readClusters(options, [clusterId]);
       return reloaded && find(reloaded);
     }),

@@ -1,6 +1,6 @@
 import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts';
 import type { Reason } from '../../../domain/reason.ts';
-import { findGuestConfig } from '../../../guests/index.ts';
+import { findGuestConfig, isBeingCloned } from '../../../guests/index.ts';
 import { getProxmoxName, readNameNote, writeNameNote } from '../../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { isRevocationTag } from '../../../inventory/revocations.ts';
@@ -21,6 +21,7 @@ import { isSameTags, mergeTags } from '../plan/tags.ts';
 import {
   tagBackoff,
   hasUnknownAlias,
+  isRenameOverdue,
   type DriftedGuest,
   type GuestTagPlan,
   type GuestTagState,
@@ -71,6 +72,8 @@ export interface TagSyncContext {
   readonly random: Random;
   readonly logger: Pick<JobLogger, 'info' | 'warn'>;
   readonly signal: AbortSignal;
+  /** Called when a template cannot be updated because it is being cloned. */
+  readonly onInUse: () => void;
 }
 
 /** Error codes that affect the whole cluster and stop the tag sync until the next successful scan. */
@@ -110,6 +113,11 @@ async function syncGuestTags(
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     if (clusterErrorCodes.includes(error.code)) return false;
+    // A lock file is always held by a running process, whereas the lock in a container's configuration may be stale.
+    if (error.code === 'LOCK_TIMEOUT' || (error.code === 'LOCKED' && (await isBeingCloned(context, row)))) {
+      await recordInUse(context, drifted);
+      return true;
+    }
     const delayMs = computeBackoff((note?.failures ?? 0) + 1, tagBackoff, random);
     const retryAt = new Date(clock.now() + delayMs);
     await reportFailure(context, drifted.guest, { code: error.code, message: describeError(error), retryAt });
@@ -141,6 +149,23 @@ async function applyTags(context: TagSyncContext, plan: GuestTagPlan): Promise<v
   });
   if (refusal) await reportFailure(context, { ...guest, note }, { ...refusal, retryAt: null });
   else logger.info({ clusterId, vmid, before: guest.tags, ...data }, 'Updated template name and tags');
+}
+
+/** Records that an update waits for a gap between clones. It gets no backoff, and no message until it is overdue. */
+async function recordInUse(
+  { store, client: { clusterId }, clock, onInUse }: TagSyncContext,
+  { guest, name }: GuestTagPlan,
+): Promise<void> {
+  onInUse();
+  const { row, note } = guest;
+  const errorCode = 'BEING_CLONED';
+  const inUseSince = note?.inUseSince ?? new Date(clock.now());
+  const errorMessage = isRenameOverdue(row, name, clock.now() - inUseSince.getTime())
+    ? `Clones have kept ${getProxmoxName(row)} (${row.vmid} in ${clusterId}) locked for over ten minutes, so it cannot be renamed to ${toProxmoxName(name)}. Tools on ${row.node} may still select it, even if a newer template has the same name. Pause them until their clones have finished`
+    : null;
+  if (note?.errorCode === errorCode && note.errorMessage === errorMessage) return;
+  const change = { ...noFailure, errorCode, errorMessage, inUseSince, family: guest.release?.family ?? null };
+  await store.transaction((database) => upsertTagRecord({ database, clusterId }, guest, change));
 }
 
 async function reportFailure(
@@ -226,7 +251,14 @@ interface RecordContext {
   readonly clusterId: string;
 }
 
-const noFailure = { failures: 0, errorCode: null, errorMessage: null, retryAt: null, family: null };
+const noFailure = {
+  failures: 0,
+  errorCode: null,
+  errorMessage: null,
+  retryAt: null,
+  inUseSince: null,
+  family: null,
+};
 
 /** Saves channel tags before applying them, so that they are not mistaken for manual tags after a crash. */
 async function recordIntent(context: RecordContext, guest: GuestTagState): Promise<void> {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readTagState } from '../../../../src/features/families/tags/drift.ts';
+import { isRenameOverdue, readTagState } from '../../../../src/features/families/tags/drift.ts';
 import type { Store } from '../../../../src/store/store.ts';
 import { openTemporaryStore } from '../../../inventory/support/temporary-store.ts';
 
@@ -63,4 +63,18 @@ test('channel tags are assigned only to originals and their up-to-date replicas'
     ['no family', 'channel-stable', '', null, null],
   ]);
   expect(gone).toEqual([102, 106]);
+});
+
+const withdrawn = { regular: 'v1', assigned: 'revoked-100-v1', role: 'withdrawn' } as const;
+const holder = { regular: 'v1', assigned: 'os', role: 'alias' } as const;
+
+test.each([
+  ['a withdrawn copy after nine minutes', null, withdrawn, 9, false],
+  ['a withdrawn copy after ten minutes', null, withdrawn, 10, true],
+  ['a copy that has already lost its name', 'outdated-100-v1', withdrawn, 10, false],
+  ['a former holder', 'os', { regular: 'v1', assigned: null, role: 'regular' }, 10, true],
+  ['a future holder', null, holder, 10, false],
+  ['a holder that only needs new tags', 'os', holder, 10, false],
+] as const)('whether the rename of %s is overdue', (...[_case, assignedName, wanted, minutes, expected]) => {
+  expect(isRenameOverdue({ vmid: 100, assignedName }, wanted, minutes * 60_000)).toBe(expected);
 });
