@@ -23,12 +23,12 @@ interface PagedList<Model extends keyof PrismaTypes> {
   readonly where?: PrismaTypes[Model]['Where'];
   /** Sort columns. Ties, and lists without an order, are sorted by ascending ID. */
   readonly orders?: readonly Order[];
-  /** The columns to load. By default, the Prisma plugin derives the selection from the query. */
+  /** The columns to load for a type that would load whole rows. The Prisma plugin adds the selected relations. */
   readonly select?: PrismaTypes[Model]['Select'];
 }
 
 /** The paths within a Relay connection at which a query can select row fields. */
-const paths = [['nodes'], ['edges', 'node']];
+export const rowPaths = [['nodes'], ['edges', 'node']];
 
 /**
  * Resolves a Relay connection with keyset pagination. The plugin's `prismaConnection` is not used, because
@@ -52,12 +52,11 @@ export async function resolvePage<Model extends keyof PrismaTypes>(
   const keys = listSortKeys(store, model, orders);
   const readOrder = backward ? keys.map(reverse) : keys;
   const keyColumns = Object.fromEntries(keys.map(({ column }) => [column, true]));
+  const query = queryFromInfo({ context, info, paths: rowPaths, select: keyColumns });
 
   const delegate = getDelegate<PrismaTypes[Model]['Shape']>(store, model);
   const found = await delegate.findMany({
-    ...(select
-      ? { select: { ...select, ...keyColumns } }
-      : queryFromInfo({ context, info, paths, select: keyColumns })),
+    ...(select ? { select: { ...select, ...keyColumns, ...query.include } } : query),
     where: isDefined(cursor) ? { AND: [where, isAfter(readCursor(cursor, keys), readOrder)] } : where,
     orderBy: readOrder.map(toOrderBy),
     // The extra row shows whether another page follows.

@@ -1,38 +1,44 @@
-/** Loads fewer columns for the long lists of the REST API. A whole row has almost four times as many. */
-import { Kind, type FieldNode, type GraphQLResolveInfo } from 'graphql';
+/**
+ * Finds the columns that a page of templates needs, because converting unused columns is expensive.
+ * A field that exposes a column needs that column. Any other field declares its columns, or gets the whole row.
+ */
+import { assertObjectType, Kind, type FieldNode, type GraphQLResolveInfo, type SelectionNode } from 'graphql';
+import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import { rowPaths } from './pagination.ts';
 
-/** The columns that the REST list returns. */
-const summaryColumns = {
-  id: true,
-  proxmoxName: true,
-  vmid: true,
-  clusterIp: true,
-  node: true,
-  isReplica: true,
-  isClassTemplate: true,
-  classId: true,
-  sourceVmid: true,
-  sourceNode: true,
-  sourceClusterId: true,
-  lastVerifiedAt: true,
-} as const;
-
-/** Returns the columns to load for a connection of templates, or undefined to leave that to the Prisma plugin. */
-export function selectTemplateColumns(info: GraphQLResolveInfo): typeof summaryColumns | undefined {
-  return selectsSummary(info) ? summaryColumns : undefined;
+/** Returns the `extensions` of a field whose resolver reads only these columns of its row. */
+export function declareColumns<Row = Template>(...columns: NoInfer<keyof Row>[]): { columns: (keyof Row)[] } {
+  return { columns };
 }
 
-/** Returns whether a connection query needs only `summaryColumns`. Fragments and edges are not inspected. */
-function selectsSummary({ fieldNodes }: GraphQLResolveInfo): boolean {
-  const everyField = (parent: FieldNode, test: (name: string, field: FieldNode) => boolean) =>
-    (parent.selectionSet?.selections ?? []).every(
-      (field) => field.kind === Kind.FIELD && test(field.name.value, field),
-    );
-  const isSummary = (name: string) =>
-    name === 'databaseId' || name === 'name' || Object.hasOwn(summaryColumns, name);
-  return fieldNodes.every((connection) =>
-    everyField(connection, (name, field) =>
-      name === 'nodes' ? everyField(field, isSummary) : name !== 'edges',
-    ),
+/** Returns the columns to load for a connection of templates, or undefined if a selected field needs whole rows. */
+export function selectTemplateColumns(info: GraphQLResolveInfo): Prisma.TemplateSelect | undefined {
+  const definitions = assertObjectType(info.schema.getType('Template')).getFields();
+  const select: Record<string, true> = {};
+  for (const { name } of rowPaths.flatMap((path) => listFieldsAt(path, info))) {
+    if (name.value === '__typename') continue;
+    const extensions = definitions[name.value]?.extensions;
+    const exposed = extensions?.['pothosExposedField'];
+    const columns = typeof exposed === 'string' ? [exposed] : extensions?.['columns'];
+    if (!Array.isArray(columns)) return undefined;
+    for (const column of columns) select[String(column)] = true;
+  }
+  return select;
+}
+
+/** Lists the fields that are selected at a path of field names below the current field, under any alias. */
+function listFieldsAt(path: readonly string[], info: GraphQLResolveInfo): FieldNode[] {
+  let fields = info.fieldNodes.flatMap((field) => listSubfields(field, info));
+  for (const step of path) {
+    fields = fields.filter(({ name }) => name.value === step).flatMap((field) => listSubfields(field, info));
+  }
+  return fields;
+}
+
+/** Expands fragments. Directives and type conditions are ignored, which at worst loads more than is needed. */
+function listSubfields(parent: SelectionNode, info: GraphQLResolveInfo): FieldNode[] {
+  const definition = parent.kind === Kind.FRAGMENT_SPREAD ? info.fragments[parent.name.value] : parent;
+  return (definition?.selectionSet?.selections ?? []).flatMap((selection) =>
+    selection.kind === Kind.FIELD ? [selection] : listSubfields(selection, info),
   );
 }

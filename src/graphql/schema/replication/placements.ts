@@ -4,6 +4,7 @@ import {
   type Placement,
   type PlacementCount,
 } from '../../../features/placements/index.ts';
+import { declareColumns } from '../../reads/template-columns.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 import { Integrity, NodeState } from '../enums.ts';
@@ -104,6 +105,7 @@ builder.prismaObjectField('Template', 'placements', (t) =>
     complexity: { field: 1, multiplier: 1 },
     description:
       'The status of an original on each node of its cluster, sorted by node name. For an orphaned replica, the list contains only the node that hosts the replica. For all other templates, the list is empty.',
+    extensions: declareColumns('id'),
     resolve: ({ id }, _args, { loaders }) => loaders.placements.load(id),
   }),
 );

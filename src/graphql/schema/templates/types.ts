@@ -1,5 +1,6 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { loadSharedStorageCheck } from '../../../inventory/template-lookup.ts';
+import { declareColumns } from '../../reads/template-columns.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateRole, TemplateState } from '../enums.ts';
@@ -8,10 +9,11 @@ import { forOwnClients } from '../presentation.ts';
 
 /**
  * Has no type-level `select`, which would make long lists three times slower. A resolver that returns this
- * type must therefore load whole rows.
+ * type must therefore load whole rows, or the columns that `selectTemplateColumns` finds.
  */
 export const TemplateRef = builder.prismaNode('Template', {
   ...nodeOptions,
+  id: { ...nodeOptions.id, extensions: declareColumns('id') },
   description: 'A Proxmox template: an original, a replica or a class base template.',
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
@@ -95,16 +97,23 @@ export const TemplateRef = builder.prismaNode('Template', {
 });
 
 builder.prismaObjectFields('Template', (t) => ({
-  role: t.field({ type: TemplateRole, description: 'What the template is.', resolve: getTemplateRole }),
+  role: t.field({
+    type: TemplateRole,
+    description: 'What the template is.',
+    extensions: declareColumns('isReplica', 'isClassTemplate', 'sourceClusterId'),
+    resolve: getTemplateRole,
+  }),
   cluster: t.relation('cluster', {
     nullable: true,
     description:
       'The cluster that hosts the template. Null if the template does not belong to a configured cluster.',
+    extensions: declareColumns('clusterId'),
   }),
   clusterNode: t.prismaField({
     type: 'Node',
     nullable: true,
     description: 'The node that hosts the template. Null if the node is unknown.',
+    extensions: declareColumns('clusterId', 'node'),
     resolve: async (query, { clusterId, node: name }, _args, { loaders }) =>
       clusterId === null || name === null
         ? null
@@ -113,10 +122,12 @@ builder.prismaObjectFields('Template', (t) => ({
   sourceCluster: t.relation('sourceCluster', {
     nullable: true,
     description: 'The cluster that the template was transferred from, if any.',
+    extensions: declareColumns('sourceClusterId'),
   }),
   class: t.relation('class', {
     nullable: true,
     description: 'The class that the template belongs to, if any.',
+    extensions: declareColumns('classId'),
   }),
   source: t.prismaField({
     type: 'Template',
@@ -162,6 +173,7 @@ builder.prismaObjectFields('Template', (t) => ({
   }),
   storages: t.stringList({
     description: "Sorted names of the storages that hold the template's disks.",
+    extensions: declareColumns('storageNames'),
     resolve: ({ storageNames }) => splitList(storageNames),
   }),
   onSharedStorage: t.boolean({
@@ -193,6 +205,7 @@ builder.prismaObjectFields('Template', (t) => ({
   }),
   tags: t.stringList({
     description: 'Tags in Proxmox.',
+    extensions: declareColumns('tags'),
     resolve: ({ tags }) => splitList(tags),
   }),
   pool: t.exposeString('pool', {
