@@ -63,7 +63,7 @@ function describePaths(): OpenApiDocument['paths'] {
         410: describeResponse('Error', 'The requested template version has been revoked.'),
         503: describeResponse(
           'Error',
-          'The template exists, but Proxmox cannot clone it on the node at present.',
+          'The template is expected to arrive, or Proxmox cannot clone it on the node at present. Retry after the delay in the Retry-After header.',
         ),
       },
     }),

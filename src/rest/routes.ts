@@ -67,7 +67,7 @@ export const restRoutes: Readonly<Record<string, RestRoute>> = {
   '/api/templates/nodes': createRoute(readOriginal, showNodes, [...lookupTables, ...mergeTables]),
   '/api/templates/stats': createRoute(readCluster, showStats, templateTables),
   '/api/templates/by-name/:name': createRoute(readTemplateName, listByName, lookupTables),
-  // A scheduled revocation changes this response without a write.
+  // A scheduled revocation, or the end of a waiting period, changes this response without a write.
   '/api/families/:family/channels/:channel': createRoute(readChannelRequest, showChannel),
 };
 
@@ -175,13 +175,20 @@ function readChannelRequest({ path, query, accept }: RestRequest): ChannelReques
   return { variables, asText: prefersText(accept) };
 }
 
+/** Seconds after which a client should repeat a lookup that was answered with 503. */
+const retryHeaders = { 'retry-after': '15' };
+
 /** Handles a channel lookup. A plain-text response contains only the VMID or the error message. */
 async function showChannel({ variables, asText }: ChannelRequest, execute: Execute): Promise<RestResponse> {
   const result = readChannel(requireData(await execute(documents.channel, variables)));
   const isFound = 'found' in result;
   const json = isFound
     ? jsonResponse(200, result.found)
-    : jsonResponse(result.status, { error: result.error, code: result.code });
+    : jsonResponse(
+        result.status,
+        { error: result.error, code: result.code },
+        result.status === 503 ? retryHeaders : undefined,
+      );
   const text = isFound ? String(result.found.vmid) : result.error;
   return asText ? { ...json, text } : json;
 }

@@ -1,4 +1,6 @@
+import type { FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
 import { listHomeClusters } from '../../domain/alias-scope.ts';
+import { whereReplica } from '../../domain/template-role.ts';
 import type { Store } from '../../store/store.ts';
 import {
   aliasRulesSchema,
@@ -11,9 +13,12 @@ import {
   readEvaluation,
   type Evaluation,
 } from '../placements/index.ts';
+import { parseVersionBuilds } from './plan/claims.ts';
+import { explainWait, type LookupSubject } from './plan/lookup-wait.ts';
 import {
   findMergedInstance,
   offerInstance,
+  postpone,
   resolveTemplate,
   type Resolution,
   type ResolutionFacts,
@@ -21,11 +26,13 @@ import {
   type ResolutionRequest,
 } from './plan/resolution.ts';
 import { compareVersions, computeVersionState } from './plan/versions.ts';
+import { loadFamilyLookup } from './repository.ts';
 import { readFamilies } from './repository.ts';
 import { readResolutionFacts } from './resolution-query.ts';
 
 /** The reasons that a template on shared storage can overcome, or that the placements can explain. */
 const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
+  'FAMILY_NOT_FOUND',
   'CHANNEL_EMPTY',
   'NOT_ON_NODE',
   'NOT_IN_CLUSTER',
@@ -34,7 +41,8 @@ const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
 
 /**
  * Finds the template to clone, within the caller's access scope. If the requested node has no template of its
- * own, the result is a template on shared storage or the reason why the version is not available.
+ * own, the result is a template on shared storage or the reason why the version is not available. That reason is
+ * `NOT_CLONEABLE` if the template is expected to arrive.
  *
  * @param now - The current time in epoch milliseconds.
  */
@@ -61,8 +69,59 @@ export async function lookUpTemplate(
   const shared = findSharedInstance(evaluation, request, facts);
   if (shared) return offerInstance(resolution, shared.instance, shared.obstacle);
   if (reasonCode === 'NOT_CLONEABLE') return resolution;
+  const wait = await readWait({ store, evaluation, now }, request, facts);
+  if (wait !== undefined) return postpone(resolution, wait);
   const details = await explainUnavailable({ store, evaluation, now }, request, facts);
   return { ...resolution, reason: [reason, ...details].join(' ') };
+}
+
+/** Reads what a failed lookup waits for. See `explainWait`. */
+async function readWait(
+  { store, evaluation, now }: { store: Store; evaluation: Evaluation; now: number },
+  request: ResolutionRequest,
+  { pointer, clusterIds }: ResolutionFacts,
+): Promise<string | undefined> {
+  const cluster = evaluation.clusters.find(({ id }) => id === clusterIds[0]);
+  // Only templates within the caller's scope are compared with these versions.
+  const versions = await (store.unscoped ?? store).prisma.familyVersion.findMany({
+    where: { family: { name: request.family } },
+  });
+  const subject = findSubject(request, pointer, versions);
+  if (!cluster || clusterIds.length > 1 || !subject) return undefined;
+  const replicas = await store.prisma.template.findMany({
+    where: {
+      ...whereReplica,
+      clusterId: cluster.id,
+      OR: [{ state: 'ORPHANED' }, { name: request.family, state: { not: 'MISSING' } }],
+    },
+  });
+  const findFamily = await loadFamilyLookup((store.unscoped ?? store).prisma, cluster.id);
+  return explainWait(subject, {
+    evaluation,
+    cluster,
+    node: request.node ?? undefined,
+    replicas,
+    findFamily,
+    now,
+  });
+}
+
+/** Returns what a request asks for, or undefined for a channel that only a person can fill. */
+function findSubject(
+  { family: name, channel }: ResolutionRequest,
+  pointer: ResolutionFacts['pointer'],
+  versions: readonly FamilyVersion[],
+): LookupSubject | undefined {
+  const requested = versions.find((version) => version.name === pointer?.version);
+  if (!requested && channel !== latestChannel) return undefined;
+  if (!requested && !pointer?.isChannel) return { name };
+  const wanted = requested ? [requested] : versions;
+  return {
+    family: name,
+    versionIds: wanted.map(({ id }) => id),
+    buildIds: wanted.flatMap((version) => parseVersionBuilds(version).accepted),
+    needsReadiness: !requested,
+  };
 }
 
 /** Where the requested node has templates of several merged originals, leaves only those that serve the node. */

@@ -198,3 +198,21 @@ test('a channel lookup does not return a template from a cluster that was remove
   const { data } = await hub.query(document);
   expect(data).toEqual({ resolveTemplate: { vmid: null, reasonCode: 'NODE_NOT_FOUND' } });
 });
+
+test.each([
+  { minutes: 1, accept: 'application/json', status: 503, retryAfter: '15' },
+  { minutes: 1, accept: 'text/plain', status: 503, retryAfter: '15' },
+  { minutes: 121, accept: 'text/plain', status: 404, retryAfter: null },
+])(
+  '$minutes minutes after the loss of an original, a lookup as $accept answers $status',
+  async ({ minutes, accept, status, retryAfter }) => {
+    const { template } = hub.store.prisma;
+    const orphanedAt = new Date(systemClock.now() - minutes * 60_000);
+    await template.updateMany({ where: { vmid: 7003 }, data: { state: 'MISSING' } });
+    await template.updateMany({ where: { vmid: 7103 }, data: { state: 'ORPHANED', orphanedAt } });
+    const response = await fetch(`${hub.url}/api/families/kali/channels/latest?node=pve2`, {
+      headers: { accept },
+    });
+    expect([response.status, response.headers.get('retry-after')]).toEqual([status, retryAfter]);
+  },
+);

@@ -104,6 +104,12 @@ export function offerInstance(
   return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
 }
 
+/** Tells the client to repeat a failed lookup. `wait` is a sentence that says what the lookup waits for. */
+export function postpone({ family, version }: Resolution, wait: string): Resolution {
+  const reason = `${describe(family, version)} cannot be cloned yet. ${wait} Try again later.`;
+  return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
+}
+
 /** Returns the template at the requested location, preferring one that can be cloned, and then an original. */
 function findVersionInstance(
   instances: readonly VersionInstance[],

@@ -1,0 +1,116 @@
+import { actsAsOriginal } from '../../../domain/template-role.ts';
+import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
+/** Decides whether a lookup that found no template is worth repeating, and what it waits for. */
+import type { FamilyLookup } from '../../../inventory/lineage/successors.ts';
+import { getBuildKey } from '../../../inventory/revocations.ts';
+import type { TemplateRow } from '../../../inventory/template-rows.ts';
+import { isInWaitingPeriod } from '../../../inventory/waiting-period.ts';
+import {
+  findNodeExclusion,
+  type ClusterEvaluation,
+  type EvaluatedOriginal,
+  type Evaluation,
+  type SnapshotTemplate,
+} from '../../placements/index.ts';
+
+/** What a lookup asks for: a template name, or any of some versions of a family. */
+export type LookupSubject =
+  | { readonly name: string }
+  | {
+      readonly family: string;
+      readonly versionIds: readonly number[];
+      /** The builds of those versions. Most orphans have no version of their own. */
+      readonly buildIds: readonly string[];
+      /** Whether the version must also reach all other locations, because `latest` is empty until then. */
+      readonly needsReadiness: boolean;
+    };
+
+interface WaitFacts {
+  /** Limited to the caller's scope, so that no answer reveals another cluster's templates. */
+  readonly evaluation: Evaluation;
+  readonly cluster: ClusterEvaluation;
+  /** Undefined if any node of the cluster will do. */
+  readonly node: string | undefined;
+  /** The cluster's replicas that are orphaned or have the requested name. */
+  readonly replicas: readonly (SnapshotTemplate & Pick<TemplateRow, 'orphanedAt' | 'sourceProfile'>)[];
+  readonly findFamily?: FamilyLookup;
+  /** The current time in epoch milliseconds. */
+  readonly now: number;
+}
+
+/** Returns a sentence that says what a failed lookup waits for, or undefined if waiting would not help. */
+export function explainWait(subject: LookupSubject, facts: WaitFacts): string | undefined {
+  return (
+    explainWork(subject, facts) ?? explainReadiness(subject, facts) ?? explainMissingOriginal(subject, facts)
+  );
+}
+
+function explainWork(subject: LookupSubject, facts: WaitFacts): string | undefined {
+  const { cluster, node } = facts;
+  const copy = listPlacements(subject, facts).find(
+    ({ status }) => status === 'WAITING' || status === 'IN_PROGRESS',
+  );
+  if (copy) return `Its copy on ${copy.node} is ${copy.status === 'WAITING' ? 'planned' : 'in progress'}.`;
+  if (node !== undefined && findNodeExclusion(cluster.policy, node)) return undefined;
+  return hasTransfer(subject, facts)
+    ? `Its transfer to cluster ${cluster.id} is planned or in progress.`
+    : undefined;
+}
+
+function hasTransfer(subject: LookupSubject, facts: WaitFacts): boolean {
+  const { evaluation, cluster } = facts;
+  // The update of a link copy is known even to a caller who cannot see the source cluster.
+  if (listOriginals(subject, facts).some(({ id }) => cluster.updating.has(id))) return true;
+  return evaluation.links.some(({ fromId, toId, transfers = [] }) => {
+    const source = evaluation.clusters.find(({ id }) => id === fromId);
+    if (toId !== cluster.id || !source) return false;
+    const originals = listOriginals(subject, { ...facts, cluster: source });
+    return originals.some(({ vmid }) => transfers.some((transfer) => transfer.vmid === vmid));
+  });
+}
+
+/** Finds the work elsewhere that holds back a version which the requested location already has. */
+function explainReadiness(subject: LookupSubject, facts: WaitFacts): string | undefined {
+  if ('name' in subject || !subject.needsReadiness) return undefined;
+  if (!listPlacements(subject, facts).some(({ isUsable }) => isUsable)) return undefined;
+  return facts.evaluation.clusters
+    .map((cluster) => explainWork(subject, { ...facts, cluster, node: undefined }))
+    .find((sentence) => sentence !== undefined);
+}
+
+function explainMissingOriginal(subject: LookupSubject, facts: WaitFacts): string | undefined {
+  const { evaluation, cluster, replicas, findFamily, now } = facts;
+  const orphan = replicas
+    .filter((row) => isInWaitingPeriod(row, now))
+    .filter((row) => !evaluation.revoked.has(getBuildKey(row)) && !cluster.retiredOrphans.has(row.vmid))
+    .find((row) => {
+      const lost = readLostProfile(row);
+      if ('name' in subject) return lost.name === subject.name;
+      // Any version can fill an empty `latest`, including one that the family has forgotten with its original.
+      if (subject.needsReadiness && findFamily?.(lost)?.family === subject.family) return true;
+      return subject.buildIds.includes(getBuildKey(row));
+    });
+  return orphan && 'Its original disappeared less than two hours ago, and a rebuild may be under way.';
+}
+
+function listPlacements(subject: LookupSubject, facts: WaitFacts) {
+  return listOriginals(subject, facts)
+    .flatMap(({ placements }) => placements)
+    .filter(({ node }) => facts.node === undefined || node === facts.node);
+}
+
+/** Lists the originals and link copies that are asked for, either directly or by the name of a replica. */
+function listOriginals(subject: LookupSubject, { cluster, replicas }: WaitFacts): EvaluatedOriginal[] {
+  const sourceVmids = new Set(
+    replicas
+      .filter((row) => row.clusterId === cluster.id && row.state !== 'ORPHANED')
+      .flatMap((row) => ('name' in subject && row.name === subject.name ? row.sourceVmid : [])),
+  );
+  return cluster.originals.filter(
+    (row) => actsAsOriginal(row) && !row.isRevoked && (matches(subject, row) || sourceVmids.has(row.vmid)),
+  );
+}
+
+function matches(subject: LookupSubject, { name, versionId }: Pick<TemplateRow, 'name' | 'versionId'>) {
+  return 'name' in subject ? name === subject.name : subject.versionIds.some((id) => id === versionId);
+}
