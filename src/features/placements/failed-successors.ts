@@ -7,15 +7,13 @@ import type { EvaluatedOriginal } from './evaluate.ts';
  * family. While there is one, `orphans: remove` keeps the orphan, and status does not suggest its removal first.
  */
 export function findFailedSuccessor(
-  lost: { name: string; versionId: number | null },
+  { name, family }: { name: string; family: { versions: readonly { id: number }[] } | undefined },
   originals: readonly EvaluatedOriginal[],
-  families: readonly { versions: readonly { id: number }[] }[],
 ): EvaluatedOriginal | undefined {
-  const family = families.find(({ versions }) => versions.some(({ id }) => id === lost.versionId));
   const isDamagedVersion = ({ integrity, versionId }: EvaluatedOriginal) =>
     integrity === 'DISK_MISSING' && family?.versions.some(({ id }) => id === versionId);
   return originals
-    .filter((row) => actsAsOriginal(row) && (row.name === lost.name || isDamagedVersion(row)))
+    .filter((row) => actsAsOriginal(row) && (row.name === name || isDamagedVersion(row)))
     .toSorted((a, b) => a.profile.discoveredAt - b.profile.discoveredAt)
     .at(-1);
 }

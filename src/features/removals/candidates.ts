@@ -1,6 +1,6 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
-import { readLostName, readLostProfile } from '../../inventory/lineage/adoption.ts';
+import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle, supersedes } from '../../inventory/lineage/successors.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
@@ -15,6 +15,7 @@ import {
   fingerprintRules,
   formatUnpinnedMark,
   latestChannel,
+  loadFamilyLookup,
   parseStoredFamily,
   parseVersionBuilds,
 } from '../families/index.ts';
@@ -86,6 +87,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     now: clock.now(),
     recovery,
     families,
+    findFamily: await loadFamilyLookup(prisma, clusterId),
     operatorBuilds: await listOperatorBuilds(prisma),
     versions: new Map(versions.map((version) => [version.id, version])),
     templates: new Map(rows.map((row) => [row.vmid, row])),
@@ -158,11 +160,11 @@ function describeCandidate(
   };
 }
 
-function findNamesake(orphan: TemplateRow, { originals, families, versions }: Facts): number | undefined {
-  // In a family without a `keep` rule, an orphan has no version of its own.
-  const version = versions.values().find(({ builds }) => builds.includes(getBuildKey(orphan)));
-  const lost = { name: readLostName(orphan), versionId: version?.id ?? null };
-  return findFailedSuccessor(lost, originals, families)?.vmid;
+function findNamesake(orphan: TemplateRow, { originals, families, findFamily }: Facts): number | undefined {
+  const lost = readLostProfile(orphan);
+  // A family without a `keep` rule forgets a version with its original, so the family is found by its rules.
+  const family = families.find(({ name }) => name === findFamily(lost)?.family);
+  return findFailedSuccessor({ name: lost.name, family }, originals)?.vmid;
 }
 
 /** Returns whether the last scan confirms that a copy follows an intact source. The plan may be hours old. */

@@ -247,7 +247,8 @@ const obstacleReasons: Record<StandInObstacle, string> = {
 function findNamesake(orphan: Orphan, { clusters, families }: Evaluation): Namesake | undefined {
   const lost = readLostProfile(orphan);
   const cluster = clusters.find(({ id }) => id === orphan.clusterId);
-  const original = findFailedSuccessor({ ...orphan, name: lost.name }, cluster?.originals ?? [], families);
+  const family = families.find(({ versions }) => versions.some(({ id }) => id === orphan.versionId));
+  const original = findFailedSuccessor({ name: lost.name, family }, cluster?.originals ?? []);
   if (!cluster || !original) return undefined;
   const areVersions = original.versionId !== null && orphan.versionId !== null;
   const obstacle = findStandInObstacle(toCandidate(original, cluster.policy), lost, areVersions);

@@ -263,16 +263,19 @@ describe('the last copy stays', () => {
     expect(await lab.listWarnings()).toMatchObject([{ code: 'MAY_BE_NEWER' }]);
   });
 
-  test('if the next version is empty under orphans: remove', async () => {
-    const families = [familyOf('web', { keep: { versions: 2 } })];
-    const lab = await openLab({ families, policy: { orphans: 'remove' } });
-    await lab.add(500, 'web-1');
-    await lab.settle();
-    const copy = await lab.resolve('web', 'pve2');
-    await lab.delete(500);
-    await lab.add(501, 'web-2', { disks: [] });
-    await lab.settle();
+  test.each([{ keep: { versions: 2 } }, {}])(
+    'if the next version is empty under orphans: remove, with %j',
+    async (rules) => {
+      const families = [familyOf('web', rules)];
+      const lab = await openLab({ families, policy: { orphans: 'remove' } });
+      await lab.add(500, 'web-1');
+      await lab.settle();
+      const copy = await lab.resolve('web', 'pve2');
+      await lab.delete(500);
+      await lab.add(501, 'web-2', { disks: [] });
+      await lab.settle();
 
-    expect(lab.listVmids()).toContain(copy);
-  });
+      expect(lab.listVmids()).toContain(copy);
+    },
+  );
 });
