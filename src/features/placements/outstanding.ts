@@ -13,11 +13,12 @@ import { findFailure, findRetryTime, isAwaitingRetry, type FailedAttempt } from 
 export interface OutstandingWork {
   readonly target: WorkTarget;
   /**
-   * Identifies the state from which the work arises. It changes if the original is edited or moved, if the work
-   * concerns a different outdated or damaged copy, or if an alias moves. A change restarts the debounce and resets
-   * the repetition backoff (see `run-start.ts`).
+   * Identifies the state from which the work arises. It changes if the original is edited or moved, or if an alias
+   * moves. A change restarts the debounce and resets the repetition backoff (see `run-start.ts`).
    */
   readonly fingerprint: string;
+  /** The row ID of the outdated or damaged copy, if any. Another copy resets only the repetition backoff. */
+  readonly copyId?: number;
   /** Whether only the settings of an existing copy differ. */
   readonly isUpdate: boolean;
   /** Whether someone may still be editing the original, so that it must not be cloned just after a change. */
@@ -49,8 +50,8 @@ export function listOutstandingWork(
   ];
 }
 
-function fingerprintWork({ id, node, generation, configDigest }: EvaluatedOriginal, copy?: { id: number }) {
-  return JSON.stringify([id, node, generation, configDigest, copy?.id]);
+function fingerprintWork({ id, node, generation, configDigest }: EvaluatedOriginal) {
+  return JSON.stringify([id, node, generation, configDigest]);
 }
 
 /**
@@ -131,9 +132,8 @@ function describeCopy(
   const isForAlias = isUsable && hasCurrentReplica(original);
   return {
     target: { vmid, node },
-    fingerprint:
-      fingerprintWork(original, shortfall.unusable) +
-      (isForAlias ? fingerprintChannels(original, families) : ''),
+    fingerprint: fingerprintWork(original) + (isForAlias ? fingerprintChannels(original, families) : ''),
+    copyId: shortfall.unusable?.id,
     isUpdate,
     needsDebounce: !isOwnTemplate(original, built) && !isForAlias,
     isPossible: isAvailable && nodeState === 'ONLINE' && isEligible && isPossible,
@@ -204,7 +204,8 @@ export function listTransfers(
     const { isPossible, retryAt } = assessWork(ownFindings, failure, now);
     return {
       target: { vmid, linkTo: to.id },
-      fingerprint: fingerprintWork(original, copy),
+      fingerprint: fingerprintWork(original),
+      copyId: copy?.id,
       isUpdate: copy?.integrity === 'DRIFTED',
       needsDebounce: !isOwnTemplate(original, built),
       isPossible: isEligible && isPossible && !original.transfersTo.includes(to.id),
