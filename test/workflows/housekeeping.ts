@@ -54,14 +54,18 @@ const bulkMigrate: Workflow = {
 };
 
 /**
- * Builds `<prefix>-<date>` for each prefix on ten nights, and keeps only the two newest originals of each. VMIDs are
+ * Builds `<prefix>-<date>` for each prefix on each night, and keeps only the two newest originals of each. VMIDs are
  * reused, as Proxmox suggests the lowest free one.
  *
- * @param keptNights - For how many nights the replicas of a deleted original must stay.
+ * @param options.keptNights - For how many nights the replicas of a deleted original must stay.
  */
-async function buildNightly(admin: Administrator, prefixes: readonly string[], keptNights: number) {
+async function buildNightly(
+  admin: Administrator,
+  prefixes: readonly string[],
+  { nightCount, keptNights }: { nightCount: number; keptNights: number },
+) {
   const nights: Template[][] = [];
-  for (let night = 0; night < 10; night += 1) {
+  for (let night = 0; night < nightCount; night += 1) {
     const firstVmid = admin.lab.firstVmid + (night % 3) * prefixes.length;
     const built = [];
     for (const [index, prefix] of prefixes.entries())
@@ -81,23 +85,31 @@ const nightlyOrphans: Workflow = {
   title: 'build one dated template each night, with orphans: remove',
   needsSimulatorFor: 'ten simulated days',
   policy: { orphans: 'remove' },
-  run: (admin) => buildNightly(admin, ['noble'], 0),
+  run: (admin) => buildNightly(admin, ['noble'], { nightCount: 10, keptNights: 0 }),
 };
 
-const prefixes = ['alma', 'bookworm', 'noble', 'rocky', 'trixie'];
+function nightlyFamilies(title: string, prefixes: readonly string[], nightCount: number): Workflow {
+  return {
+    title,
+    needsSimulatorFor: 'several simulated days',
+    hasTwoNodes: true,
+    families: prefixes.map((name) => ({
+      name,
+      originals: { names: [`${name}-*`] },
+      version: { pattern: `${name}-(?<version>\\d+)`, order: 'DATE' },
+      keep: { versions: 3 },
+    })),
+    run: (admin) => buildNightly(admin, prefixes, { nightCount, keptNights: 1 }),
+  };
+}
 
-const nightlyFamilies: Workflow = {
-  title: 'build five dated templates each night, with families',
-  needsSimulatorFor: 'ten simulated days',
-  hasTwoNodes: true,
-  families: prefixes.map((name) => ({
-    name,
-    originals: { names: [`${name}-*`] },
-    version: { pattern: `${name}-(?<version>\\d+)`, order: 'DATE' },
-    keep: { versions: 3 },
-  })),
-  run: (admin) => buildNightly(admin, prefixes, 1),
-};
+// Many families and many nights are tested separately, because together they come near the time limit of a test.
+const manyNights = nightlyFamilies('build one dated template each night, with a family', ['noble'], 10);
+const manyFamilies = nightlyFamilies(
+  'build five dated templates each night, with families',
+  ['alma', 'bookworm', 'noble', 'rocky', 'trixie'],
+  5,
+);
 
 export const housekeeping = [renameAndMove, deleteAndReuse, bulkMigrate];
-export const nightly = [nightlyOrphans, nightlyFamilies];
+export const nightly = [nightlyOrphans, manyNights, manyFamilies];
