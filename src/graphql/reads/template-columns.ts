@@ -36,9 +36,16 @@ function listFieldsAt(path: readonly string[], info: GraphQLResolveInfo): FieldN
 }
 
 /** Expands fragments. Directives and type conditions are ignored, which at worst loads more than is needed. */
-function listSubfields(parent: SelectionNode, info: GraphQLResolveInfo): FieldNode[] {
+function listSubfields(
+  parent: SelectionNode,
+  info: GraphQLResolveInfo,
+  visited = new Set<unknown>(),
+): FieldNode[] {
   const definition = parent.kind === Kind.FRAGMENT_SPREAD ? info.fragments[parent.name.value] : parent;
+  // Fragments that spread each other twice would otherwise take exponential time.
+  if (visited.has(definition)) return [];
+  visited.add(definition);
   return (definition?.selectionSet?.selections ?? []).flatMap((selection) =>
-    selection.kind === Kind.FIELD ? [selection] : listSubfields(selection, info),
+    selection.kind === Kind.FIELD ? [selection] : listSubfields(selection, info, visited),
   );
 }
