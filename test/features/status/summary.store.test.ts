@@ -165,6 +165,14 @@ test('the input of each action is valid for its mutation', async () => {
   await prisma.template.createMany({
     data: [
       { ...replica, vmid: 102 },
+      {
+        ...replica,
+        vmid: 103,
+        name: 'arch-replica',
+        sourceVmid: 9003,
+        sourceGeneration: 'g',
+        state: 'ORPHANED',
+      },
       { clusterId, vmid: 9001, name: 'rocky', node: 'pve1' },
       { clusterId, vmid: 9002, name: 'alma', node: 'pve1', integrity: 'UNVERIFIED' },
     ],
