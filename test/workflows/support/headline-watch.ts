@@ -112,7 +112,9 @@ export class HeadlineWatch {
   #findPostponement(text: string, startsAt: number): string | undefined {
     const announced = this.#starts.get(text);
     if (announced?.startsAt === startsAt) return undefined;
-    this.#starts.set(text, { startsAt, edits: this.#edits });
+    // A rename changes the text. The start still dates from its first announcement, before that edit.
+    const first = this.#starts.values().find((other) => other.startsAt === startsAt);
+    this.#starts.set(text, first ?? { startsAt, edits: this.#edits });
     if (announced?.edits !== this.#edits || startsAt < announced.startsAt) return undefined;
     return `the start moved by ${startsAt - announced.startsAt} ms without an edit`;
   }
