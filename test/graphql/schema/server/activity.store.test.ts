@@ -83,6 +83,8 @@ test('the activity subscription emits one event for each database write', async 
   expect(await readNext(stream)).toMatchObject({
     ...emptyEvent,
     clusters: [{ clusterId: 'cluster2', paused: true }],
+    // A pause changes which copies are planned.
+    templates: expect.arrayContaining([expect.objectContaining({ vmid: 404 })]),
   });
   await prisma.cluster.update({ where: { id: 'cluster2' }, data: { paused: false } });
   expect((await readNext(stream)).clusters).toEqual([{ clusterId: 'cluster2', paused: false }]);
