@@ -133,7 +133,8 @@ function checkDataDisk(template: ObservedTemplate, context: IntegrityContext): I
     ...[...lineages.values()].flatMap(({ sourceProfile }) => sourceProfile ?? []),
     ...[...rows.values()]
       .filter(({ generation, integrity = 'VERIFIED' }) => generation && toCandidateFacts(integrity).isTrusted)
-      // A row with this finding has overwritten the evidence for it, so the finding lasts as long as the name.
+      // A DISK_MISSING row no longer shows that it once had a disk. Counting one keeps the template DISK_MISSING
+      // until it gets a disk or another name.
       .map((row) => readProfile({ ...row, dataDisks: row.integrity === 'DISK_MISSING' ? 1 : row.dataDisks })),
   ];
   const needsDisk = others.some(

@@ -42,7 +42,7 @@ const agendaSchema = z.object({
   dueWork: z.array(dueWorkSchema).readonly(),
 });
 
-/** What the server will start by itself in a cluster. */
+/** A cluster's planned work, and the default for work that appears later. Stored in `Cluster.dueWork`. */
 export type Agenda = Readonly<z.output<typeof agendaSchema>>;
 
 /** Returns a string that identifies the work within its cluster. */

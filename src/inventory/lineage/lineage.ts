@@ -277,7 +277,8 @@ function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>):
     const next = lineages.get(source);
     if (lineage.role !== 'replica' || next?.role !== 'replica') break;
     visited.add(source);
-    // A replaced link copy on a node that is off is known only from its row, in which it has its original's profile.
+    // A replaced link copy on an offline node has no `renewed` flag, because its lineage comes from its row. The
+    // cluster ID in its stored profile identifies it as a former link copy.
     renewed ||= next.renewed === true || next.sourceProfile?.clusterId !== undefined;
     sourceProfile ??= next.sourceProfile;
     mayBeNewer ||= next.mayBeNewer;

@@ -13,7 +13,7 @@ type HistoryContext = Pick<ProofContext, 'store' | 'client' | 'signal'>;
 
 /**
  * Sets `history` on the originals that are new or have other disks. It is read at once, because old tasks expire.
- * If a request fails, `history` stays unset and the next scan repeats the request.
+ * If a request fails, `history` stays unset. The next scan repeats the request only if the row has no history yet.
  *
  * @param rows - The rows of the templates, by VMID.
  */
@@ -66,7 +66,7 @@ async function canListAllTasks(
   return privileges?.has(requiredTo.readCluster);
 }
 
-/** Returns undefined if a request fails. */
+/** Reads whether a template was restored or converted. Returns undefined if a request fails. */
 async function readHistory(
   { client, signal }: HistoryContext,
   { vmid, node }: ObservedTemplate,
