@@ -1,6 +1,6 @@
 /**
  * Finds the columns that a page of templates needs, because converting unused columns is expensive.
- * A field that exposes a column needs that column. Any other field declares its columns, or gets the whole row.
+ * A field declares its columns, or gets the whole row.
  */
 import { assertObjectType, Kind, type FieldNode, type GraphQLResolveInfo, type SelectionNode } from 'graphql';
 import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
@@ -17,9 +17,7 @@ export function selectTemplateColumns(info: GraphQLResolveInfo): Prisma.Template
   const select: Record<string, true> = {};
   for (const { name } of rowPaths.flatMap((path) => listFieldsAt(path, info))) {
     if (name.value === '__typename') continue;
-    const extensions = definitions[name.value]?.extensions;
-    const exposed = extensions?.['pothosExposedField'];
-    const columns = typeof exposed === 'string' ? [exposed] : extensions?.['columns'];
+    const columns = definitions[name.value]?.extensions['columns'];
     if (!Array.isArray(columns)) return undefined;
     for (const column of columns) select[String(column)] = true;
   }
