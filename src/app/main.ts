@@ -178,7 +178,7 @@ async function openConfigured({
     secretKeys: config.secretKeys?.map((key) => key.reveal()),
   });
   logger.info(
-    { database: redactUrl(config.databaseUrl), applied: store.appliedMigrations },
+    { database: redactUrl(config.databaseUrl), migrationsApplied: store.appliedMigrations.length },
     'Database opened',
   );
   for (const warning of config.warnings) logger.warn(warning);

@@ -70,7 +70,7 @@ describe('in a terminal', () => {
     await terminal.respond(`${S_STEP_ACTIVE}  Address of`, `${server.host}:${server.port}${enter}`);
     await terminal.waitFor(server.fingerprint);
     await terminal.respond('list this fingerprint?', down + enter);
-    await terminal.respond('What do you want', `${down} ${enter}`);
+    await terminal.respond('What do you want', enter);
     const created = await runPrintedCommands(await terminal.waitFor('API token:'));
     const { value: secret } = z.object({ value: z.string() }).parse(JSON.parse(created));
     await runShell('pveum acl modify /vms -user template-hub@pve -role PVEAuditor', send);

@@ -29,13 +29,13 @@ export async function chooseGoals(context: SetupContext, version?: string): Prom
     ['classes', 'Deploy classes, with a VM for each student'],
   ]);
   if (version !== undefined && !supportsImport(version)) labels.delete('images');
-  const initialValues = [...labels.keys()].filter((goal) => goal !== 'classes');
+  const initialValues: Goal[] = ['templates'];
   const message = 'What do you want to do?';
   const chosen =
     use ??
     (context.isInteractive
       ? await promptList(context, { message, labels, required: true, initialValues })
-      : (['templates'] as const));
+      : initialValues);
   const goals = new Set<Goal>(chosen);
   if (image) goals.add('images');
   if (template) goals.add('templates');

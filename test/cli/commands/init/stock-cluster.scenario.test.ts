@@ -72,7 +72,7 @@ test('the dialog leads to Debian 13 on every node with one paste', async () => {
   const terminal = startDialogInProcess(['init', `--mirror=${mirror.url}`], { folder, clock });
   await terminal.respond('Address of', `${server.host}:${server.port}${enter}`);
   await terminal.respond('list this fingerprint?', down + enter);
-  await terminal.respond('What do you want', enter);
+  await terminal.respond('What do you want', `${down} ${enter}`);
   const screen = await terminal.waitFor('API token:');
   const block = screen.slice(screen.indexOf('Paste this'));
   expect(block.split(/\r?\n/).filter((line) => line.length > 80)).toEqual([]);
