@@ -153,6 +153,8 @@ export interface ObservedTemplate {
   proof?: LineageProof;
   /** Set by `proveObservation` if the template is an original that is new or has other disks. */
   history?: TemplateHistory;
+  /** Set by `proveObservation`: whether a backup may have replaced the recorded guest without changing its identity. */
+  mayBeBackup?: boolean;
   failure?: Reason;
 }
 

@@ -22,7 +22,7 @@ import {
 } from './marker.ts';
 import { createRebuildFollower } from './orphans.ts';
 import { isPublished } from './publication.ts';
-import { findRebuild, supersedes, wasRestoredSince, type FamilyLookup } from './successors.ts';
+import { findRebuild, supersedes, mayBeRestoredSince, type FamilyLookup } from './successors.ts';
 
 export type { Lineage, LineageRow, PolicyRules } from './lineage-index.ts';
 
@@ -261,7 +261,9 @@ function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
         renewed: true,
         sourceProfile,
         // The marker's time is rounded down to seconds.
-        mayBeNewer: resent ? wasRestoredSince(resent, (copy.origin.at + 1) * 1000) : !supersedes(next, copy),
+        mayBeNewer: resent
+          ? mayBeRestoredSince(resent, (copy.origin.at + 1) * 1000)
+          : !supersedes(next, copy),
       });
     }
   return renewed;

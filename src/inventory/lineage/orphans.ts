@@ -7,7 +7,7 @@ import {
   type LocalCandidate,
 } from './lineage-index.ts';
 import { isNewlyDiscovered, parseProfile, readProfile, type TemplateProfile } from './profile.ts';
-import { findRebuild, supersedes, wasRestoredSince } from './successors.ts';
+import { findRebuild, supersedes, mayBeRestoredSince } from './successors.ts';
 
 /** A replica or class base. */
 interface Copy extends Lineage {
@@ -55,7 +55,7 @@ function isOlderThanRestore(copy: Copy, index: LineageIndex): boolean {
   const copiedAt = row?.copiedAt ?? row?.createdAt;
   const reopenedAt = index.rows.get(copy.sourceVmid)?.reopenedAt;
   if (!canBeOutdated(copy) || !copiedAt || !reopenedAt || reopenedAt <= copiedAt) return false;
-  return wasRestoredSince(describeTemplate(copy.sourceVmid, index), copiedAt.getTime());
+  return mayBeRestoredSince(describeTemplate(copy.sourceVmid, index), copiedAt.getTime());
 }
 
 /**

@@ -89,7 +89,10 @@ function readOwnProfile(row: ProfileRow): TemplateProfile {
   };
 }
 
-export type ProfiledTemplate = Pick<ObservedTemplate, 'vmid' | 'name' | 'details' | 'history'> &
+export type ProfiledTemplate = Pick<
+  ObservedTemplate,
+  'vmid' | 'name' | 'details' | 'history' | 'mayBeBackup'
+> &
   Partial<Pick<ObservedTemplate, 'kind' | 'tags' | 'pool'>>;
 
 /**
@@ -122,11 +125,11 @@ export function toProfile(
 
 /** Returns whether a scan has found a new template: its VMID has no row, or the row describes a different guest. */
 export function isNewlyDiscovered(
-  { details, history }: Pick<ObservedTemplate, 'details' | 'history'>,
+  { details, history, mayBeBackup }: Pick<ObservedTemplate, 'details' | 'history' | 'mayBeBackup'>,
   row: GuestColumns | undefined,
 ): boolean {
-  if (row === undefined) return true;
-  // Only the task history shows that a container was restored under its own VMID.
+  if (row === undefined || mayBeBackup) return true;
+  // If the storage reports no creation times, only the task history may show a restore under the same VMID.
   if (history === 'RESTORED' && row.history && row.history !== 'RESTORED') return true;
   if (details === undefined || !row.generation || row.generation === details.generation) return false;
   // A new generation alone does not prove a new guest, because resizing a disk also changes it. The identity decides,

@@ -98,11 +98,15 @@ export function supersedes(standIn: TemplateProfile, lost: TemplateProfile): boo
 }
 
 /**
- * Returns whether an original was restored from a backup after a copy was made, at `copiedAt` in epoch milliseconds. A
+ * Returns whether an original may have been restored after a copy was made, at `copiedAt` in epoch milliseconds. A
  * container has no `vmgenid`, so its older backup can have the generation of that copy without having its content.
  */
-export function wasRestoredSince({ history, discoveredAt }: TemplateProfile, copiedAt: number): boolean {
-  return history === 'RESTORED' && discoveredAt > copiedAt;
+export function mayBeRestoredSince(
+  { kind, history, discoveredAt }: TemplateProfile,
+  copiedAt: number,
+): boolean {
+  const mayBeRestored = history === 'UNKNOWN' ? kind === 'lxc' : history === 'RESTORED';
+  return mayBeRestored && discoveredAt > copiedAt;
 }
 
 /**

@@ -4,6 +4,7 @@ import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
+import { hasNewDisk } from '../new-disks.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedTemplate } from '../observation.ts';
 import { endsWithRestore, findLastLifecycleTask } from './clones.ts';
 import type { ProofContext } from './first-use.ts';
@@ -13,7 +14,7 @@ type HistoryContext = Pick<ProofContext, 'store' | 'client' | 'signal'>;
 
 /**
  * Sets `history` on the originals that are new or have other disks. It is read at once, because old tasks expire.
- * If a request fails, `history` stays unset. The next scan repeats the request only if the row has no history yet.
+ * If a request fails, `history` stays unset, and the next scan repeats the request for a newly discovered template.
  *
  * @param rows - The rows of the templates, by VMID.
  */
@@ -42,7 +43,15 @@ export async function addHistories(
   }
   return {
     ...observation,
-    templates: templates.map((template) => ({ ...template, history: histories.get(template.vmid) })),
+    templates: templates.map((template) => {
+      const history = histories.get(template.vmid);
+      const row = rows.get(template.vmid);
+      return {
+        ...template,
+        history,
+        mayBeBackup: needsHistory(template, row) && mayBeBackup(template, row, history),
+      };
+    }),
   };
 }
 
@@ -50,8 +59,21 @@ function needsHistory(template: ObservedTemplate, row: EvidenceRow | undefined):
   const { isRead, details } = template;
   if (!isRead || !details || details.marker) return false;
   if (row?.generation !== details.generation) return true;
-  const hasNewDisk = row.diskCreatedAt !== null && (details.diskCreatedAt ?? 0) > row.diskCreatedAt.getTime();
-  return !row.isReplica && (row.history === null || hasNewDisk);
+  return !row.isReplica && (row.history === null || row.node !== template.node || hasNewDisk(template, row));
+}
+
+/**
+ * A container has no `vmgenid`, so its backup looks like the recorded guest. If it was missing or has a new disk, it
+ * is that guest only if the history shows no restore.
+ */
+function mayBeBackup(
+  template: ObservedTemplate,
+  row: EvidenceRow | undefined,
+  history: TemplateHistory | undefined,
+): boolean {
+  return (
+    template.kind === 'lxc' && history !== 'CONVERTED' && (row === undefined || hasNewDisk(template, row))
+  );
 }
 
 /**

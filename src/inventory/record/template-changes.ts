@@ -11,6 +11,7 @@ import { isNewlyDiscovered, readProfile } from '../lineage/profile.ts';
 import { isPublished } from '../lineage/publication.ts';
 import { isLeftToRetention, shareFamily, type FamilyLookup } from '../lineage/successors.ts';
 import { findLinkedState, toLinkCopy } from '../link-originals.ts';
+import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { computeOrphanedAt } from '../waiting-period.ts';
@@ -22,7 +23,6 @@ import {
   type ScannedColumns,
 } from './columns.ts';
 import { toComparedSettings } from './link-copies.ts';
-import { hasNewDisk } from './new-disks.ts';
 import { listStateChanges } from './state-changes.ts';
 
 /** A change history entry. `rowId` is undefined if the template's row does not exist yet. */

@@ -77,6 +77,12 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
     [{ integrity: 'DRIFTED', isUpdating: true, isRevoked: true }],
     ['revoked-100-v1'],
   ],
+  ['an orphan takes its name back', [{ state: 'ORPHANED', assignedName: 'outdated-100-v1' }], ['v1']],
+  [
+    'unless a replica on its node has that name',
+    [{ state: 'ORPHANED', assignedName: 'outdated-100-v1' }, { state: 'ORPHANED' }],
+    ['outdated-100-v1', 'v1'],
+  ],
   ['an outdated copy waits for the run', [outdated], ['v1'], true],
   ['an outdated copy is withdrawn after the run', [outdated], ['outdated-100-v1']],
   ['an outdated copy is withdrawn once it is replaced', [outdated, {}], ['outdated-100-v1', 'v1'], true],

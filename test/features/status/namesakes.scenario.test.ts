@@ -218,20 +218,64 @@ describe.each(['empty', 'container', 'excluded'] as const)('in a family, an %s t
 describe('the last copy stays', () => {
   const disk = (key: string) => ({ key, storage: 'local-lvm', size: '1G' });
 
-  test('if a container is restored with the same MAC address', async () => {
-    const lab = await openLab();
-    const config = { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01' };
-    const guest = { vmid: 500, name: 'web', node: 'pve1', type: 'lxc' as const, template: true, config };
-    const add = () =>
-      lab.apply({ do: 'add-guest', cluster: 'lab', guest: { ...guest, disks: [disk('rootfs')] } });
-    await add();
-    await lab.settle();
-    await lab.delete(500);
-    await add();
-    await lab.logRestore(500, 'pve1');
-    await lab.settle();
+  describe('if a container is restored with the same MAC address', () => {
+    async function openContainer() {
+      const history = { isReadable: true };
+      const lab = await openLab({
+        injectFaults: (transport) => (request) =>
+          transport(
+            !history.isReadable && /\/tasks\?.*source=all/.test(request.path)
+              ? { ...request, path: '/api2/json/nodes/unreachable/tasks' }
+              : request,
+          ),
+      });
+      const config = { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01' };
+      const guest = { vmid: 500, name: 'web', node: 'pve1', type: 'lxc' as const, template: true, config };
+      const add = () =>
+        lab.apply({ do: 'add-guest', cluster: 'lab', guest: { ...guest, disks: [disk('rootfs')] } });
+      await add();
+      await lab.settle();
+      /** Returns the VMID of the copy that the new container makes outdated. */
+      const replace = async (by: 'backup' | 'rebuild') => {
+        const copy = await lab.resolve('web', 'pve2');
+        await lab.delete(500);
+        await add();
+        if (by === 'backup') await lab.logRestore(500, 'pve1');
+        await lab.settle();
+        return copy;
+      };
+      return { lab, history, replace };
+    }
 
-    expect(await lab.findRemedy('MAY_BE_NEWER')).toMatchObject({ severity: 'WARNING' });
+    test.each([true, false])('and the history is readable at once: %s', async (isReadable) => {
+      const { lab, history, replace } = await openContainer();
+      history.isReadable = isReadable;
+      const copy = await replace('backup');
+      history.isReadable = true;
+      await lab.settle();
+
+      expect(lab.listVmids()).toContain(copy);
+      expect(await lab.findRemedy('MAY_BE_NEWER')).toMatchObject({ severity: 'WARNING' });
+    });
+
+    test('twice', async () => {
+      const { lab, replace } = await openContainer();
+      const copies = [await replace('backup'), await replace('backup')];
+
+      expect(lab.listVmids()).toEqual(expect.arrayContaining(copies));
+    });
+
+    test('but not once the history shows a rebuild', async () => {
+      const { lab, history, replace } = await openContainer();
+      history.isReadable = false;
+      const copy = await replace('rebuild');
+      expect(lab.listVmids()).toContain(copy);
+
+      history.isReadable = true;
+      await lab.settle();
+      expect(lab.listVmids()).not.toContain(copy);
+      expect(await lab.listWarnings()).toEqual([]);
+    });
   });
 
   test('if a backup is migrated before a scan, and then deleted under orphans: remove', async () => {

@@ -1,5 +1,5 @@
-import type { ObservedTemplate } from '../observation.ts';
-import type { TemplateRow } from '../template-rows.ts';
+import type { ObservedTemplate } from './observation.ts';
+import type { TemplateRow } from './template-rows.ts';
 
 type DiskColumns = Pick<
   TemplateRow,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { TemplateDetails } from '../../../src/inventory/observation.ts';
-import { hasNewDisk } from '../../../src/inventory/record/new-disks.ts';
-import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
-import { template } from '../../features/replication/plan/support/observed.ts';
-import { templateRow } from '../support/template-row.ts';
+import { hasNewDisk } from '../../src/inventory/new-disks.ts';
+import type { TemplateDetails } from '../../src/inventory/observation.ts';
+import type { TemplateRow } from '../../src/inventory/template-rows.ts';
+import { template } from '../features/replication/plan/support/observed.ts';
+import { templateRow } from './support/template-row.ts';
 
 const { node, details } = template({ vmid: 100, node: 'pve1' });
 const recorded = { diskCreatedAt: new Date(1000) };
