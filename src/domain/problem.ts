@@ -27,6 +27,8 @@ export interface Remedy {
     readonly label: string;
     readonly mutation: string;
     readonly input: Record<string, unknown>;
+    /** Whether it deletes a guest, or discards edits or work in progress. Default: false. */
+    readonly isDestructive?: boolean;
   };
   /** What to do instead, if the right answer depends on what the administrator intended. */
   readonly alternative?: Omit<Remedy, 'alternative'>;
@@ -55,6 +57,8 @@ export interface Problem extends Reason {
   readonly waitsFor?: readonly (Omit<Reason, 'message'> & { readonly node: string })[];
   /** The template that this problem keeps from being copied, such as `debian-12 (9000)`. Grouping lists these in the message. */
   readonly blockedTemplate?: string;
+  /** The blocked template that the message itself names, so that grouping need not repeat it. */
+  readonly namedTemplate?: string;
   /** When the work failed and when it is tried again, in epoch milliseconds. Status turns this into a sentence. */
   readonly retry?: { readonly failedAt: number; readonly dueAt: number };
   /** When the problem was first recorded. Null if it has not been recorded. */

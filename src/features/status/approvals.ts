@@ -99,5 +99,6 @@ function formatCommand(clusterId: string, vmids: readonly number[]): string {
 /** A large removal needs a typed confirmation, which an action must not supply. */
 function offerAction(clusterId: string, vmids: readonly number[], count: number): Pick<Remedy, 'action'> {
   if (findConfirmationError({ count, name: clusterId, confirm: undefined })) return {};
-  return { action: { label: 'Approve removal', mutation: 'approveRemovals', input: { clusterId, vmids } } };
+  const input = { clusterId, vmids };
+  return { action: { label: 'Approve removal', mutation: 'approveRemovals', input, isDestructive: true } };
 }

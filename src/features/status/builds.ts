@@ -179,6 +179,7 @@ const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
           label: 'Retry removal',
           mutation: 'retryReplicationRun',
           input: { id: String(runId) },
+          isDestructive: true,
         }),
       },
     );

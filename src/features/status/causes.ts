@@ -39,8 +39,10 @@ export function listGrantCommands(code: string | null, clusterId: string | null)
     : [];
 }
 
+type ActionRemedy = Required<Pick<Remedy, 'commands' | 'action'>>;
+
 /** Creates a remedy that is available both as a command and as a mutation. */
-export function createRemedy(command: string, action: NonNullable<Remedy['action']>): Remedy {
+export function createRemedy(command: string, action: NonNullable<Remedy['action']>): ActionRemedy {
   return { commands: [command], action };
 }
 
@@ -50,7 +52,7 @@ function formatRunCommand({ clusterId, retry }: Record<string, unknown>, vmids: 
 }
 
 /** Creates the remedy for a problem that the next replication run resolves. */
-export function createRunRemedy(clusterId: string | null, label: string, vmid?: number | null): Remedy {
+export function createRunRemedy(clusterId: string | null, label: string, vmid?: number | null): ActionRemedy {
   const action = { label, mutation: 'replicate', input: { clusterId, ...(vmid && { vmids: [vmid] }) } };
   return createRemedy(formatRunCommand(action.input, vmid ? [vmid] : []), action);
 }
@@ -74,11 +76,11 @@ const maxNamedTemplates = 5;
 
 /**
  * Returns the message for a group of problems. Appends the names of the blocked templates to the first problem's
- * message. If that message already has those names, appends the number of other messages instead.
+ * message. If that message already names the only one, appends the number of other messages instead.
  */
-function describeGroup({ message }: Problem, group: readonly Problem[]): string {
+function describeGroup({ message, namedTemplate }: Problem, group: readonly Problem[]): string {
   const templates = [...new Set(group.flatMap(({ blockedTemplate }) => blockedTemplate ?? []))].toSorted();
-  if (templates.some((template) => !message.includes(template))) {
+  if (templates.some((template) => template !== namedTemplate)) {
     const more = templates.length - maxNamedTemplates;
     const names = more > 0 ? [...templates.slice(0, maxNamedTemplates), `${more} more`] : templates;
     const list = new Intl.ListFormat('en-GB').format(names);
@@ -96,8 +98,8 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
   return [...Map.groupBy(problems, ({ key }) => key).values()].flatMap((group) => {
     if (!group[0]) return [];
     // The message names the blocked templates of the whole group instead.
-    const { blockedTemplate: _blockedTemplate, ...first } = group[0];
-    const message = describeGroup(first, group);
+    const { blockedTemplate: _blockedTemplate, namedTemplate: _namedTemplate, ...first } = group[0];
+    const message = describeGroup(group[0], group);
     if (group.length === 1) return { ...first, message };
     const collect = <Value>(read: (problem: Problem) => Value | Value[]) => [...new Set(group.flatMap(read))];
     const vmids = collect(({ remedy }) => remedy?.action?.input['vmids'] ?? []).map(Number);

@@ -297,7 +297,10 @@ export const readLeftoverGuests: ProblemSource = async (store, clusterIds, clock
     // A replication run removes the guest once its blocker has cleared.
     const retry = createRunRemedy(clusterId, 'Retry removal');
     const release = onNode(node, `ha-manager remove ${guest.kind === 'QEMU' ? 'vm' : 'ct'}:${vmid}`);
-    const remedy = reasonCode === 'HA_MANAGED' ? { ...retry, commands: [release, ...retry.commands] } : retry;
+    const remedy = {
+      commands: reasonCode === 'HA_MANAGED' ? [release, ...retry.commands] : retry.commands,
+      action: { ...retry.action, isDestructive: true },
+    };
     return createProblem(guest, { ...common, message: `${label} is pending removal: ${detail}`, remedy });
   });
 };

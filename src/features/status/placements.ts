@@ -60,7 +60,8 @@ export function listCopyProblems({
 function addBlockedTemplate(problem: Problem, original: EvaluatedOriginal | undefined): Problem {
   // Planned work and warnings hold nothing up.
   if (!original || problem.kind === 'PENDING' || problem.kind === 'DEGRADED') return problem;
-  return { ...problem, blockedTemplate: formatTemplate(original) };
+  const template = formatTemplate(original);
+  return { ...problem, blockedTemplate: template, namedTemplate: template };
 }
 
 /** Adds to a lack of space that the storage holds replicas of deleted originals, which stay by default. */

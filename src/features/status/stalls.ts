@@ -50,6 +50,7 @@ export function findStall(facts: StallFacts): Problem | undefined {
         label: 'Cancel run',
         mutation: 'cancelReplicationRun',
         input: { id: String(id) },
+        isDestructive: true,
       }),
     },
   );

@@ -29,6 +29,7 @@ export function createRemovalRequest(clusterId: string | null, vmids: readonly n
     label: vmids.length === 1 ? 'Remove replica' : 'Remove replicas',
     mutation: 'removeReplicas',
     input: { clusterId, vmids },
+    isDestructive: true,
   });
 }
 

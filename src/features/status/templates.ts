@@ -163,7 +163,12 @@ function suggestRemedy(
   if (code === 'UNTRUSTED') return {};
   if (code === 'MODIFIED' && state === 'PRESENT' && !exclusion) {
     const input = { clusterId, vmid };
-    const action = { label: 'Restore from original', mutation: 'restoreTemplate', input };
+    const action = {
+      label: 'Restore from original',
+      mutation: 'restoreTemplate',
+      input,
+      isDestructive: true,
+    };
     return { remedy: createRemedy(`template-hub template restore ${vmid} --cluster ${clusterId}`, action) };
   }
   if (code === 'MODIFIED')

@@ -1,6 +1,6 @@
 import { parse } from '@0no-co/graphql.web';
 import { useState } from 'preact/hooks';
-import { needsAction } from '../../../domain/problem.ts';
+import { getDiscriminator, needsAction } from '../../../domain/problem.ts';
 import { ActionButton } from '../../actions/action.tsx';
 import { getButtonClass } from '../../actions/button-class.ts';
 import { TextField } from '../../actions/fields.tsx';
@@ -37,6 +37,7 @@ export const problemFields = graphql(`
       label
       mutation
       input
+      isDestructive
     }
     alternative {
       commands
@@ -44,6 +45,7 @@ export const problemFields = graphql(`
         label
         mutation
         input
+        isDestructive
       }
     }
   }
@@ -152,7 +154,7 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
         {action && canAct && (
           <button
             type="button"
-            class={getButtonClass({ isDestructive: isDestructive(action), isPreferred: isRemedy })}
+            class={getButtonClass({ isDestructive: action.isDestructive, isPreferred: isRemedy })}
             onClick={() => setDialog('action')}
           >
             {action.label}
@@ -161,7 +163,7 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
         {canAct && alternative?.action && (
           <button
             type="button"
-            class={getButtonClass({ isDestructive: isDestructive(alternative.action), isPreferred: false })}
+            class={getButtonClass({ isDestructive: alternative.action.isDestructive, isPreferred: false })}
             onClick={() => setDialog('alternative')}
           >
             {alternative.action.label}
@@ -215,7 +217,7 @@ function RemedySheet({ problem, action, onClose }: RemedySheetProps) {
     <FormSheet
       title={problem.title}
       start={action.label}
-      isDestructive={isDestructive(action)}
+      isDestructive={action.isDestructive}
       success={`Requested: ${action.label}.`}
       action={() => execute(action.mutation, action.input)}
       onClose={onClose}
@@ -233,24 +235,15 @@ async function execute(name: string, input: object) {
   return userErrors;
 }
 
-/** Returns whether a remedy deletes or discards something. The label counts too, because "Retry removal" starts an ordinary run. */
-function isDestructive(action: NonNullable<Problem['action']>): boolean {
-  return /remov|restore|cancel/i.test(`${action.mutation} ${action.label}`);
-}
-
 function isBlockedCopy({ kind, action }: Problem): boolean {
   return kind === 'BLOCKED' && action?.mutation === 'replicate';
 }
 
 /** Returns a link to the page on which a problem can be resolved. */
 function locateProblem(problem: Problem): { href: string; label: string } {
-  const { subject, clusterId, vmid, commands } = problem;
-  // The command of a run or class problem ends with the database ID.
-  if (subject === 'runs' || subject === 'classes')
-    return {
-      href: `/${subject}/${commands[0]?.match(/ (\d+)$/)?.[1] ?? ''}`,
-      label: subject === 'runs' ? 'View run' : 'View class',
-    };
+  const { subject, clusterId, vmid, action } = problem;
+  if (subject === 'runs') return { href: `/runs/${String(action?.input['id'])}`, label: 'View run' };
+  if (subject === 'classes') return { href: `/classes/${getDiscriminator(problem)}`, label: 'View class' };
   if (subject === 'link') return { href: '/links', label: 'View links' };
   if (subject === 'families') return { href: '/families', label: 'View families' };
   if (subject.startsWith('family '))

@@ -39,6 +39,10 @@ const ProblemAction = builder.objectRef<NonNullable<Remedy['action']>>('ProblemA
     label: t.exposeString('label', { description: 'Text for a button, such as `Retry`.' }),
     mutation: t.exposeString('mutation', { description: 'Name of the mutation.' }),
     input: t.expose('input', { type: 'JSON', description: "Value of the mutation's `input` argument." }),
+    isDestructive: t.boolean({
+      description: 'Whether the mutation deletes a guest, or discards edits or work in progress.',
+      resolve: ({ isDestructive = false }) => isDestructive,
+    }),
   }),
 });
 
