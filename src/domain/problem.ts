@@ -6,8 +6,8 @@ const defaultSeverities = {
   UNAVAILABLE: 'WARNING',
   FAILED: 'ERROR',
   BLOCKED: 'WARNING',
-  DAMAGED: 'ERROR',
-  DRIFTED: 'WARNING',
+  DISK_MISSING: 'ERROR',
+  OUTDATED: 'WARNING',
   MODIFIED: 'WARNING',
   UNVERIFIED: 'WARNING',
   DUPLICATED: 'WARNING',
@@ -36,7 +36,7 @@ export interface Remedy {
 
 /** A difference between the actual and the desired state. The message may contain outside text. */
 export interface Problem extends Reason {
-  /** Identifies the cause for as long as it lasts, such as `lab/templates/DRIFTED/9000`. */
+  /** Identifies the cause for as long as it lasts, such as `lab/templates/OUTDATED/9000`. */
   readonly key: string;
   readonly kind: keyof typeof defaultSeverities;
   readonly severity: 'ERROR' | 'WARNING' | 'INFO';

@@ -24,17 +24,9 @@ export const stateNames = {
   ORPHANED: 'Orphaned',
 };
 
-/** Other codes for the same states, from integrity checks, plans and problems. */
-const synonyms = {
-  // To users, a copy is outdated whether the disks or the settings of its original have changed.
-  DRIFTED: stateNames.OUTDATED,
-  PLANNED: stateNames.WAITING,
-  DAMAGED: stateNames.DISK_MISSING,
-};
+const templateNames: Readonly<Record<string, string>> = stateNames;
 
-const templateNames: Readonly<Record<string, string>> = { ...stateNames, ...synonyms };
-
-/** Names a placement status, plan state, template state, integrity or problem kind: `DRIFTED` is "Outdated". */
+/** Names a placement status, template state, integrity or problem kind: `PRESENT` is "Synced". */
 export function nameState(code: string): string {
   return templateNames[code] ?? spellOut(code);
 }

@@ -101,7 +101,7 @@ async function updateCopy(context: StepContext, step: StepRow, remote: RemoteCop
     advice: undefined,
     write: async ({ template }, _step, now) => {
       await template.updateMany({
-        where: { clusterId: client.clusterId, vmid, integrity: 'DRIFTED' },
+        where: { clusterId: client.clusterId, vmid, integrity: 'OUTDATED' },
         data: isCurrent ? { ...freshCopyColumns, lastVerifiedAt: now } : { configDigest: null },
       });
     },

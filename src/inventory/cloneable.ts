@@ -16,8 +16,8 @@ import { areShared, hasHostDisk, readCloneStorages } from './shared-storage.ts';
 interface CloneFacts extends Pick<Template, 'state' | 'integrity' | 'isReplica'> {
   readonly isRevoked?: boolean;
   /**
-   * Whether the caller wants the replica for the family version that it contains. Such a replica stays usable when it
-   * is OUTDATED, that is, after its original was rebuilt.
+   * Whether the caller wants the replica for the family version that it contains. Such a replica stays usable when its
+   * state is OUTDATED, that is, after its original was rebuilt.
    */
   readonly isCarrier?: boolean;
 }

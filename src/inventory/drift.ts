@@ -1,6 +1,6 @@
 /**
  * Compares copies with their originals. A copy's baseline is a digest of the settings that it had when it last
- * matched its original. If a differing copy still matches its baseline, the original has changed (DRIFTED).
+ * matched its original. If a differing copy still matches its baseline, the original has changed (OUTDATED).
  * Otherwise the copy was edited (MODIFIED). The copy's notes repeat the baseline in case the database is lost.
  */
 import type { Template } from '../../prisma/generated/sqlite/client.ts';
@@ -48,7 +48,7 @@ export interface DriftContext {
 }
 
 export interface Drift {
-  integrity: 'DISK_MISSING' | 'MODIFIED' | 'DRIFTED';
+  integrity: 'DISK_MISSING' | 'MODIFIED' | 'OUTDATED';
   integrityCode?: Template['integrityCode'];
   integrityDetail: string | null;
 }
@@ -71,7 +71,7 @@ const noBaseline = { settingsBaseline: null, editDecision: null, originalBaselin
 
 /**
  * Returns the columns that discard the edits to a MODIFIED copy, so that a run repairs it. A copy with edited settings
- * then counts as DRIFTED, and its settings are overwritten unless someone edits them again first. A copy with a
+ * then counts as OUTDATED, and its settings are overwritten unless someone edits them again first. A copy with a
  * replaced disk counts as DISK_MISSING, and is replaced.
  */
 export function discardEdits({ integrityCode }: DriftRow, { settings }: TemplateDetails): BaselineColumns {
@@ -100,7 +100,7 @@ export function checkDrift(
   const row = context.rows.get(vmid);
   if (!followsSource(vmid, context)) return checkVolumes(details, row);
   const drift = compareCopy({ node, details }, row, findExpectation(vmid, context));
-  if (drift && drift.integrity !== 'DRIFTED') return drift;
+  if (drift && drift.integrity !== 'OUTDATED') return drift;
   return hasPlainDisk({ node, details }, row, context) ? replacedDisk : drift;
 }
 
@@ -144,7 +144,7 @@ function hasPlainDisk(
 }
 
 function isIntact(row: DriftRow | undefined): row is DriftRow {
-  return row?.integrity === 'VERIFIED' || row?.integrity === 'DRIFTED';
+  return row?.integrity === 'VERIFIED' || row?.integrity === 'OUTDATED';
 }
 
 function isSameMachine({ machineId }: TemplateDetails, row: DriftRow | undefined): row is DriftRow {
@@ -295,12 +295,12 @@ export function compareSettings(
   if (editDecision === 'ACCEPTED' && isUnchanged && originalBaseline === digestSettings(expected.settings))
     return undefined;
   if (editDecision === 'RESTORING' && isUnchanged)
-    return { integrity: 'DRIFTED', integrityDetail: `These settings are being restored: ${keys}` };
+    return { integrity: 'OUTDATED', integrityDetail: `These settings are being restored: ${keys}` };
   const noted = readBaselineNote(copy.description);
   // Accepted edits are not overwritten when the original changes.
   if ((isUnchanged && !editDecision) || noted === digest)
     return {
-      integrity: 'DRIFTED',
+      integrity: 'OUTDATED',
       integrityDetail: `These settings were changed on the original template: ${keys}`,
     };
   const cause = (settingsBaseline ?? noted) ? 'was modified' : 'has no record of its earlier settings';
@@ -314,14 +314,14 @@ function checkBaseline(copy: TemplateDetails, row: DriftRow | undefined): Drift 
   const baseline = row?.settingsBaseline ?? readBaselineNote(copy.description);
   if (row?.editDecision === 'ACCEPTING') return undefined;
   if (baseline === digestSettings(copy.settings) && row?.editDecision !== 'RESTORING')
-    return keepStored(row, 'DRIFTED');
+    return keepStored(row, 'OUTDATED');
   const stored = keepStored(row, 'MODIFIED') ?? keepStored(row, 'DISK_MISSING');
   if (stored !== undefined || baseline === undefined) return stored;
   // The settings match the baseline in the notes but not the one in the database. This happens if the copy was updated
-  // and the database was then restored from an older backup. Anyone can edit the notes, so the copy counts as DRIFTED
+  // and the database was then restored from an older backup. Anyone can edit the notes, so the copy counts as OUTDATED
   // rather than VERIFIED.
   if (readBaselineNote(copy.description) === digestSettings(copy.settings))
-    return { integrity: 'DRIFTED', integrityDetail: 'The copy has not been compared since its last update' };
+    return { integrity: 'OUTDATED', integrityDetail: 'The copy has not been compared since its last update' };
   return { integrity: 'MODIFIED', integrityDetail: 'The copy was modified after it was created' };
 }
 

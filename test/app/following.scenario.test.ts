@@ -147,7 +147,7 @@ test.each([
   const cluster = await openFollowedCluster(options);
   await edit(cluster);
   await cluster.wait(2 * minute);
-  expect([cluster.listNodes(), await cluster.readWarnings()]).toEqual([['pve1'], ['DRIFTED']]);
+  expect([cluster.listNodes(), await cluster.readWarnings()]).toEqual([['pve1'], ['OUTDATED']]);
   expect(await cluster.readRuns()).toHaveLength(1);
 });
 

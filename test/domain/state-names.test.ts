@@ -1,14 +1,6 @@
 import { expect, it } from 'vitest';
 import { nameRefusal, nameState, nameVmState } from '../../src/domain/state-names.ts';
 
-it.each([
-  ['DRIFTED', 'OUTDATED'],
-  ['PLANNED', 'WAITING'],
-  ['DAMAGED', 'DISK_MISSING'],
-])('%s and %s have one name', (code, other) => {
-  expect(nameState(code)).toBe(nameState(other));
-});
-
 it('a code without a name of its own is spelled out', () => {
   expect(nameState('PENDING_APPROVAL')).toBe('Pending approval');
 });

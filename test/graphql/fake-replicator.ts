@@ -38,7 +38,7 @@ export class FakeReplicator implements ReplicationService {
       sourceNode: 'pve1',
       guestKind: 'QEMU' as const,
       targetNode: 'pve4',
-      state: 'PLANNED' as const,
+      state: 'WAITING' as const,
       method: 'SHARED_TARGET',
       bytes: 5_000_000_000n,
       warnings: [],

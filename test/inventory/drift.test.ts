@@ -96,7 +96,7 @@ test.each<[string, DriftRow | undefined, Scan, string | undefined]>([
 });
 
 test.each([
-  ['was updated after a database backup', {}, 'DRIFTED'],
+  ['was updated after a database backup', {}, 'OUTDATED'],
   ['was edited', { ciuser: 'earlier' }, 'MODIFIED'],
 ])('a copy that %s and cannot be compared with its original', (_name, earlier, integrity) => {
   const copy = observe({ volume: base });

@@ -60,10 +60,10 @@ const lost = { row: null, copyDetails: { description: writeBaselineNote('', read
 test.each<[string, string, Situation]>([
   ['VERIFIED', 'nothing changed', {}],
   ['VERIFIED', 'only the tags of the original changed', { source: { ...config, tags: 'gold' } }],
-  ['DRIFTED', 'the original was edited', { source: edited }],
-  ['DRIFTED', 'the original was edited and the database lost', { source: edited, ...lost }],
+  ['OUTDATED', 'the original was edited', { source: edited }],
+  ['OUTDATED', 'the original was edited and the database lost', { source: edited, ...lost }],
   [
-    'DRIFTED',
+    'OUTDATED',
     'the original gained a cloud-init drive',
     { source: { ...config, ide2: 'thin:vm-9000-cloudinit,media=cdrom' } },
   ],

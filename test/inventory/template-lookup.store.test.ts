@@ -48,7 +48,7 @@ test.each([
   { integrity: 'UNTRUSTED' },
   { integrity: 'DISK_MISSING' },
   { integrity: 'MODIFIED' },
-  { integrity: 'DRIFTED' },
+  { integrity: 'OUTDATED' },
 ] as const)(
   'a replica with the properties %j is not returned by lookups or used for new classes',
   async (data) => {

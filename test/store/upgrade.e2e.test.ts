@@ -132,6 +132,10 @@ function applyRenames([table, rows]: [string, Row[]]): [string, Row[]] {
   return [renamed[table] ?? table, rows.map(rename)];
 }
 
+function renameIntegrity(row: Row): Row {
+  return row['integrity'] === 'DRIFTED' ? { ...row, integrity: 'OUTDATED' } : row;
+}
+
 function parseEditedRules(row: Row): Row {
   return { ...row, edited_rules: JSON.parse(String(row['edited_rules'])) as unknown };
 }
@@ -167,6 +171,7 @@ describe.each(['sqlite', 'postgresql'] as const)('a 0.3.0 database on %s', (prov
     const { link_states: links = [], ...tables } = await readRows(provider, url);
     expect({ ...tables, link_states: links.map(parseEditedRules) }).toMatchObject({
       ...expected,
+      templates: expected['templates']?.map(renameIntegrity),
       link_states: expected['link_states']?.map(expectLinkState),
     });
     expect(await readSequences(provider, url)).toMatchObject(sequences);

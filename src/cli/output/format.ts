@@ -24,7 +24,6 @@ const warningStates = new Set([
   'UNTRUSTED',
   'DISK_MISSING',
   'MODIFIED',
-  'DRIFTED',
   'BLOCKED',
   'UNKNOWN',
   'ROLLING_BACK',

@@ -144,7 +144,7 @@ const canJoinByIntegrity: Record<Integrity, boolean> = {
   VERIFIED: true,
   DISK_MISSING: true, // A link copy that has lost a disk
   MODIFIED: true, // A link copy that was edited by hand
-  DRIFTED: true, // A link copy whose original has new settings
+  OUTDATED: true, // A link copy whose original has new settings
 };
 
 /** Returns whether a template may belong to a family whose rules match it. */

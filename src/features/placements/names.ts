@@ -131,7 +131,7 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
  * | Refused    | Integrity DISK_MISSING                    | Its disk was deleted           | `damaged`  |
  * |            | Integrity UNVERIFIED                      | It came from a backup          | `restored` |
  * |            | Integrity MODIFIED                        | Someone added memory to it     | `modified` |
- * |            | Integrity DRIFTED                         | Its original got more memory   | `outdated` |
+ * |            | Integrity OUTDATED                        | Its original got more memory   | `outdated` |
  * |            | An OUTDATED replica that is no carrier    | Its original was rebuilt       | `outdated` |
  * | Old orphan | `hasLostName`                             | Its rebuild was deleted too    | `outdated` |
  * | Current    | The state is not OUTDATED                 | Its original is unchanged      | none       |
@@ -168,7 +168,6 @@ const refusalLabels: Record<NonNullable<ReturnType<typeof findCloneRefusal>>, st
   OUTDATED: 'outdated',
   DISK_MISSING: 'damaged',
   UNVERIFIED: 'restored',
-  DRIFTED: 'outdated',
 };
 
 /**

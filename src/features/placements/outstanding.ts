@@ -206,7 +206,7 @@ export function listTransfers(
       target: { vmid, linkTo: to.id },
       fingerprint: fingerprintWork(original),
       copyId: copy?.id,
-      isUpdate: copy?.integrity === 'DRIFTED',
+      isUpdate: copy?.integrity === 'OUTDATED',
       needsDebounce: !isOwnTemplate(original, built),
       isPossible: isEligible && isPossible && !original.transfersTo.includes(to.id),
       retryAt,

@@ -185,7 +185,7 @@ function findDueWork(
 
 /** Returns whether a run must update or replace a copy. */
 export function needsRepair({ integrity }: Pick<SnapshotTemplate, 'integrity'>): boolean {
-  return integrity === 'DRIFTED' || integrity === 'DISK_MISSING';
+  return integrity === 'OUTDATED' || integrity === 'DISK_MISSING';
 }
 
 /**
@@ -199,7 +199,7 @@ export function permitsUpdate(reason: Reason | undefined): boolean {
 
 /** Returns whether a node has the replica that it needs, but with outdated settings. */
 export function needsUpdate({ unusable }: Shortfall): boolean {
-  return unusable?.state === 'PRESENT' && unusable.integrity === 'DRIFTED';
+  return unusable?.state === 'PRESENT' && unusable.integrity === 'OUTDATED';
 }
 
 /** Returns whether the policy lets an automatic run fill a shortfall. */
@@ -241,7 +241,7 @@ export function findObstacle({
   integrity,
   original,
 }: NodePlacement): Reason | undefined {
-  if (!isUsable && (original || !shortfall) && integrity !== 'DRIFTED')
+  if (!isUsable && (original || !shortfall) && integrity !== 'OUTDATED')
     return {
       code: 'NOT_VERIFIED',
       message: `The template cannot be cloned because its state is "${nameState(integrity ?? 'UNKNOWN')}"`,
@@ -258,7 +258,7 @@ export function findObstacle({
 /** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
 const completeStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
 
-const differentFromOriginal: ReadonlySet<Integrity> = new Set(['DRIFTED', 'MODIFIED', 'DISK_MISSING']);
+const differentFromOriginal: ReadonlySet<Integrity> = new Set(['OUTDATED', 'MODIFIED', 'DISK_MISSING']);
 
 /** Returns whether a replica has its original's disks and settings. */
 export function isUpToDate({ state, integrity }: PlacementGuest): boolean {
@@ -406,14 +406,14 @@ export function listUpdatingCopies(
     ({ integrity, isReplica, sourceVmid, node }) =>
       isReplicating &&
       isReplica &&
-      integrity === 'DRIFTED' &&
+      integrity === 'OUTDATED' &&
       originals
         .find(({ vmid }) => vmid === sourceVmid)
         ?.placements.some((item) => item.node === node && !item.shortfall),
   );
   return new Set(
     [...copies, ...replaced].flatMap(({ id, state, integrity }) =>
-      integrity === 'DRIFTED' || (state === 'OUTDATED' && integrity === 'VERIFIED') ? id : [],
+      integrity === 'OUTDATED' || (state === 'OUTDATED' && integrity === 'VERIFIED') ? id : [],
     ),
   );
 }

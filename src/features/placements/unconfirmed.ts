@@ -99,14 +99,14 @@ export function listDisputedChannels(
  * | Unmarked | No assigned name and no channel tag  | A user named a template `deb`    | no     |
  * | Class    | A class base, or it has a `classId`  | A teacher added `channel-stable` | no     |
  * | Revoked  | Its build ID is in `revoked`         | 12 was revoked                   | no     |
- * | Intact   | Its integrity is VERIFIED or DRIFTED | An untouched replica of 12       | yes    |
+ * | Intact   | Integrity VERIFIED or OUTDATED       | An untouched replica of 12       | yes    |
  * | Unsafe   | Otherwise                            | That replica has lost its disk   | no     |
  */
 function mayClaim(row: Claimant, revoked: Catalog['revoked']): boolean {
   if (row.assignedName === null && !row.tags.includes(channelTagPrefix)) return false; // Unmarked
   if (getTemplateRole(row) === 'class-base' || row.classId !== null) return false; // Class
   if (revoked.has(getBuildKey(row))) return false; // Revoked
-  return row.integrity === 'VERIFIED' || row.integrity === 'DRIFTED'; // Intact, Unsafe
+  return row.integrity === 'VERIFIED' || row.integrity === 'OUTDATED'; // Intact, Unsafe
 }
 
 interface ClaimFacts {

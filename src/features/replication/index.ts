@@ -26,7 +26,6 @@ export type {
   Plan,
   PlanInput,
   PlannedPlacement,
-  PlannedPlacementStatus,
   PlanRequest,
   PlannedRemoval,
   SelectedRemoval,

@@ -14,8 +14,8 @@ import type {
   RunTrigger,
   StepRow,
 } from '../../jobs/index.ts';
-import type { EffectivePolicy } from '../placements/index.ts';
-import type { DeferralCode, PlannedPlacementStatus, PlannedRemoval, PlanRequest } from './plan/types.ts';
+import type { EffectivePolicy, PlacementStatus } from '../placements/index.ts';
+import type { DeferralCode, PlannedRemoval, PlanRequest } from './plan/types.ts';
 import type { RunWait } from './run-waits.ts';
 
 /** A replication request. Without filters, it covers all templates and nodes that the policies select. */
@@ -45,7 +45,7 @@ export interface PlanLine {
   sourceNode?: string;
   guestKind: GuestKind;
   targetNode: string;
-  state: PlannedPlacementStatus;
+  state: PlacementStatus;
   /** VMID of the replica or original on the target node. */
   vmid?: number;
   /** The copy method, if a copy is planned. */

@@ -45,5 +45,5 @@ export function describeInUse(template: TemplateInUse): Problem {
 export function omitDriftInUse(problems: readonly Problem[]): Problem[] {
   const identify = ({ clusterId, vmid }: Problem) => `${clusterId} ${vmid}`;
   const inUse = new Set(problems.filter((problem) => problem.code === code).map(identify));
-  return problems.filter((problem) => problem.code !== 'DRIFTED' || !inUse.has(identify(problem)));
+  return problems.filter((problem) => problem.code !== 'OUTDATED' || !inUse.has(identify(problem)));
 }

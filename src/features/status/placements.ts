@@ -113,13 +113,13 @@ function suggestRebuild(
   return { commands: [prepare, `template-hub family build ${builtBy} --force`] };
 }
 
-const updateProblem = { kind: 'DRIFTED', title: 'Update failed', message: 'The update failed' } as const;
+const updateProblem = { kind: 'OUTDATED', title: 'Update failed', message: 'The update failed' } as const;
 
 const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'title' | 'message'>>> = {
   FAILED: { kind: 'FAILED', title: 'Copy failed', message: 'The copy failed' },
   BLOCKED: { kind: 'BLOCKED', title: 'Copy blocked', message: 'The replica cannot be created' },
   OUTDATED: {
-    kind: 'DRIFTED',
+    kind: 'OUTDATED',
     title: 'Copy outdated',
     message: 'The replica was copied before its original changed',
   },
@@ -136,7 +136,7 @@ function findCopyFailure(
   const copy = findFailure(failures, { kind: 'REPLICA', sourceVmid, node });
   const update = findFailure(failures, { kind: 'UPDATE', sourceVmid, node });
   if (shortfall?.isFailure && copy) return copy;
-  const isUpdatable = shortfall?.status === 'OUTDATED' && shortfall.unusable?.integrity === 'DRIFTED';
+  const isUpdatable = shortfall?.status === 'OUTDATED' && shortfall.unusable?.integrity === 'OUTDATED';
   return isUpdatable ? update : undefined;
 }
 
@@ -316,7 +316,7 @@ function listLinkFailures(
     const copy = copies.find((row) => row.sourceClusterId === id && row.buildId === original.buildId);
     const gaps = listLinkGaps({ ...evaluation, links: [link] }, (row) => row === original);
     const isOutstanding = ({ kind }: FailedAttempt) =>
-      copy?.integrity === 'DRIFTED' ||
+      copy?.integrity === 'OUTDATED' ||
       (kind === 'TRANSFER' && (gaps.length > 0 || copy?.integrity === 'DISK_MISSING'));
     const [failure] = own.filter(isOutstanding).sort((a, b) => b.failedAt - a.failedAt);
     if (!failure) return [];

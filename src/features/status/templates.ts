@@ -32,9 +32,9 @@ const integrityProblems = {
   UNVERIFIED: { kind: 'UNVERIFIED', title: 'Template unverified' },
   // The administrator's trust rule excludes these templates on purpose.
   UNTRUSTED: { kind: 'UNVERIFIED', severity: 'INFO', title: 'Template untrusted' },
-  DISK_MISSING: { kind: 'DAMAGED', title: 'Disk missing' },
+  DISK_MISSING: { kind: 'DISK_MISSING', title: 'Disk missing' },
   MODIFIED: { kind: 'MODIFIED', title: 'Copy modified' },
-  DRIFTED: { kind: 'DRIFTED', title: 'Copy outdated' },
+  OUTDATED: { kind: 'OUTDATED', title: 'Copy outdated' },
 } as const;
 
 /** Reports the templates that are not served because they failed an integrity check. */
@@ -48,7 +48,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       state: { not: 'MISSING' },
       integrity: { not: 'VERIFIED' },
       // No run can update a replica whose original is gone. `readLostOriginals` reports it.
-      NOT: { state: 'ORPHANED', integrity: 'DRIFTED', isReplica: true },
+      NOT: { state: 'ORPHANED', integrity: 'OUTDATED', isReplica: true },
     },
     select: {
       ...guestColumns,
@@ -96,7 +96,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       subject,
       message: `${formatGuest(guest)} ${effect}. ${integrityDetail ?? code}${advice && `. ${advice}`}`,
       // All copies drift when their original changes.
-      discriminator: (code === 'DRIFTED' ? guest.sourceVmid : null) ?? guest.vmid,
+      discriminator: (code === 'OUTDATED' ? guest.sourceVmid : null) ?? guest.vmid,
       ...suggestion,
       ...(cluster?.updating.has(guest.id) && onItsWay),
     });

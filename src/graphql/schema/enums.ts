@@ -44,7 +44,7 @@ export const Integrity = defineEnum<stored.Integrity>('Integrity', {
     UNTRUSTED: "The template or its original is outside the cluster's trusted pools and VMID ranges.",
     DISK_MISSING: 'The template is a copy with a missing disk.',
     MODIFIED: 'The template is a copy whose settings were edited by hand.',
-    DRIFTED: "The template is a copy, and the original's settings have changed since the copy was made.",
+    OUTDATED: "The template is a copy, and the original's settings have changed since the copy was made.",
   },
 });
 

@@ -103,7 +103,7 @@ function compareWithOriginal(row: TemplateRow, linkCopy: TemplateRow, original: 
   const expected = expectPassword(original.expected, original.passwordChangedAt, linkCopy);
   const compared = compareRow(linkCopy, expected);
   if (row === linkCopy) return compared;
-  // Skip a replica of an earlier build. It never receives the current settings, so it would stay DRIFTED forever.
+  // Skip a replica of an earlier build. It never receives the current settings, so it would stay OUTDATED forever.
   if (row.state !== 'PRESENT') return {};
   // While the link copy is VERIFIED, its replicas are compared with it, including any edits that were accepted on it.
   // Otherwise, they are compared with the original.

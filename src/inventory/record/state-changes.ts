@@ -15,6 +15,6 @@ export function listStateChanges(
   const detail = integrityDetail ?? undefined;
   if (integrity === 'MODIFIED') return [...changes, { kind: 'MODIFIED', detail }];
   // A copy that is being restored also counts as drifted, although its original has not changed.
-  const isBehind = integrity === 'DRIFTED' && state === 'PRESENT' && editDecision !== 'RESTORING';
+  const isBehind = integrity === 'OUTDATED' && state === 'PRESENT' && editDecision !== 'RESTORING';
   return isBehind ? [{ kind: 'OUTDATED', detail }] : changes;
 }

@@ -5,7 +5,7 @@ import { createTempFolder, runHubInProcess } from '../support.ts';
 it.each([
   [{ isReplica: false }, 'original'],
   [{ isReplica: true }, 'synced'],
-  [{ isReplica: true, integrity: 'DRIFTED' }, 'outdated'],
+  [{ isReplica: true, integrity: 'OUTDATED' }, 'outdated'],
 ] as const)('`template-hub template show` calls %j %s, and keeps the code in JSON', async (row, name) => {
   const temp = createTempFolder();
   onTestFinished(() => temp.remove());

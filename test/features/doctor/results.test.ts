@@ -3,8 +3,8 @@ import { createProblem } from '../../../src/domain/problem.ts';
 import { applyAcknowledgements, checkProblems, reportOn } from '../../../src/features/doctor/results.ts';
 
 test.each([
-  ['DAMAGED', false, ['ERROR']],
-  ['DAMAGED', true, []],
+  ['DISK_MISSING', false, ['ERROR']],
+  ['DISK_MISSING', true, []],
   ['FAILED', false, ['WARNING']],
   ['PENDING', false, []],
   ['UNAVAILABLE', false, []],

@@ -21,7 +21,7 @@ test('a link plan lists guest options that are incompatible with the target clus
   const lines = [
     { reasonCode: 'PRIVILEGE_MISSING', reason: expect.stringMatching(/link's token.*Sys\.Modify.*startup/) },
     { reasonCode: 'OPTION_REJECTED', reason: expect.stringContaining('--delete args') },
-    { state: 'PLANNED', warnings: [{ code: 'SNIPPET_MISSING' }, { code: 'MACHINE_UNSUPPORTED' }] },
+    { state: 'WAITING', warnings: [{ code: 'SNIPPET_MISSING' }, { code: 'MACHINE_UNSUPPORTED' }] },
   ];
   expect(await scenario.hubJson('link', 'plan')).toMatchObject([{ lines }]);
   expect((await scenario.hub('doctor')).stdout).toMatch(/startup.*args.*cicustom.*pc-q35-99/s);
@@ -81,7 +81,7 @@ test("a cross-cluster copy uses the VMID range and pool from the target cluster'
 test('a link plan warns if the account cannot add the copy to the pool', async () => {
   const scenario = await openWithPool([]);
   const warnings = [{ code: 'POOL_NOT_ASSIGNED' }];
-  expect(await scenario.hubJson('link', 'plan')).toMatchObject([{ lines: [{ state: 'PLANNED', warnings }] }]);
+  expect(await scenario.hubJson('link', 'plan')).toMatchObject([{ lines: [{ state: 'WAITING', warnings }] }]);
   await scenario.run('--cluster', 'lab');
   expect(await scenario.hubJson('link', 'plan')).toMatchObject([
     { lines: [{ state: 'PRESENT', vmid: 5000, warnings }] },

@@ -23,7 +23,7 @@ test('scans alone compare link copies and their replicas with the original, in e
   expect(await scan('edge', 'lab')).toBe(0);
   expect(await scan('edge')).toBe(0);
   const { stdout } = await scenario.hub('status', '--cluster', 'edge', '--json');
-  expect(stdout).toContain('DRIFTED');
+  expect(stdout).toContain('/templates/OUTDATED/');
   expect(stdout).not.toContain('private-user');
 
   await scenario.set(9000, { ciuser });

@@ -21,7 +21,7 @@ const originalFacts = fc.record({
 const replicaFacts = fc.option(
   mostly(
     {},
-    { integrity: 'DRIFTED' },
+    { integrity: 'OUTDATED' },
     { integrity: 'MODIFIED' },
     { integrity: 'DISK_MISSING' },
     { state: 'OUTDATED', buildId: 'earlier' },

@@ -25,7 +25,7 @@ test.each<[string, Partial<World>, boolean]>([
   ['the node is off', { nodes: { pve2: 'OFFLINE' } }, false],
   ['the node is excluded', { policy: { nodes: { exclude: ['pve2'] } } }, false],
 ])('whether an outdated replica counts as being updated at once if %s', (_case, change, expected) => {
-  const outdated = replica(1, 2, { integrity: 'DRIFTED' });
+  const outdated = replica(1, 2, { integrity: 'OUTDATED' });
   const { cluster } = evaluate({ templates: [original(1), outdated], newWork: 'IMMINENT', ...change });
   expect(cluster.updating.has(outdated.id)).toBe(expected);
 });

@@ -11,7 +11,7 @@ const runs = { numRuns: propertyRuns(5000) };
 const hasAlias = (row: SnapshotTemplate) => /^os(-pve\d)?$/.test(getShownName(row));
 
 function isSafe({ integrity, buildId }: SnapshotTemplate, { revoked = [] }: World): boolean {
-  return ['VERIFIED', 'DRIFTED'].includes(integrity) && !revoked.some((id) => buildId === `build-${id}`);
+  return ['VERIFIED', 'OUTDATED'].includes(integrity) && !revoked.some((id) => buildId === `build-${id}`);
 }
 
 test('a node with a safe holder has its alias after every rename', () => {

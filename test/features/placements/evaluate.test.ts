@@ -342,7 +342,7 @@ describe("a promotion of a user's template", () => {
       { ...promoted, isReplicating: true, step: { sourceVmid: 200, targetNode: 'pve1', phase: 'CLONING' } },
       behind,
     ],
-    ['and while the holder is merely out of date', changeHolder({ integrity: 'DRIFTED' }), behind],
+    ['and while the holder is merely out of date', changeHolder({ integrity: 'OUTDATED' }), behind],
     [
       'moves the alias once the copy exists',
       { ...promoted, templates: [...promoted.templates, replica(2, 1)] },

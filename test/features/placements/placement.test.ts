@@ -95,7 +95,7 @@ test.each<[string, SnapshotNode, Records, Expected]>([
   [
     'a replica that differs from its original',
     online,
-    { guest: { ...replica, integrity: 'DRIFTED' } },
+    { guest: { ...replica, integrity: 'OUTDATED' } },
     ['OUTDATED', 201, null, null],
   ],
   ['an outdated replica', online, { guest: outdated }, ['OUTDATED', 201, null, null]],

@@ -83,7 +83,7 @@ test('edits are given up only if the caller may replicate the original', async (
   ).rejects.toBe(denial);
   expect(await readRow()).toMatchObject({ integrity: 'MODIFIED' });
   await restore();
-  expect(await readRow()).toMatchObject({ integrity: 'DRIFTED' });
+  expect(await readRow()).toMatchObject({ integrity: 'OUTDATED' });
 });
 
 test('accepting the edits of a copy does not remove its marker', async () => {

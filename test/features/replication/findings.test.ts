@@ -16,8 +16,8 @@ test.each<[PlannedPlacement['status'], ReasonCode | undefined, string | undefine
   ['OUTDATED', 'OUTDATED_KEPT', undefined],
   ['BLOCKED', 'COPY_MODIFIED', undefined],
   ['BLOCKED', 'NODE_OFFLINE', undefined],
-  ['PLANNED', 'NOT_REQUESTED', undefined],
-  ['PLANNED', undefined, undefined],
+  ['WAITING', 'NOT_REQUESTED', undefined],
+  ['WAITING', undefined, undefined],
   ['IN_PROGRESS', undefined, undefined],
   ['PRESENT', undefined, undefined],
 ])('a placement that is %s because of %s is stored as %s', (status, code, kind) => {

@@ -151,7 +151,7 @@ test('a request for specific placements creates only the requested replicas', as
   const lines = placements.map(({ vmid, node }) => ({
     sourceVmid: vmid,
     targetNode: node,
-    state: 'PLANNED',
+    state: 'WAITING',
   }));
   expect(await query(replicate, { input: { clusterId, placements, dryRun: true } })).toEqual({
     replicate: { runs: [], plans: [{ lines }], userErrors: [] },

@@ -150,7 +150,7 @@ describe('the replication planner', () => {
   it('warns when it overcommits a 100 GiB thin pool with a sparse 200 GiB disk', async () => {
     const lab = await open('oversized-thin-disk');
     expect(await plan(lab)).toMatchObject([
-      { state: 'PLANNED', warnings: [{ code: 'OVERCOMMITTED' }, { code: 'OVERCOMMITTED' }] },
+      { state: 'WAITING', warnings: [{ code: 'OVERCOMMITTED' }, { code: 'OVERCOMMITTED' }] },
     ]);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(replicas(lab)).toMatchObject([{ node: 'pve2', template: true }]);

@@ -37,7 +37,7 @@ test('a dry run returns the plan and clones nothing', async () => {
   const line = result?.lines.find(
     ({ sourceVmid, targetNode }) => sourceVmid === 9000 && targetNode === 'pve2',
   );
-  expect(line).toMatchObject({ state: 'PLANNED', method: 'LINKED_MIGRATE', sourceNode: 'pve1' });
+  expect(line).toMatchObject({ state: 'WAITING', method: 'LINKED_MIGRATE', sourceNode: 'pve1' });
   expect(environment.simulator.state().clusters[0]?.counts.clones).toBe(0);
 });
 

@@ -24,7 +24,7 @@ test('ten 64 GiB templates with 2 GiB of data replicate between busy sparse ZFS 
   };
 
   const planned = await readLines();
-  expect(planned).toMatchObject(guests.map(() => ({ state: 'PLANNED', warnings: [] })));
+  expect(planned).toMatchObject(guests.map(() => ({ state: 'WAITING', warnings: [] })));
   const toGibibytes = (bytes?: bigint) => Math.round(Number(bytes) / gibibyte);
   for (const { bytes, spaceBytes, trafficBytes } of planned)
     expect([bytes, spaceBytes, trafficBytes].map(toGibibytes)).toEqual([64, 2, 2]);

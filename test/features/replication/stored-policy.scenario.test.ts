@@ -34,11 +34,11 @@ test('a saved policy changes the next plan and still applies after a restart', a
   expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'EXCLUDED', pve3: 'EXCLUDED' });
   const change = { clusterId, policy: { nodes: { exclude: ['pve3'] } } };
   const tried = await environment.drive(server.replicator.setPolicy({ ...change, dryRun: true }));
-  expect(tried?.plan?.lines.map(({ state }) => state)).toEqual(['PRESENT', 'PLANNED', 'EXCLUDED']);
+  expect(tried?.plan?.lines.map(({ state }) => state)).toEqual(['PRESENT', 'WAITING', 'EXCLUDED']);
   expect(await plan(server)).toMatchObject({ pve2: 'EXCLUDED' });
 
   await environment.drive(server.replicator.setPolicy(change));
-  expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'PLANNED', pve3: 'EXCLUDED' });
+  expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'WAITING', pve3: 'EXCLUDED' });
   expect(countClones()).toBe(0);
 
   await environment.drive(server.replicator.stop());

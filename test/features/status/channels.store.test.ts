@@ -87,9 +87,9 @@ test('an edited replica of a channel is one error, which offers to restore it', 
 
 test.each([
   ['MODIFIED', 'its version is revoked', { isReplica: true }],
-  ['DRIFTED', 'its version is revoked', { isReplica: true }],
-  ['DRIFTED', 'its node is excluded', { isReplica: true }],
-  ['DRIFTED', 'its version is revoked', { isReplica: false, sourceClusterId: 'edge', sourceVmid: 9000 }],
+  ['OUTDATED', 'its version is revoked', { isReplica: true }],
+  ['OUTDATED', 'its node is excluded', { isReplica: true }],
+  ['OUTDATED', 'its version is revoked', { isReplica: false, sourceClusterId: 'edge', sourceVmid: 9000 }],
 ] as const)('a %s copy has no remedy if %s (%j)', async (integrity, cause, lineage) => {
   const vmid = lineage.isReplica ? 201 : 200;
   await store.prisma.cluster.create({ data: { id: 'edge', name: 'Edge', host: 'edge' } });
@@ -297,7 +297,7 @@ test.each([
   [{ state: 'MISSING' }, 'NO_SPACE', [nameBlocked, 'WARNING NO_SPACE 200 pve1']],
   [{ state: 'MISSING' }, 'NODE_IN_MAINTENANCE', ['WARNING NODE_IN_MAINTENANCE 200 pve1', namePending]],
   [{ state: 'OUTDATED' }, null, ['WARNING REPLICA_OUTDATED 200 pve1', namePending]],
-  [{ integrity: 'DRIFTED' }, null, ['WARNING DRIFTED 202 pve1', namePending]],
+  [{ integrity: 'OUTDATED' }, null, ['WARNING OUTDATED 202 pve1', namePending]],
   [{ integrity: 'MODIFIED' }, null, [nameBlocked, 'WARNING MODIFIED 202 pve1']],
   [{ integrity: 'MODIFIED' }, 'COPY_MODIFIED', [nameBlocked, 'WARNING MODIFIED 202 pve1']],
   [{ integrity: 'DISK_MISSING' }, 'NO_SPACE', [nameBlocked, 'ERROR DISK_MISSING 202 pve1']],
@@ -390,7 +390,7 @@ test.each(['HAS_REPLICAS', 'USED_BY_CLASS'])(
   'templates with linked clones and an original that waits with %s are one entry',
   async (reasonCode) => {
     await retire('100');
-    await addReplica(202, 'pve2', { integrity: 'DRIFTED' });
+    await addReplica(202, 'pve2', { integrity: 'OUTDATED' });
     const blocker = { subject: 'plan', kind: 'BLOCKED', code: 'HAS_LINKED_CLONES', message: 'Used' } as const;
     await savePlanBlockers(
       store.prisma,

@@ -107,7 +107,7 @@ test('a second replica on a node is reported as a duplicate', async () => {
 test.each([
   ['UNVERIFIED', 'WARNING'],
   ['MODIFIED', 'WARNING'],
-  ['DRIFTED', 'WARNING'],
+  ['OUTDATED', 'WARNING'],
   ['DISK_MISSING', 'ERROR'],
 ] as const)(
   '`template-hub doctor` reports a replica in the integrity state %s with the severity "%s"',

@@ -48,31 +48,31 @@ function compare(original: Row, copy: Row): TemplateRow[] {
 const changed = originalWith('other');
 const rebuilt = { ...changed, generation: 'two', buildId: 'two' };
 const later = new Date(1000);
-const drifted = { integrity: 'DRIFTED' } as const;
+const drifted = { integrity: 'OUTDATED' } as const;
 
 test.each<[string, Row, Row, string]>([
   ['nothing changed', {}, {}, 'PRESENT VERIFIED VERIFIED VERIFIED'],
-  ['the original changed', changed, {}, 'PRESENT DRIFTED DRIFTED VERIFIED'],
+  ['the original changed', changed, {}, 'PRESENT OUTDATED OUTDATED VERIFIED'],
   ['the change was undone', {}, drifted, 'PRESENT VERIFIED VERIFIED VERIFIED'],
-  ['the password changed', { passwordChangedAt: later }, {}, 'PRESENT DRIFTED DRIFTED VERIFIED'],
+  ['the password changed', { passwordChangedAt: later }, {}, 'PRESENT OUTDATED OUTDATED VERIFIED'],
   ['the copy was edited', {}, copyWith('other'), 'PRESENT MODIFIED VERIFIED VERIFIED'],
   [
     'both got the same edit',
     changed,
     { ...copyWith('other'), integrity: 'MODIFIED' },
-    'PRESENT VERIFIED DRIFTED VERIFIED',
+    'PRESENT VERIFIED OUTDATED VERIFIED',
   ],
   [
     'a restored original is older than the copy',
     {},
     copyWith('other', 'other'),
-    'PRESENT DRIFTED VERIFIED VERIFIED',
+    'PRESENT OUTDATED VERIFIED VERIFIED',
   ],
   [
     'the restored original has been scanned',
     changed,
     { ...copyWith('other', 'other'), ...drifted },
-    'PRESENT VERIFIED DRIFTED VERIFIED',
+    'PRESENT VERIFIED OUTDATED VERIFIED',
   ],
   [
     'the copy is damaged',
@@ -93,7 +93,7 @@ test.each<[string, Row, Row, string]>([
     'the original has not been scanned',
     { comparedSettings: null },
     drifted,
-    'PRESENT DRIFTED VERIFIED VERIFIED',
+    'PRESENT OUTDATED VERIFIED VERIFIED',
   ],
   ['the original was rebuilt', rebuilt, {}, 'OUTDATED VERIFIED VERIFIED VERIFIED'],
   ['the original was reopened', { reopenedAt: later }, {}, 'OUTDATED VERIFIED VERIFIED VERIFIED'],
@@ -103,7 +103,7 @@ test.each<[string, Row, Row, string]>([
     'an adopted replica changed',
     { ...changed, vmid: 500, generation: 'two' },
     {},
-    'PRESENT DRIFTED DRIFTED VERIFIED',
+    'PRESENT OUTDATED OUTDATED VERIFIED',
   ],
 ])('a link copy and its replicas if %s', (_, original, copy, expected) => {
   const rows = compare(original, copy);

@@ -12,11 +12,11 @@ const intact = {
 test.each<[Columns, Columns, string[]]>([
   [{}, { integrity: 'MODIFIED' }, ['MODIFIED']],
   [{ integrity: 'MODIFIED' }, { integrity: 'MODIFIED' }, []],
-  [{}, { integrity: 'DRIFTED' }, ['OUTDATED']],
-  [{}, { integrity: 'DRIFTED', state: 'OUTDATED' }, ['OUTDATED']],
+  [{}, { integrity: 'OUTDATED' }, ['OUTDATED']],
+  [{}, { integrity: 'OUTDATED', state: 'OUTDATED' }, ['OUTDATED']],
   [{}, { integrity: 'MODIFIED', state: 'ORPHANED' }, ['ORPHANED', 'MODIFIED']],
-  [{ integrity: 'MODIFIED', editDecision: 'RESTORING' }, { integrity: 'DRIFTED' }, []],
-  [{ integrity: 'DRIFTED' }, { integrity: 'VERIFIED' }, []],
+  [{ integrity: 'MODIFIED', editDecision: 'RESTORING' }, { integrity: 'OUTDATED' }, []],
+  [{ integrity: 'OUTDATED' }, { integrity: 'VERIFIED' }, []],
 ])('a copy that changes from %o to %o gets the entries %o', (before, after, kinds) => {
   expect(listStateChanges({ ...intact, ...before }, after).map(({ kind }) => kind)).toEqual(kinds);
 });

@@ -4,7 +4,7 @@ import type { PlanPreview } from '../../../features/replication/index.ts';
 import { demoInputs } from './examples.ts';
 
 /** Placement states in which a required replica does not exist. */
-const missingStates = new Set(['PLANNED', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);
+const missingStates = new Set(['WAITING', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);
 
 /** Plans the clusters that replicate automatically. A preview counts as a request, so it lists on-demand copies too. */
 export async function planRequiredCopies({ replicator }: TemplateHub): Promise<PlanPreview[]> {

@@ -171,7 +171,7 @@ function omitPlanned(problems: readonly ProblemView[], { lines, keep, warnings }
 }
 
 function needsCopy({ state, method }: PlanLine): boolean {
-  return state === 'PLANNED' || state === 'IN_PROGRESS' || (state === 'OUTDATED' && method !== null);
+  return state === 'WAITING' || state === 'IN_PROGRESS' || (state === 'OUTDATED' && method !== null);
 }
 
 function needsNoAction({ state }: PlanLine): boolean {

@@ -3,14 +3,14 @@ import type { Plan } from './policy-form.ts';
 type Line = Plan['lines'][number];
 type Removal = Plan['remove'][number];
 
-/** The planned state of one template on one node. `COPIED` means that a replica would be created. */
-export type PlanState = Line['state'] | 'COPIED';
+/** The status that a plan gives one template on one node. `COPIED` means that a replica would be created. */
+type Outcome = Line['state'] | 'COPIED';
 
 export interface PlanDifference {
   readonly placements: readonly {
     readonly line: Line;
-    readonly before: PlanState | null;
-    readonly after: PlanState;
+    readonly before: Outcome | null;
+    readonly after: Outcome;
   }[];
   /** Replicas that the new plan removes but the old plan keeps. */
   readonly removed: readonly Removal[];
@@ -20,12 +20,12 @@ export interface PlanDifference {
 
 /** Returns the placements and removals that differ between two plans. */
 export function comparePlans(before: Plan, after: Plan): PlanDifference {
-  const previousStates = new Map(before.lines.map((line) => [placementKey(line), getPlanState(line)]));
+  const previousStates = new Map(before.lines.map((line) => [placementKey(line), getOutcome(line)]));
   const placements = after.lines
     .map((line) => ({
       line,
       before: previousStates.get(placementKey(line)) ?? null,
-      after: getPlanState(line),
+      after: getOutcome(line),
     }))
     .filter((placement) => placement.before !== placement.after);
   return {
@@ -39,7 +39,7 @@ function placementKey({ sourceVmid, targetNode }: Line): string {
   return `${sourceVmid} ${targetNode}`;
 }
 
-function getPlanState({ method, state }: Line): PlanState {
+function getOutcome({ method, state }: Line): Outcome {
   return method === null ? state : 'COPIED';
 }
 

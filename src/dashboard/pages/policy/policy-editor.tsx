@@ -167,7 +167,7 @@ function prefixFieldLabel(error: FieldError): FieldError {
   return found ? { ...error, message: `${found[1][0]}: ${error.message}` } : error;
 }
 
-const planStateLabels = { ...placementLabels, PLANNED: 'Planned', COPIED: 'Planned (next run)' };
+const outcomeLabels = { ...placementLabels, COPIED: 'Planned (next run)' };
 
 function Difference({ difference }: { difference: PlanDifference }) {
   const { placements, removed, retained } = difference;
@@ -178,8 +178,8 @@ function Difference({ difference }: { difference: PlanDifference }) {
       {placements.length > 0 && <p>{pluralize(placements.length, 'copy', 'copies')} would change:</p>}
       <Lines
         items={placements.map(({ line, before, after }) => {
-          const from = before ? planStateLabels[before] : 'Not in plan';
-          return `${line.sourceName} on ${line.targetNode}: ${from} → ${planStateLabels[after]}`;
+          const from = before ? outcomeLabels[before] : 'Not in plan';
+          return `${line.sourceName} on ${line.targetNode}: ${from} → ${outcomeLabels[after]}`;
         })}
       />
       {removed.length > 0 && (

@@ -15,7 +15,7 @@ export function getDisplayState(placement: Placement): DisplayState {
   if (status === 'EXCLUDED') return placement.reasonCode === 'ON_DEMAND' ? 'ON_DEMAND' : status;
   if (nodeState === 'OFFLINE') return 'OFFLINE';
   if (status !== 'PRESENT' && status !== 'SHARED' && status !== 'OUTDATED') return status;
-  if (integrity !== null && integrity !== 'VERIFIED') return integrity === 'DRIFTED' ? 'OUTDATED' : integrity;
+  if (integrity !== null && integrity !== 'VERIFIED') return integrity;
   if (status === 'OUTDATED') return status;
   // Only a revocation makes an intact copy on an online node both unusable and unwanted.
   if (!cloneable) return status === 'PRESENT' && !required ? 'REVOKED' : 'UNUSABLE';

@@ -34,7 +34,7 @@ export function planCopyUpdate(
   { link, source, target, failures, request }: LinkPlanInput,
 ): UpdateDraft | undefined {
   const { observed, expected, integrity } = copy;
-  if (integrity !== 'DRIFTED' || !observed || !expected || !original.observed) return undefined;
+  if (integrity !== 'OUTDATED' || !observed || !expected || !original.observed) return undefined;
   const bridges = original.observed.details.needs.networkDevices.map(({ bridge }) => bridge);
   // Planning a transfer reports the missing bridge.
   const visible = target.facts.bridges.get(observed.node);

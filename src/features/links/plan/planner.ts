@@ -138,7 +138,7 @@ function planNewCopy(
   const { step, warnings } = draft;
   context.taken.add(step.vmid);
   const { vmid, node, bytes } = step;
-  const status = copy ? 'OUTDATED' : 'PLANNED';
+  const status = copy ? 'OUTDATED' : 'WAITING';
   return { line: { ...base, status, replacesVmid: copy?.vmid, vmid, node, bytes, warnings }, step };
 }
 

@@ -5,8 +5,8 @@ import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { PlanBasis, ReplicationPolicy } from '../../placements/index.ts';
-import type { PlanInput, PlannedPlacementStatus } from '../../replication/index.ts';
+import type { PlacementStatus, PlanBasis, ReplicationPolicy } from '../../placements/index.ts';
+import type { PlanInput } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
 /** Machine-readable reasons why a template is not transferred. */
@@ -60,7 +60,7 @@ export interface LinkPlanInput extends Pick<
 export interface LinkPlacement {
   sourceVmid: number;
   sourceName: string;
-  status: PlannedPlacementStatus;
+  status: PlacementStatus;
   /** VMID of the outdated copy that the planned transfer replaces. */
   replacesVmid?: number;
   /** VMID of the existing or planned copy. */

@@ -21,7 +21,7 @@ import type { PlanInput } from './types.ts';
 /** Explains why a copy is repaired. Returns an empty list if the copy needs no repair. */
 export function listRepairWarnings(copy: PlanTemplate | undefined): Reason<WarningCode>[] {
   if (!copy || !needsRepair(copy)) return [];
-  const code = copy.integrity === 'DRIFTED' ? 'SETTINGS_DRIFTED' : 'DISK_MISSING';
+  const code = copy.integrity === 'OUTDATED' ? 'SETTINGS_DRIFTED' : 'DISK_MISSING';
   return [
     {
       code,
@@ -67,7 +67,7 @@ export function planReplicaUpdate(
   { input }: PlanContext,
 ): UpdateDraft | undefined {
   if (
-    replica.integrity !== 'DRIFTED' ||
+    replica.integrity !== 'OUTDATED' ||
     source.integrity !== 'VERIFIED' ||
     !replica.observed ||
     !source.observed

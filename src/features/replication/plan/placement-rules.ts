@@ -71,7 +71,7 @@ export function evaluatePlacement(
   const reason = exclusion ?? findCopyBlocker(pair, { input, model }) ?? findRepeatedDiskLoss(sameBuild);
   if (!outdated) {
     if (reason) return { placement: { ...base, status: exclusion ? 'EXCLUDED' : 'BLOCKED', reason } };
-    return { placement: { ...base, status: 'PLANNED' }, candidate: { source, node: node.name } };
+    return { placement: { ...base, status: 'WAITING' }, candidate: { source, node: node.name } };
   }
   const placement: PlannedPlacement = { ...base, status: 'OUTDATED', vmid: outdated.vmid };
   return evaluateOutdated({ source, node: node.name, outdated }, { placement, reason }, { input, model });

@@ -20,6 +20,7 @@ import type {
   AbandonedBuild,
   AliasDemand,
   FailedAttempt,
+  PlacementStatus,
   PlanBasis,
   ReplicationPolicy,
 } from '../../placements/index.ts';
@@ -46,15 +47,6 @@ export const methodsByCost = [
   'CONVERTING_CLONE',
 ] as const;
 
-export type PlannedPlacementStatus =
-  | 'PRESENT'
-  | 'PLANNED'
-  | 'IN_PROGRESS'
-  | 'OUTDATED'
-  | 'FAILED'
-  | 'BLOCKED'
-  | 'EXCLUDED';
-
 /**
  * The planned status of one original or class base on one node. A plan has an entry for every pair of
  * template and node.
@@ -63,7 +55,7 @@ export interface PlannedPlacement {
   sourceVmid: number;
   sourceName: string;
   node: string;
-  status: PlannedPlacementStatus;
+  status: PlacementStatus;
 
   /** Whether the node already has a current replica, but needs another because the version has several aliases. */
   isAdditional?: boolean;

@@ -7,7 +7,8 @@ import {
 import { builder } from '../builder.ts';
 import { inputArgument } from '../inputs.ts';
 import { requireService, defineMutation, definePayload } from '../payloads.ts';
-import { PlanState, ReplicationPlanWarning } from '../replication/plan.ts';
+import { PlacementStatus } from '../replication/placements.ts';
+import { ReplicationPlanWarning } from '../replication/plan.ts';
 
 const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement({
   description: 'The plan for transferring one original template to the target cluster.',
@@ -15,7 +16,7 @@ const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement(
     sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original template.' }),
     sourceName: t.exposeString('sourceName', { description: 'Name of the original template.' }),
     state: t.expose('status', {
-      type: PlanState,
+      type: PlacementStatus,
       description: 'Replication state of the original template in the target cluster.',
     }),
     vmid: t.exposeInt('vmid', {

@@ -9,15 +9,15 @@ import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 import { Integrity, NodeState } from '../enums.ts';
 
-const PlacementStatus = defineEnum('PlacementStatus', {
+export const PlacementStatus = defineEnum('PlacementStatus', {
   description:
-    'Replication status of an original template on a node. The status is derived from the policy, the last scan and any runs since then.',
+    'Replication status of an original template on a node. The status is derived from the policy, the last scan and any runs since then. Plans never report MISSING, SHARED, UNKNOWN or ORPHANED.',
   values: {
     PRESENT: 'The node has the original template or an up-to-date replica.',
     SHARED:
       "No replica is needed because the node can access the template's disks on shared storage and the replication policy does not require a separate copy.",
     WAITING:
-      'The replica is planned. The server will start a run for it by itself (see `startsAt`), or its step is queued, paused or waiting for a retry.',
+      'The replica is planned. The server will start a run for it by itself (see `startsAt`), or its step is queued, paused or waiting for a retry. In a plan, a run would create it.',
     IN_PROGRESS: 'The replica is being created.',
     MISSING:
       'The node needs a replica but does not have one yet. No known problem prevents the replica from being created.',

@@ -7,6 +7,7 @@ import type {
 } from '../../../features/replication/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { GuestKind } from '../enums.ts';
+import { PlacementStatus } from './placements.ts';
 
 export const RemovalCause = defineEnum('RemovalCause', {
   description: 'Reason for removing a template.',
@@ -58,20 +59,6 @@ export const DeferredRemovalRef = builder.objectRef<DeferredRemoval>('DeferredRe
   }),
 });
 
-export const PlanState = defineEnum('PlanState', {
-  description: 'Replication state of an original template on a node, as determined by a replication plan.',
-  values: {
-    PRESENT: 'The node has the original template or a replica.',
-    PLANNED: 'A replica will be created.',
-    IN_PROGRESS: 'The replica is being created.',
-    OUTDATED:
-      'The replica on the node is outdated because the original template changed after it was copied.',
-    FAILED: 'The last attempt to create the replica failed, and a retry would fail for the same reason.',
-    BLOCKED: 'A required replica cannot currently be created. No attempt was made.',
-    EXCLUDED: 'The replication policy excludes this combination of template and node.',
-  },
-});
-
 export const ReplicationPlanWarning = builder
   .objectRef<PlanLine['warnings'][number]>('ReplicationPlanWarning')
   .implement({
@@ -97,7 +84,7 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
       description: 'Whether the original is a VM or a container.',
     }),
     targetNode: t.exposeString('targetNode', { description: 'Target node.' }),
-    state: t.expose('state', { type: PlanState, description: 'Placement status.' }),
+    state: t.expose('state', { type: PlacementStatus, description: 'Placement status.' }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
       description: 'VMID of the existing template on the target node.',

@@ -17,7 +17,7 @@ import { describeGuest, firstVmids, type Guest } from './world.ts';
 
 /** Returns whether a problem only says that a copy or an update waits for the next run. */
 export function isWaiting({ kind, code, severity, subject }: Problem): boolean {
-  const isAboutWork = kind === 'PENDING' || kind === 'DRIFTED' || code.startsWith('ALIAS_');
+  const isAboutWork = kind === 'PENDING' || kind === 'OUTDATED' || code.startsWith('ALIAS_');
   return severity === 'INFO' && subject !== 'removals' && isAboutWork;
 }
 
@@ -63,7 +63,7 @@ const guestDefects: Partial<Record<string, (guest: Guest, view: HealthView) => b
   MODIFIED: (guest, { model }) =>
     model.edited.has(guest.id) || guest.config['ciuser'] === tampered || guest.config['scsi0'] === undefined,
   DISK_MISSING: ({ image }) => image === undefined,
-  DRIFTED: (guest, { model }) => guest.config['ciuser'] !== findBuild(model, guest.image)?.user,
+  OUTDATED: (guest, { model }) => guest.config['ciuser'] !== findBuild(model, guest.image)?.user,
   UNVERIFIED: ({ id }, { model }) => model.foreign.has(id) && !model.adopted.has(id),
   UNTRUSTED: ({ id, vmid }, { model }) => model.foreign.has(id) && vmid < firstVmids.administrator,
   ORIGINAL_MISSING: (guest, { guests, model }) => {

@@ -32,16 +32,16 @@ it('comparePlans reports the placements and removals that differ between two pla
     cause: 'REPLACED' as const,
   }));
   const before = plan(
-    [line('a', 'PRESENT'), line('b', 'PLANNED', 'LOCAL'), line('c', 'PLANNED')],
+    [line('a', 'PRESENT'), line('b', 'WAITING', 'LOCAL'), line('c', 'WAITING')],
     first && [first],
   );
-  const after = plan([line('a', 'EXCLUDED'), line('b', 'PLANNED'), line('c', 'PLANNED')], second && [second]);
+  const after = plan([line('a', 'EXCLUDED'), line('b', 'WAITING'), line('c', 'WAITING')], second && [second]);
   const { placements, removed, retained } = comparePlans(before, after);
   expect(
     placements.map((placement) => [placement.line.targetNode, placement.before, placement.after]),
   ).toEqual([
     ['a', 'PRESENT', 'EXCLUDED'],
-    ['b', 'COPIED', 'PLANNED'],
+    ['b', 'COPIED', 'WAITING'],
   ]);
   expect(removed).toEqual([second]);
   expect(retained).toEqual([first]);

@@ -22,10 +22,10 @@ test.each<[Partial<Placement>, string]>([
   [{ status: 'EXCLUDED', reasonCode: 'ON_DEMAND' }, 'ON_DEMAND'],
   [{ status: 'OUTDATED', reasonCode: 'ON_DEMAND' }, 'OUTDATED'],
   [{ status: 'OUTDATED' }, 'OUTDATED'],
-  [{ status: 'OUTDATED', integrity: 'DRIFTED' }, 'OUTDATED'],
+  [{ status: 'OUTDATED', integrity: 'OUTDATED' }, 'OUTDATED'],
   [{ status: 'OUTDATED', integrity: 'MODIFIED' }, 'MODIFIED'],
   [{ status: 'OUTDATED', integrity: 'DISK_MISSING' }, 'DISK_MISSING'],
-  [{ status: 'IN_PROGRESS', integrity: 'DRIFTED' }, 'IN_PROGRESS'],
+  [{ status: 'IN_PROGRESS', integrity: 'OUTDATED' }, 'IN_PROGRESS'],
 ])('%o is shown and filtered as %s', (placement, state) => {
   const row = createRow(placement);
   expect(row.placements.map(getDisplayState)).toEqual([state]);

@@ -24,7 +24,7 @@ it('checkPlacements reports each problem at most once', () => {
     impossible('NO_STORAGE', 'no storage'),
     impossible('NODE_OFFLINE', 'offline'),
     impossible('PRIVILEGE_MISSING', 'no privilege'),
-    { ...place, status: 'PLANNED', warnings: [warning] },
+    { ...place, status: 'WAITING', warnings: [warning] },
     { ...place, status: 'EXCLUDED', reason: { code: 'EXCLUDED_NODE', message: 'excluded' } },
   ]);
   expect(checks.map(({ severity, message }) => `${severity} ${message}`)).toEqual([

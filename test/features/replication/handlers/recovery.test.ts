@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
+import type { PlacementStatus } from '../../../../src/features/placements/index.ts';
 import { reopenStep } from '../../../../src/features/replication/handlers/recovery.ts';
-import type { Plan, PlannedPlacementStatus } from '../../../../src/features/replication/plan/types.ts';
+import type { Plan } from '../../../../src/features/replication/plan/types.ts';
 import { formatCloneState, readCloneState } from '../../../../src/guests/step-state.ts';
 import { buildPresentGuest } from '../support/inspections.ts';
 import { buildStep } from '../support/rows.ts';
 
 const failed = buildStep({ phase: 'FAILED', vmid: 100, runId: 1 });
 
-function planWith(status: PlannedPlacementStatus): Plan {
+function planWith(status: PlacementStatus): Plan {
   const placement = { sourceVmid: 9000, sourceName: 'template', node: 'pve2', status };
   return {
     clusterId: 'lab',
@@ -50,7 +51,7 @@ test('reopenStep finishes a rollback that has deleted its guest, but not yet its
 
 test('reopenStep prevents a new copy if the node is unreachable', () => {
   expect(
-    reopenStep({ step: failed, inspection: undefined }, { runId: 2, plan: planWith('PLANNED') }),
+    reopenStep({ step: failed, inspection: undefined }, { runId: 2, plan: planWith('WAITING') }),
   ).toMatchObject({
     change: {},
     active: true,
@@ -102,7 +103,7 @@ test('reopenStep preserves the manual cleanup instructions of a failed step', ()
 });
 
 test('reopenStep allows an explicit retry even if the guest is not visible to the Proxmox account', () => {
-  const order = { runId: 2, plan: planWith('PLANNED'), request: { retry: true } };
+  const order = { runId: 2, plan: planWith('WAITING'), request: { retry: true } };
   expect(reopenStep({ step: failed, inspection: { state: 'hidden' } }, order)).toMatchObject({
     change: {},
     active: false,

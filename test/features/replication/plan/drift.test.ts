@@ -5,9 +5,9 @@ import { planReplicaUpdate } from '../../../../src/features/replication/plan/dri
 import { cluster, input, template } from './support/observed.ts';
 
 test.each([
-  ['DRIFTED', 'VERIFIED', ['cores']],
+  ['OUTDATED', 'VERIFIED', ['cores']],
   ['MODIFIED', 'VERIFIED', undefined],
-  ['DRIFTED', 'UNTRUSTED', undefined],
+  ['OUTDATED', 'UNTRUSTED', undefined],
 ] as const)('a %s replica of a %s original has %j overwritten', (ofReplica, ofSource, keys) => {
   const given = input(
     cluster(...[1, 2].map((n) => template({ vmid: 100 * n, node: `pve${n}`, config: { cores: String(n) } }))),

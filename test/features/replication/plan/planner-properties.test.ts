@@ -187,7 +187,7 @@ describe('planReplication', () => {
     check((planned) => {
       for (const { method, warnings, status } of planReplication(planned).placements) {
         if (warnings) expect(method).toBeDefined();
-        if (method) expect(['PLANNED', 'OUTDATED']).toContain(status);
+        if (method) expect(['WAITING', 'OUTDATED']).toContain(status);
       }
     });
   });

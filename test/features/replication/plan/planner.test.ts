@@ -23,8 +23,8 @@ describe('planReplication', () => {
   it('planReplication replicates every template to every node by default', () => {
     expect(placements(input(cluster(template({ vmid: 100, node: 'pve1' }))))).toEqual([
       '100@pve1 PRESENT',
-      '100@pve2 PLANNED LOCAL_MIGRATE',
-      '100@pve3 PLANNED LOCAL_MIGRATE',
+      '100@pve2 WAITING LOCAL_MIGRATE',
+      '100@pve3 WAITING LOCAL_MIGRATE',
     ]);
   });
 
@@ -154,7 +154,7 @@ describe('planReplication', () => {
     expect(placements(input(observation))).toEqual([
       '100@pve1 PRESENT',
       '100@pve2 BLOCKED NODE_OFFLINE',
-      '100@pve3 PLANNED LOCAL_MIGRATE',
+      '100@pve3 WAITING LOCAL_MIGRATE',
       '100@pve4 BLOCKED NODE_NOT_LISTED',
       '100@pve5 BLOCKED NODE_UNKNOWN',
       '101@pve1 PRESENT',
@@ -177,7 +177,7 @@ describe('planReplication', () => {
       placements(input(observation, { policy: { reservePercent: 0 } })).filter((item) =>
         item.includes('pve2'),
       ),
-    ).toEqual(['100@pve2 PLANNED LOCAL_MIGRATE', '101@pve2 BLOCKED NO_SPACE']);
+    ).toEqual(['100@pve2 WAITING LOCAL_MIGRATE', '101@pve2 BLOCKED NO_SPACE']);
     for (const item of observation.storages) if (item.node === 'pve1') item.available = 5 * gibibyte;
     expect(placements(input(observation)).filter((item) => item.includes('pve3'))).toEqual([
       '100@pve3 BLOCKED NO_SPACE_ON_SOURCE',
@@ -252,7 +252,7 @@ describe('the replication policy', () => {
     const policy = { nodes: { exclude: ['*3'] }, templates: { exclude: { vmids: [101] } } };
     expect(placements(input(observation, { policy }))).toEqual([
       '100@pve1 PRESENT',
-      '100@pve2 PLANNED LOCAL_MIGRATE',
+      '100@pve2 WAITING LOCAL_MIGRATE',
       '100@pve3 EXCLUDED EXCLUDED_NODE',
       '101@pve1 PRESENT',
       '101@pve2 EXCLUDED EXCLUDED_TEMPLATE',
@@ -268,7 +268,7 @@ describe('the replication policy', () => {
   it('allows a request to select a subset of the nodes', () => {
     const planned = input(observation, { request: { vmids: [100], nodes: ['pve3'] } });
     expect(steps(planned)).toEqual(['100→pve3']);
-    expect(placements(planned)).toContain('100@pve2 PLANNED NOT_REQUESTED');
+    expect(placements(planned)).toContain('100@pve2 WAITING NOT_REQUESTED');
   });
 
   it('can be configured to skip templates on shared storage', () => {

@@ -140,7 +140,7 @@ test('a dry run returns the replication plan without storing the new policy', as
   const { data } = await change({ dryRun: true }, { nodes: { exclude: ['pve3'] } });
   const lines = [
     { sourceVmid: 9000, targetNode: 'pve1', state: 'PRESENT' },
-    { sourceVmid: 9000, targetNode: 'pve2', state: 'PLANNED' },
+    { sourceVmid: 9000, targetNode: 'pve2', state: 'WAITING' },
     { sourceVmid: 9000, targetNode: 'pve3', state: 'EXCLUDED' },
   ];
   expect(data).toMatchObject({
