@@ -1,16 +1,10 @@
 import type { Class, ClassMachine } from '../../../../prisma/generated/sqlite/client.ts';
 import { getCallerId } from '../../../access/caller.ts';
-import type {
-  ClassPlan,
-  ClassResult,
-  ClassTemplateRegistration,
-  RegistrationResult,
-} from '../../../features/classes/index.ts';
+import type { ClassPlan, ClassResult } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
 import { MachineRole } from '../enums.ts';
 import { confirmDescription, dropNulls, defineInput, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
-import { TemplateRef } from '../templates/types.ts';
 import { ClassPlanRef } from './plan.ts';
 import { readRosterInput, rosterFields, RosterRef } from './roster.ts';
 import {
@@ -304,74 +298,4 @@ defineMutation('attachClassMachine', {
   args: inputArgument(AttachClassMachineInput, 'The VM to attach.'),
   description: 'Adds an externally created VM to a class. `deleteClass` does not remove such VMs.',
   run: ({ input }, context) => requireService(context, 'classes').attachMachine(dropNulls(input)),
-});
-
-const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput', {
-  description: 'Input for `registerClassTemplate`. The mutation is idempotent.',
-  fields: (t) => ({
-    ...parentClassFields(t),
-    clusterId: t.string({ description: 'Cluster ID. Defaults to the cluster of the class.' }),
-    vmid: t.int({ required: true, description: 'VMID of the base template.' }),
-    sourceVmid: t.int({
-      required: true,
-      description: 'VMID of the original that the base template was cloned from.',
-    }),
-    node: t.string({ description: 'Node that hosts the template. By default, the node is looked up.' }),
-    name: t.string({
-      description:
-        'Name of the template in Proxmox. If omitted, a template that is already in the database keeps its name, and a new template is named after the class.',
-    }),
-    writeMarker: t.boolean({
-      defaultValue: false,
-      description:
-        "Whether to also record the template's origin (the lineage marker) in its Proxmox description, so that the Template Hub database can be rebuilt if it is lost.",
-    }),
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to validate the input and return the `registration` without recording it.',
-    }),
-  }),
-});
-
-const ClassTemplateRegistrationRef = builder
-  .objectRef<ClassTemplateRegistration>('ClassTemplateRegistration')
-  .implement({
-    description: 'A base template with its class and its original, as `registerClassTemplate` records them.',
-    fields: (t) => ({
-      classId: t.exposeInt('classId', { description: 'Database ID of the class.' }),
-      className: t.exposeString('className', { description: 'Name of the class.' }),
-      clusterId: t.exposeString('clusterId', { description: 'Cluster of the base template.' }),
-      vmid: t.exposeInt('vmid', { description: 'VMID of the base template.' }),
-      name: t.exposeString('name', { description: 'Name of the base template.' }),
-      node: t.exposeString('node', { description: 'Node that hosts the base template.' }),
-      sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
-      sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
-    }),
-  });
-
-const RegisterClassTemplatePayload = definePayload<RegistrationResult>('RegisterClassTemplatePayload', {
-  fields: (t) => ({
-    registration: t.field({
-      type: ClassTemplateRegistrationRef,
-      nullable: true,
-      description: 'What was registered or, in a dry run, would be registered. Null on error.',
-      resolve: ({ result }) => result?.registration,
-    }),
-    template: t.field({
-      type: TemplateRef,
-      nullable: true,
-      description: 'The registered template. Null in a dry run or on error.',
-      resolve: ({ result }) => result?.template,
-    }),
-  }),
-});
-
-defineMutation('registerClassTemplate', {
-  type: RegisterClassTemplatePayload,
-  // Registering hides the template from lookups and gives the class's students clones of it.
-  authScopes: { admin: true },
-  args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
-  description:
-    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` is true. To undo a registration, delete the class or call `adoptTemplate` with `asOriginal`.\n\nUser errors: `INVALID_INPUT` (also if the template belongs to a family, or has a conflicting lineage marker and `writeMarker` is false), `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND` and `PROXMOX_FAILURE`. For `vmid`: `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS` and `SOURCE_NOT_USABLE` (not verified, or published from a teacher VM). For `sourceVmid`: `SOURCE_NOT_FOUND` and `CLASS_TEMPLATE_AS_SOURCE`.',
-  run: ({ input }, context) => requireService(context, 'classes').registerClassTemplate(dropNulls(input)),
 });
