@@ -12,6 +12,7 @@ export { importLegacy, type ImportOptions } from './features/legacy-import/index
 export type { ImportReport } from './features/legacy-import/index.ts';
 export { createLogger, createSilentLogger, type Logger, type LoggerOptions } from './telemetry/logger.ts';
 export { createTemplateHub, type TemplateHub, type TemplateHubOptions } from './app/main.ts';
+export type { JobService } from './jobs/index.ts';
 export type { Replicator } from './features/replication/index.ts';
 export { openStore, type Store } from './store/store.ts';
 export { systemClock, type Clock, type Random } from './lib/clock.ts';

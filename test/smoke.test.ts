@@ -31,7 +31,7 @@ test('the server replicates templates at startup', async () => {
   onTestFinished(() => hub.stop());
 
   const { url } = await hub.start();
-  await hub.replicator?.settled();
+  await hub.jobs?.settled();
 
   const graphql = await fetch(`${url}/graphql?${new URLSearchParams({ query }).toString()}`);
   const { nodes } = graphqlResponse.parse(await graphql.json()).data.templates;

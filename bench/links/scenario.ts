@@ -91,15 +91,15 @@ export async function measure(policy: unknown): Promise<Measurement> {
     policy,
     links: [northToSouth({ endpoints })],
     // The application's stages do the same.
-    observe: ({ replicator }) =>
-      replicator.events.on('step', ({ phase, remoteClusterId }) => {
+    observe: ({ jobs, replicator }) =>
+      jobs.events.on('step', ({ phase, remoteClusterId }) => {
         if (phase === 'DONE' && remoteClusterId !== null) void replicator.recordDelivery(remoteClusterId);
       }),
   });
   try {
     const server = environment.boot();
     await environment.settle(server);
-    await environment.drive(server.replicator.stop());
+    await environment.drive(server.jobs.stop());
     const steps = await environment.store.prisma.replicationStep.findMany();
     const failed = steps.find(({ phase }) => phase !== 'DONE');
     if (failed !== undefined)

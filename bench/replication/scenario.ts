@@ -109,14 +109,14 @@ export async function measure(scenario: Scenario, { rebuild = false } = {}): Pro
   try {
     const { replicationStep } = environment.store.prisma;
     const server = environment.boot();
-    const { replicator } = server;
+    const { jobs, replicator } = server;
     await environment.settle(server);
     const skip = rebuild ? await replicationStep.count() : 0;
     if (rebuild) {
       await rebuildOriginals(environment, scenario);
-      await environment.drive(replicator.request({ trigger: 'COMMAND' }).then(() => replicator.settled()));
+      await environment.drive(replicator.request({ trigger: 'COMMAND' }).then(() => jobs.settled()));
     }
-    await environment.drive(replicator.stop());
+    await environment.drive(jobs.stop());
     const steps = await replicationStep.findMany({ orderBy: { id: 'asc' }, skip });
     const failed = steps.find(({ phase }) => phase !== 'DONE');
     if (failed !== undefined)

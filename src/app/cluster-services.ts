@@ -8,6 +8,7 @@ import { replicationPolicySchema } from '../features/placements/index.ts';
 import { listOverrideWarnings, type Replicator } from '../features/replication/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
 import { createHostGuard } from '../inventory/host-identity.ts';
+import type { JobService } from '../jobs/index.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createLimiter } from '../lib/concurrency.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
@@ -47,6 +48,8 @@ export interface ClusterServicesOptions {
 
 /** The services for the configured clusters, which are recreated when the configuration changes. */
 export interface ClusterServices {
+  /** The job service, or undefined in offline mode. */
+  readonly jobs: JobService | undefined;
   /** The replication service, or undefined in offline mode. */
   readonly replicator: Replicator | undefined;
   readonly classes: ClassService;
@@ -72,7 +75,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   const { clients, duplicates } = connectClusters(options);
   const dependencies = { store, clients, clock, random, logger };
   const stages = createStages({ ...dependencies, tracksProblems: options.tracksProblems });
-  const jobs = config.offline
+  const online = config.offline
     ? undefined
     : createJobServices({
         ...dependencies,
@@ -82,36 +85,38 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         reconcile: stages.reconcile,
         scanListeners: [createExpiryMonitor(config.clusters), stages.checkAgenda],
       });
-  const replicator = jobs?.replicator;
-  if (replicator) {
-    replicator.events.on('template', onTemplate);
-    healthLog.listen(replicator.events);
-    stages.attach(replicator);
-    stages.follow(replicator.events);
+  const { jobs, replicator, links, builds } = online ?? {};
+  if (online) {
+    const { events } = online.jobs;
+    events.on('template', onTemplate);
+    healthLog.listen(events);
+    stages.attach(online);
+    stages.follow(events);
   }
   const stopping = new AbortController();
   let configSync = Promise.resolve();
   return {
+    jobs,
     replicator,
     refreshFamilies: async () => {
       await replicator?.scan();
       await stages.settled();
     },
     reconcileFamilies: stages.afterChange,
-    links: jobs?.links,
-    builds: jobs?.builds,
-    listings: jobs && createListingService(dependencies, stages.settled),
-    classes: createClassService({ ...dependencies, replicator, clusters: config.clusters }),
-    doctor: jobs && createClusterDoctor(options, jobs, duplicates),
+    links,
+    builds,
+    listings: online && createListingService(dependencies, stages.settled),
+    classes: createClassService({ ...dependencies, jobs, replicator, clusters: config.clusters }),
+    doctor: online && createClusterDoctor(options, online, duplicates),
     start: async () => {
       stages.start();
-      if (!replicator) return;
-      await replicator.start({ shares: true });
+      if (!online) return;
+      await online.jobs.start({ shares: true });
       configSync = runConfigSync(dependencies, config, {
         signal: stopping.signal,
         onChange: () => void stages.afterChange(),
       });
-      await logOverriddenPolicies(options, replicator);
+      await logOverriddenPolicies(options, online.replicator);
     },
     stop: async () => {
       stopping.abort();

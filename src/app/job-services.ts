@@ -44,6 +44,7 @@ import {
   createReplicationRunHandler,
   createReplicationRuntime,
   createReplicator,
+  createScheduler,
   readPolicy,
   removalRunHandler,
   replicaStepHandler,
@@ -52,7 +53,7 @@ import {
   type Replicator,
 } from '../features/replication/index.ts';
 import { createRemoveStepHandler, createUpdateStepHandler, type RemovalHooks } from '../guests/index.ts';
-import type { JobHandlers, RunHandler } from '../jobs/index.ts';
+import { createJobService, type JobHandlers, type JobService, type RunHandler } from '../jobs/index.ts';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
 import { createScanStages, type ScanStageOptions } from './scan-stages.ts';
@@ -65,8 +66,9 @@ export interface JobServicesOptions extends ScanStageOptions, Partial<Pick<Links
   readonly download?: Downloader;
 }
 
-/** Creates the replicator, the link service and the build service. No job runs until the replicator starts. */
+/** Creates the job service and the services that queue its runs. No run executes until the job service starts. */
 export function createJobServices(options: JobServicesOptions): {
+  jobs: JobService;
   replicator: Replicator;
   links: LinkService;
   builds: BuildService;
@@ -88,15 +90,20 @@ export function createJobServices(options: JobServicesOptions): {
     planning: createPlanningInputs(options, linkContext),
     stages: createScanStages(options, linkContext),
   });
-  // Builds queue their runs with the replicator, which in turn needs their handler.
-  const builds = createBuildJobs({ engine: runtime, download, submit: (run) => replicator.submit(run) });
-  const replicator: Replicator = createReplicator(runtime, {
+  // Builds queue their runs with the job service, which in turn needs their handler.
+  const builds = createBuildJobs({ engine: runtime, download, submit: (run) => jobs.submit(run) });
+  const engine = {
+    ...runtime,
     handlers: createJobHandlers(runtime, linkContext, builds.runHandler),
-    runTimers: (clusterId) =>
+    scheduler: createScheduler(runtime, (clusterId) =>
       runStage(options, { stage: 'builds', clusterId }, () => builds.runTimers(clusterId)),
+    ),
+  };
+  const jobs: JobService = createJobService(engine);
+  const replicator = createReplicator(engine, {
     approveRemovals: (request) => approveRemovals(store, request),
   });
-  return { replicator, links: createLinkService(linkContext), builds: builds.service };
+  return { jobs, replicator, links: createLinkService(linkContext), builds: builds.service };
 }
 
 function createPlanningInputs(options: JobServicesOptions, links: LinkContext): PlanningInputs {

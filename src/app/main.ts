@@ -8,6 +8,7 @@ import { createFamilyService } from '../features/families/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import { createProblemService, readEditedRuleProblems } from '../features/status/index.ts';
 import type { Services } from '../graphql/services.ts';
+import type { JobService } from '../jobs/index.ts';
 import { createAddressRule } from '../lib/address-rule.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { redactUrl } from '../lib/url-redaction.ts';
@@ -54,6 +55,8 @@ export interface TemplateHubOptions
 /** A Template Hub instance with an open database. The instance is idle until `start` is called. */
 export interface TemplateHub {
   readonly store: Store;
+  /** Controls runs of every kind. Undefined in offline mode. */
+  readonly jobs: JobService | undefined;
   /** The replicator, or undefined in offline mode. */
   readonly replicator: Replicator | undefined;
   /** The service layer, shared by the GraphQL resolvers and the CLI. */
@@ -72,11 +75,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const { config, logger, clock = systemClock, random = Math.random } = options;
   const store = await openConfigured(options);
   await recordConfigured({ store, clock }, config);
-  if (options.upgrade !== false) {
-    const clusterIds = config.clusters.map(({ id }) => id);
-    for (const { message, remedy } of await readEditedRuleProblems(store, clusterIds))
-      logger.warn({ commands: remedy?.commands }, message);
-  }
+  if (options.upgrade !== false) await logEditedRules(options, store);
   const { leaseMs, databasePollMs } = options;
   const dependencies = { store, clock, random, logger, leaseMs, databasePollMs };
   const registry = new Registry();
@@ -113,6 +112,9 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const server = createHubServer({ settings, store, services, logger, clock, registry });
   return {
     store,
+    get jobs() {
+      return clusters.current().jobs;
+    },
     get replicator() {
       return clusters.current().replicator;
     },
@@ -146,6 +148,12 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       await store.close();
     },
   };
+}
+
+async function logEditedRules({ config, logger }: TemplateHubOptions, store: Store): Promise<void> {
+  const clusterIds = config.clusters.map(({ id }) => id);
+  for (const { message, remedy } of await readEditedRuleProblems(store, clusterIds))
+    logger.warn({ commands: remedy?.commands }, message);
 }
 
 function createWebhooks(
@@ -255,6 +263,9 @@ function createServices(
   webhooks: Services['webhooks'],
 ): Services {
   return {
+    get jobs() {
+      return current().jobs;
+    },
     get replicator() {
       return current().replicator;
     },

@@ -8,7 +8,7 @@ import {
   type Stage,
   type StageScope,
 } from '../features/status/index.ts';
-import { LeaseLostError, type JobEvents, type JobLogger } from '../jobs/index.ts';
+import { LeaseLostError, type JobEvents, type JobLogger, type JobService } from '../jobs/index.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { coalesce } from '../lib/concurrency.ts';
 import type { Store } from '../store/store.ts';
@@ -29,8 +29,8 @@ export interface Stages {
   reconcile(last: 'families' | 'names' | 'problems'): Promise<void>;
   /** Reconciles after a change. A server does so in the background, and a command waits for the names. */
   afterChange(): Promise<void>;
-  /** Adds the stages that act through the replicator: runs and names. Until then, only the database changes. */
-  attach(replicator: Replicator): void;
+  /** Adds the stages that act through these services: runs and names. Until then, only the database changes. */
+  attach(services: StageServices): void;
   /** Reconciles after each scan and run, and when this process takes over a cluster. Also records each transfer. */
   follow(events: JobEvents): void;
   /** Called within a scan. What a command finds is planned only if a server is running. */
@@ -39,17 +39,21 @@ export interface Stages {
   settled(): Promise<void>;
   /** Makes this process a server, which runs all stages. */
   start(): void;
-  /** Stops the replicator, and then the stages. */
+  /** Stops the job service, and then the stages. */
   stop(): Promise<void>;
 }
 
-interface AttachedStages {
+interface StageServices {
+  readonly jobs: JobService;
   readonly replicator: Replicator;
+}
+
+interface AttachedStages extends StageServices {
   readonly runs: ReturnType<typeof coalesce>;
   readonly names: ReturnType<typeof createTagReconciler>;
 }
 
-/** Creates the idle stages. They come before the replicator, whose scans and runs wait for them. */
+/** Creates the idle stages. They come before the services, whose scans and runs wait for them. */
 export function createStages(context: StageContext): Stages {
   const attempt = (stage: Stage) => (work: () => Promise<void>) =>
     runStage(context, { stage }, work).catch(() => undefined);
@@ -88,11 +92,12 @@ export function createStages(context: StageContext): Stages {
       if (role !== 'server') await clearAbandonedAgenda({ ...context, store }, observation.clusterId);
     },
     settled: families.settled,
-    attach: (replicator) => {
+    attach: ({ jobs, replicator }) => {
       attached = {
+        jobs,
         replicator,
         runs: createStage('runs', replicator.startOutstandingWork),
-        names: createTagReconciler({ ...context, replicator }, attempt('names')),
+        names: createTagReconciler({ ...context, jobs, replicator }, attempt('names')),
       };
     },
     follow: (events) => {
@@ -116,7 +121,7 @@ export function createStages(context: StageContext): Stages {
     stop: async () => {
       stopping.abort();
       if (role === 'worker') await reconcile('names');
-      await attached?.replicator.stop();
+      await attached?.jobs.stop();
       await families.settled();
       await Promise.all([attached?.runs.settled(), tracking]);
       await attached?.names.stop();

@@ -42,7 +42,7 @@ import {
   type Gap,
   type Placement,
 } from '../features/placements/index.ts';
-import { readRunTitles, readRunWaits, type RunWait } from '../features/replication/index.ts';
+import { readRunTitles } from '../features/replication/index.ts';
 import {
   readStatus,
   type Status,
@@ -59,6 +59,7 @@ import {
   listCopyConditions,
   listSourceConditions,
 } from '../inventory/lineage/relatives.ts';
+import { readRunWaits, type RunWait } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Store } from '../store/store.ts';
 import { measureRow, type Budget } from './execution/budget.ts';
@@ -238,7 +239,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
     ...createFamilyLoaders(options),
     runTitle: createLoader<number, string | null>((ids) => readRunTitles(store, ids), null),
     runWait: createLoader<number, RunWait | null>(
-      async (ids) => services.replicator?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
+      async (ids) => services.jobs?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
       null,
     ),
   };

@@ -18,12 +18,15 @@ import type { FamilyService, ListingService } from '../features/families/index.t
 import type { Link, LinkKey, LinkService } from '../features/links/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import { requireProblem, type ProblemService } from '../features/status/index.ts';
-import { getRun, JobError } from '../jobs/index.ts';
+import { getRun, JobError, type JobService } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 import { explainUnknownCluster, readTrustRule } from '../store/clusters.ts';
 import type { Store } from '../store/store.ts';
 import type { WebhookService } from '../webhooks/service.ts';
 import { RequestError } from './errors.ts';
+
+/** The part of the job service that the API uses. */
+export type RunService = Pick<JobService, 'cancel' | 'events' | 'findRunWaits' | 'retry'>;
 
 /** The part of the replicator that the API uses. */
 export type ReplicationService = Pick<
@@ -31,9 +34,6 @@ export type ReplicationService = Pick<
   | 'adoptTemplate'
   | 'restoreTemplate'
   | 'approveRemovals'
-  | 'cancel'
-  | 'events'
-  | 'findRunWaits'
   | 'pause'
   | 'plan'
   | 'readPolicies'
@@ -42,13 +42,13 @@ export type ReplicationService = Pick<
   | 'request'
   | 'resetPolicy'
   | 'resume'
-  | 'retry'
   | 'scan'
   | 'setPolicy'
 >;
 
 /** The services available to resolvers. Services that need Proxmox are undefined in offline mode. */
 export interface Services {
+  readonly jobs?: RunService;
   readonly replicator?: ReplicationService;
   readonly classes?: ClassService;
   readonly doctor?: Doctor;
@@ -81,6 +81,10 @@ export function guardServices(services: Services, access: Access & { clock: Cloc
   const { families, problems, webhooks, tokens } = services;
   const requireKey = async (key: string) => (await requireProblem(access.store, access.clock, key)).key;
   return {
+    get jobs() {
+      const { jobs } = services;
+      return jobs && guardJobs(jobs, guard);
+    },
     get replicator() {
       const { replicator } = services;
       return replicator && guardReplicator(replicator, guard);
@@ -122,11 +126,18 @@ export function guardServices(services: Services, access: Access & { clock: Cloc
   };
 }
 
-function guardReplicator(inner: ReplicationService, guard: AccessGuard): ReplicationService {
+function guardJobs(inner: RunService, guard: AccessGuard): RunService {
   return {
     // These two need no guard: they are used only for rows already read within the caller's access scope.
     events: inner.events,
     findRunWaits: (runIds) => inner.findRunWaits(runIds),
+    cancel: async (runId) => inner.cancel(await guard.requireManagedRun(runId)),
+    retry: async (runId, trigger) => inner.retry(await guard.requireManagedRun(runId), trigger),
+  };
+}
+
+function guardReplicator(inner: ReplicationService, guard: AccessGuard): ReplicationService {
+  return {
     readPolicies: (clusterIds) => inner.readPolicies(clusterIds.map(guard.requireCluster)),
     readSchedule: (clusterIds) => inner.readSchedule(clusterIds.map(guard.requireCluster)),
     scan: async (clusterId) => inner.scan(guard.resolveCluster(clusterId)),
@@ -141,8 +152,6 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
         clusterId: guard.requireCluster(request.clusterId),
         authorize: guard.requireCluster,
       }),
-    cancel: async (runId) => inner.cancel(await guard.requireManagedRun(runId)),
-    retry: async (runId, trigger) => inner.retry(await guard.requireManagedRun(runId), trigger),
     pause: async (clusterId, by) => inner.pause(guard.requireCluster(clusterId), by),
     resume: async (clusterId) => inner.resume(guard.requireCluster(clusterId)),
     setPolicy: async (change) =>

@@ -112,7 +112,13 @@ export interface RunHandler {
 
 /** Supplies the per-cluster settings and timers that govern when work starts. */
 export interface ClusterScheduler {
+  /** Called before the workers start. `isServer` is false in a process that runs a single command. */
+  onStart(process: { isServer: boolean }): Promise<void>;
+  /** Watches a cluster for changes, alongside its worker, until `signal` is aborted. */
+  watch(cluster: EngineCluster, signal: AbortSignal): Promise<void>;
   isPaused(clusterId: string): Promise<boolean>;
+  /** Returns the pause policies by cluster ID, omitting clusters that are not configured. */
+  readPausePolicies(clusterIds: readonly string[]): Promise<ReadonlyMap<string, PausePolicy>>;
   readLimits(clusterId: string): Promise<ConcurrencyLimits>;
   /** Returns the percentage of each storage that copies must leave free. */
   readReservePercent(clusterId: string): Promise<number>;
@@ -120,6 +126,14 @@ export interface ClusterScheduler {
   runTimers(cluster: EngineCluster, signal: AbortSignal): Promise<number>;
   /** Reacts to a change of the cluster's policy. Called while this server holds the cluster's lease. */
   onPolicyChanged(context: RunContext): Promise<void>;
+}
+
+/** The part of a cluster's policy that delays background runs. */
+export interface PausePolicy {
+  readonly paused: boolean;
+  readonly timezone: string;
+  /** Returns the quiet period that contains `now`, if any, in epoch milliseconds. A permanent one has no bounds. */
+  findQuietPeriod(now: number): { since?: number; until?: number } | undefined;
 }
 
 /** The job runtime together with the handlers and scheduler needed to execute runs. */

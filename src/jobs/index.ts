@@ -2,7 +2,7 @@
  * The durable job engine. A run is a queued unit of work on one cluster and consists of steps. A step advances through
  * phases that are stored in the database, so any server can resume it after a crash. This module owns leases,
  * scheduling, retries, cancellation and progress. It implements no step or run kinds: each kind implements an interface
- * from `handlers.ts` and is registered in `app/job-services.ts`.
+ * from `handlers.ts` and is registered in `app/job-services.ts`. Callers control runs through `service.ts`.
  */
 
 export { repeatedWriteCode } from './attempt.ts';
@@ -10,12 +10,12 @@ export { JobError } from './errors.ts';
 export { JobEvents, type ClusterScanned } from './events.ts';
 export { describeException, isInterruption } from './exceptions.ts';
 export {
-  Stopped,
   type ClusterScheduler,
   type ConcurrencyGroup,
   type ConcurrencyLimits,
   type Engine,
   type JobHandlers,
+  type PausePolicy,
   type PhaseHandler,
   type PlanFailure,
   type RunContext,
@@ -23,8 +23,6 @@ export {
   type StepContext,
   type StepHandler,
 } from './handlers.ts';
-export { withClusterLease, type LeasedResources, type LeaseRequest } from './heartbeat.ts';
-export { isOwnerDead } from './identifiers.ts';
 export type { StepChange } from './journal.ts';
 export { clusterLeaseName, guardClient, guardStore, Lease, LeaseLostError } from './lease.ts';
 export { readConfiguredNames, readServers, type ServerInstance } from './membership.ts';
@@ -36,7 +34,6 @@ export {
   measureStep,
   updateRunTotals,
 } from './progress.ts';
-export { runPriorities } from './queue.ts';
 export {
   finalPhases,
   type GuestKind,
@@ -48,7 +45,7 @@ export {
   type StepRow,
   type ManualTrigger,
 } from './rows.ts';
-export { cancelRun, retryRun, waitForRun, waitUntilSettled } from './run-control.ts';
+export { readRunWaits, type RunWait } from './run-waits.ts';
 export {
   announceRuns,
   createJobRuntime,
@@ -61,6 +58,7 @@ export {
   type JobRuntime,
   type JobRuntimeOptions,
 } from './runtime.ts';
+export { createJobService, type JobService } from './service.ts';
 export {
   isTransient,
   StepFailure,
@@ -77,5 +75,4 @@ export {
   startedColumns,
   type Advice,
 } from './step-state.ts';
-export { runIdempotent, submitRun, type NewStep, type RunSpec, type StepData } from './submission.ts';
-export { startWorkers } from './worker.ts';
+export { runIdempotent, submitRun, type NewStep, type StepData } from './submission.ts';

@@ -16,7 +16,7 @@ export type StepData = Prisma.ReplicationStepUncheckedCreateInput;
 export type NewStep = Omit<StepData, 'runId' | 'clusterId'>;
 
 /** A run whose steps the caller has already planned. */
-export interface RunSpec<Step = NewStep> {
+export interface RunSpec {
   kind: RunKind;
   clusterId: string;
   trigger: RunTrigger;
@@ -24,7 +24,7 @@ export interface RunSpec<Step = NewStep> {
   idempotencyKey?: string;
   /** The original request, which is stored with the run as JSON. */
   request?: Readonly<Record<string, unknown>>;
-  steps: readonly Step[];
+  steps: readonly NewStep[];
   /** IDs of earlier steps that left partially created guests behind. This run deletes those guests. */
   rollBack?: readonly number[];
   /** Called inside the transaction that creates the run, so that the caller can write related rows. */

@@ -68,10 +68,10 @@ async function boot(...ports: readonly number[]): Promise<TemplateHub> {
 }
 
 /** Waits until every cluster has had a scan attempt and replication is idle. */
-async function settle({ store, replicator }: TemplateHub): Promise<void> {
+async function settle({ store, jobs }: TemplateHub): Promise<void> {
   const waiting = () => store.prisma.cluster.count({ where: { configured: true, status: 'NEVER_SCANNED' } });
   await expect.poll(waiting).toBe(0);
-  await replicator?.settled();
+  await jobs?.settled();
 }
 
 const countClones = () =>

@@ -116,7 +116,7 @@ const status = async () =>
 /** Waits for three more scans to finish. */
 async function scanMore(): Promise<void> {
   let scans = 0;
-  const off = hub.replicator?.events.on('scan', () => (scans += 1));
+  const off = hub.jobs?.events.on('scan', () => (scans += 1));
   await expect.poll(() => scans).toBeGreaterThan(2);
   off?.();
 }

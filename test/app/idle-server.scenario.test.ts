@@ -57,8 +57,8 @@ test('a server with a built family, a link, a class and blocked copies lists no 
   const select = (part: string) => paths.filter((path) => path.includes(part));
   await environment.simulator.control({ do: 'set-node', node: 'pve3', maintenance: true });
   const stages = createStages(server);
-  stages.attach(server.replicator);
-  stages.follow(server.replicator.events);
+  stages.attach(server);
+  stages.follow(server.jobs.events);
   stages.start();
   await lab.settle();
   const classes = createClassService({ ...server, clusters: [{ id: 'lab' }] });

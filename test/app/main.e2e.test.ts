@@ -46,7 +46,7 @@ const databases = [
 it('queries are answered from the database while Proxmox is down', async () => {
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
   const { hub, url } = await boot({ databaseUrl, clusters: describeClusters() });
-  await hub.replicator?.settled();
+  await hub.jobs?.settled();
   const { templates } = await summarise(url);
   expect(templates).toHaveLength(13);
   await simulator.close();
@@ -64,7 +64,7 @@ describe.each(databases)('the application on $provider', ({ createUrl }) => {
     await first.hub.store.prisma.template.create({
       data: { name: 'kept', vmid: 100, node: 'pve', clusterId: dead.id, clusterIp: dead.host },
     });
-    await first.hub.replicator?.settled();
+    await first.hub.jobs?.settled();
     const before = await summarise(first.url);
     expect(before.templates).toHaveLength(14);
     expect(before.templates).toContainEqual(
@@ -82,7 +82,7 @@ describe.each(databases)('the application on $provider', ({ createUrl }) => {
 
     const clones = countClones();
     const second = await boot({ databaseUrl, clusters: [...describeClusters(), dead] });
-    await second.hub.replicator?.settled();
+    await second.hub.jobs?.settled();
     expect(countClones()).toBe(clones);
     const after = await summarise(second.url);
     const identify = ({ templates }: typeof before) =>
@@ -95,7 +95,7 @@ it('an open GraphQL subscription receives the new replication policy after the c
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
   const clusters = describeClusters();
   const { hub, url } = await boot({ databaseUrl, clusters });
-  await hub.replicator?.settled();
+  await hub.jobs?.settled();
   const stream = await openStream(url, '{ activity { clusters { replicationPolicy { bandwidthLimit } } } }');
   await hub.replicator?.scan();
   await expect.poll(stream.read).toContain('"bandwidthLimit":null');

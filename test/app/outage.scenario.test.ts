@@ -36,7 +36,7 @@ async function open(hostCount: number) {
     environment: {},
     ...slowPolls,
     buildClustersFile: () => ({ clusters: [configureCluster('lab')] }),
-    observe: ({ replicator }) => replicator?.events.on('scan', () => (counts.scans += 1)),
+    observe: ({ jobs }) => jobs?.events.on('scan', () => (counts.scans += 1)),
     wrapStore: (opened) => (store = opened),
     wrapTransport: (send) => {
       const openHost = (host: number) => {

@@ -24,10 +24,10 @@ async function serve(environment: TestEnvironment) {
   onTestFinished(() => environment.close());
   const { drive, random, store } = environment;
   const server = environment.boot();
-  const { replicator, clock } = server;
+  const { jobs, replicator, clock } = server;
   const stages = createStages({ ...server, random, logger: silentLogger });
-  stages.attach(replicator);
-  stages.follow(replicator.events);
+  stages.attach(server);
+  stages.follow(jobs.events);
   stages.start();
   await environment.settle(server);
   /** Scans once Proxmox's lists are current, and leaves time for any run that follows. */
@@ -43,7 +43,7 @@ async function serve(environment: TestEnvironment) {
     });
   const countCopies = (kind: 'REPLICA' | 'TRANSFER' = 'REPLICA') =>
     store.prisma.replicationStep.count({ where: { kind, phase: 'DONE', targetNode: { not: 'pve3' } } });
-  return { replicator, scan, countRuns, countCopies };
+  return { jobs, replicator, scan, countRuns, countCopies };
 }
 
 const setMaintenance = ({ simulator }: TestEnvironment, maintenance: boolean) =>
@@ -120,11 +120,11 @@ test('a transfer starts after the scan that finds its blocker gone', async () =>
       await environment.simulator.control({ do: 'set-node', cluster: 'south', node, maintenance });
   };
   await block(true);
-  const { replicator, scan, countRuns, countCopies } = await serve(environment);
+  const { jobs, scan, countRuns, countCopies } = await serve(environment);
   expect([await countRuns('north'), await countCopies('TRANSFER')]).toEqual([0, 0]);
   await block(false);
   await scan();
-  await environment.drive(replicator.settled());
+  await environment.drive(jobs.settled());
   expect(await countRuns('north')).toBe(1);
   expect(await countCopies('TRANSFER')).toBeGreaterThan(0);
 });

@@ -104,8 +104,8 @@ test('Apollo Client receives subscription updates until the run finishes', async
     client.subscribe<ProgressData>({ query: gql(progressDocument), variables: { id } }).subscribe({
       next: ({ data }) => {
         states.push(data?.replicationRun);
-        if (states.length === 1) hub.replicator.advance(databaseId).catch(reject);
-        if (states.length === 2) hub.replicator.finish(databaseId, 'SUCCEEDED').catch(reject);
+        if (states.length === 1) hub.engine.advance(databaseId).catch(reject);
+        if (states.length === 2) hub.engine.finish(databaseId, 'SUCCEEDED').catch(reject);
       },
       error: reject,
       complete: resolve,

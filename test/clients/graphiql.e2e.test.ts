@@ -53,9 +53,9 @@ describe('GraphiQL in Chromium', () => {
     expect(databaseId).toBe(1);
     await executeTab(page, 'Progress');
     await waitForResult('"status": "QUEUED"');
-    await hub.replicator.advance(databaseId);
+    await hub.engine.advance(databaseId);
     await waitForResult('"status": "RUNNING"');
-    await hub.replicator.finish(databaseId, 'SUCCEEDED');
+    await hub.engine.finish(databaseId, 'SUCCEEDED');
     await waitForResult('"outcome": "SUCCEEDED"');
   });
 

@@ -30,10 +30,10 @@ async function watchRun(id: string, limit: number): Promise<ProgressData['replic
 test('the server sends the current state, rather than the missed events, to a client that reconnects', async () => {
   const { databaseId, id } = await hub.startRun();
   expect(await watchRun(id, 1)).toMatchObject([{ status: 'QUEUED', stepsDone: 0 }]);
-  await hub.replicator.advance(databaseId);
-  await hub.replicator.advance(databaseId);
+  await hub.engine.advance(databaseId);
+  await hub.engine.advance(databaseId);
   expect(await watchRun(id, 1)).toMatchObject([{ status: 'RUNNING', stepsDone: 2 }]);
-  await hub.replicator.finish(databaseId, 'SUCCEEDED');
+  await hub.engine.finish(databaseId, 'SUCCEEDED');
   expect(await watchRun(id, 9)).toMatchObject([{ status: 'FINISHED', outcome: 'SUCCEEDED' }]);
 });
 
@@ -60,7 +60,7 @@ test('the server disconnects a client that stops reading, instead of buffering e
   await once(socket, 'data');
   socket.pause();
   for (let update = 0; update < updates; update += 1) {
-    await hub.replicator.advance(databaseId);
+    await hub.engine.advance(databaseId);
     // Run updates are emitted at most once per second.
     await clock.advance(1_000);
     await delay(5);

@@ -49,8 +49,8 @@ await client.request(stats, { clusterId: 5 });
 
 test('the example client prints the templates, the replication plan and the run progress', async () => {
   const { databaseId, id } = await hub.startRun();
-  await hub.replicator.advance(databaseId);
-  await hub.replicator.finish(databaseId, 'SUCCEEDED');
+  await hub.engine.advance(databaseId);
+  await hub.engine.finish(databaseId, 'SUCCEEDED');
   const { stdout } = await execute(process.execPath, [join(example, 'main.ts'), hub.url, id]);
   const lines = stdout.trimEnd().split('\n');
   expect(lines).toContain('111 ubuntu-22.04-template on pve1 and pve1, pve2, pve3');

@@ -83,8 +83,8 @@ test('urql receives subscription updates until the run finishes', async () => {
     .subscribe(({ data, error }) => {
       if (error) return ended.reject(error);
       states.push(data?.replicationRun);
-      if (states.length === 1) hub.replicator.advance(databaseId).catch(ended.reject);
-      if (states.length === 2) hub.replicator.finish(databaseId, 'SUCCEEDED').catch(ended.reject);
+      if (states.length === 1) hub.engine.advance(databaseId).catch(ended.reject);
+      if (states.length === 2) hub.engine.finish(databaseId, 'SUCCEEDED').catch(ended.reject);
       if (data?.replicationRun?.status === 'FINISHED') ended.resolve();
     });
   await ended.promise;

@@ -40,7 +40,7 @@ describe('dashboard accessibility', () => {
   let page: Page;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200, config: { families: [family] } });
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
     await dashboard
       .hub()
       .services.classes?.createClass({ name: 'Linux 101', clusterId: 'alpha', sourceVmid: 9000 });

@@ -41,11 +41,11 @@ describe('the dashboard', () => {
     await sheet().getByRole('button', { name: 'Retry run' }).click();
     await page.locator('.toast', { hasText: 'Retry started.' }).getByRole('link').click();
     await waitForText('Started by');
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
   });
 
   test('removes and recreates a single replica after showing a preview', async () => {
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
     await go('/');
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     await press('Remove this replica');
@@ -70,7 +70,7 @@ describe('the dashboard', () => {
     await expect.poll(() => sheet().textContent()).toContain('beta3 is offline');
     await press('Start replication');
     await sheet().waitFor({ state: 'detached' });
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
     await page.getByText('Replicate now').waitFor({ state: 'detached' });
   });
 
@@ -121,8 +121,8 @@ describe('the dashboard', () => {
   });
 
   test('approves only the pending removals that the dialog lists', async () => {
-    const { store, replicator } = dashboard.hub();
-    await replicator?.settled();
+    const { store, jobs } = dashboard.hub();
+    await jobs?.settled();
     const defer = (vmid: number) =>
       store.prisma.pendingRemoval.create({
         data: {

@@ -39,7 +39,7 @@ test('an edited replica is modified on every page, and its own page restores it'
     config: { scanInterval: 1000 },
   });
   onTestFinished(() => dashboard.close());
-  await dashboard.hub().replicator?.settled();
+  await dashboard.hub().jobs?.settled();
   const page = await dashboard.open('/');
   const vmid = Number(await page.locator('.cell.state-PRESENT').first().getAttribute('data-vmid'));
   await dashboard.simulator.control({ do: 'set-guest', cluster: 'lab', vmid, config: { memory: '64' } });
@@ -65,7 +65,7 @@ test('the replicas of a deleted original stay in the matrix until the problem re
     config: { scanInterval: 1000 },
   });
   onTestFinished(() => dashboard.close());
-  await dashboard.hub().replicator?.settled();
+  await dashboard.hub().jobs?.settled();
   const page = await dashboard.open('/');
   await page.locator('.cell.state-PRESENT').first().waitFor();
   await dashboard.simulator.control({ do: 'remove-guest', cluster: 'lab', vmid: 9000, task: true });

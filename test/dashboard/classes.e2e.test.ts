@@ -22,7 +22,7 @@ describe('a teacher', () => {
   let adminToken: string | undefined;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 500, config: { families: [family] } });
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
     adminToken = await createToken(dashboard, { name: 'admin', role: 'ADMIN' });
     page = await signInAs('grace', '/classes');
   });

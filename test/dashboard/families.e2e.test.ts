@@ -15,7 +15,7 @@ describe('family page', () => {
   let page: Page;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200, config: { families: [family] } });
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
     page = await dashboard.open('/families');
   });
   afterAll(() => dashboard.close());

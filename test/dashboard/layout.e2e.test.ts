@@ -19,7 +19,7 @@ describe('the dashboard layout', () => {
   let page: Page;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200, config: { webhookAllowedHosts: ['127.0.0.1'] } });
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
     page = await dashboard.open('/settings');
   });
   afterAll(() => dashboard.close());

@@ -9,7 +9,7 @@ describe('the live dashboard', () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200 });
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
   });
   afterAll(() => dashboard.close());
 
@@ -72,7 +72,7 @@ describe('the dashboard in many tabs', () => {
   beforeAll(async () => {
     // Periodic scans would make every open tab refetch, and starve the tabs that are still loading.
     dashboard = await openDashboard({ speed: 200, config: { scanInterval: 3_600_000 } });
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
   });
   afterAll(() => dashboard.close());
 

@@ -8,7 +8,7 @@ describe('overview', () => {
   let page: Page;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200 });
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
     page = await dashboard.open('/');
   });
   afterAll(() => dashboard.close());

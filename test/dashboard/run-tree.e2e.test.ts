@@ -8,7 +8,7 @@ test('with eight nodes, the matrix, the steps and the timeline name the node tha
   const world = worldSchema.parse(buildWorld({ storage: 'data', nodes: 8, local: 1, shared: 0 }));
   const dashboard = await openDashboard({ world, speed: 0.001, config: { replicateAtStart: false } });
   onTestFinished(() => dashboard.close());
-  const { replicator } = dashboard.hub();
+  const { jobs } = dashboard.hub();
   const page = await dashboard.open('/');
   await page.getByRole('grid').waitFor();
   // A cell names its sender only while it copies, so the page keeps every label.
@@ -24,7 +24,7 @@ test('with eight nodes, the matrix, the steps and the timeline name the node tha
   await page.request.post(`${dashboard.url}/graphql`, {
     data: { query: 'mutation { replicate(input: {}) { userErrors { code } } }' },
   });
-  await replicator?.settled();
+  await jobs?.settled();
 
   const { tasks, guests } = dashboard.simulator.state().clusters[0] ?? { tasks: [], guests: [] };
   const sent = tasks
@@ -70,7 +70,7 @@ test('with three templates, only the selected one has lines, and each has one li
   const world = worldSchema.parse(buildWorld({ nodes: 3, local: 3, shared: 0 }));
   const dashboard = await openDashboard({ world, speed: 200 });
   onTestFinished(() => dashboard.close());
-  await dashboard.hub().replicator?.settled();
+  await dashboard.hub().jobs?.settled();
   const page = await dashboard.open('/runs/1', { hasTouch: true });
   const timeline = page.getByRole('region', { name: 'Timeline' });
   const dropdown = timeline.getByRole('combobox');

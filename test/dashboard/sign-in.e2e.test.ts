@@ -10,7 +10,7 @@ describe('dashboard with token authentication', () => {
   let viewer: string;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200, config: { apiToken: new Secret(apiToken) } });
-    await dashboard.hub().replicator?.settled();
+    await dashboard.hub().jobs?.settled();
     viewer = await createViewer('viewer');
   });
   afterAll(() => dashboard.close());

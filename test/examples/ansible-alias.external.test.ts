@@ -56,7 +56,7 @@ async function administer(...mutations: string[]): Promise<void> {
   const hub = await createTemplateHub({ config, logger: createSilentLogger(), clock, folder });
   try {
     const { url } = await hub.start();
-    await hub.replicator?.settled();
+    await hub.jobs?.settled();
     for (const mutation of mutations.flatMap((item) => [item, 'replicate(input: {})'])) {
       const response = await fetch(`${url}/graphql`, {
         method: 'POST',
@@ -64,7 +64,7 @@ async function administer(...mutations: string[]): Promise<void> {
         body: JSON.stringify({ query: `mutation { result: ${mutation} { userErrors { message } } }` }),
       });
       expect(await response.json()).toEqual({ data: { result: { userErrors: [] } } });
-      await hub.replicator?.settled();
+      await hub.jobs?.settled();
     }
     // Names are written after the run, and take another 10 s to reach `/cluster/resources`.
     await clock.sleep(30_000);

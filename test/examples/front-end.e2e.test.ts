@@ -88,9 +88,9 @@ test('without the proxy, the example front end works only from a listed origin a
   await connectFrom(listed);
   await page.getByRole('listitem').filter({ hasText: '(111)' }).getByRole('button').first().click();
   await expect.poll(readStatus).toContain('QUEUED');
-  await hub.replicator.advance(1);
+  await hub.engine.advance(1);
   await expect.poll(readStatus).toMatch(/RUNNING \d+%/);
-  await hub.replicator.finish(1, 'BLOCKED');
+  await hub.engine.finish(1, 'BLOCKED');
   await expect.poll(readStatus).toMatch(/BLOCKED[^%]*$/);
 
   await connectFrom(listed.replace('127.0.0.1', 'localhost'));

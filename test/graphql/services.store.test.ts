@@ -145,12 +145,12 @@ const byClass: Requests<number> = [
   ['classes.registerClassTemplate', (classId) => [{ ...registration, classId, dryRun: true }]],
 ];
 
-const byRun: Method[] = ['replicator.cancel', 'replicator.retry'];
+const byRun: Method[] = ['jobs.cancel', 'jobs.retry'];
 const byProblem: Method[] = ['problems.acknowledge', 'problems.unacknowledge'];
 const testedSingly: Method[] = ['links.list', 'classes.forTeachers'];
 
 /** These receive only the IDs of rows that were read within the caller's access scope. */
-const forVisibleRows: Method[] = ['replicator.events', 'replicator.findRunWaits', 'classes.readStatus'];
+const forVisibleRows: Method[] = ['jobs.events', 'jobs.findRunWaits', 'classes.readStatus'];
 
 /** The schema offers these only to callers with access to all clusters, which permissions.store.test.ts checks. */
 const forAllClusters: Method[] = [

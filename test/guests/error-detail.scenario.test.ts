@@ -22,7 +22,7 @@ test('the end of the task log is stored only for failed steps', async () => {
     await environment.simulator.control({ do: 'fault-off', cluster: clusterId, id });
     const retry = server.replicator.request({ clusterId, trigger: 'COMMAND', retry: true });
     const [run] = (await environment.drive(retry)) ?? [];
-    await environment.drive(server.replicator.finished(run?.id ?? 0));
+    await environment.drive(server.jobs.finished(run?.id ?? 0));
     const done = await environment.store.prisma.replicationStep.findFirstOrThrow({ orderBy: { id: 'desc' } });
     expect(done).toMatchObject({ phase: 'DONE', errorMessage: null, errorDetail: null });
   } finally {

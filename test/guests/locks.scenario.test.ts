@@ -21,8 +21,8 @@ const readSteps = ({ store }: TestEnvironment) =>
 
 /** Starts a server, and returns as soon as a task of the type has succeeded. */
 async function runUntil(lab: TestEnvironment, taskType: string) {
-  const { replicator } = lab.boot();
-  const run = replicator.start().then(() => replicator.settled());
+  const { jobs } = lab.boot();
+  const run = jobs.start().then(() => jobs.settled());
   const tasks = () => lab.simulator.state().clusters[0]?.tasks ?? [];
   await lab.drive(run, () =>
     tasks().some(({ type, exitStatus }) => type === taskType && exitStatus === 'OK'),
@@ -56,7 +56,7 @@ test('a removal waits for a backup', async () => {
   await lab.settle(server);
   await lab.simulator.control({ ...backup, node: 'pve2' });
   await lab.drive(server.replicator.removeReplicas({ clusterId, vmids: [100], trigger: 'COMMAND' }));
-  await lab.drive(server.replicator.settled());
+  await lab.drive(server.jobs.settled());
   expect((await readSteps(lab))[1]).toMatchObject({ kind: 'REMOVE', phase: 'DONE' });
 });
 
@@ -79,7 +79,7 @@ test('a cancelled build deletes its VM after the backup', async () => {
   );
   const findVm = () => lab.state().guests.find(({ vmid }) => vmid === 100);
   await lab.environment.simulator.control({ ...backup, node: findVm()?.node ?? '' });
-  await lab.server().replicator.cancel(run.id);
+  await lab.server().jobs.cancel(run.id);
   await lab.settle();
   expect(findVm()).toBeUndefined();
 });

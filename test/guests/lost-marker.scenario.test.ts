@@ -92,14 +92,14 @@ test('a copy continues after restoring a lineage marker that was deleted before 
   const lab = environment;
   const server = lab.boot();
   const moving = new Promise<number>((resolve) => {
-    server.replicator.events.on('step', ({ phase, upid, vmid }) => {
+    server.jobs.events.on('step', ({ phase, upid, vmid }) => {
       if (phase === 'MIGRATING' && upid === null) resolve(vmid ?? 0);
     });
   });
-  await lab.drive(server.replicator.start().then(() => moving));
+  await lab.drive(server.jobs.start().then(() => moving));
   const vmid = await moving;
   await lab.simulator.control({ do: 'set-guest', cluster: clusterId, vmid, config: { description: '' } });
-  await lab.drive(server.replicator.settled());
+  await lab.drive(server.jobs.settled());
   const replica = guests(lab).find((guest) => guest.vmid === vmid);
   expect(replica).toMatchObject({ node: 'pve2', template: true });
   expect(replica?.config['description']).toContain(`vmid=${vmid}`);
@@ -113,11 +113,11 @@ test('a copy step does not modify an unrelated guest that reuses the VMID of the
   const lab = environment;
   const server = lab.boot();
   const moving = new Promise<number>((resolve) => {
-    server.replicator.events.on('step', ({ phase, upid, vmid }) => {
+    server.jobs.events.on('step', ({ phase, upid, vmid }) => {
       if (phase === 'MIGRATING' && upid === null) resolve(vmid ?? 0);
     });
   });
-  await lab.drive(server.replicator.start().then(() => moving));
+  await lab.drive(server.jobs.start().then(() => moving));
   const vmid = await moving;
   const name = guests(lab).find((guest) => guest.vmid === vmid)?.name;
   await lab.simulator.control({ do: 'remove-guest', cluster: clusterId, vmid });
@@ -126,7 +126,7 @@ test('a copy step does not modify an unrelated guest that reuses the VMID of the
   ];
   const guest = { vmid, node: 'pve1', name, disks };
   await lab.simulator.control({ do: 'add-guest', cluster: clusterId, guest });
-  await lab.drive(server.replicator.settled());
+  await lab.drive(server.jobs.settled());
   expect(guests(lab).find((item) => item.vmid === vmid)).toMatchObject({ node: 'pve1', template: false });
   expect(guests(lab).filter(({ node, template }) => node === 'pve2' && template)).toHaveLength(1);
 });

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { toNewStep } from '../../src/guests/index.ts';
 import type { RunKind } from '../../src/jobs/rows.ts';
 import { createToken } from '../../src/lib/token.ts';
 import { createNoOpTasks, type NoOpCall } from '../features/replication/support/no-op-tasks.ts';
@@ -123,9 +124,9 @@ test.each([
       recipe: { full: false, convert: false, ...recipe },
     } as const;
     const kind: RunKind = 'CLASS_DEPLOY';
-    const submitted = server.replicator.submit({ kind, clusterId, trigger: 'COMMAND', steps: [step] });
+    const submitted = server.jobs.submit({ kind, clusterId, trigger: 'COMMAND', steps: [toNewStep(step)] });
     const run = await environment.drive(submitted);
-    const finished = await environment.drive(server.replicator.finished(run?.id ?? 0));
+    const finished = await environment.drive(server.jobs.finished(run?.id ?? 0));
     expect(finished).toMatchObject({ outcome: 'FAILED', errorCode: 'NO_EFFECT' });
     expect(finished?.errorMessage).toContain(missing);
     expect(noOp.count()).toBe(attempts);
@@ -143,7 +144,7 @@ test('a removal step eventually stops retrying a deletion that has no effect', a
   const replica = await environment.store.prisma.template.findFirstOrThrow({ where: { isReplica: true } });
   const removal = { clusterId, vmids: [replica.vmid], trigger: 'COMMAND' } as const;
   const run = await environment.drive(server.replicator.removeReplicas(removal));
-  const finished = await environment.drive(server.replicator.finished(run?.run?.id ?? 0));
+  const finished = await environment.drive(server.jobs.finished(run?.run?.id ?? 0));
   expect(finished).toMatchObject({ outcome: 'FAILED', errorCode: 'NO_EFFECT' });
   expect(noOp.count()).toBe(attempts);
   expect(await environment.store.prisma.template.count({ where: { vmid: replica.vmid } })).toBe(1);

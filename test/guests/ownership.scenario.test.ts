@@ -45,9 +45,9 @@ function waitUntil(lab: TestEnvironment, minutes: number): Promise<void> {
   return lab.drive(lab.clock.sleep(start + minutes * 60_000 - lab.clock.now()));
 }
 
-async function replicate(lab: TestEnvironment, { replicator }: TestServer) {
+async function replicate(lab: TestEnvironment, { jobs, replicator }: TestServer) {
   const [run] = (await lab.drive(replicator.request({ trigger: 'COMMAND' }))) ?? [];
-  return lab.drive(replicator.finished(run?.id ?? 0));
+  return lab.drive(jobs.finished(run?.id ?? 0));
 }
 
 function find(lab: TestEnvironment, vmid: number) {
@@ -117,7 +117,7 @@ describe('after the database is lost, a replica that was converted to a VM', () 
     const { lab, server } = await open(world, policy);
     expect(find(lab, 100)).toMatchObject({ template: true });
     await change(lab, 100, { template: null, ...config });
-    await lab.drive(server.replicator.stop());
+    await lab.drive(server.jobs.stop());
     await lab.forgetDatabase();
     const next = lab.boot();
     await lab.settle(next);
@@ -169,7 +169,7 @@ describe('an incomplete copy', () => {
 
 test('restoring an old database does not undo the manual conversion of a replica to a VM', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
-  await lab.drive(server.replicator.stop());
+  await lab.drive(server.jobs.stop());
   const { replicationRun, replicationStep } = lab.store.prisma;
   await replicationRun.updateMany({ data: { status: 'RUNNING', outcome: null, finishedAt: null } });
   await replicationStep.updateMany({ data: { phase: 'CONVERTING', finishedAt: null } });
@@ -189,7 +189,7 @@ test('a removal step from a restored database does not remove a newer copy with 
     await replicate(lab, server);
   }
   const { config } = find(lab, 100) ?? {};
-  await lab.drive(server.replicator.stop());
+  await lab.drive(server.jobs.stop());
   const { replicationRun, replicationStep } = lab.store.prisma;
   const old = await replicationStep.findFirstOrThrow({ where: { kind: 'REMOVE', vmid: 100 } });
   const again = { status: 'RUNNING', outcome: null, finishedAt: null } as const;

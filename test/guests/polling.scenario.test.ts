@@ -34,7 +34,7 @@ async function copy({ poolBytes = 8e12, copies = 1, fillsUp = false } = {}) {
   });
   onTestFinished(() => lab.close());
   const server = lab.boot();
-  server.replicator.events.on('step', ({ id, finishedAt }) => {
+  server.jobs.events.on('step', ({ id, finishedAt }) => {
     if (finishedAt === null) active.add(id);
     else active.delete(id);
   });

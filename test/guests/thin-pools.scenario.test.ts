@@ -40,9 +40,9 @@ async function open(size = 20): Promise<void> {
 async function fillDuring(phase: 'CLONING' | 'MIGRATING') {
   const server = lab.boot();
   const started = new Promise<void>((resolve) => {
-    server.replicator.events.on('step', (step) => step.phase === phase && step.upid !== null && resolve());
+    server.jobs.events.on('step', (step) => step.phase === phase && step.upid !== null && resolve());
   });
-  await lab.drive(server.replicator.start().then(() => started));
+  await lab.drive(server.jobs.start().then(() => started));
   const [node, data] = phase === 'CLONING' ? ['pve1', 66 * gib] : ['pve2', 86 * gib];
   await lab.simulator.control({
     do: 'add-volume',
@@ -62,7 +62,7 @@ test.each(['CLONING', 'MIGRATING'] as const)('%s is stopped before the pool is f
   await open();
   const { server } = await fillDuring(phase);
   let mostData = 0;
-  await lab.drive(server.replicator.settled(), () => {
+  await lab.drive(server.jobs.settled(), () => {
     const { volumes = [] } = lab.simulator.state().clusters[0] ?? {};
     const node = phase === 'CLONING' ? 'pve1' : 'pve2';
     mostData = Math.max(
@@ -85,7 +85,7 @@ test('the volume of a stopped migration is deleted although the server crashes a
   // The server never learns the UPID.
   const fault = { kind: 'slow-answers', ms: 5000, method: 'POST', path: '/pve2/qemu$' } as const;
   await lab.simulator.control({ do: 'fault-on', fault });
-  await lab.drive(server.replicator.settled(), () => listCreations().length > 0);
+  await lab.drive(server.jobs.settled(), () => listCreations().length > 0);
   server.lifetime.kill();
   await lab.drive(lab.clock.sleep(10_000));
   const listOnTarget = () => readCluster()?.guests.filter(({ node }) => node === 'pve2');
@@ -109,12 +109,12 @@ test.each(['stopped', 'cancelled'])(
       fault: { kind: 'task-fails', type: 'qmcreate', message: 'unable to create VM' },
     });
     const { server } = await fillDuring('MIGRATING');
-    const { replicator } = server;
+    const { jobs, replicator } = server;
     if (how === 'cancelled') {
       await lab.drive(lab.clock.sleep(2000));
-      await lab.drive(replicator.cancel((await readSteps())[0]?.runId ?? 0));
+      await lab.drive(jobs.cancel((await readSteps())[0]?.runId ?? 0));
     }
-    await lab.drive(replicator.settled());
+    await lab.drive(jobs.settled());
     const listVolumeProblems = async () =>
       (await listProblems(lab.store, lab.clock)).filter(({ code }) => code === 'UNREFERENCED_VOLUMES');
     const problem = { severity: 'ERROR', nodes: ['pve2'] };

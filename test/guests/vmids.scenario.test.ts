@@ -28,7 +28,7 @@ async function replicate(lab: TestEnvironment): Promise<number[]> {
   await lab.drive(lab.clock.sleep(60_000));
   const server = lab.boot();
   await lab.settle(server);
-  await lab.drive(server.replicator.stop());
+  await lab.drive(server.jobs.stop());
   const rows = await lab.store.prisma.template.findMany({ where: { isReplica: true, state: 'PRESENT' } });
   return rows.map(({ vmid }) => vmid);
 }

@@ -46,12 +46,12 @@ async function openMigration(type: 'qemu' | 'lxc' = 'qemu', content = ['images',
   onTestFinished(() => lab.close());
   const { simulator, store, drive } = lab;
   const { control } = simulator;
-  const { replicator, clients } = lab.boot();
+  const { jobs, replicator, clients } = lab.boot();
   const volumes = () => simulator.snapshot().clusters[0]?.volumes.filter((item) => item.vmid === vmid) ?? [];
   const findPartial = () => volumes().find(({ node }) => node === 'pve2');
   const guest = () => simulator.state().clusters[0]?.guests.find((item) => item.vmid === vmid);
   await drive(
-    replicator.start().then(() => replicator.settled()),
+    jobs.start().then(() => jobs.settled()),
     () => findPartial() !== undefined,
   );
   await drive(lab.clock.sleep(500));
@@ -80,7 +80,7 @@ async function openMigration(type: 'qemu' | 'lxc' = 'qemu', content = ['images',
         if (isDue) for (const action of actions.splice(0)) void control(action);
       };
     },
-    cancel: () => drive(replicator.cancel(step.runId).then(() => replicator.settled())),
+    cancel: () => drive(jobs.cancel(step.runId).then(() => jobs.settled())),
     reported: () => readLeftoverVolumes(store.prisma, [clusterId]),
     inspect: async () => {
       const found = await drive(inspectVmid(job.client, vmid));

@@ -29,7 +29,7 @@ async function openSite() {
   async function settle() {
     await drive(clock.sleep(30_000));
     await drive(server.replicator.request({ trigger: 'TIMER' }));
-    await drive(server.replicator.settled());
+    await drive(server.jobs.settled());
     await drive(server.replicator.scan());
   }
 

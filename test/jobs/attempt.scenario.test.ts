@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readRunWaits } from '../../src/features/replication/run-waits.ts';
 import type { StepHandler } from '../../src/jobs/handlers.ts';
 import { waitForRun } from '../../src/jobs/run-control.ts';
+import { readRunWaits } from '../../src/jobs/run-waits.ts';
 import { StepFailure } from '../../src/jobs/step-failure.ts';
 import { submitRun } from '../../src/jobs/submission.ts';
 import { startWorkers } from '../../src/jobs/worker.ts';

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createJobServices } from '../../src/app/job-services.ts';
-import type { Replicator } from '../../src/features/replication/types.ts';
 import { readServers } from '../../src/jobs/membership.ts';
 import { createProxmoxClient } from '../../src/proxmox/client.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
@@ -20,7 +19,7 @@ const random = createRandom(1);
 
 let postgres: PostgresServer;
 const stores: Store[] = [];
-const replicators = new Map<string, Replicator>();
+const servicesByOwner = new Map<string, ReturnType<typeof createJobServices>>();
 
 beforeAll(async () => {
   postgres = await startPostgres();
@@ -36,14 +35,14 @@ beforeAll(async () => {
     const transport = createSimulatorTransport(simulator, { cluster: clusterId });
     const clients = new Map([[clusterId, createProxmoxClient({ connection, clock, random, transport })]]);
     const tools = { store, clients, clock, random, logger: silentLogger };
-    const { replicator } = createJobServices({ ...tools, owner, intervals, runAtStart: false });
-    replicators.set(owner, replicator);
-    await replicator.start({ shares: true });
+    const services = createJobServices({ ...tools, owner, intervals, runAtStart: false });
+    servicesByOwner.set(owner, services);
+    await services.jobs.start({ shares: true });
   }
 });
 
 afterAll(async () => {
-  for (const replicator of replicators.values()) await replicator.stop();
+  for (const { jobs } of servicesByOwner.values()) await jobs.stop();
   for (const store of stores) await store.close();
   await postgres.stop();
 });
@@ -53,8 +52,8 @@ test('one server can cancel a run that another server is executing', async () =>
   if (store === undefined) throw new Error('no store');
   const servers = await readServers(store.prisma, clock.now());
   const other = servers.find(({ assignedClusterIds }) => assignedClusterIds.length === 0);
-  const requester = replicators.get(other?.owner ?? '');
-  const [run] = (await requester?.request({ clusterId, trigger: 'MUTATION' })) ?? [];
+  const requester = servicesByOwner.get(other?.owner ?? '');
+  const [run] = (await requester?.replicator.request({ clusterId, trigger: 'MUTATION' })) ?? [];
   const id = run?.id ?? 0;
   await waitFor(async () => {
     const { owner } = await store.prisma.lease.findFirstOrThrow({
@@ -64,7 +63,7 @@ test('one server can cancel a run that another server is executing', async () =>
     expect(await store.prisma.replicationStep.count({ where: { phase: { not: 'PLANNED' } } })).toBe(1);
   });
   const cancelledAt = Date.now();
-  await requester?.cancel(id);
-  expect(await requester?.finished(id)).toMatchObject({ outcome: 'CANCELLED' });
+  await requester?.jobs.cancel(id);
+  expect(await requester?.jobs.finished(id)).toMatchObject({ outcome: 'CANCELLED' });
   expect(Date.now() - cancelledAt).toBeLessThan(30_000);
 });

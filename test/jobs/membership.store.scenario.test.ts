@@ -30,7 +30,7 @@ function buildClusters(names: readonly string[]): WorldInput {
 
 async function start(): Promise<TestServer> {
   const server = environment.boot();
-  await environment.drive(server.replicator.start({ shares: true }));
+  await environment.drive(server.jobs.start({ shares: true }));
   return server;
 }
 
@@ -50,7 +50,7 @@ async function areScanned(withinMs: number): Promise<boolean> {
 test('clusters are reassigned within 35 seconds of a server crash', async () => {
   const servers = [await start(), await start(), await start()];
   expect(await readShares()).toEqual([2, 2, 2]);
-  await environment.drive(servers[0]?.replicator.settled() ?? Promise.resolve());
+  await environment.drive(servers[0]?.jobs.settled() ?? Promise.resolve());
   await environment.drive(environment.clock.sleep(30 * second));
   expect(await areScanned(16 * second)).toBe(true);
 
@@ -59,11 +59,11 @@ test('clusters are reassigned within 35 seconds of a server crash', async () => 
   expect(await readShares()).toEqual([3, 3]);
   expect(await areScanned(16 * second)).toBe(true);
 
-  await environment.drive(servers[0]?.replicator.stop() ?? Promise.resolve());
+  await environment.drive(servers[0]?.jobs.stop() ?? Promise.resolve());
   expect(await readShares()).toEqual([6]);
   await environment.drive(environment.clock.sleep(16 * second));
   expect(await areScanned(16 * second)).toBe(true);
-  await environment.drive(servers[2]?.replicator.stop() ?? Promise.resolve());
+  await environment.drive(servers[2]?.jobs.stop() ?? Promise.resolve());
   expect(await readShares()).toEqual([]);
 });
 
@@ -92,8 +92,8 @@ test('a server drops a queued scan if the cluster is reassigned to another serve
 });
 
 test('no clusters are assigned to a process that has not registered as a server', async () => {
-  const { replicator } = environment.boot();
-  await environment.drive(replicator.start());
+  const { jobs } = environment.boot();
+  await environment.drive(jobs.start());
   expect(await readShares()).toEqual([]);
-  await environment.drive(replicator.stop());
+  await environment.drive(jobs.stop());
 });

@@ -34,16 +34,16 @@ async function watch() {
 }
 
 function follow(
-  { replicator }: TestServer,
+  { jobs }: TestServer,
   seen: { steps: StepRow[]; runs: RunRow[]; times: number[]; clock: { now(): number } },
 ): void {
-  replicator.events.on('step', (step) => {
+  jobs.events.on('step', (step) => {
     const before = seen.steps.findLast(({ id }) => id === step.id);
     if (before?.phase === step.phase && before.upid === step.upid && before.bytesDone !== step.bytesDone)
       seen.times.push(seen.clock.now());
     seen.steps.push(step);
   });
-  replicator.events.on('run', (run) => void seen.runs.push(run));
+  jobs.events.on('run', (run) => void seen.runs.push(run));
 }
 
 test('the reported progress stays consistent throughout a run', async () => {
@@ -106,7 +106,7 @@ test('the totals of a run equal the sums over its steps after every database com
     compared += 1;
   };
   const checks: Promise<void>[] = [];
-  server.replicator.events.on('step', () => void checks.push(compare()));
+  server.jobs.events.on('step', () => void checks.push(compare()));
   await environment.settle(server);
   await Promise.all(checks);
   expect(compared).toBeGreaterThan(20);

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
+import { toNewStep } from '../../src/guests/index.ts';
 import { isRunnable } from '../../src/jobs/queue.ts';
 import type { RunRow } from '../../src/jobs/rows.ts';
 import { createToken } from '../../src/lib/token.ts';
@@ -40,16 +41,16 @@ async function deploy(
     name: `student-${index}-of-${sourceVmid}`,
     recipe: { convert: false, after: tokens.slice(0, index) },
   }));
-  const spec = { kind: 'CLASS_DEPLOY', clusterId, trigger: 'MUTATION', steps } as const;
-  const run = await lab.drive(server.replicator.submit(spec));
+  const spec = { kind: 'CLASS_DEPLOY', clusterId, trigger: 'MUTATION', steps: steps.map(toNewStep) } as const;
+  const run = await lab.drive(server.jobs.submit(spec));
   if (run === undefined) throw new Error('no run');
   return run;
 }
 
 /** Resolves once a step of the run has failed more than once. */
-function untilRetrying({ replicator }: TestServer, runId: number): Promise<void> {
+function untilRetrying({ jobs }: TestServer, runId: number): Promise<void> {
   return new Promise((resolve) => {
-    replicator.events.on('step', (step) => {
+    jobs.events.on('step', (step) => {
       if (step.runId === runId && step.attempts > 1) resolve();
     });
   });
@@ -62,15 +63,15 @@ test('a run that is retrying a step does not delay the deployment of another cla
   const first = await deploy({ lab, server }, 9000);
   await lab.drive(untilRetrying(server, first.id));
   const second = await deploy({ lab, server }, 9500);
-  expect(await lab.drive(server.replicator.finished(second.id))).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(await lab.drive(server.jobs.finished(second.id))).toMatchObject({ outcome: 'SUCCEEDED' });
   const waiting = await lab.store.prisma.replicationRun.findUniqueOrThrow({ where: { id: first.id } });
   expect(waiting.status).not.toBe('FINISHED');
   // Poll, because a run reports no wait during an attempt.
-  const findWait = async () => (await lab.drive(server.replicator.findRunWaits([first.id])))?.get(first.id);
+  const findWait = async () => (await lab.drive(server.jobs.findRunWaits([first.id])))?.get(first.id);
   const message: unknown = expect.stringContaining('VM is locked (backup)');
   await expect.poll(findWait).toMatchObject({ reason: 'RETRY_BACKOFF', message });
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId, id });
-  expect(await lab.drive(server.replicator.finished(first.id))).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(await lab.drive(server.jobs.finished(first.id))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
 
 test('a class can be deployed while a replication run waits to retry a step', async () => {
@@ -88,11 +89,11 @@ test('a class can be deployed while a replication run waits to retry a step', as
   const runId = run?.id ?? 0;
   await lab.drive(untilRetrying(server, runId));
   const deployment = await deploy({ lab, server }, 9500);
-  expect(await lab.drive(server.replicator.finished(deployment.id))).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(await lab.drive(server.jobs.finished(deployment.id))).toMatchObject({ outcome: 'SUCCEEDED' });
   // A step that has already started finishes despite the pause.
   await lab.drive(server.replicator.pause(clusterId));
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId, id });
-  expect(await lab.drive(server.replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(await lab.drive(server.jobs.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
 
 test('two runs with pending retries do not block each other indefinitely', async () => {
@@ -101,7 +102,7 @@ test('two runs with pending retries do not block each other indefinitely', async
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
   const first = await deploy({ lab, server }, 9000, { twice: true });
   const second = await deploy({ lab, server }, 9000, { twice: true });
-  const both = Promise.all([first, second].map(({ id }) => server.replicator.finished(id)));
+  const both = Promise.all([first, second].map(({ id }) => server.jobs.finished(id)));
   const ended = await lab.drive(both);
   expect(ended?.map(({ outcome, errorCode }) => [outcome, errorCode])).toEqual([
     ['FAILED', 'LOCKED'],

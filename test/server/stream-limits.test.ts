@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { createStreamLimiter } from '../../src/server/limits.ts';
-import { FakeReplicator } from '../graphql/fake-replicator.ts';
+import { FakeEngine } from '../graphql/fake-engine.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 
 const anonymous = { name: 'anyone', tokenId: null };
@@ -55,10 +55,10 @@ describe('a server with stream limits', () => {
   afterEach(() => hub.close());
 
   it('rejects excess streams with 429 and Retry-After until a stream closes', async () => {
-    const replicator = new FakeReplicator();
-    hub = await startHub({ services: { replicator }, settings: { streams: { each: 2, all: 9 } } });
-    replicator.store = hub.store;
-    const [run] = await replicator.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
+    const engine = new FakeEngine();
+    hub = await startHub({ services: engine.services, settings: { streams: { each: 2, all: 9 } } });
+    engine.store = hub.store;
+    const [run] = await engine.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
     const id = Buffer.from(`ReplicationRun:${run?.id ?? 0}`).toString('base64');
     const query = `subscription { replicationRun(id: "${id}") { status } }`;
     const subscribe = (signal?: AbortSignal) =>

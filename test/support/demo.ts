@@ -60,7 +60,7 @@ export async function startDemo(options: { clock?: Clock } = {}) {
     query,
     output: () => output,
     /** Waits for all queued runs. */
-    settle: async () => hub.replicator?.settled(),
+    settle: async () => hub.jobs?.settled(),
     /** Lists the problems above INFO. */
     async listProblems() {
       const { data } = problemsResponse.parse(await query('{ problems { severity code message } }'));

@@ -32,7 +32,7 @@ test('a webhook receives template changes in the order they were recorded', asyn
   try {
     sender.start();
     const server = environment.boot();
-    server.replicator.events.on('template', () => sender.wake());
+    server.jobs.events.on('template', () => sender.wake());
     await environment.settle(server);
     sender.wake();
     const changes = await store.prisma.templateChange.findMany({ orderBy: { id: 'asc' } });

@@ -136,6 +136,6 @@ export async function openApplication(
     createPrisma,
     upgrade,
   });
-  if (context.runsJobs) await hub.replicator?.start();
+  if (context.runsJobs) await hub.jobs?.start();
   return hub;
 }

@@ -2,6 +2,7 @@ import { recoverBuilds } from '../../inventory/proof/provenance.ts';
 import {
   getCluster,
   JobError,
+  type JobService,
   type ManualTrigger,
   type RunHandler,
   type RunRow,
@@ -19,7 +20,7 @@ import {
   reconcileFamilies,
   type FamilySpec,
 } from '../families/index.ts';
-import { readPolicy, type RecordedScan, type Replicator } from '../replication/index.ts';
+import { readPolicy, type RecordedScan } from '../replication/index.ts';
 import { checkAliases, checkSource, type BuildContext, type SourceCheck } from './check.ts';
 import { createBuildRunHandler } from './handlers/build-run.ts';
 import { checkPreconditions } from './preflight.ts';
@@ -60,7 +61,7 @@ export interface BuildJobs {
 }
 
 export interface BuildOptions extends BuildContext {
-  readonly submit: Replicator['submit'];
+  readonly submit: JobService['submit'];
 }
 
 export function createBuildJobs(options: BuildOptions): BuildJobs {

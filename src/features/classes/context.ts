@@ -1,6 +1,6 @@
 import type { TeacherLimits } from '../../domain/teacher-limits.ts';
 import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
-import type { ClusterScanned } from '../../jobs/index.ts';
+import type { ClusterScanned, JobService } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 import type { Log } from '../../lib/log.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -15,13 +15,15 @@ import type { ClassRow } from './model.ts';
 
 /** Dependencies of the class operations that contact Proxmox. */
 export interface ClassContext extends ClassServiceOptions {
-  replicator: Pick<Replicator, 'scan' | 'submit' | 'readPolicies'>;
+  jobs: Pick<JobService, 'submit'>;
+  replicator: Pick<Replicator, 'scan' | 'readPolicies'>;
 }
 
-/** Dependencies of the class service. `replicator` is absent in offline mode. */
+/** Dependencies of the class service. `jobs` and `replicator` are absent in offline mode. */
 export interface ClassServiceOptions {
   store: Store;
-  replicator?: Pick<Replicator, 'scan' | 'submit' | 'readPolicies'>;
+  jobs?: Pick<JobService, 'submit'>;
+  replicator?: Pick<Replicator, 'scan' | 'readPolicies'>;
   /** Proxmox clients, keyed by cluster ID. */
   clients: ReadonlyMap<string, ProxmoxClient>;
   /** The configured limits for teachers. Other clusters have the default limits. */

@@ -103,8 +103,8 @@ export function createClassService(
 }
 
 function requireOnline(context: ClassServiceOptions): ClassContext {
-  const { replicator } = context;
-  if (replicator !== undefined) return { ...context, replicator };
+  const { jobs, replicator } = context;
+  if (jobs !== undefined && replicator !== undefined) return { ...context, jobs, replicator };
   throw new ClassError(
     'OFFLINE',
     'This operation requires a connection to Proxmox, but the server is running in offline mode.',

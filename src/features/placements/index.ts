@@ -106,8 +106,8 @@ export {
   findNextRunTime,
   findNextScanTime,
   findQuietEnd,
-  findQuietStart,
   inQuietHours,
+  toPausePolicy,
 } from './policy/timing.ts';
 export {
   builtTemplates,

@@ -1,7 +1,7 @@
 /**
  * Keeps a replica of each template on the nodes that the cluster's policy selects. A replication run scans the
  * cluster, computes a plan with the pure rules in `plan/`, and queues steps for the job engine (`handlers/`).
- * `service.ts` creates the Replicator, through which the API and other features request, inspect and cancel runs.
+ * `service.ts` creates the Replicator, through which the API and other features request scans, plans and runs.
  */
 
 export { clearAbandonedAgenda } from './automatic-runs.ts';
@@ -30,7 +30,6 @@ export type {
   PlannedRemoval,
   SelectedRemoval,
 } from './plan/types.ts';
-export { readRunWaits, type RunWait } from './run-waits.ts';
 export {
   createReplicationRuntime,
   type ClusterPlan,
@@ -68,6 +67,7 @@ export {
   needsRefresh,
   storeBlockers,
 } from './scan-plans.ts';
+export { createScheduler } from './scheduler.ts';
 export { createReplicator } from './service.ts';
 export type {
   ApprovalRequest,

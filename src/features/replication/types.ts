@@ -1,22 +1,10 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import type { Reason } from '../../domain/reason.ts';
-import type { OriginalBlockerCode, StepSpec } from '../../guests/index.ts';
+import type { OriginalBlockerCode } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import type {
-  ClusterScanned,
-  GuestKind,
-  JobEvents,
-  LeasedResources,
-  LeaseRequest,
-  ManualTrigger,
-  RunRow,
-  RunSpec,
-  RunTrigger,
-  StepRow,
-} from '../../jobs/index.ts';
+import type { ClusterScanned, GuestKind, RunRow, RunTrigger } from '../../jobs/index.ts';
 import type { EffectivePolicy, PlacementStatus } from '../placements/index.ts';
 import type { DeferralCode, PlannedRemoval, PlanRequest } from './plan/types.ts';
-import type { RunWait } from './run-waits.ts';
 
 /** A replication request. Without filters, it covers all templates and nodes that the policies select. */
 export interface ReplicationRequest extends PlanRequest {
@@ -160,19 +148,8 @@ export interface PolicyChangeResult extends EffectivePolicy {
   warnings?: string[];
 }
 
-/**
- * The replication service. All durable state is in the database and in Proxmox, so any number of servers can
- * share a database. Only one server at a time executes a cluster's runs.
- */
+/** The replication service. The runs that it queues are executed and controlled by the `JobService`. */
 export interface Replicator {
-  readonly events: JobEvents;
-  /**
-   * Resumes interrupted runs, queues the startup runs and starts the timers. With `shares`, this process is one of
-   * the servers, which divide the clusters; otherwise it is a command, and works on any cluster whose lease is free.
-   */
-  start(options?: { shares?: boolean }): Promise<void>;
-  /** Stops the service and releases its leases. Running Proxmox tasks are not interrupted. */
-  stop(): Promise<void>;
   /** Scans one or all clusters without replicating. @throws {JobError} `CLUSTER_NOT_FOUND` */
   scan(clusterId?: string): Promise<ClusterScanned[]>;
   /**
@@ -193,13 +170,6 @@ export interface Replicator {
    */
   plan(request: Omit<ReplicationRequest, 'trigger' | 'idempotencyKey'>): Promise<PlanPreview[]>;
   /**
-   * Requests cancellation and returns immediately. The worker stops the tasks and deletes partially
-   * created guests.
-   */
-  cancel(runId: number): Promise<RunRow>;
-  /** Queues a new run for the failed and cancelled steps of a finished run. */
-  retry(runId: number, trigger: ManualTrigger): Promise<RunRow>;
-  /**
    * Pauses a cluster's replication. Active steps finish, but no new steps start, even after a server restart.
    * `by` is the name of the user who requested the pause.
    */
@@ -207,13 +177,6 @@ export interface Replicator {
   resume(clusterId: string): Promise<void>;
   /** Returns the effective policies by cluster ID, omitting clusters that are not configured. */
   readPolicies(clusterIds: readonly string[]): Promise<ReadonlyMap<string, EffectivePolicy>>;
-  /**
-   * Runs background work under a dedicated lease. Returns false if another server holds the lease or took it
-   * over.
-   *
-   * @throws {JobError} `CLUSTER_NOT_FOUND`
-   */
-  withLease(request: LeaseRequest, work: (resources: LeasedResources) => Promise<void>): Promise<boolean>;
   /** Returns when the next scan and the next run are due on any of the given clusters. */
   readSchedule(clusterIds: readonly string[]): Promise<Schedule>;
   /** Stores a policy that overrides the clusters file. @throws {InvalidPolicyError | JobError} */
@@ -229,18 +192,8 @@ export interface Replicator {
   adoptTemplate(request: AdoptionRequest): Promise<TemplateRow>;
   /** Discards the manual edits to a copy, and returns the run that repairs the copy. @throws {JobError} */
   restoreTemplate(request: RestoreRequest): Promise<RunRow>;
-  /** Queues a run whose steps the caller has planned. @throws {JobError} `INVALID_RUN_REQUEST` */
-  submit(spec: RunSpec<StepSpec>): Promise<RunRow>;
-  /** Returns the reason each run is waiting, by run ID. Omits runs that are not waiting. */
-  findRunWaits(runIds: readonly number[]): Promise<ReadonlyMap<number, RunWait>>;
   /** Approves automatic removals that the removal gate has deferred, and returns them. */
   approveRemovals(request: ApprovalRequest): Promise<PendingRemoval[]>;
-  /** Resolves when the run has finished. */
-  finished(runId: number, options?: { signal?: AbortSignal }): Promise<RunRow>;
-  /** Lists a run's steps in creation order. */
-  steps(runId: number): Promise<StepRow[]>;
-  /** Resolves when no run is queued or running. Ignores runs queued on paused clusters. */
-  settled(options?: { signal?: AbortSignal }): Promise<void>;
 }
 
 /** The reason a removal is deferred. */

@@ -2,9 +2,8 @@
 import { needsAction, type Problem } from '../../domain/problem.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
-import { estimateRunEnd, measureRun, type RunRow } from '../../jobs/index.ts';
+import { estimateRunEnd, measureRun, type RunRow, type RunWait } from '../../jobs/index.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation, NodePlacement } from '../placements/index.ts';
-import type { RunWait } from '../replication/index.ts';
 
 export interface Headline {
   /** `OK` means that nothing is lacking. `INFO` means that something is, but that nobody has to act. */

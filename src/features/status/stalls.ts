@@ -1,8 +1,7 @@
 /** Reports runs that have stopped making progress, whatever the cause. `jobs/advance.ts` defines progress. */
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import { finalPhases, type RunRow, type StepRow } from '../../jobs/index.ts';
-import { inQuietHours, readEvaluation, type ReplicationPolicy } from '../placements/index.ts';
-import { readRunWaits, type RunWait } from '../replication/index.ts';
+import { finalPhases, readRunWaits, type RunRow, type RunWait, type StepRow } from '../../jobs/index.ts';
+import { inQuietHours, readEvaluation, toPausePolicy, type ReplicationPolicy } from '../placements/index.ts';
 import { createRemedy } from './causes.ts';
 import { addSentence, type ProblemSource } from './problem.ts';
 
@@ -86,8 +85,9 @@ export const readStalledRuns: ProblemSource = async (store, clusterIds, clock) =
   if (oldIds.length === 0) return [];
   const { clusters } = await readEvaluation({ store, clock });
   const policies = new Map(clusters.map((cluster) => [cluster.id, cluster]));
+  const pauses = new Map(clusters.map(({ id, policy }) => [id, toPausePolicy(policy)]));
   const [waits, steps, releases] = await Promise.all([
-    readRunWaits({ store, clock, policies }, oldIds),
+    readRunWaits({ store, clock, policies: pauses }, oldIds),
     store.prisma.replicationStep.findMany({
       where: { runId: { in: oldIds }, phase: { notIn: [...finalPhases] } },
       orderBy: { id: 'asc' },

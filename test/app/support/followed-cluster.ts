@@ -102,7 +102,7 @@ export async function openFollowedCluster({
       families,
       links: link && [link],
     }),
-    observe: ({ replicator }) => replicator?.events.on('scan', () => (scans += 1)),
+    observe: ({ jobs }) => jobs?.events.on('scan', () => (scans += 1)),
   });
   onTestFinished(() => installation.close());
   const query = <Result>(source: string, shape: z.ZodType<Result>) => installation.query(source, {}, shape);

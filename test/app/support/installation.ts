@@ -39,8 +39,8 @@ export async function createOrigin(): Promise<TestEnvironment> {
   const server = origin.boot();
   await origin.settle(server);
   await origin.drive(server.replicator.request({ clusterId: 'south', trigger: 'COMMAND' }));
-  await origin.drive(server.replicator.settled());
-  await origin.drive(server.replicator.stop());
+  await origin.drive(server.jobs.settled());
+  await origin.drive(server.jobs.stop());
   return origin;
 }
 

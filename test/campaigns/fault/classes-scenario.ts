@@ -61,7 +61,7 @@ async function submitPendingWork(
 ): Promise<void> {
   const service = createClassService({ ...server, random, logger: silent });
   try {
-    await server.replicator.settled();
+    await server.jobs.settled();
     const first = await findOrCreate(server, service, retainedClass);
     if (first.state !== 'READY' || !(await wasReset(server, first)))
       await finish(server, service.deployClass({ classId: first.id, trigger: 'COMMAND' }));
@@ -93,9 +93,9 @@ async function customizeStudent({ store, clients }: TestServer, { id: classId }:
   await addAclEntry(client, { ...manualGrant, path: `/vms/${vmid}` });
 }
 
-async function finish({ replicator }: TestServer, pending: Promise<ClassResult>): Promise<void> {
+async function finish({ jobs }: TestServer, pending: Promise<ClassResult>): Promise<void> {
   const { run } = await pending;
-  if (run !== undefined) await replicator.finished(run.id);
+  if (run !== undefined) await jobs.finished(run.id);
 }
 
 async function findOrCreate(

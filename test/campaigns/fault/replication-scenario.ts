@@ -24,9 +24,9 @@ export function replicationScenario(storage: LocalStorage): Scenario {
         foreign,
       }),
     ),
-    submit: async ({ replicator }) => {
+    submit: async ({ jobs, replicator }) => {
       const runs = await replicator.request({ trigger: 'COMMAND' });
-      for (const { id } of runs) await replicator.finished(id);
+      for (const { id } of runs) await jobs.finished(id);
     },
     audit,
   };

@@ -62,12 +62,12 @@ const clients = new Map([
 const store = await openStore({ url: options.databaseUrl });
 const policies = new Map([[clusterId, withLowVmids(scenario.policy)]]);
 const base = { store, clients, policies, clock, random, logger: silentLogger };
-const { replicator } = createJobServices({ ...base, intervals, runAtStart: true });
-const server = { lifetime: new ServerLifetime(), replicator, store, clients, clock };
+const { jobs, replicator } = createJobServices({ ...base, intervals, runAtStart: true });
+const server = { lifetime: new ServerLifetime(), jobs, replicator, store, clients, clock };
 
 process.on('message', (message) => void handleMessage(message));
-await replicator.start();
-await replicator.settled();
+await jobs.start();
+await jobs.settled();
 await scenario.submit(server, { random });
 process.send?.('settled');
 
@@ -78,7 +78,7 @@ async function handleMessage(message: unknown): Promise<void> {
     process.send?.('settled');
   }
   if (message === 'stop') {
-    await replicator.stop();
+    await jobs.stop();
     await store.close();
     https.close();
     process.disconnect?.();

@@ -49,7 +49,7 @@ export function createAllServices(options: {
     },
   ];
   writeFileSync(join(folder, 'clusters.json'), JSON.stringify({ clusters, links }), { mode: 0o600 });
-  const { replicator, doctor, builds, listings, ...others } = createClusterServices({
+  const { jobs, replicator, doctor, builds, listings, ...others } = createClusterServices({
     config: loadConfig({ environment: {}, folder, linkRules: linkRulesSchema }),
     store,
     logger,
@@ -65,9 +65,10 @@ export function createAllServices(options: {
     healthLog: new HealthLog(logger, clock),
     onTemplate: () => undefined,
   });
-  if (!replicator || !doctor || !builds || !listings || !others.links)
+  if (!jobs || !replicator || !doctor || !builds || !listings || !others.links)
     throw new Error('The services are offline');
   return {
+    jobs,
     replicator,
     doctor,
     builds,

@@ -6,14 +6,14 @@ test.each([
   ['with an interval of 0 starts no run after a build', 0, ['BOOT']],
 ])('a server %s', async (_name, runMs, triggers) => {
   const lab = await openBuildLab({ source: { bootTest: false }, intervals: { runMs } });
-  const { replicator } = lab.server();
+  const { jobs } = lab.server();
   const seen = new Set<string>();
   let triggersAtEnd: string[] | undefined;
-  replicator.events.on('run', ({ kind, status, trigger }) => {
+  jobs.events.on('run', ({ kind, status, trigger }) => {
     if (kind === 'REPLICATION') seen.add(trigger);
     else if (status === 'FINISHED') triggersAtEnd ??= [...seen];
   });
-  await lab.environment.drive(replicator.start({ shares: true }));
+  await lab.environment.drive(jobs.start({ shares: true }));
   expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED' });
   expect([triggersAtEnd, [...seen]]).toEqual([triggers, triggers]);
 });

@@ -252,7 +252,7 @@ test('an input that failed its boot test is built again on the same day only on 
   expect(blocked).toMatchObject({ outcome: 'FAILED', errorCode: 'PREVIOUSLY_FAILED' });
   expect(lab.countTasks('qmcreate')).toBe(1);
 
-  await lab.server().replicator.retry(blocked.id, 'COMMAND');
+  await lab.server().jobs.retry(blocked.id, 'COMMAND');
   await lab.settle();
   expect(await lab.build({ force: true })).toMatchObject({ errorCode: 'BOOT_TEST_FAILED' });
   expect(lab.countTasks('qmcreate')).toBe(3);
@@ -308,7 +308,7 @@ test('cancelling a build removes its guests and staging files', async () => {
   const lab = await openBuildLab();
   const run = await lab.buildUntil(() => lab.running() !== undefined);
 
-  await lab.server().replicator.cancel(run.id);
+  await lab.server().jobs.cancel(run.id);
   await lab.settle();
 
   expect(await listBuilds(lab.environment.store, 'linux')).toMatchObject([{ state: 'CANCELLED' }]);
@@ -322,7 +322,7 @@ test('a build that is cancelled during a hung task reports its guest and its sta
   const run = await lab.buildUntil(() => lab.state().tasks.some(({ type }) => type === 'qmdestroy'));
   await lab.environment.drive(clock.sleep(5000));
 
-  await lab.server().replicator.cancel(run.id);
+  await lab.server().jobs.cancel(run.id);
   await lab.settle();
 
   const { guests, volumes } = lab.state();

@@ -64,14 +64,14 @@ test('a build that is cancelled before its next attempt reports the volume of th
     path: '/qemu/100/config',
   });
   const run = await lab.buildUntil(() => lab.countTasks('qmconfig') > 0);
-  const { replicator } = lab.server();
+  const { jobs } = lab.server();
   await drive(
     new Promise<void>((resolve) => {
-      replicator.events.on('step', ({ phase }) => phase === 'PLANNED' && resolve());
+      jobs.events.on('step', ({ phase }) => phase === 'PLANNED' && resolve());
     }),
   );
 
-  await replicator.cancel(run.id);
+  await jobs.cancel(run.id);
   await lab.settle();
 
   expect(await store.prisma.replicationStep.findFirst({ where: { kind: 'BUILD' } })).toMatchObject({
@@ -114,7 +114,7 @@ test("a delayed rollback keeps the staging files of the family's next build", as
   const { simulator } = lab.environment;
   const run = await lab.buildUntil(() => lab.running() !== undefined);
   await simulator.control({ do: 'set-guest', vmid: 100, config: { protection: '1' } });
-  await lab.server().replicator.cancel(run.id);
+  await lab.server().jobs.cancel(run.id);
   await lab.settle();
   await simulator.control({ do: 'set-guest', vmid: 100, config: { protection: null } });
 
@@ -125,7 +125,7 @@ test("a delayed rollback keeps the staging files of the family's next build", as
   await simulator.control({ do: 'fault-off' });
   const { prisma } = lab.environment.store;
   const { runId } = await prisma.replicationStep.findFirstOrThrow({ where: { vmid: 100 } });
-  await lab.drive(lab.server().replicator.finished(runId));
+  await lab.drive(lab.server().jobs.finished(runId));
 
   expect(lab.running()).toBeDefined();
   expect(lab.state().volumes.filter(({ content }) => content !== 'images')).toHaveLength(2);
@@ -159,7 +159,7 @@ test('a build that is cancelled during a boot is rolled back although another ru
   const lab = await openBuildLab();
   const run = await lab.buildUntil(() => lab.running() !== undefined);
 
-  await lab.server().replicator.cancel(run.id);
+  await lab.server().jobs.cancel(run.id);
   await lab.replicate();
 
   expect(await lab.lastRun()).toMatchObject({ outcome: 'CANCELLED' });

@@ -72,7 +72,7 @@ test('a confirmation outlasts a cancelled build', async () => {
   const lab = await rollBack();
   await lab.settle();
   await lab.restart();
-  await lab.server().replicator.cancel((await lab.request(false, true)).id);
+  await lab.server().jobs.cancel((await lab.request(false, true)).id);
   await lab.settle();
   expect(await readProblems(lab)).toEqual([]);
 

@@ -33,9 +33,9 @@ async function openBuild(source: object = {}) {
     setPhase: (phase: StepPhase) => store.prisma.replicationStep.updateMany({ data: { phase } }),
     /** Runs a server until the step reaches the phase or its attempt ends, then kills the server. */
     runUntil: async (last?: StepPhase) => {
-      const { replicator, lifetime } = lab.server();
+      const { jobs, lifetime } = lab.server();
       let isRollingBack = false;
-      replicator.events.on('step', ({ phase }) => {
+      jobs.events.on('step', ({ phase }) => {
         isRollingBack ||= phase === 'ROLLING_BACK';
         if (phase === last || phase === 'DONE' || (isRollingBack && phase === 'PLANNED')) lifetime.kill();
       });
@@ -152,7 +152,7 @@ test('a cancellation does not stop an import', async () => {
   const lab = await openBuild();
   const run = await lab.buildUntil(() => lab.countTasks('qmconfig') > 0);
 
-  await lab.server().replicator.cancel(run.id);
+  await lab.server().jobs.cancel(run.id);
   await lab.settle();
 
   expect(lab.listWrites('^DELETE .*/(tasks|qemu)/')).toEqual([expect.stringContaining('/qemu/100')]);
@@ -252,7 +252,7 @@ test('a rollback deletes no guest while the test clone is being made', async () 
     cloneStatus = lab.state().tasks.find(({ type }) => type === 'qmclone')?.exitStatus;
   });
 
-  await lab.server().replicator.cancel(run.id);
+  await lab.server().jobs.cancel(run.id);
   await lab.settle();
 
   expect(cloneStatus).toBe('OK');

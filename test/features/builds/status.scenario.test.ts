@@ -9,7 +9,7 @@ test('the remedy of a leftover guest removes it, even after its family was remov
   const { simulator, store, clock } = lab.environment;
   const applyRemedy = async () => {
     const leftover = (await listProblems(store, clock)).find(({ code }) => code === 'LEFTOVER_GUEST');
-    await lab.server().replicator.retry(Number(leftover?.remedy?.commands[0]?.split(' ').at(-1)), 'COMMAND');
+    await lab.server().jobs.retry(Number(leftover?.remedy?.commands[0]?.split(' ').at(-1)), 'COMMAND');
     await lab.settle();
   };
 

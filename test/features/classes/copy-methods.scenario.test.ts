@@ -29,7 +29,7 @@ describe('a class run during a replication', () => {
 
   /** Starts five copies and checks that `operation` waits only for the copies that have started. */
   async function expectToOvertakeReplication(operation: () => Promise<unknown>): Promise<void> {
-    const { replicator, store, drive, clock } = environment;
+    const { jobs, replicator, store, drive, clock } = environment;
     const [replication] = await drive(replicator.request({ trigger: 'COMMAND' }));
     const runId = replication?.id ?? 0;
     await drive(clock.sleep(10_000));
@@ -42,7 +42,7 @@ describe('a class run during a replication', () => {
     await operation();
 
     expect(await countSteps('DONE')).toBe(5 - planned);
-    expect(await drive(replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 5 });
+    expect(await drive(jobs.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 5 });
   }
 
   it('deploys a class first, and the replication continues afterwards', async () => {
@@ -93,9 +93,9 @@ describe("a class whose original's node is offline", () => {
   /** Replicates the original to pve2 and pve3, applies `change`, and powers off pve1. */
   async function openOffline(change: (replicas: readonly GuestState[]) => Promise<unknown> = async () => {}) {
     environment = await openClassEnvironment({ nodes: 4 });
-    const { drive, replicator, simulator, clock } = environment;
+    const { drive, jobs, replicator, simulator, clock } = environment;
     const [run] = await drive(replicator.request({ trigger: 'COMMAND', nodes: ['pve2', 'pve3'] }));
-    await drive(replicator.finished(run?.id ?? 0));
+    await drive(jobs.finished(run?.id ?? 0));
     await change(environment.guests().filter(({ vmid }) => vmid !== original));
     await drive(replicator.scan(clusterId));
     await simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
@@ -141,7 +141,7 @@ describe('the default replication policy', () => {
     environment = await openClassEnvironment({ storage: 'nas', nodes: 3 });
     const id = await deploy({ nodes: ['pve1', 'pve2', 'pve3'] });
     const [replication] = await environment.drive(environment.replicator.request({ trigger: 'COMMAND' }));
-    await environment.drive(environment.replicator.finished(replication?.id ?? 0));
+    await environment.drive(environment.jobs.finished(replication?.id ?? 0));
     const rows = await environment.store.prisma.template.findMany({ orderBy: { id: 'asc' } });
     expect(rows.filter(({ isClassTemplate }) => isClassTemplate)).toHaveLength(1);
     const replicas = rows.filter(({ isReplica, isClassTemplate }) => isReplica && !isClassTemplate);

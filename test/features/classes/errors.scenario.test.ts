@@ -148,7 +148,7 @@ describe('class request validation', () => {
       await captureRejection(environment.classes.addStudents({ classId: id, count: 1, trigger: 'MUTATION' })),
     ).toBe('CLASS_BUSY');
     expect((await environment.drive(deploy(id, { idempotencyKey: 'monday' }))).run?.id).toBe(run?.id);
-    await environment.drive(environment.replicator.finished(run?.id ?? 0));
+    await environment.drive(environment.jobs.finished(run?.id ?? 0));
     expect((await environment.drive(deploy(id, { idempotencyKey: 'monday' }))).run?.id).toBe(run?.id);
     expect(await environment.store.prisma.replicationRun.count()).toBe(1);
   });
@@ -159,7 +159,7 @@ describe('class request validation', () => {
     const both = await environment.drive(Promise.allSettled([deploy(id), deploy(id)]));
     expect(both.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
     expect(await environment.store.prisma.replicationRun.count()).toBe(1);
-    await environment.drive(environment.replicator.settled());
+    await environment.drive(environment.jobs.settled());
     expect(environment.simulator.state().clusters[0]?.counts.linkedClones).toBe(3);
   });
 

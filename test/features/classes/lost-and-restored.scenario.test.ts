@@ -44,7 +44,7 @@ async function findVmid(number: number): Promise<number> {
 
 async function runReplication(): Promise<void> {
   const [run] = await environment.drive(environment.replicator.request({ trigger: 'COMMAND' }));
-  await environment.drive(environment.replicator.finished(run?.id ?? 0));
+  await environment.drive(environment.jobs.finished(run?.id ?? 0));
 }
 
 async function deleteClass() {
@@ -178,14 +178,14 @@ describe('a VM restored from a backup after its removal', () => {
     const { runId } = await environment.store.prisma.replicationStep.findFirstOrThrow({
       where: { errorCode: 'UNKNOWN_GUEST' },
     });
-    const retry = await environment.drive(environment.replicator.retry(runId, 'MUTATION'));
-    await environment.drive(environment.replicator.finished(retry.id));
+    const retry = await environment.drive(environment.jobs.retry(runId, 'MUTATION'));
+    await environment.drive(environment.jobs.finished(retry.id));
     await expectKept(vmid);
   });
 });
 
 it('a restored teacher VM is not replaced when a cancelled deployment is retried', async () => {
-  const { classes, replicator, store } = environment;
+  const { classes, jobs, store } = environment;
   const request = { classId, teacherOnly: true, trigger: 'MUTATION' } as const;
   const readTeacher = () => store.prisma.classMachine.findFirstOrThrow({ where: { role: 'TEACHER' } });
   await environment.finish(classes.deployClass(request));
@@ -193,12 +193,10 @@ it('a restored teacher VM is not replaced when a cancelled deployment is retried
   const description = environment.guests().find((guest) => guest.vmid === vmid)?.config['description'] ?? '';
   await destroy(vmid);
   const runId = (await environment.drive(classes.deployClass(request))).run?.id ?? 0;
-  await environment.drive(replicator.cancel(runId));
-  await environment.drive(replicator.finished(runId));
+  await environment.drive(jobs.cancel(runId));
+  await environment.drive(jobs.finished(runId));
   await restore(vmid, description);
-  await environment.drive(
-    replicator.finished((await environment.drive(replicator.retry(runId, 'MUTATION'))).id),
-  );
+  await environment.drive(jobs.finished((await environment.drive(jobs.retry(runId, 'MUTATION'))).id));
   await runReplication();
   expect(guestExists(vmid)).toBe(true);
   expect(await readTeacher()).toMatchObject({ vmid, state: 'PRESENT' });
@@ -270,8 +268,8 @@ describe('attaching a guest', () => {
     });
     await attach(old);
     await protect(old, '0');
-    const again = await environment.drive(environment.replicator.retry(failed.runId, 'MUTATION'));
-    await environment.drive(environment.replicator.finished(again.id));
+    const again = await environment.drive(environment.jobs.retry(failed.runId, 'MUTATION'));
+    await environment.drive(environment.jobs.finished(again.id));
     expect(guestExists(old)).toBe(true);
     expect(await environment.store.prisma.leftoverGuest.count({ where: { vmid: old } })).toBe(0);
   });

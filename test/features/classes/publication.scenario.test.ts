@@ -45,11 +45,11 @@ async function openClass(
   const drive = async <Result>(promise: Promise<Result>) => environment.drive(promise).then(() => promise);
   const boot = async () => {
     const server = environment.boot();
-    await drive(server.replicator.start());
+    await drive(server.jobs.start());
     return { ...server, classes: createClassService({ ...server, random, logger: silentLogger }) };
   };
   const server = await boot();
-  const { classes, replicator } = server;
+  const { classes, jobs, replicator } = server;
   await drive(replicator.scan(clusterId));
   const roster = 'Ada\nBob\nEve';
   const { id: classId } = await drive(
@@ -58,7 +58,7 @@ async function openClass(
   const request = { classId, trigger: 'MUTATION', confirm: 'Linux' } as const;
   const submit = async (result: Promise<ClassResult>) => (await drive(result)).run?.id ?? 0;
   const finish = async (result: Promise<ClassResult>) =>
-    (await drive(replicator.finished(await submit(result)))).outcome;
+    (await drive(jobs.finished(await submit(result)))).outcome;
   await finish(classes.deployClass({ classId, trigger: 'MUTATION', teacherOnly: true }));
   const cluster = () => simulator.state().clusters[0];
   const guests = () => cluster()?.guests.filter(({ vmid }) => vmid >= 10_000) ?? [];
@@ -104,7 +104,7 @@ async function openClass(
     /** Advances the clock until the server has passed a checkpoint. */
     reach: (runId: number, isThere: (points: readonly string[]) => boolean) => {
       const from = server.lifetime.points.length;
-      return environment.drive(replicator.finished(runId), () => isThere(server.lifetime.points.slice(from)));
+      return environment.drive(jobs.finished(runId), () => isThere(server.lifetime.points.slice(from)));
     },
   };
 }
@@ -123,7 +123,7 @@ describe('publishing the teacher VM', () => {
     for (const { vmid } of others) await control({ do: 'fault-on', fault: { kind: 'guest-locked', vmid } });
     await control({ do: 'start-backup', node: room.teacher()?.node ?? '', msPerGuest: 900_000 });
     await control({ do: 'fault-off' });
-    const run = await room.drive(room.replicator.finished(runId));
+    const run = await room.drive(room.jobs.finished(runId));
     expect(run).toMatchObject({ outcome: 'SUCCEEDED', errorMessage: null });
   });
 
@@ -202,8 +202,8 @@ describe('publishing the teacher VM', () => {
       });
       await room.reach(runId, hasSent(action));
       room.lifetime.kill();
-      const { replicator } = await room.boot();
-      expect((await room.drive(replicator.finished(runId))).outcome).toBe('SUCCEEDED');
+      const { jobs } = await room.boot();
+      expect((await room.drive(jobs.finished(runId))).outcome).toBe('SUCCEEDED');
       expect(await room.readContents()).toEqual(firstRevision);
       expect(room.teacher()?.running).toBe(true);
       expect(room.guests()).toHaveLength(6);
@@ -214,13 +214,13 @@ describe('publishing the teacher VM', () => {
     'starts the VM again if cancelled during the %s, and can be retried',
     async (action) => {
       const room = await openClass();
-      const { replicator, drive } = room;
+      const { jobs, drive } = room;
       const runId = await room.submit(room.classes.publishClass(room.request));
       await room.reach(runId, hasSent(action));
-      await drive(replicator.cancel(runId));
-      expect((await drive(replicator.finished(runId))).outcome).toBe('CANCELLED');
+      await drive(jobs.cancel(runId));
+      expect((await drive(jobs.finished(runId))).outcome).toBe('CANCELLED');
       expect(room.guests()).toMatchObject([{ vmid: room.vmid, running: true }]);
-      await drive(replicator.finished((await drive(replicator.retry(runId, 'MUTATION'))).id));
+      await drive(jobs.finished((await drive(jobs.retry(runId, 'MUTATION'))).id));
       expect(await room.readContents()).toEqual(firstRevision);
       expect(room.teacher()?.running).toBe(true);
     },
@@ -285,7 +285,7 @@ describe('publishing the teacher VM', () => {
       do: 'fault-on',
       fault: { kind: 'refuse', status: 500, reason, method: 'GET', path, times: 10 },
     });
-    expect((await room.drive(room.replicator.finished(runId))).outcome).toBe('SUCCEEDED');
+    expect((await room.drive(room.jobs.finished(runId))).outcome).toBe('SUCCEEDED');
     expect(room.teacher()?.running).toBe(true);
   });
 
@@ -294,7 +294,7 @@ describe('publishing the teacher VM', () => {
     const runId = await room.submit(room.classes.publishClass(room.request));
     await room.reach(runId, hasSent('clone'));
     await room.simulator.control({ do: 'fault-on', fault: { kind: 'storage-full', storage: 'thin' } });
-    expect((await room.drive(room.replicator.finished(runId))).outcome).toBe('FAILED');
+    expect((await room.drive(room.jobs.finished(runId))).outcome).toBe('FAILED');
     expect(room.guests()).toMatchObject([{ vmid: room.vmid, running: true }]);
     expect(await room.readState()).toBe('READY');
   });
@@ -304,7 +304,7 @@ describe('publishing the teacher VM', () => {
     const runId = await room.submit(room.classes.publishClass(room.request));
     await room.reach(runId, hasSent('clone'));
     await room.simulator.control({ do: 'set-guest', vmid: room.vmid, running: true });
-    await room.drive(room.replicator.finished(runId));
+    await room.drive(room.jobs.finished(runId));
     expect(await room.readErrors()).toContain('SOURCE_CHANGED');
     expect(room.guests()).toMatchObject([{ vmid: room.vmid, running: true }]);
   });
@@ -329,12 +329,12 @@ describe('publishing the teacher VM', () => {
 
   it('does not ask HA to shut the VM down, because HA would stop it by force', async () => {
     const room = await openClass();
-    const { simulator, vmid, drive, replicator } = room;
+    const { simulator, vmid, drive, jobs } = room;
     await simulator.control({ do: 'fault-on', fault: { kind: 'ignores-shutdown', vmid } });
     const runId = await room.submit(room.classes.publishClass(room.request));
-    await drive(replicator.finished(runId));
+    await drive(jobs.finished(runId));
     await simulator.control({ do: 'set-guest', vmid, ha: 'started' });
-    await drive(replicator.finished((await drive(replicator.retry(runId, 'MUTATION'))).id));
+    await drive(jobs.finished((await drive(jobs.retry(runId, 'MUTATION'))).id));
     expect(await room.readErrors()).toContain('SHUTDOWN_FAILED');
     expect(room.guests()).toMatchObject([{ vmid, running: true }]);
     const { replicationRun } = room.environment.store.prisma;

@@ -22,7 +22,7 @@ test('published content reaches no replica, lookup, family or other class, even 
     await environment.drive(server.replicator.scan(clusterId));
     const classes = createClassService({ ...server, random, logger: silentLogger });
     const finish = (request: Promise<unknown>) =>
-      environment.drive(request.then(() => server.replicator.settled()));
+      environment.drive(request.then(() => server.jobs.settled()));
     return { ...server, classes, finish };
   };
   try {

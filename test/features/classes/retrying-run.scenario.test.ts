@@ -35,12 +35,12 @@ describe('a run that keeps retrying a step', () => {
     await environment.simulator.control({ do: 'fault-on', fault: noStart });
     const retrying = await deploy('Stubborn', { start: true });
     const other = await deploy('Other');
-    expect(await environment.drive(environment.replicator.finished(other))).toMatchObject({
+    expect(await environment.drive(environment.jobs.finished(other))).toMatchObject({
       outcome: 'SUCCEEDED',
     });
     expect(await readStatus(retrying)).not.toBe('FINISHED');
     await environment.simulator.control({ do: 'fault-off' });
-    expect(await environment.drive(environment.replicator.finished(retrying))).toMatchObject({
+    expect(await environment.drive(environment.jobs.finished(retrying))).toMatchObject({
       outcome: 'SUCCEEDED',
     });
   });
@@ -51,20 +51,20 @@ describe('a run that keeps retrying a step', () => {
     const { fault } = await environment.simulator.control({ do: 'fault-on', fault: locked });
     const retrying = await deploy('Stubborn');
     const removal = { kind: 'REMOVAL', clusterId, trigger: 'MUTATION', steps: [] } as const;
-    const other = await environment.drive(environment.replicator.submit(removal));
-    expect(await environment.drive(environment.replicator.finished(other.id))).toMatchObject({
+    const other = await environment.drive(environment.jobs.submit(removal));
+    expect(await environment.drive(environment.jobs.finished(other.id))).toMatchObject({
       outcome: 'SUCCEEDED',
     });
     expect(await readStatus(retrying)).not.toBe('FINISHED');
     await environment.simulator.control({ do: 'fault-off', id: fault });
-    expect(await environment.drive(environment.replicator.finished(retrying))).toMatchObject({
+    expect(await environment.drive(environment.jobs.finished(retrying))).toMatchObject({
       outcome: 'SUCCEEDED',
     });
   });
 
   it('does not let a waiting replication start more copies', async () => {
     environment = await openClassEnvironment({ nodes: 6, bytes: 20 * 1024 ** 3 });
-    const { replicator, simulator, store, drive, clock } = environment;
+    const { jobs, replicator, simulator, store, drive, clock } = environment;
     const [replication] = await drive(replicator.request({ trigger: 'COMMAND' }));
     const runId = replication?.id ?? 0;
     await drive(clock.sleep(10_000));
@@ -75,9 +75,9 @@ describe('a run that keeps retrying a step', () => {
 
     const retrying = await deploy('Stubborn', { start: true, teacherMachine: false });
 
-    expect(await drive(replicator.finished(retrying))).toMatchObject({ outcome: 'SUCCEEDED' });
+    expect(await drive(jobs.finished(retrying))).toMatchObject({ outcome: 'SUCCEEDED' });
     expect(await store.prisma.replicationStep.count({ where: { runId, phase: 'DONE' } })).toBe(5 - planned);
-    expect(await drive(replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 5 });
+    expect(await drive(jobs.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 5 });
   });
 
   it('can be cancelled during the retry backoff', async () => {
@@ -85,9 +85,9 @@ describe('a run that keeps retrying a step', () => {
     await environment.simulator.control({ do: 'fault-on', fault: noStart });
     const retrying = await deploy('Stubborn', { start: true });
     const other = await deploy('Other');
-    await environment.drive(environment.replicator.finished(other));
-    await environment.drive(environment.replicator.cancel(retrying));
-    expect(await environment.drive(environment.replicator.finished(retrying))).toMatchObject({
+    await environment.drive(environment.jobs.finished(other));
+    await environment.drive(environment.jobs.cancel(retrying));
+    expect(await environment.drive(environment.jobs.finished(retrying))).toMatchObject({
       outcome: 'CANCELLED',
     });
   });
@@ -95,13 +95,13 @@ describe('a run that keeps retrying a step', () => {
 
 it('a queued class run is reported as the reason why an older replication waits', async () => {
   environment = await openClassEnvironment({ nodes: 1 });
-  const { replicator, drive } = environment;
-  await drive(replicator.stop());
+  const { jobs, replicator, drive } = environment;
+  await drive(jobs.stop());
   const [replication] = await drive(replicator.request({ trigger: 'COMMAND' }));
   const replicationId = replication?.id ?? 0;
   const deploymentId = await deploy('Linux');
 
-  const waits = await drive(replicator.findRunWaits([replicationId, deploymentId]));
+  const waits = await drive(jobs.findRunWaits([replicationId, deploymentId]));
 
   expect([...waits]).toMatchObject([[replicationId, { reason: 'OTHER_RUN' }]]);
 });

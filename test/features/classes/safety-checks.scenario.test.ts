@@ -149,7 +149,7 @@ test('a reset that failed neither deletes the guest later nor can be retried', a
   await lab.run();
 
   expect(await lab.prisma.leftoverGuest.count()).toBe(0);
-  await expect(lab.drive(lab.replicator.retry(run?.id ?? 0, 'COMMAND'))).rejects.toMatchObject({
+  await expect(lab.drive(lab.jobs.retry(run?.id ?? 0, 'COMMAND'))).rejects.toMatchObject({
     code: 'NOTHING_TO_RETRY',
   });
 });
@@ -343,11 +343,11 @@ test('a guest that has replaced the new one keeps its MAC address', async () => 
   const lab = await openClass();
   await lab.drive(operations.reset(lab));
   let replacing: Promise<unknown> | undefined;
-  lab.replicator.events.on('step', ({ phase }) => {
+  lab.jobs.events.on('step', ({ phase }) => {
     if (phase === 'PREPARING') replacing ??= changes.replaced(lab);
   });
 
-  await lab.drive(lab.replicator.start().then(() => lab.replicator.settled()));
+  await lab.drive(lab.jobs.start().then(() => lab.jobs.settled()));
 
   expect(lab.readConfig(lab.vmid)).toMatchObject(otherIdentity);
   expect(lab.listWrites(`^PUT .*/${lab.vmid}/config`)).toEqual([]);
@@ -433,7 +433,7 @@ test('a failed removal cannot be retried after a later run', async () => {
   await lab.drive(lab.classes.addStudents({ classId: lab.classId, trigger: 'COMMAND', count: 1 }));
   await lab.run();
 
-  await expect(lab.drive(lab.replicator.retry(run?.id ?? 0, 'COMMAND'))).rejects.toMatchObject({
+  await expect(lab.drive(lab.jobs.retry(run?.id ?? 0, 'COMMAND'))).rejects.toMatchObject({
     code: 'NOTHING_TO_RETRY',
   });
 });

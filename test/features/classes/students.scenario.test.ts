@@ -260,7 +260,7 @@ describe('a guest outside the class', () => {
     await room.simulator.control({ do: 'remove-guest', vmid: first });
     await replaceWithRegisteredTemplate(classId, vmid);
     const { run } = await room.drive(room.classes.deleteClass({ classId, trigger }));
-    if (run) await room.drive(room.replicator.finished(run.id));
+    if (run) await room.drive(room.jobs.finished(run.id));
     expect(guest(vmid)).toBeDefined();
   });
 

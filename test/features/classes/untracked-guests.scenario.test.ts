@@ -56,7 +56,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     await lab.drive(lab.replicator.scan(clusterId));
     expect(await changes(lab)).toHaveLength(1);
     const [run] = await lab.drive(lab.replicator.request({ trigger: 'COMMAND' }));
-    await lab.drive(lab.replicator.finished(run?.id ?? 0));
+    await lab.drive(lab.jobs.finished(run?.id ?? 0));
     expect(lab.guests().some((guest) => guest.vmid === fresh?.vmid)).toBe(false);
     expect(await readLeftovers(lab)).toEqual([]);
   });
@@ -109,7 +109,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
       lab.classes.deleteClass({ classId, trigger: 'MUTATION' }),
     ]) {
       const { run } = await lab.drive(request);
-      if (run) await lab.drive(lab.replicator.finished(run.id));
+      if (run) await lab.drive(lab.jobs.finished(run.id));
     }
     expect(lab.guests().some((item) => item.vmid === vmid)).toBe(true);
     await lab.simulator.control({ do: 'remove-guest', vmid });

@@ -24,7 +24,7 @@ async function openWithRetiredVersion() {
     await approveAllRemovals(lab);
     const server = lab.boot();
     await lab.settle(server);
-    await lab.drive(server.replicator.stop());
+    await lab.drive(server.jobs.stop());
   };
   await run();
   await createFamilyService(lab).save({ family });

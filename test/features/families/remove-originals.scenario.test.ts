@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readPendingOriginals } from '../../../src/features/families/handlers/original-removal.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
+import { toNewStep } from '../../../src/guests/index.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { createTestEnvironment, type TestEnvironment } from '../../support/environment/environment.ts';
 import { approveAllRemovals } from '../removals/support.ts';
@@ -39,7 +40,7 @@ afterEach(() => environment.close());
 async function runOnce(): Promise<void> {
   const server = environment.boot();
   await environment.settle(server);
-  await environment.drive(server.replicator.stop());
+  await environment.drive(server.jobs.stop());
 }
 
 /** Scans, replicates and reconciles families. */
@@ -150,21 +151,19 @@ test.each(Object.entries(lateChanges))(
     );
     if (!pending) throw new TypeError('expected 9001 to be pending removal');
     await applyChange();
-    const { replicator } = environment.boot();
+    const { jobs } = environment.boot();
     const { vmid, removeAfter: _removeAfter, tags: _tags, ...original } = pending;
     const step = { vmid, node: 'pve2', name: original.name, sourceVmid: vmid, recipe: { original } };
-    const run = await replicator.submit({
+    const run = await jobs.submit({
       kind: 'REMOVAL',
       clusterId: cluster,
       trigger: 'COMMAND',
-      steps: [{ kind: 'REMOVE', token: 'late', ...step }],
+      steps: [toNewStep({ kind: 'REMOVE', token: 'late', ...step })],
     });
-    await environment.drive(replicator.start().then(() => replicator.finished(run.id)));
-    expect(await replicator.steps(run.id)).toMatchObject([
-      { phase: 'FAILED', errorCode: name.split(' ')[0] },
-    ]);
+    await environment.drive(jobs.start().then(() => jobs.finished(run.id)));
+    expect(await jobs.steps(run.id)).toMatchObject([{ phase: 'FAILED', errorCode: name.split(' ')[0] }]);
     expect(listOriginals()).toContain(9001);
-    await environment.drive(replicator.stop());
+    await environment.drive(jobs.stop());
   },
 );
 

@@ -17,8 +17,8 @@ test('a rebuilt original template replaces its old copies on the linked cluster'
     const server = open.boot();
     await open.settle(server);
     await open.drive(server.replicator.request({ clusterId: 'south', trigger: 'COMMAND' }));
-    await open.drive(server.replicator.settled());
-    await open.drive(server.replicator.stop());
+    await open.drive(server.jobs.settled());
+    await open.drive(server.jobs.stop());
   };
   try {
     await pass();

@@ -36,7 +36,7 @@ test.each([
     const { clock, simulator, drive, store } = environment;
     const first = environment.boot();
     await environment.settle(first);
-    await drive(first.replicator.stop());
+    await drive(first.jobs.stop());
     const versions = {
       originals: { names: ['template-*'] },
       version: { pattern: 'template-(?<version>\\d+)' },

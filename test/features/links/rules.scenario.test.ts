@@ -15,9 +15,9 @@ function arrivals({ simulator }: TestEnvironment): number | undefined {
 }
 
 /** Executes one timer-triggered run. */
-async function runReplication(open: TestEnvironment, { replicator }: TestServer): Promise<void> {
+async function runReplication(open: TestEnvironment, { jobs, replicator }: TestServer): Promise<void> {
   const [run] = (await open.drive(replicator.request({ clusterId: 'north', trigger: 'TIMER' }))) ?? [];
-  await open.drive(replicator.finished(run?.id ?? 0));
+  await open.drive(jobs.finished(run?.id ?? 0));
 }
 
 /** Returns the simulated UTC time as `HH:MM`, offset by `hours`. */
@@ -45,7 +45,7 @@ test('a link starts one run at each scheduled time', async () => {
 
   const request = { clusterId: 'north', vmids: [9001], trigger: 'COMMAND' } as const;
   const [run] = (await open.drive(server.replicator.request(request))) ?? [];
-  await open.drive(server.replicator.finished(run?.id ?? 0));
+  await open.drive(server.jobs.finished(run?.id ?? 0));
   expect(arrivals(open)).toBe(2);
 
   await open.drive(open.clock.sleep(7 * hour));
@@ -109,14 +109,14 @@ test('quiet hours delay transfers but not other runs', async () => {
     const started = steps.filter(({ phase }) => !['PLANNED', 'DONE'].includes(phase));
     maxConcurrent = Math.max(maxConcurrent, started.length);
   };
-  server.replicator.events.on('step', () => void inspect());
-  await open.drive(server.replicator.start());
+  server.jobs.events.on('step', () => void inspect());
+  await open.drive(server.jobs.start());
   const request = { clusterId: 'north', vmids: [9100], nodes: ['north2'], trigger: 'COMMAND' } as const;
   const [run] = (await open.drive(server.replicator.request(request))) ?? [];
-  expect(await open.drive(server.replicator.finished(run?.id ?? 0))).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(await open.drive(server.jobs.finished(run?.id ?? 0))).toMatchObject({ outcome: 'SUCCEEDED' });
   expect(open.clock.now() - startedAt).toBeLessThan(hour);
   expect(arrivals(open)).toBe(0);
-  await open.drive(server.replicator.settled());
+  await open.drive(server.jobs.settled());
   expect(arrivals(open)).toBe(3);
   expect(open.clock.now() - startedAt).toBeGreaterThan(1.9 * hour);
   expect(maxConcurrent).toBe(1);

@@ -25,7 +25,7 @@ async function interruptTransfer(when: 'before' | 'after', options: Parameters<t
   const steps = lab.store.prisma.replicationStep;
   const runUntil = async (isOver: (step: StepRow) => boolean, policy?: object) => {
     const server = lab.boot({ policy });
-    server.replicator.events.on('step', (step) => isOver(step) && server.lifetime.kill());
+    server.jobs.events.on('step', (step) => isOver(step) && server.lifetime.kill());
     watch.clear();
     await lab.settle(server);
   };

@@ -76,7 +76,7 @@ test("the target cluster's run leaves an unlocked copy for the source cluster's 
     listGuests(open, site).filter(({ name }) => isIncompleteName(name));
   const replicate = async (clusterId: string) => {
     await open.drive(server.replicator.request({ clusterId, trigger: 'COMMAND', retry: true }));
-    await open.drive(server.replicator.settled());
+    await open.drive(server.jobs.settled());
   };
   for (const cluster of ['north', 'south'] as const)
     for (const { vmid } of listLeftovers(cluster))

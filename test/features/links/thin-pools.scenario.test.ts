@@ -40,12 +40,9 @@ test.each([
     lab.simulator.state().clusters.flatMap(({ volumes }) => volumes.flatMap(({ image }) => image ?? []));
   const server = lab.boot();
   const started = new Promise<void>((resolve) => {
-    server.replicator.events.on(
-      'step',
-      ({ phase, upid }) => phase === 'MIGRATING' && upid !== null && resolve(),
-    );
+    server.jobs.events.on('step', ({ phase, upid }) => phase === 'MIGRATING' && upid !== null && resolve());
   });
-  await lab.drive(server.replicator.start().then(() => started));
+  await lab.drive(server.jobs.start().then(() => started));
   server.lifetime.kill();
   await lab.simulator.control({
     do: 'fault-on',
@@ -60,7 +57,7 @@ test.each([
   }
   if (isCancelled) {
     const { id } = await lab.store.prisma.replicationRun.findFirstOrThrow({ where: { clusterId: 'north' } });
-    await lab.boot().replicator.cancel(id);
+    await lab.boot().jobs.cancel(id);
   }
 
   await lab.settle(lab.boot());

@@ -111,15 +111,15 @@ test('a transfer chooses a VMID that is free in both clusters if the planned VMI
   await open.drive(open.simulator.control({ do: 'add-guest', cluster: 'north', guest: namesake }));
   const server = open.boot();
   const sending = new Promise<number>((resolve) => {
-    server.replicator.events.on(
+    server.jobs.events.on(
       'step',
       ({ phase, remoteVmid }) => phase === 'PREPARING' && resolve(remoteVmid ?? 0),
     );
   });
-  const vmid = await open.drive(server.replicator.start().then(() => sending));
+  const vmid = await open.drive(server.jobs.start().then(() => sending));
   const guest = { vmid: vmid ?? 0, node: 'south2', name: 'unrelated' };
   await open.drive(open.simulator.control({ do: 'add-guest', cluster: 'south', guest }));
-  await open.drive(server.replicator.settled());
+  await open.drive(server.jobs.settled());
   const found = listGuests(open, 'south').filter(({ name }) => name === 'debian-12' || name === 'unrelated');
   expect(found.find(({ name }) => name === 'unrelated')?.vmid).toBe(vmid);
   const copy = found.find(({ name }) => name === 'debian-12');

@@ -42,7 +42,7 @@ test('a link transfers each original exactly once despite server restarts and da
     if (restart === 10 || restart === 11) await environment.forgetDatabase();
     const server = environment.boot();
     await environment.settle(server);
-    await environment.drive(server.replicator.stop());
+    await environment.drive(server.jobs.stop());
   }
   expect(arrivals(environment)).toBe(3);
 });
@@ -54,11 +54,11 @@ test('a transfer creates no duplicate if the database is lost during cloning or 
     const before = listGuests(open, 'north').map(({ vmid }) => vmid);
     const server = open.boot();
     const started = new Promise<string>((resolve) => {
-      server.replicator.events.on('step', (step) => {
+      server.jobs.events.on('step', (step) => {
         if (step.phase === phase && step.upid !== null) resolve(step.upid);
       });
     });
-    const upid = await open.drive(server.replicator.start().then(() => started));
+    const upid = await open.drive(server.jobs.start().then(() => started));
     server.lifetime.kill();
     if (phase === 'CLONING')
       await open.drive(open.simulator.control({ do: 'kill-worker', cluster: 'north', upid: upid ?? '' }));
@@ -86,17 +86,17 @@ test('a slow transfer does not block other runs', async () => {
   const open = environment;
   const server = open.boot();
   const sending = new Promise<void>((resolve) => {
-    server.replicator.events.on('step', ({ remoteUpid }) => remoteUpid !== null && resolve());
+    server.jobs.events.on('step', ({ remoteUpid }) => remoteUpid !== null && resolve());
   });
-  await open.drive(server.replicator.start().then(() => sending));
+  await open.drive(server.jobs.start().then(() => sending));
   const startedAt = open.clock.now();
   const request = { clusterId: 'north', vmids: [9100], nodes: ['north2'], trigger: 'COMMAND' } as const;
   const [run] = (await open.drive(server.replicator.request(request))) ?? [];
-  const other = await open.drive(server.replicator.finished(run?.id ?? 0));
+  const other = await open.drive(server.jobs.finished(run?.id ?? 0));
   expect(other).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
   expect(open.clock.now() - startedAt).toBeLessThan(60_000);
   expect(arrivals(open)).toBe(0);
-  await open.drive(server.replicator.settled());
+  await open.drive(server.jobs.settled());
   expect(arrivals(open)).toBe(1);
   expect(open.clock.now() - startedAt).toBeGreaterThan(120_000);
 });
@@ -109,7 +109,7 @@ test('a template is transferred once and then replicated within the target clust
   const server = environment.boot();
   await environment.settle(server);
   await environment.drive(server.replicator.request({ clusterId: 'south', trigger: 'COMMAND' }));
-  await environment.drive(server.replicator.settled());
+  await environment.drive(server.jobs.settled());
   const copies = listGuests(environment, 'south').filter(({ name }) => name?.includes('debian-12'));
   expect(copies.map(({ node, template }) => `${node} ${template}`).sort()).toEqual([
     'south1 true',
@@ -136,7 +136,7 @@ test('a server cannot continue a transfer after losing its lease', async () => {
   });
   environment = open;
   first = open.boot();
-  await open.drive(first.replicator.start().then(() => suspended.promise));
+  await open.drive(first.jobs.start().then(() => suspended.promise));
   await open.drive(open.clock.sleep(30_000));
   await open.settle(open.boot());
   await open.drive(open.clock.sleep(120_000));

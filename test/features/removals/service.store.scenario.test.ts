@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
 import { listPendingRemovals } from '../../../src/features/removals/index.ts';
+import { toNewStep } from '../../../src/guests/index.ts';
 import { createTestEnvironment, type TestEnvironment } from '../../support/environment/environment.ts';
 import { buildWorld } from '../replication/support/small-world.ts';
 import { approveAllRemovals } from './support.ts';
@@ -31,7 +32,7 @@ afterEach(() => environment.close());
 async function run() {
   const server = environment.boot();
   await environment.settle(server);
-  await environment.drive(server.replicator.stop());
+  await environment.drive(server.jobs.stop());
   const { prisma } = environment.store;
   return {
     replicas: await prisma.template.count({ where: { isReplica: true } }),
@@ -97,17 +98,25 @@ test.each(Object.entries(lateChanges))(
     await service.save({ family: { ...family, keep: { versions: 2 } } });
     await approveAllRemovals(environment);
     const { vmid, node, name } = await environment.store.prisma.pendingRemoval.findFirstOrThrow();
-    const { replicator } = environment.boot();
-    const { id } = await replicator.submit({
+    const { jobs } = environment.boot();
+    const { id } = await jobs.submit({
       kind: 'REMOVAL',
       clusterId: 'lab',
       trigger: 'COMMAND',
       steps: [
-        { kind: 'REMOVE', token: 'late', vmid, node, name, sourceVmid: 9000, recipe: { cause: 'RETIRED' } },
+        toNewStep({
+          kind: 'REMOVE',
+          token: 'late',
+          vmid,
+          node,
+          name,
+          sourceVmid: 9000,
+          recipe: { cause: 'RETIRED' },
+        }),
       ],
     });
     await change(vmid);
     expect(await run()).toMatchObject({ replicas: 3 });
-    expect(await replicator.steps(id)).toMatchObject([{ phase: 'FAILED', errorCode: 'STILL_WANTED' }]);
+    expect(await jobs.steps(id)).toMatchObject([{ phase: 'FAILED', errorCode: 'STILL_WANTED' }]);
   },
 );

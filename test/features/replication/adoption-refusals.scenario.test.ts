@@ -24,15 +24,16 @@ async function replicate(changes: ControlStepInput[], policy?: object) {
   onTestFinished(() => lab.close());
   const first = lab.boot();
   await lab.settle(first);
-  await lab.drive(first.replicator.stop());
+  await lab.drive(first.jobs.stop());
   await lab.store.prisma.cluster.updateMany({ data: { filePolicy: JSON.stringify(policy ?? {}) } });
-  const { replicator } = lab.boot({ policy });
+  const { jobs, replicator } = lab.boot({ policy });
   for (const change of changes) {
     await lab.simulator.control(change);
     await lab.drive(replicator.scan(clusterId));
   }
   return {
     lab,
+    jobs,
     replicator,
     beforeWrite,
     adopt: () => lab.drive(replicator.adoptTemplate({ ...target, asOriginal: true })),

@@ -21,9 +21,9 @@ async function withEnvironment(
   }
 }
 
-async function runOnce(environment: TestEnvironment, { replicator }: TestServer) {
+async function runOnce(environment: TestEnvironment, { jobs, replicator }: TestServer) {
   const [run] = (await environment.drive(replicator.request({ trigger: 'COMMAND' }))) ?? [];
-  return environment.drive(replicator.finished(run?.id ?? 0));
+  return environment.drive(jobs.finished(run?.id ?? 0));
 }
 
 const rebuilt = {

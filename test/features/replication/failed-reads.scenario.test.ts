@@ -62,13 +62,13 @@ async function runFirst(
     injectFaults,
   });
   try {
-    const { replicator } = environment.boot();
+    const { jobs } = environment.boot();
     const readRun = () =>
       environment.store.prisma.replicationRun.findFirstOrThrow({
         where: { clusterId: options.world.clusters[0]?.id },
         orderBy: { id: 'asc' },
       });
-    const settled = replicator.start().then(() => replicator.settled());
+    const settled = jobs.start().then(() => jobs.settled());
     await environment.drive(settled, () => isCopying);
     if ((await readRun()).stepsTotal === copies) return { reads, result: 'planned' };
     await environment.drive(settled);

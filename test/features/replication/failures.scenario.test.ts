@@ -16,9 +16,9 @@ async function open(world: ReturnType<typeof buildWorld>): Promise<TestEnvironme
   return environment;
 }
 
-async function runOnce(lab: TestEnvironment, { replicator }: TestServer) {
+async function runOnce(lab: TestEnvironment, { jobs, replicator }: TestServer) {
   const [run] = (await lab.drive(replicator.request({ trigger: 'COMMAND' }))) ?? [];
-  return lab.drive(replicator.finished(run?.id ?? 0));
+  return lab.drive(jobs.finished(run?.id ?? 0));
 }
 
 function guestsOn(lab: TestEnvironment, node: string) {
@@ -91,7 +91,7 @@ test('a clone that was interrupted before its cloud-init drive is made again', a
   const { control } = lab.simulator;
   const server = lab.boot();
   const findPartial = () => guestsOn(lab, 'pve1').find(({ lock, config }) => lock && 'scsi0' in config);
-  const work = server.replicator.start().then(() => server.replicator.settled());
+  const work = server.jobs.start().then(() => server.jobs.settled());
   await lab.drive(work, () => findPartial() !== undefined);
   await control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
   await control({ do: 'fault-off', kind: 'node-off' });
@@ -159,11 +159,11 @@ test('a running migration is not mistaken for a stale lock after database loss',
   );
   const first = lab.boot();
   const migrating = new Promise<void>((resolve) => {
-    first.replicator.events.on('step', ({ phase, upid }) => {
+    first.jobs.events.on('step', ({ phase, upid }) => {
       if (phase === 'MIGRATING' && upid !== null) resolve();
     });
   });
-  void first.replicator.start();
+  void first.jobs.start();
   await lab.drive(migrating);
   first.lifetime.kill();
   await lab.forgetDatabase();

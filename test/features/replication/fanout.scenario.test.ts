@@ -24,15 +24,15 @@ async function open(nodes: number, options: Partial<EnvironmentOptions> = {}) {
   }: { policy?: object; when?: (step: StepRow) => boolean; change?: ControlStep } = {}) {
     await lab.drive(lab.clock.sleep(60_000));
     const server = lab.boot({ policy });
-    const stop = server.replicator.events.on('step', (step) => {
+    const stop = server.jobs.events.on('step', (step) => {
       if (!change || !when?.(step)) return;
       stop();
       void lab.simulator.control(change);
     });
     await lab.settle(server);
-    await lab.drive(server.replicator.stop());
+    await lab.drive(server.jobs.stop());
     const { id } = await lab.store.prisma.replicationRun.findFirstOrThrow({ orderBy: { id: 'desc' } });
-    return (await server.replicator.steps(id)).filter(({ kind }) => kind === 'REPLICA');
+    return (await server.jobs.steps(id)).filter(({ kind }) => kind === 'REPLICA');
   }
   return { ...lab, control, run };
 }
@@ -209,13 +209,13 @@ test('the time estimate for a run assumes that new replicas become clone sources
   const lab = await open(8);
   const server = lab.boot();
   const estimates: number[] = [];
-  server.replicator.events.on('run', (run) => {
+  server.jobs.events.on('run', (run) => {
     // At this rate, each of the seven copies takes one second.
     const measured = { ...run, bytesPerSecond: Number(run.bytesTotal) / 7, progressAt: new Date(0) };
     if (run.bytesTotal > 0n) estimates.push(estimateRunEnd(measured, 0) ?? 0);
   });
   await lab.drive(
-    server.replicator.start().then(() => server.replicator.settled()),
+    server.jobs.start().then(() => server.jobs.settled()),
     () => estimates.length > 0,
   );
   expect(estimates[0]).toBe(3000);

@@ -58,12 +58,12 @@ test('replication continues if the first configured node loses quorum', async ()
 test('task polling switches to the second address if the first node loses quorum', async () => {
   await open();
   const server = environment.boot();
-  await environment.drive(server.replicator.start());
+  await environment.drive(server.jobs.start());
   const isCloning = () =>
     environment.simulator.state().clusters[0]?.tasks.some(({ type }) => type === 'qmclone');
   while (!isCloning()) await environment.clock.advanceToNext();
   await injectFault({ kind: 'partition', nodes: ['pve1'], reason: 'Connection timed out', afterMs: 30_000 });
-  await environment.drive(server.replicator.settled());
+  await environment.drive(server.jobs.settled());
   expect(readState().nodes.filter((node) => node !== 'pve1')).toEqual(replicated.nodes);
 });
 

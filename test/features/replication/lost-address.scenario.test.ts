@@ -32,25 +32,25 @@ test('replication fails over to the second cluster address during a copy without
   await store.prisma.cluster.create({ data: { id: clusterId, name: clusterId, host } });
   const clients = new Map([[clusterId, client]]);
   const tools = { store, clients, clock, random, logger: silentLogger };
-  const { replicator } = createJobServices({
+  const { jobs } = createJobServices({
     ...tools,
     runAtStart: true,
     intervals: { runMs: 0, leaseMs: 240_000 },
   });
   const readCluster = () => simulator.state().clusters[0];
 
-  await replicator.start();
+  await jobs.start();
   // On LVM-thin, the linked clone can end between two polls. The migration then copies the disk.
   const isCopying = () =>
     readCluster()?.tasks.some(({ type, status }) => /^qm(clone|igrate)$/.test(type) && status === 'running');
   await waitUntil(isCopying);
   await first.die();
-  await replicator.settled();
+  await jobs.settled();
   const phases = await store.prisma.replicationStep.findMany({ select: { phase: true } });
   expect(phases).toEqual([{ phase: 'DONE' }, { phase: 'DONE' }]);
   expect(readCluster()?.counts.clones).toBe(2);
 
-  await replicator.stop();
+  await jobs.stop();
   await store.close();
   client.close();
   await close();

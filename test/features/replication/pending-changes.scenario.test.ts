@@ -74,12 +74,12 @@ test('an ISO is ejected from the guests of a class although the removal of its d
   const { lab, listConfigsOnTarget } = await openCluster([withInstaller], { runAtStart: false });
   const server = lab.boot();
   const classes = createClassService({ ...server, random: lab.random, logger: silentLogger });
-  await lab.drive(server.replicator.start());
+  await lab.drive(server.jobs.start());
   await lab.drive(server.replicator.scan(clusterId));
   const input = { name: 'Linux', clusterId, sourceVmid: 9000, roster: 'Ada\nBob' };
   const { id: classId = 0 } = (await lab.drive(classes.createClass(input))) ?? {};
   const result = await lab.drive(classes.deployClass({ classId, trigger: 'MUTATION' }));
-  const run = await lab.drive(server.replicator.finished(result?.run?.id ?? 0));
+  const run = await lab.drive(server.jobs.finished(result?.run?.id ?? 0));
   expect(run).toMatchObject({ outcome: 'SUCCEEDED' });
   expect(new Set(listConfigsOnTarget().map(({ ide2 }) => ide2))).toEqual(new Set(['none,media=cdrom']));
 });

@@ -28,7 +28,7 @@ async function query(source: string, variableValues: Record<string, unknown> = {
   const { store, clock } = environment;
   const contextValue = createContext({
     store,
-    services: { replicator: server.replicator },
+    services: { jobs: server.jobs, replicator: server.replicator },
     clock,
     server: createServerState({ store, clock }),
     caller: localAdmin,
@@ -84,7 +84,7 @@ test('a run stores nothing about excluded and shared placements', async () => {
   });
   const before = countWrites();
   const [run] = (await environment.drive(server.replicator.request({ trigger: 'TIMER' }))) ?? [];
-  await environment.drive(server.replicator.finished(run?.id ?? 0));
+  await environment.drive(server.jobs.finished(run?.id ?? 0));
   expect(countWrites()).toBe(before);
   expect(await environment.store.prisma.planBlocker.count()).toBe(0);
 });
@@ -113,7 +113,7 @@ test('placements on an unreachable cluster have the status UNKNOWN', async () =>
     fault: { kind: 'cut-connection', when: 'before' },
   });
   const [failing] = (await environment.drive(server.replicator.request({ trigger: 'TIMER' }))) ?? [];
-  await environment.drive(server.replicator.finished(failing?.id ?? 0));
+  await environment.drive(server.jobs.finished(failing?.id ?? 0));
   const data = await query(
     `{ template(clusterId: "${clusterId}", vmid: 9000) { placements { status original vmid template { name state } step { phase } } } }`,
   );
@@ -161,7 +161,7 @@ test('a request for specific placements creates only the requested replicas', as
   const { replicate: answer } = z
     .object({ replicate: z.object({ runs: z.tuple([z.object({ databaseId: z.int() })]) }) })
     .parse(first);
-  await environment.drive(server.replicator.finished(answer.runs[0].databaseId));
+  await environment.drive(server.jobs.finished(answer.runs[0].databaseId));
   const onDemand = 'EXCLUDED ON_DEMAND';
   expect(await readPlacements(9000)).toEqual(['PRESENT', 'PRESENT', onDemand, onDemand]);
   expect(await readPlacements(9500)).toEqual(['PRESENT', onDemand, 'PRESENT', onDemand]);
@@ -185,7 +185,7 @@ test('queued requests for specific placements are merged into one run', async ()
   const other = await request({ vmids: [9500], nodes: ['pve4'] });
   expect(other).not.toBe(first);
   await environment.drive(server.replicator.resume(clusterId));
-  await environment.drive(server.replicator.finished(other));
+  await environment.drive(server.jobs.finished(other));
   const steps = await environment.store.prisma.replicationStep.findMany({ orderBy: { id: 'asc' } });
   expect(steps.map(({ sourceVmid, targetNode }) => `${sourceVmid}@${targetNode}`).toSorted()).toEqual([
     '9000@pve2',

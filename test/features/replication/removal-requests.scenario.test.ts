@@ -11,7 +11,7 @@ async function replicate(local = 1) {
   onTestFinished(() => lab.close());
   const first = lab.boot();
   await lab.settle(first);
-  await lab.drive(first.replicator.stop());
+  await lab.drive(first.jobs.stop());
   const { replicator } = lab.boot();
   const { prisma } = lab.store;
   return {

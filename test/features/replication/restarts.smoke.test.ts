@@ -22,7 +22,7 @@ test('restarting the server twenty times creates no additional clones, even if t
       if (restart % 5 === 0) await environment.forgetDatabase();
       const server = environment.boot();
       await environment.settle(server);
-      await environment.drive(server.replicator.stop());
+      await environment.drive(server.jobs.stop());
     }
     expect(countClones(environment)).toBe(4);
     expect(await readLineage()).toEqual(lineage);
@@ -36,10 +36,10 @@ test('the server leaves a Proxmox task running on shutdown and resumes tracking 
   try {
     const first = environment.boot();
     const cloning = new Promise<void>((resolve) => {
-      first.replicator.events.on('step', ({ upid }) => upid !== null && resolve());
+      first.jobs.events.on('step', ({ upid }) => upid !== null && resolve());
     });
-    await environment.drive(first.replicator.start().then(() => cloning));
-    await environment.drive(first.replicator.stop());
+    await environment.drive(first.jobs.start().then(() => cloning));
+    await environment.drive(first.jobs.stop());
     const [step] = await environment.store.prisma.replicationStep.findMany();
     expect(step).toMatchObject({ phase: 'CLONING', errorCode: null });
 
@@ -59,9 +59,9 @@ test('the server finishes creating an incomplete replica after the database is l
   try {
     const first = environment.boot();
     const migrating = new Promise<void>((resolve) => {
-      first.replicator.events.on('step', ({ phase }) => phase === 'MIGRATING' && resolve());
+      first.jobs.events.on('step', ({ phase }) => phase === 'MIGRATING' && resolve());
     });
-    await environment.drive(first.replicator.start().then(() => migrating));
+    await environment.drive(first.jobs.start().then(() => migrating));
     first.lifetime.kill();
     await environment.forgetDatabase();
 

@@ -10,16 +10,16 @@ async function killDuringCopy({ losesKey = false } = {}) {
   onTestFinished(() => lab.close());
   const idle = lab.boot({ policy: { mode: 'ON_DEMAND' } });
   await lab.settle(idle);
-  await lab.drive(idle.replicator.stop());
+  await lab.drive(idle.jobs.stop());
   await lab.drive(lab.clock.sleep(60_000));
   const restore = await lab.snapshotDatabase();
-  const { replicator } = lab.boot();
+  const { jobs } = lab.boot();
   const cloning = new Promise<void>((resolve) => {
-    replicator.events.on('step', ({ phase, upid }) => {
+    jobs.events.on('step', ({ phase, upid }) => {
       if (phase === 'CLONING' && upid !== null) resolve();
     });
   });
-  void replicator.start();
+  void jobs.start();
   await lab.drive(cloning);
   if (losesKey) options.secretKeys = ['another key'];
   await restore();

@@ -20,12 +20,13 @@ test('replicas are recreated after their original container is restored from a b
   for (const storage of world.clusters[0]?.storages ?? []) storage.content = ['images', 'rootdir'];
   environment = await createTestEnvironment({ world });
   const { clock, drive, simulator } = environment;
-  const { replicator, ...server } = environment.boot();
-  await environment.settle({ replicator, ...server });
+  const server = environment.boot();
+  const { jobs, replicator } = server;
+  await environment.settle(server);
   const pass = async () => {
     await clock.advance(60_000);
     const [run] = (await drive(replicator.request({ trigger: 'COMMAND' }))) ?? [];
-    return drive(replicator.finished(run?.id ?? 0));
+    return drive(jobs.finished(run?.id ?? 0));
   };
   await simulator.control({ do: 'remove-guest', cluster: clusterId, vmid: 9001 });
   expect(await pass()).toMatchObject({ stepsTotal: 0 });

@@ -31,9 +31,13 @@ async function startupRun(lab: TestEnvironment, server: TestServer) {
   return lab.store.prisma.replicationRun.findFirstOrThrow({ orderBy: { id: 'asc' } });
 }
 
-async function runOnce(lab: TestEnvironment, { replicator }: TestServer, overrides: Partial<Request> = {}) {
+async function runOnce(
+  lab: TestEnvironment,
+  { jobs, replicator }: TestServer,
+  overrides: Partial<Request> = {},
+) {
   const [run] = (await lab.drive(replicator.request({ trigger: 'COMMAND', ...overrides }))) ?? [];
-  return lab.drive(replicator.finished(run?.id ?? 0));
+  return lab.drive(jobs.finished(run?.id ?? 0));
 }
 
 async function planLine(lab: TestEnvironment, { replicator }: TestServer, vmid = 9000) {
@@ -76,8 +80,8 @@ describe('a migration that fails with an unrecognized error', () => {
     expect(await runOnce(lab, server, { retry: true })).toMatchObject({ outcome: 'FAILED' });
     expect(counts(lab)).toEqual({ clones: 2, migrations: 2 });
     await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
-    const again = await lab.drive(server.replicator.retry(2, 'MUTATION'));
-    await lab.drive(server.replicator.finished(again?.id ?? 0));
+    const again = await lab.drive(server.jobs.retry(2, 'MUTATION'));
+    await lab.drive(server.jobs.finished(again?.id ?? 0));
     expect(await planLine(lab, server)).toBeUndefined();
     expect(counts(lab)).toEqual({ clones: 3, migrations: 3 });
   });
@@ -117,7 +121,7 @@ describe('a migration that fails with an unrecognized error', () => {
     const { lab, server } = await open();
     await breakMigrations(lab, unknownError);
     await startupRun(lab, server);
-    await lab.drive(server.replicator.stop());
+    await lab.drive(server.jobs.stop());
     await lab.settle(lab.boot());
     expect(counts(lab)).toEqual({ clones: 1, migrations: 1 });
   });
@@ -132,14 +136,14 @@ test('a failed migration is retried once if Proxmox gives no reason for the fail
 
 test('a migration that failed because its target went down is retried when the node is back', async () => {
   const { lab, server } = await open();
-  await lab.drive(server.replicator.start());
+  await lab.drive(server.jobs.start());
   await lab.drive(new Promise(() => undefined), () => counts(lab).migrations > 0);
   await lab.simulator.control({
     do: 'fault-on',
     cluster: clusterId,
     fault: { kind: 'node-off', node: 'pve2' },
   });
-  expect(await lab.drive(server.replicator.finished(1))).toMatchObject({ outcome: 'FAILED' });
+  expect(await lab.drive(server.jobs.finished(1))).toMatchObject({ outcome: 'FAILED' });
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
   await lab.clock.advance(5 * 60_000);
   expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED' });

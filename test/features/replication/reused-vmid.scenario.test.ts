@@ -15,7 +15,7 @@ async function run(lab: TestEnvironment): Promise<void> {
   await lab.drive(lab.clock.sleep(60_000));
   const server = lab.boot();
   await lab.settle(server);
-  await lab.drive(server.replicator.stop());
+  await lab.drive(server.jobs.stop());
 }
 
 /** Replicates debian-1 (VMID 100) to pve2, where the replica gets VMID 101. */

@@ -30,7 +30,7 @@ test('families and pending removals add no writes or requests to a scheduled sca
   });
   onTestFinished(() => lab.close());
   const server = lab.boot();
-  server.replicator.events.on('scan', () => (isScanning = false));
+  server.jobs.events.on('scan', () => (isScanning = false));
   await lab.settle(server);
   await createFamilyService(lab).save({ family });
   await lab.drive(server.replicator.plan({}));

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import type { ScanListener } from '../../../src/app/scan-stages.ts';
-import { toRemoveStepSpec } from '../../../src/guests/index.ts';
+import { toNewStep, toRemoveStepSpec } from '../../../src/guests/index.ts';
 import type { Clock } from '../../../src/lib/clock.ts';
 import {
   createTestEnvironment,
@@ -43,7 +43,7 @@ test('the scan result from a stalled server is discarded if a newer scan has bee
   const { clock, drive } = environment;
   const late = environment.boot();
   const emitted: boolean[] = [];
-  late.replicator.events.on('scan', ({ reached }) => emitted.push(reached));
+  late.jobs.events.on('scan', ({ reached }) => emitted.push(reached));
   first = late;
   const scanned = late.replicator.scan();
   await drive(clock.sleep(10_000));
@@ -80,7 +80,7 @@ test('a slow scan does not bring back a replica that a run has removed meanwhile
       const response = await transport(request);
       if (isSlow && request.path.includes('/qemu/100/config')) {
         isSlow = false;
-        void server.replicator.submit({ kind: 'REMOVAL', clusterId, trigger: 'COMMAND', steps: [removal] });
+        void server.jobs.submit({ kind: 'REMOVAL', clusterId, trigger: 'COMMAND', steps: [removal] });
         await environment.clock.sleep(20_000);
       }
       return response;
@@ -91,7 +91,7 @@ test('a slow scan does not bring back a replica that a run has removed meanwhile
   await environment.settle(server);
   await drive(clock.sleep(30_000));
   const replica = { vmid: 100, node: 'pve2', name: 'template-9000-replica', sourceVmid: 9000 };
-  const removal = toRemoveStepSpec({ ...replica, guestKind: 'qemu' }, 'removal');
+  const removal = toNewStep(toRemoveStepSpec({ ...replica, guestKind: 'qemu' }, 'removal'));
   isSlow = true;
   await drive(server.replicator.scan());
   expect(await store.prisma.replicationStep.findMany({ where: { kind: 'REMOVE' } })).toMatchObject([

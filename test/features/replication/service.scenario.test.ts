@@ -55,21 +55,21 @@ test('a repeated replication request reuses the existing run', async () => {
     environment.drive(server.replicator.request({ clusterId, trigger: 'MUTATION', idempotencyKey: 'a' })),
   ).rejects.toMatchObject({ code: 'IDEMPOTENCY_CONFLICT' });
   await environment.drive(server.replicator.resume(clusterId));
-  const run = await environment.drive(server.replicator.finished(first.id));
+  const run = await environment.drive(server.jobs.finished(first.id));
   expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 2, stepsDone: 2 });
   expect(run && measureRun(run)).toBe(100);
 });
 
 test('cancelling a run stops its Proxmox task and removes the incomplete guest', async () => {
   const copying = new Promise<void>((resolve) => {
-    server.replicator.events.on('step', (step) => measureStep(step) > 5 && resolve());
+    server.jobs.events.on('step', (step) => measureStep(step) > 5 && resolve());
   });
   const run = await replicate({ vmids: [9000] });
   await environment.drive(copying);
-  await environment.drive(server.replicator.cancel(run.id));
-  const finished = await environment.drive(server.replicator.finished(run.id));
+  await environment.drive(server.jobs.cancel(run.id));
+  const finished = await environment.drive(server.jobs.finished(run.id));
   expect(finished).toMatchObject({ outcome: 'CANCELLED' });
-  const [step] = (await environment.drive(server.replicator.steps(run.id))) ?? [];
+  const [step] = (await environment.drive(server.jobs.steps(run.id))) ?? [];
   expect(step).toMatchObject({ phase: 'CANCELLED', vmid: null, errorCode: 'CANCELLED' });
   expect(
     guests()
@@ -77,8 +77,8 @@ test('cancelling a run stops its Proxmox task and removes the incomplete guest',
       .sort((a, b) => a - b),
   ).toEqual([200, 9000, 9500]);
 
-  const again = await environment.drive(server.replicator.retry(run.id, 'COMMAND'));
-  expect(await environment.drive(server.replicator.finished(again?.id ?? 0))).toMatchObject({
+  const again = await environment.drive(server.jobs.retry(run.id, 'COMMAND'));
+  expect(await environment.drive(server.jobs.finished(again?.id ?? 0))).toMatchObject({
     outcome: 'SUCCEEDED',
   });
 });
@@ -90,9 +90,9 @@ test('cancelling a run stops the clone task even if the clone response is delaye
   const run = await replicate({ vmids: [9500] });
   const findCopy = () => guests().find(({ vmid }) => vmid === 100);
   await environment.drive(new Promise(() => undefined), () => findCopy() !== undefined);
-  await environment.drive(server.replicator.cancel(run.id));
+  await environment.drive(server.jobs.cancel(run.id));
   const isCopied = () => findCopy()?.config['scsi0'] !== undefined;
-  expect(await environment.drive(server.replicator.finished(run.id), isCopied)).toMatchObject({
+  expect(await environment.drive(server.jobs.finished(run.id), isCopied)).toMatchObject({
     outcome: 'CANCELLED',
   });
   expect(findCopy()).toBeUndefined();
@@ -104,34 +104,34 @@ test('cancelling a run at the end of a migration leaves no locked guest', async 
     guests().some(({ node, config }) => node === 'pve2' && config['lock'] === 'migrate');
   await environment.drive(new Promise(() => undefined), isHandedOver);
   expect(isHandedOver()).toBe(true);
-  await environment.drive(server.replicator.cancel(run.id));
-  expect(await environment.drive(server.replicator.finished(run.id))).toMatchObject({ outcome: 'CANCELLED' });
+  await environment.drive(server.jobs.cancel(run.id));
+  expect(await environment.drive(server.jobs.finished(run.id))).toMatchObject({ outcome: 'CANCELLED' });
   expect(guests().map(({ vmid }) => vmid)).not.toContain(100);
-  const again = await environment.drive(server.replicator.retry(run.id, 'COMMAND'));
-  expect(await environment.drive(server.replicator.finished(again?.id ?? 0))).toMatchObject({
+  const again = await environment.drive(server.jobs.retry(run.id, 'COMMAND'));
+  expect(await environment.drive(server.jobs.finished(again?.id ?? 0))).toMatchObject({
     outcome: 'SUCCEEDED',
   });
 });
 
 test('the replication service rejects invalid requests', async () => {
-  const { replicator } = server;
-  await expect(environment.drive(replicator.cancel(4711))).rejects.toMatchObject({ code: 'RUN_NOT_FOUND' });
+  const { jobs, replicator } = server;
+  await expect(environment.drive(jobs.cancel(4711))).rejects.toMatchObject({ code: 'RUN_NOT_FOUND' });
   await expect(
     environment.drive(replicator.request({ clusterId: 'nowhere', trigger: 'MUTATION' })),
   ).rejects.toMatchObject({ code: 'CLUSTER_NOT_FOUND' });
   const run = await replicate({ vmids: [9500] });
-  await environment.drive(replicator.finished(run.id));
-  await expect(environment.drive(replicator.cancel(run.id))).rejects.toMatchObject({ code: 'RUN_FINISHED' });
-  await expect(environment.drive(replicator.retry(run.id, 'COMMAND'))).rejects.toMatchObject({
+  await environment.drive(jobs.finished(run.id));
+  await expect(environment.drive(jobs.cancel(run.id))).rejects.toMatchObject({ code: 'RUN_FINISHED' });
+  await expect(environment.drive(jobs.retry(run.id, 'COMMAND'))).rejects.toMatchObject({
     code: 'NOTHING_TO_RETRY',
   });
 });
 
 test('a removal request deletes only replicas that have no linked clones', async () => {
-  const { replicator } = server;
+  const { jobs, replicator } = server;
   const run = await replicate({ vmids: [9500] });
-  await environment.drive(replicator.finished(run.id));
-  const [step] = (await environment.drive(replicator.steps(run.id))) ?? [];
+  await environment.drive(jobs.finished(run.id));
+  const [step] = (await environment.drive(jobs.steps(run.id))) ?? [];
   const vmid = step?.vmid ?? 0;
   await expect(
     environment.drive(replicator.removeReplicas({ clusterId, vmids: [9500], trigger: 'MUTATION' })),
@@ -140,7 +140,7 @@ test('a removal request deletes only replicas that have no linked clones', async
   await cloneLinked(environment, server, vmid);
   const removal = { clusterId, vmids: [vmid], trigger: 'MUTATION' } as const;
   const rejected = await environment.drive(replicator.removeReplicas(removal));
-  expect(await environment.drive(replicator.finished(rejected?.run?.id ?? 0))).toMatchObject({
+  expect(await environment.drive(jobs.finished(rejected?.run?.id ?? 0))).toMatchObject({
     outcome: 'FAILED',
     errorCode: 'HAS_LINKED_CLONES',
   });
@@ -148,7 +148,7 @@ test('a removal request deletes only replicas that have no linked clones', async
 
   await environment.simulator.control({ do: 'remove-guest', cluster: clusterId, vmid: 300 });
   const removed = await environment.drive(replicator.removeReplicas(removal));
-  expect(await environment.drive(replicator.finished(removed?.run?.id ?? 0))).toMatchObject({
+  expect(await environment.drive(jobs.finished(removed?.run?.id ?? 0))).toMatchObject({
     outcome: 'SUCCEEDED',
   });
   expect(guests().some((guest) => guest.vmid === vmid)).toBe(false);
@@ -156,10 +156,10 @@ test('a removal request deletes only replicas that have no linked clones', async
 });
 
 test('a protected replica is not removed', async () => {
-  const { replicator } = server;
+  const { jobs, replicator } = server;
   const run = await replicate({ vmids: [9500] });
-  await environment.drive(replicator.finished(run.id));
-  const [step] = (await environment.drive(replicator.steps(run.id))) ?? [];
+  await environment.drive(jobs.finished(run.id));
+  const [step] = (await environment.drive(jobs.steps(run.id))) ?? [];
   const vmid = step?.vmid ?? 0;
   await environment.simulator.control({ do: 'set-guest', vmid, config: { protection: '1' } });
   const removal = { clusterId, vmids: [vmid], trigger: 'MUTATION' } as const;
@@ -169,7 +169,7 @@ test('a protected replica is not removed', async () => {
   expect(dry?.run).toBeUndefined();
   const removed = await environment.drive(replicator.removeReplicas(removal));
   expect(removed).toMatchObject(retained);
-  expect(await environment.drive(replicator.finished(removed?.run?.id ?? 0))).toMatchObject({
+  expect(await environment.drive(jobs.finished(removed?.run?.id ?? 0))).toMatchObject({
     outcome: 'FAILED',
     errorCode: 'PROTECTED',
   });
@@ -202,9 +202,9 @@ test('removing replicas in bulk requires the cluster ID as confirmation', async 
 });
 
 test('a paused run does not block other runs', async () => {
-  const { replicator } = server;
+  const { jobs, replicator } = server;
   const seen = (test: (step: StepRow) => boolean) =>
-    new Promise<void>((resolve) => replicator.events.on('step', (step) => test(step) && resolve()));
+    new Promise<void>((resolve) => jobs.events.on('step', (step) => test(step) && resolve()));
   const copying = seen((step) => measureStep(step) > 5);
   const done = seen(({ phase }) => phase === 'DONE');
   const run = await replicate();
@@ -214,14 +214,14 @@ test('a paused run does not block other runs', async () => {
   const [first] = await environment.store.prisma.template.findMany({ where: { isReplica: true } });
   const removal = { clusterId, vmids: [first?.vmid ?? 0], trigger: 'MUTATION' } as const;
   const removed = await environment.drive(replicator.removeReplicas(removal));
-  expect(await environment.drive(replicator.finished(removed?.run?.id ?? 0))).toMatchObject({
+  expect(await environment.drive(jobs.finished(removed?.run?.id ?? 0))).toMatchObject({
     outcome: 'SUCCEEDED',
   });
-  const steps = (await environment.drive(replicator.steps(run.id))) ?? [];
+  const steps = (await environment.drive(jobs.steps(run.id))) ?? [];
   expect(steps.map(({ phase }) => phase).sort()).toEqual(['DONE', 'PLANNED']);
 
   await environment.drive(replicator.resume(clusterId));
-  expect(await environment.drive(replicator.finished(run.id))).toMatchObject({
+  expect(await environment.drive(jobs.finished(run.id))).toMatchObject({
     outcome: 'SUCCEEDED',
     stepsDone: 2,
   });

@@ -33,7 +33,7 @@ beforeEach(async () => {
         : operation(),
   });
   server = environment.boot();
-  await server.replicator.start();
+  await server.jobs.start();
   await waitForStep(large, ({ phase, bytesDone }) => phase === 'CLONING' && bytesDone > 0n);
 });
 afterEach(async () => {
@@ -89,10 +89,10 @@ test('after a database error, a run still detects that another server has cancel
 });
 
 test('a server that starts during a database outage resumes work once the database is available', async () => {
-  await environment.drive(server.replicator.stop());
+  await environment.drive(server.jobs.stop());
   const next = environment.boot();
   isUnavailable = true;
-  await environment.drive(next.replicator.start());
+  await environment.drive(next.jobs.start());
   isUnavailable = false;
   await waitForStep(9501, isDone);
 });

@@ -41,7 +41,7 @@ test('a saved policy changes the next plan and still applies after a restart', a
   expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'WAITING', pve3: 'EXCLUDED' });
   expect(countClones()).toBe(0);
 
-  await environment.drive(server.replicator.stop());
+  await environment.drive(server.jobs.stop());
   const next = environment.boot();
   await environment.settle(next);
   expect(countClones()).toBe(1);
@@ -52,7 +52,7 @@ test('a saved policy changes the next plan and still applies after a restart', a
     source: 'CLUSTERS_FILE',
     policy: { nodes: { exclude: ['pve*'] } },
   });
-  await environment.drive(next.replicator.stop());
+  await environment.drive(next.jobs.stop());
 });
 
 test('an idle server starts runs according to a newly saved schedule', async () => {

@@ -27,12 +27,11 @@ async function open(policy?: unknown, { nodes = 2, scanMs = 0 } = {}) {
     readSteps,
     start: () => lab.settle(server),
     restart: async () => {
-      await lab.drive(server.replicator.stop());
+      await lab.drive(server.jobs.stop());
       server = lab.boot();
       await lab.settle(server);
     },
-    pass: (minutes: number) =>
-      lab.drive(clock.sleep(minutes * minute).then(() => server.replicator.settled())),
+    pass: (minutes: number) => lab.drive(clock.sleep(minutes * minute).then(() => server.jobs.settled())),
     fail: (fault: FaultInput) => simulator.control({ do: 'fault-on', cluster: clusterId, fault }),
     heal: () => simulator.control({ do: 'fault-off', cluster: clusterId }),
     problems: async () => (await listProblems(store, clock)).filter(({ severity }) => severity !== 'INFO'),

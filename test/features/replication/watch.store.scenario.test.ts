@@ -21,7 +21,7 @@ async function open() {
   const start = async () => {
     const server = environment.boot();
     const calls = [...server.clients.values()].map((client) => vi.spyOn(client, 'call'));
-    await drive(server.replicator.start({ shares: true }));
+    await drive(server.jobs.start({ shares: true }));
     /** Returns the paths that the server has requested since the last call. */
     const takePaths = () => {
       const paths = calls.flatMap(({ mock }) => mock.calls.map(([{ path }]) => path));

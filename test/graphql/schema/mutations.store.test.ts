@@ -3,7 +3,7 @@ import { createClassService } from '../../../src/features/classes/service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
-import { FakeReplicator } from '../fake-replicator.ts';
+import { FakeEngine } from '../fake-engine.ts';
 
 /** Creates a class service without Proxmox clients, which only writes to the database. */
 function createOfflineClasses(store: Store) {
@@ -13,9 +13,11 @@ function createOfflineClasses(store: Store) {
 
 let hub: StartedHub;
 beforeAll(async () => {
-  const replicator = new FakeReplicator();
-  hub = await startHub({ createServices: (store) => ({ replicator, classes: createOfflineClasses(store) }) });
-  replicator.store = hub.store;
+  const engine = new FakeEngine();
+  hub = await startHub({
+    createServices: (store) => ({ ...engine.services, classes: createOfflineClasses(store) }),
+  });
+  engine.store = hub.store;
 });
 afterAll(() => hub.close());
 

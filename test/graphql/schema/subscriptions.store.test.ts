@@ -2,13 +2,13 @@ import { createClient } from 'graphql-sse';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
-import { FakeReplicator } from '../fake-replicator.ts';
+import { FakeEngine } from '../fake-engine.ts';
 
 let hub: StartedHub;
-const replicator = new FakeReplicator();
+const engine = new FakeEngine();
 beforeAll(async () => {
-  hub = await startHub({ services: { replicator }, clock: createScaledClock(20) });
-  replicator.store = hub.store;
+  hub = await startHub({ services: engine.services, clock: createScaledClock(20) });
+  engine.store = hub.store;
 });
 afterAll(() => hub.close());
 
@@ -21,14 +21,14 @@ function watchRun(databaseId: number) {
 }
 
 test('a subscription to a run emits updates until the run finishes', async () => {
-  const [run] = await replicator.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
+  const [run] = await engine.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
   if (!run) throw new TypeError('no run');
   const states: unknown[] = [];
   for await (const { data } of watchRun(run.id)) {
     states.push(data?.replicationRun);
-    if (states.length === 1) await replicator.advance(run.id);
-    if (states.length === 2) await replicator.advance(run.id);
-    if (states.length === 3) await replicator.finish(run.id, 'SUCCEEDED');
+    if (states.length === 1) await engine.advance(run.id);
+    if (states.length === 2) await engine.advance(run.id);
+    if (states.length === 3) await engine.finish(run.id, 'SUCCEEDED');
   }
   const state = { outcome: null, stepsTotal: 2 };
   expect(states).toEqual([
@@ -40,9 +40,9 @@ test('a subscription to a run emits updates until the run finishes', async () =>
 });
 
 test('a subscription to a finished run emits the final state and ends', async () => {
-  const [run] = await replicator.request({ clusterId: 'cluster2', trigger: 'MUTATION' });
+  const [run] = await engine.request({ clusterId: 'cluster2', trigger: 'MUTATION' });
   if (!run) throw new TypeError('no run');
-  await replicator.finish(run.id, 'CANCELLED');
+  await engine.finish(run.id, 'CANCELLED');
   const states: unknown[] = [];
   for await (const { data } of watchRun(run.id)) states.push(data?.replicationRun);
   expect(states).toEqual([{ status: 'FINISHED', outcome: 'CANCELLED', stepsDone: 0, stepsTotal: 2 }]);
@@ -55,7 +55,7 @@ test('a subscription to a run that does not exist emits null and ends', async ()
 });
 
 test('a subscription to a run emits updates written by another server that shares the database', async () => {
-  const [run] = await replicator.request({
+  const [run] = await engine.request({
     clusterId: 'cluster1',
     trigger: 'MUTATION',
     idempotencyKey: 'elsewhere',
@@ -64,7 +64,7 @@ test('a subscription to a run emits updates written by another server that share
   const states: unknown[] = [];
   for await (const { data } of watchRun(run.id)) {
     states.push(data?.replicationRun);
-    // Write to the database directly, so that the local replicator emits no event.
+    // Write to the database directly, so that the local engine emits no event.
     const finished = { status: 'FINISHED', outcome: 'FAILED' } as const;
     await hub.store.prisma.replicationRun.update({ where: { id: run.id }, data: finished });
   }

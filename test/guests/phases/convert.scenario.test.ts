@@ -88,7 +88,7 @@ describe('a conversion that leaves a convertible disk plain', () => {
     expect(await lab.store.prisma.template.count({ where: { isReplica: true } })).toBe(0);
 
     faults.refusesDeletions = false;
-    await lab.drive(first.replicator.stop());
+    await lab.drive(first.jobs.stop());
     await change(lab);
     await lab.drive(lab.clock.sleep(10 * 60_000));
     await lab.settle(lab.boot());

@@ -9,8 +9,8 @@ test('a copy is made again if the migration renames its cloud-init drive', async
   const { simulator } = environment;
   const state = () => simulator.state().clusters[0];
   const findDrive = () => state()?.volumes.find(({ volid }) => volid.includes('vm-100-cloudinit'));
-  const { replicator } = environment.boot();
-  const replication = replicator.start().then(() => replicator.settled());
+  const { jobs } = environment.boot();
+  const replication = jobs.start().then(() => jobs.settled());
   await environment.drive(replication, () => findDrive() !== undefined);
 
   // A killed migration leaves such a volume on the target node.

@@ -12,21 +12,22 @@ async function cancelRemoval() {
   onTestFinished(() => lab.close());
   const first = lab.boot();
   await lab.settle(first);
-  await lab.drive(first.replicator.stop());
+  await lab.drive(first.jobs.stop());
 
   const server = lab.boot();
-  const { replicator } = server;
+  const { jobs, replicator } = server;
   const removal = await lab.drive(
     replicator.removeReplicas({ clusterId, vmids: [vmid], trigger: 'COMMAND' }),
   );
   const runId = removal?.run?.id ?? 0;
-  await lab.drive(replicator.cancel(runId));
+  await lab.drive(jobs.cancel(runId));
   await lab.settle(server);
   return {
     lab,
+    jobs,
     replicator,
     runId,
-    retry: () => lab.drive(replicator.retry(runId, 'COMMAND').then(({ id }) => replicator.finished(id))),
+    retry: () => lab.drive(jobs.retry(runId, 'COMMAND').then(({ id }) => jobs.finished(id))),
     findGuest: () => lab.simulator.state().clusters[0]?.guests.find((guest) => guest.vmid === vmid),
   };
 }
@@ -39,8 +40,8 @@ test('retrying a cancelled removal deletes the guest', async () => {
 });
 
 test('a cancelled removal step keeps the VMID in its database row without reserving that VMID', async () => {
-  const { lab, replicator, runId } = await cancelRemoval();
-  expect(await lab.drive(replicator.steps(runId))).toMatchObject([{ phase: 'CANCELLED', vmid }]);
+  const { lab, jobs, runId } = await cancelRemoval();
+  expect(await lab.drive(jobs.steps(runId))).toMatchObject([{ phase: 'CANCELLED', vmid }]);
   expect(await readClaimedVmids(lab.store.prisma, clusterId)).toEqual(new Set());
 });
 
@@ -53,15 +54,15 @@ test('a retried removal does not delete an unrelated guest that reuses the VMID'
 });
 
 test('a retried removal does not delete a newer replica that has the same source and VMID', async () => {
-  const { lab, replicator, retry, findGuest } = await cancelRemoval();
+  const { lab, jobs, replicator, retry, findGuest } = await cancelRemoval();
   await lab.drive(replicator.removeReplicas({ clusterId, vmids: [vmid], trigger: 'COMMAND' }));
-  await lab.drive(replicator.settled());
+  await lab.drive(jobs.settled());
   expect(findGuest()).toBeUndefined();
   await lab.drive(lab.clock.sleep(60_000));
   // The VMID is used again only after the range has wrapped around.
   await lab.drive(lab.store.prisma.cluster.updateMany({ data: { lastVmids: `{"${vmid}":999999999}` } }));
   await lab.drive(replicator.request({ trigger: 'COMMAND' }));
-  await lab.drive(replicator.settled());
+  await lab.drive(jobs.settled());
   expect(await retry()).toMatchObject({ outcome: 'FAILED', errorCode: 'NOT_MANAGED' });
   expect(findGuest()).toMatchObject({ template: true });
 });

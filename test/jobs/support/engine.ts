@@ -35,7 +35,10 @@ export function createEngine(
       },
     },
     scheduler: {
+      onStart: async () => undefined,
+      watch: async () => undefined,
       isPaused: async () => false,
+      readPausePolicies: async () => new Map(),
       readLimits: async () => ({ perCluster: 1, perSource: 1, perTarget: 1, perStorage: 1 }),
       readReservePercent: async () => 0,
       runTimers: async () => Infinity,

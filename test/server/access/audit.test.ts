@@ -4,7 +4,7 @@ import { systemCaller, type Role } from '../../../src/access/caller.ts';
 import { createTokenService } from '../../../src/access/token-service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import type { Store } from '../../../src/store/store.ts';
-import { FakeReplicator } from '../../graphql/fake-replicator.ts';
+import { FakeEngine } from '../../graphql/fake-engine.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 import { apiToken } from './callers.ts';
 
@@ -14,10 +14,10 @@ afterEach(async () => {
 });
 
 async function start(): Promise<StartedHub> {
-  const replicator = new FakeReplicator();
+  const engine = new FakeEngine();
   const createServices = (store: Store) => {
-    replicator.store = store;
-    return { replicator, tokens: createTokenService({ store, clock: systemClock }) };
+    engine.store = store;
+    return { ...engine.services, tokens: createTokenService({ store, clock: systemClock }) };
   };
   const hub = await startHub({ settings: { apiToken }, createServices });
   hubs.push(hub);

@@ -9,22 +9,24 @@ export const stubErrorCode = 'SHUTTING_DOWN';
 export function createStubServices(): Services {
   const reach = (): Promise<never> => Promise.reject(new JobError(stubErrorCode, 'reached'));
   return {
-    replicator: {
+    jobs: {
       events: new JobEvents(),
       findRunWaits: async () => new Map(),
+      cancel: reach,
+      retry: reach,
+    },
+    replicator: {
       readPolicies: async () => new Map(),
       readSchedule: async () => ({ scanMs: 0, runMs: 0, nextScanAt: undefined, nextRunAt: undefined }),
       adoptTemplate: reach,
       restoreTemplate: reach,
       approveRemovals: reach,
-      cancel: reach,
       pause: reach,
       plan: reach,
       removeReplicas: reach,
       request: reach,
       resetPolicy: reach,
       resume: reach,
-      retry: reach,
       scan: reach,
       setPolicy: reach,
     },

@@ -14,7 +14,7 @@ import { createStubServices, stubErrorCode } from './stub-services.ts';
 
 const schema = createSchema();
 const clusterId = 'cluster1';
-const { classes, replicator } = createStubServices();
+const { classes, jobs, replicator } = createStubServices();
 let hub: StartedHub;
 let cursor: string;
 let attacker: Teacher;
@@ -22,7 +22,11 @@ let victim: Teacher;
 type Teacher = Awaited<ReturnType<typeof addTeacher>>;
 
 beforeEach(async () => {
-  const services = { replicator, classes: classes && { ...classes, readStatus: async () => new Map() } };
+  const services = {
+    jobs,
+    replicator,
+    classes: classes && { ...classes, readStatus: async () => new Map() },
+  };
   hub = await startHub({ services, settings: { perMinute: { requests: 0, mutations: 0 } } });
   const { prisma } = hub.store;
   await prisma.template.deleteMany();
@@ -284,7 +288,7 @@ test("a change to another teacher's class causes no message", async () => {
 
 test("a waiting run does not name the other teacher's run", async () => {
   const waits = new Map([[attacker.runId, { reason: 'OTHER_RUN', since: 1, message: 'secret' } as const]]);
-  Object.assign(replicator ?? {}, { findRunWaits: async () => waits });
+  Object.assign(jobs ?? {}, { findRunWaits: async () => waits });
   const { data } = await ask(
     attacker,
     `{ replicationRun(id: ${attacker.runId}) { waitingFor { reason since message } } }`,

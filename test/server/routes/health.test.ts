@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { checkProblems } from '../../../src/features/doctor/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
-import { FakeReplicator } from '../../graphql/fake-replicator.ts';
+import { FakeEngine } from '../../graphql/fake-engine.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
 const hubs: StartedHub[] = [];
@@ -26,7 +26,7 @@ it('/livez and /readyz do not require authentication', async () => {
 });
 
 it('/health reports a degraded status if a cluster is unreachable', async () => {
-  const hub = await startHub({ services: { replicator: new FakeReplicator() } });
+  const hub = await startHub({ services: new FakeEngine().services });
   hubs.push(hub);
   const statusSince = new Date('2026-01-01T00:00:00.000Z');
   const data = { lastScanAt: new Date(), lastErrorCode: null, status: 'ONLINE' as const };
@@ -81,7 +81,7 @@ it.each([
   [{ status: 'NEVER_SCANNED', lastScanAt: null }, 'degraded', false],
   [{ status: 'DEGRADED' }, 'degraded', false],
 ] as const)('with clusters like %j, health is %s and the API agrees', async (facts, status, scanOverdue) => {
-  const hub = await startHub({ services: { replicator: new FakeReplicator() } });
+  const hub = await startHub({ services: new FakeEngine().services });
   hubs.push(hub);
   const data = { status: 'ONLINE' as const, lastScanAt: new Date(), lastErrorAt: null, ...facts };
   await hub.store.prisma.cluster.updateMany({ data });

@@ -8,6 +8,7 @@ import type { Link } from '../../../src/features/links/link.ts';
 import type { LinkService } from '../../../src/features/links/service.ts';
 import type { ReplicatorOptions } from '../../../src/features/replication/runtime.ts';
 import type { Replicator } from '../../../src/features/replication/types.ts';
+import type { JobService } from '../../../src/jobs/index.ts';
 import type { JobLogger } from '../../../src/jobs/runtime.ts';
 import type { Clock, Random } from '../../../src/lib/clock.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
@@ -58,6 +59,7 @@ export interface EnvironmentOptions extends Pick<ReplicatorOptions, 'allowEarlyS
 
 export interface TestServer {
   lifetime: ServerLifetime;
+  jobs: JobService;
   replicator: Replicator;
   store: Store;
   clients: ReadonlyMap<string, ProxmoxClient>;
@@ -183,10 +185,10 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
     },
     drive: (promise, over) => driveUntil(clock, lifetimes, { promise, over }),
     settle: async (server) => {
-      const { replicator, lifetime } = server;
+      const { jobs, lifetime } = server;
       if (previous && previous.lifetime !== lifetime) await stop(environment, previous);
       previous = server;
-      const settling = replicator.start().then(() => replicator.settled());
+      const settling = jobs.start().then(() => jobs.settled());
       await environment.drive(settling, () => lifetime.killed);
     },
     forgetDatabase: async () => {
@@ -216,8 +218,8 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
   return environment;
 }
 
-async function stop(environment: TestEnvironment, { replicator, lifetime }: TestServer): Promise<void> {
-  if (!lifetime.killed) await environment.drive(replicator.stop(), () => lifetime.killed);
+async function stop(environment: TestEnvironment, { jobs, lifetime }: TestServer): Promise<void> {
+  if (!lifetime.killed) await environment.drive(jobs.stop(), () => lifetime.killed);
 }
 
 function nodeAt({ clusters }: WorldInput, host: string): string | undefined {

@@ -181,12 +181,12 @@ async function settle({ hub }: DemoServer, view: ProgressView, signal: AbortSign
   const show = (step: StepRow) =>
     view.show({ ...step, targetNode: formatStepTarget(step), percent: measureStep(step) });
   const loads = new Map<number, Promise<void>>();
-  const offStep = hub.replicator?.events.on('step', show);
-  const offRun = hub.replicator?.events.on('run', ({ id, stepsTotal }) => {
+  const offStep = hub.jobs?.events.on('step', show);
+  const offRun = hub.jobs?.events.on('run', ({ id, stepsTotal }) => {
     if (stepsTotal > 0 && !loads.has(id)) loads.set(id, showPlanned(hub.store, id, show));
   });
   try {
-    await hub.replicator?.settled({ signal });
+    await hub.jobs?.settled({ signal });
     await Promise.all(loads.values());
   } catch (error) {
     if (!signal.aborted) throw error;

@@ -1,4 +1,4 @@
-import { findConfirmationError, recordRemovalBlockers } from '../../../guests/index.ts';
+import { findConfirmationError, recordRemovalBlockers, toNewStep } from '../../../guests/index.ts';
 import { JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import { createToken } from '../../../lib/token.ts';
 import type { Database } from '../../../store/database.ts';
@@ -137,14 +137,14 @@ async function submitPlan(
 ): Promise<RunRow> {
   const { classRow, kind, trigger, request, idempotencyKey } = submission;
   try {
-    return await context.replicator.submit({
+    return await context.jobs.submit({
       kind,
       clusterId: classRow.clusterId,
       trigger,
       classId: classRow.id,
       idempotencyKey: formatNextRunKey(classRow, lastRunId),
       request: { ...request, idempotencyKey, token: createToken(context.random) },
-      steps: toClassStepSpecs(classRow, plan, () => createToken(context.random)),
+      steps: toClassStepSpecs(classRow, plan, () => createToken(context.random)).map(toNewStep),
       rollBack: plan.rollBack.map(({ stepId }) => stepId),
       onCreated: async (database) => {
         await confirmLimits(context, database, submission, plan);

@@ -1,4 +1,5 @@
 import { isRevoked } from '../../../inventory/revocations.ts';
+import type { JobService } from '../../../jobs/index.ts';
 import { createLimiter, createWakeSignal, type PassRunner, type Limiter } from '../../../lib/concurrency.ts';
 import { readDatabaseId } from '../../../store/database-id.ts';
 import type { Store } from '../../../store/store.ts';
@@ -28,7 +29,8 @@ export interface TagReconcilerOptions extends Pick<TagSyncContext, 'clock' | 'ra
   readonly store: Store;
   /** Proxmox clients, keyed by cluster ID. */
   readonly clients: ReadonlyMap<string, unknown>;
-  readonly replicator: Pick<Replicator, 'readPolicies' | 'withLease'>;
+  readonly replicator: Pick<Replicator, 'readPolicies'>;
+  readonly jobs: Pick<JobService, 'withLease'>;
   readonly logger: TagSyncContext['logger'];
 }
 
@@ -131,7 +133,7 @@ async function reconcileClusters(options: ReconcileContext): Promise<PromiseSett
 
 /** Corrects the template tags of one cluster. Returns false if another server holds the lease. */
 async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluster): Promise<boolean> {
-  const { store, clock, random, logger, replicator, signal, inSync } = options;
+  const { store, clock, random, logger, jobs, signal, inSync } = options;
   const clusterId = cluster.evaluation.id;
   const find = (candidate: TaggedCluster) => findTagDrift(store.prisma, candidate, clock.now());
   const drift = await options.comparisons.run(() => find(cluster), signal);
@@ -140,7 +142,7 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
     return true;
   }
   const onInUse = () => void options.inUse.add(clusterId);
-  return replicator.withLease({ clusterId, purpose: 'tags', signal }, (leased) =>
+  return jobs.withLease({ clusterId, purpose: 'tags', signal }, (leased) =>
     syncClusterTags({ ...leased, clock, random, logger, onInUse }, async () => {
       const [reloaded] = await readClusters(options, [clusterId]);
       return reloaded && find(reloaded);

@@ -1,3 +1,4 @@
+import type { PausePolicy } from '../../../jobs/index.ts';
 import { isInFuture } from '../../../lib/clock.ts';
 import { parseCron } from '../../../lib/cron.ts';
 import type { ReplicationPolicy } from './policy.ts';
@@ -81,6 +82,18 @@ export function findQuietStart(policy: QuietHoursPolicy, now: number): number | 
     if (!isQuiet((last - step - 1) * minuteMs)) return (last - step) * minuteMs;
   }
   return undefined;
+}
+
+/** Converts a policy to the form in which the job engine explains why a run is waiting. */
+export function toPausePolicy(policy: ReplicationPolicy): PausePolicy {
+  return {
+    paused: policy.paused,
+    timezone: policy.timezone,
+    findQuietPeriod: (now) =>
+      inQuietHours(policy, now)
+        ? { since: findQuietStart(policy, now), until: findQuietEnd(policy, now) }
+        : undefined,
+  };
 }
 
 function createQuietHoursPredicate({ quietHours, timezone }: QuietHoursPolicy): (now: number) => boolean {

@@ -18,8 +18,7 @@ defineMutation('cancelReplicationRun', {
   type: CancelPayload,
   args: inputArgument(CancelReplicationRunInput, 'The run to cancel.'),
   description: 'Cancels a run, stops its Proxmox tasks and deletes any partially created guests.',
-  run: ({ input }, context) =>
-    requireService(context, 'replicator').cancel(parseId('ReplicationRun', input.id)),
+  run: ({ input }, context) => requireService(context, 'jobs').cancel(parseId('ReplicationRun', input.id)),
 });
 
 defineMutation('retryReplicationRun', {
@@ -28,7 +27,7 @@ defineMutation('retryReplicationRun', {
   description:
     'Starts a new run that retries the failed and cancelled steps and the blocked copies of a finished run.',
   run: ({ input }, context) =>
-    requireService(context, 'replicator').retry(parseId('ReplicationRun', input.id), context.trigger),
+    requireService(context, 'jobs').retry(parseId('ReplicationRun', input.id), context.trigger),
 });
 
 const RestoreInput = defineInput('restoreTemplate', (t) => ({

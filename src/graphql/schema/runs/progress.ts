@@ -1,5 +1,11 @@
-import type { RunWait } from '../../../features/replication/index.ts';
-import { estimateEnd, estimateRunEnd, measureRate, measureRun, measureStep } from '../../../jobs/index.ts';
+import {
+  estimateEnd,
+  estimateRunEnd,
+  measureRate,
+  measureRun,
+  measureStep,
+  type RunWait,
+} from '../../../jobs/index.ts';
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { parseId } from '../../ids.ts';
@@ -202,7 +208,7 @@ async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator
 }
 
 function listenToRun(runId: number, { services }: GraphqlContext, notify: () => void): () => void {
-  const events = services.replicator?.events;
+  const events = services.jobs?.events;
   if (!events) return () => undefined;
   const stopRun = events.on('run', ({ id }) => {
     if (id === runId) notify();

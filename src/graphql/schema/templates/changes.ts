@@ -168,8 +168,7 @@ async function* watchChanges(filter: ChangeFilter, context: GraphqlContext): Asy
   const { clock, signal, services, prisma, store, server } = context;
   const where = { clusterId: filter.clusterId ?? undefined, vmid: filter.vmid ?? undefined };
   let last = filter.after ?? (await findStart(context, where));
-  const listen = (notify: () => void) =>
-    services.replicator?.events.on('template', notify) ?? (() => undefined);
+  const listen = (notify: () => void) => services.jobs?.events.on('template', notify) ?? (() => undefined);
   let revision: TableVersions | undefined;
   for await (const _ of watch({ clock, interval: pollIntervalMs, signal, listen })) {
     const now = store.revision.current();

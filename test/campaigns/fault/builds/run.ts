@@ -164,18 +164,18 @@ async function runStage(experiment: Experiment, stage: Stage, index: number): Pr
   const drive = (work: Promise<unknown>) => driveObserved(experiment, { work, server, disruptor });
   const build = async () => {
     await server.builds?.build({ family, trigger: 'COMMAND' });
-    await server.replicator.settled();
+    await server.jobs.settled();
     await reconcilers.get(server)?.settled();
   };
   for (const killAt of stage.killAt) {
     server = environment.boot({ killAt });
-    const { replicator, lifetime } = server;
-    await drive(replicator.start().then(build).then(replicator.stop));
+    const { jobs, lifetime } = server;
+    await drive(jobs.start().then(build).then(jobs.stop));
     result.killedAt.push(lifetime.killed ? (lifetime.points.at(-1) ?? '') : 'not killed');
     await driveObserved(experiment, { work: environment.clock.sleep(stage.downtimeMs ?? 0), disruptor });
   }
   server = environment.boot();
-  await drive(server.replicator.start());
+  await drive(server.jobs.start());
   for (;;) {
     experiment.round += 1;
     await drive(build());
@@ -194,7 +194,7 @@ async function runStage(experiment: Experiment, stage: Stage, index: number): Pr
     await drive(environment.clock.sleep(20_000));
     await drive(server.replicator.request({ trigger: 'COMMAND', retry: true }));
   }
-  await drive(server.replicator.stop().then(() => reconcilers.get(server)?.settled()));
+  await drive(server.jobs.stop().then(() => reconcilers.get(server)?.settled()));
 }
 
 /** Does what the messages of steps tell an administrator to do. Whatever remains has not been reported. */
@@ -266,10 +266,10 @@ async function saveFamily({ environment, mirror, run }: Experiment): Promise<voi
 
 /** Cancels the unfinished builds. The request is lost if the server is killed while handling it. */
 async function cancelBuilds(environment: TestEnvironment, server: TestServer): Promise<void> {
-  const { store, replicator, lifetime } = server.lifetime.killed ? environment.boot() : server;
+  const { store, jobs, lifetime } = server.lifetime.killed ? environment.boot() : server;
   const where = { kind: 'BUILD', status: { not: 'FINISHED' } } as const;
   try {
-    for (const { id } of await store.prisma.replicationRun.findMany({ where })) await replicator.cancel(id);
+    for (const { id } of await store.prisma.replicationRun.findMany({ where })) await jobs.cancel(id);
   } catch (error) {
     if (!lifetime.killed) throw error;
   }

@@ -76,7 +76,7 @@ export async function runFamilies({
     observe: (server) => {
       current = server;
       reconcilers.set(server, startFamilyReconciler(server, errors));
-      server.replicator.events.on('scan', ({ clusterId, reached }) => {
+      server.jobs.events.on('scan', ({ clusterId, reached }) => {
         const cluster = environment.simulator.state().clusters.find(({ id }) => id === clusterId);
         if (reached && cluster) ledger.see(cluster);
       });
@@ -91,12 +91,12 @@ export async function runFamilies({
   const runServer = async (killPoint?: KillPoint): Promise<TestServer> => {
     const server = environment.boot({ killAt: killPoint });
     const work = async (): Promise<void> => {
-      await server.replicator.start();
-      await server.replicator.settled();
+      await server.jobs.start();
+      await server.jobs.settled();
       await reconcilers.get(server)?.settled();
       await submitWeeklyRequests(server, { week, ledger, random });
-      await server.replicator.settled();
-      await server.replicator.stop();
+      await server.jobs.settled();
+      await server.jobs.stop();
       await reconcilers.get(server)?.settled();
     };
     await environment.drive(work(), () => server.lifetime.killed);
@@ -144,14 +144,14 @@ export async function runFamilies({
 
 /** Runs the application's stages after each scan and run, without those that change Proxmox. */
 export function startFamilyReconciler(
-  { store, clock, clients, replicator, lifetime }: TestServer,
+  { store, clock, clients, jobs, lifetime }: TestServer,
   errors: string[],
 ): Stages {
   const error = ({ err }: { err?: unknown }) => {
     if (!lifetime.killed) errors.push(`family reconciliation failed: ${String(err)}`);
   };
   const stages = createStages({ store, clock, clients, random: () => 1, logger: { ...silentLogger, error } });
-  stages.follow(replicator.events);
+  stages.follow(jobs.events);
   return stages;
 }
 

@@ -77,7 +77,7 @@ async function revokeStable(server: TestServer, { ledger }: WeeklyContext): Prom
 async function changeClass(server: TestServer, { week, random, ledger }: WeeklyContext): Promise<void> {
   const service = createClassService({ ...server, random, logger: silentLogger });
   const finish = async ({ run }: Awaited<ReturnType<ClassService['deployClass']>>) => {
-    if (run !== undefined) await server.replicator.finished(run.id);
+    if (run !== undefined) await server.jobs.finished(run.id);
   };
   await tryRequest(async () => {
     const existing = await server.store.prisma.class.findFirst({ where: { name: className } });

@@ -110,7 +110,7 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
       violations = await inspect();
     }
     const reasons = violations.missing.length > 0 ? await readReasons(environment, last) : [];
-    await environment.drive(last.replicator.stop());
+    await environment.drive(last.jobs.stop());
     return {
       violations,
       clean: isClean(violations),
@@ -135,19 +135,18 @@ async function runUntilKilled(
 ): Promise<TestServer> {
   const server = environment.boot({ killAt });
   await environment.settle(server);
-  if (!server.lifetime.killed)
-    await environment.drive(server.replicator.stop(), () => server.lifetime.killed);
+  if (!server.lifetime.killed) await environment.drive(server.jobs.stop(), () => server.lifetime.killed);
   return server;
 }
 
 /** Runs one replication round on both clusters, once the failed transfers are due again. */
 async function runRound(environment: TestEnvironment, server: TestServer): Promise<void> {
-  const { replicator } = server;
+  const { jobs, replicator } = server;
   const work = async (): Promise<void> => {
     // A broken transfer reports a full storage without changing its usage.
     await waitForRetries(server, { showsFreedSpace: false });
     const runs = await replicator.request({ trigger: 'TIMER' });
-    for (const { id } of runs) await replicator.finished(id);
+    for (const { id } of runs) await jobs.finished(id);
   };
   await environment.drive(work());
   await waitForTasks(environment);

@@ -49,7 +49,7 @@ const clients = new Map(
 const limit = Math.round(10_000 / speed);
 const parameters = `application_name=${name}&idle_in_transaction_session_timeout=${limit}`;
 const store = await openStore({ url: `${databaseUrl}?${parameters}` });
-const { replicator } = createJobServices({
+const { jobs, replicator } = createJobServices({
   store,
   clients,
   clock,
@@ -65,12 +65,12 @@ process.once('SIGTERM', () => void end());
 process.once('disconnect', () => process.exit());
 process.send?.('ready');
 await once(process, 'message');
-await replicator.start({ shares: true });
+await jobs.start({ shares: true });
 // Ignore database outages, because the parent repeats the request.
 process.on('message', () => void replicator.request({ trigger: 'MUTATION' }).catch(() => undefined));
 
 async function end(): Promise<void> {
-  await replicator.stop();
+  await jobs.stop();
   await store.close();
   for (const client of clients.values()) client.close();
   process.exit();

@@ -140,7 +140,7 @@ class Term {
       this.oracle.report('missing', stage.name);
       break;
     }
-    await this.#environment.drive(this.#server.replicator.stop());
+    await this.#environment.drive(this.#server.jobs.stop());
     return passes;
   }
 
@@ -205,7 +205,7 @@ class Term {
   }
 
   async #request(stage: Stage): Promise<void> {
-    const { replicator, store } = this.#server;
+    const { jobs, replicator, store } = this.#server;
     const service = createClassService({
       ...this.#server,
       random: this.#environment.random,
@@ -221,11 +221,11 @@ class Term {
       }
       this.#runId = undefined;
       this.#runId = (await stage.request(service, row)).run?.id;
-      if (this.#runId !== undefined) await replicator.finished(this.#runId);
+      if (this.#runId !== undefined) await jobs.finished(this.#runId);
     } catch (error) {
       if (!(error instanceof ClassError || isProxmoxError(error))) throw error;
     }
-    await replicator.settled();
+    await jobs.settled();
   }
 
   /** Derives the phase of a publication from a write request that the simulator has accepted. */
@@ -260,7 +260,7 @@ class Term {
     if (this.#run.cancelIn !== phase || this.#runId === undefined) return;
     this.notes.push(`cancellation in ${phase}`);
     this.#tracker.excuseAll();
-    void this.#server.replicator.cancel(this.#runId);
+    void this.#server.jobs.cancel(this.#runId);
   }
 
   #countCheckpoints(): void {

@@ -72,10 +72,10 @@ export async function runSourceFault(run: SourceRun): Promise<FaultRunResult> {
   const first = environment.boot();
   let server = first;
   const runRound = async (): Promise<void> => {
-    const { lifetime, replicator } = server;
+    const { lifetime, jobs } = server;
     if (!lifetime.killed)
       await environment.drive(
-        submit(server, environment).then(() => replicator.settled()),
+        submit(server, environment).then(() => jobs.settled()),
         () => lifetime.killed,
       );
   };

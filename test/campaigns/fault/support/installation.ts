@@ -271,7 +271,7 @@ export class Installation {
   /** A finished run can queue another run in the link's target, and tags are written in the background. */
   async #settle(): Promise<void> {
     for (let round = 0; round < 2; round += 1) {
-      await this.#server?.clusters.replicator?.settled();
+      await this.#server?.clusters.jobs?.settled();
       await this.#server?.context.clock.sleep(500);
     }
   }

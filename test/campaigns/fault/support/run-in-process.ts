@@ -105,7 +105,7 @@ export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
       violations = await check();
       await endRound();
     }
-    await environment.drive(last.replicator.stop());
+    await environment.drive(last.jobs.stop());
     const killedAt = servers.map(({ lifetime }) =>
       lifetime.killed ? (lifetime.points.at(-1) ?? '') : 'not killed',
     );
@@ -137,8 +137,7 @@ async function runUntilKilled(
     await environment.settle(server);
     if (!server.lifetime.killed)
       await environment.drive(scenario.submit(server, environment), () => server.lifetime.killed);
-    if (!server.lifetime.killed)
-      await environment.drive(server.replicator.stop(), () => server.lifetime.killed);
+    if (!server.lifetime.killed) await environment.drive(server.jobs.stop(), () => server.lifetime.killed);
     onDeath();
   }
   return servers;

@@ -36,14 +36,14 @@ export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<
     const offset = random() * 40 * second;
     await environment.drive(
       Promise.all(
-        servers.map(async ({ replicator }, index) => {
+        servers.map(async ({ jobs }, index) => {
           await environment.clock.sleep(index * offset);
-          await replicator.start();
-          await replicator.settled();
+          await jobs.start();
+          await jobs.settled();
         }),
       ),
     );
-    await environment.drive(Promise.all(servers.map(({ replicator }) => replicator.stop())));
+    await environment.drive(Promise.all(servers.map(({ jobs }) => jobs.stop())));
     const after = environment.simulator.state();
     const violations = await scenario.audit({ before, after, store: environment.store, wasConfined: false });
     const created = after.clusters[0]?.counts.clones ?? 0;

@@ -72,11 +72,11 @@ export class Lab {
       tracksProblems: false,
       buildClustersFile: () => buildClustersFile(mirror),
       wrapClock: () => this.#stretch(clock),
-      observe: ({ replicator }) => {
-        if (!replicator) throw new Error('The server is offline');
-        this.interceptor.follow(replicator.events);
-        replicator.events.on('template', () => (this.#hasChanged = true));
-        replicator.events.on('step', ({ finishedAt }) => (this.#hasChanged ||= finishedAt !== null));
+      observe: ({ jobs }) => {
+        if (!jobs) throw new Error('The server is offline');
+        this.interceptor.follow(jobs.events);
+        jobs.events.on('template', () => (this.#hasChanged = true));
+        jobs.events.on('step', ({ finishedAt }) => (this.#hasChanged ||= finishedAt !== null));
       },
     });
   }

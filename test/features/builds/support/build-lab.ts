@@ -146,7 +146,7 @@ export async function openBuildLab({
     buildUntil: async (condition: () => boolean) => {
       const run = await request();
       await environment.drive(
-        server.replicator.start().then(() => server.replicator.finished(run.id)),
+        server.jobs.start().then(() => server.jobs.finished(run.id)),
         condition,
       );
       if (!condition()) fail();

@@ -68,21 +68,21 @@ describe('registerClassTemplate', () => {
     'reports earlier replicas until they are removed (writeMarker: %s)',
     async (writeMarker) => {
       const { id } = await open();
-      const { store, clock, replicator, simulator } = environment;
+      const { store, clock, jobs, replicator, simulator } = environment;
       const readProblems = async () => {
         await scan();
         return (await listProblems(store, clock)).filter(({ code }) => code === 'CLASS_BASE_REPLICATED');
       };
       await simulator.control({ do: 'broadcast' });
       await environment.drive(replicator.request({ trigger: 'COMMAND' }));
-      await environment.drive(replicator.settled());
+      await environment.drive(jobs.settled());
       const { vmid } = await store.prisma.template.findFirstOrThrow({ where: { sourceVmid: base } });
       await register(id, { writeMarker });
       const input = { clusterId, vmids: [vmid] };
       expect(await readProblems()).toMatchObject([{ severity: 'WARNING', remedy: { action: { input } } }]);
 
       await environment.drive(replicator.removeReplicas({ ...input, trigger: 'COMMAND' }));
-      await environment.drive(replicator.settled());
+      await environment.drive(jobs.settled());
       expect(await readProblems()).toEqual([]);
     },
   );

@@ -26,7 +26,7 @@ async function overtake(
   send: (classes: ClassEnvironment['classes']) => Promise<ClassResult>,
   meanwhile: () => Promise<unknown>,
 ): Promise<unknown> {
-  const { store, clock, client, replicator } = environment;
+  const { store, clock, client, jobs, replicator } = environment;
   const scanned = Promise.withResolvers<void>();
   const gate = Promise.withResolvers<void>();
   const silent = () => undefined;
@@ -36,9 +36,9 @@ async function overtake(
     clients: new Map([[clusterId, client]]),
     random: createRandom(2),
     logger: { info: silent, warn: silent },
+    jobs,
     replicator: {
       readPolicies: (ids) => replicator.readPolicies(ids),
-      submit: (params) => replicator.submit(params),
       scan: async (id) => {
         const reports = await replicator.scan(id);
         scanned.resolve();
@@ -134,13 +134,13 @@ it('an empty class cannot be deleted while another request is deploying it', asy
 });
 
 async function cancelAddition(): Promise<number> {
-  const { classes, replicator } = environment;
+  const { classes, jobs } = environment;
   const request = await environment.drive(classes.addStudents({ classId, count: 1, trigger: 'MUTATION' }));
-  await environment.drive(replicator.cancel(request.run?.id ?? 0));
+  await environment.drive(jobs.cancel(request.run?.id ?? 0));
   return (await environment.finish(Promise.resolve(request))).id;
 }
 
-const retry = (runId: number) => environment.drive(environment.replicator.retry(runId, 'MUTATION'));
+const retry = (runId: number) => environment.drive(environment.jobs.retry(runId, 'MUTATION'));
 
 it('a run cannot be retried during or after a later run of its class', async () => {
   const runId = await cancelAddition();
@@ -171,7 +171,7 @@ it('a request is rejected if a retry started while the request was being planned
   const runId = await cancelAddition();
   const rejected = await overtake(
     (classes) => classes.deleteClass({ classId, confirm: 'Linux', trigger: 'MUTATION' }),
-    async () => environment.drive(environment.replicator.finished((await retry(runId)).id)),
+    async () => environment.drive(environment.jobs.finished((await retry(runId)).id)),
   );
   expect(rejected).toMatchObject({ code: 'CLASS_BUSY' });
   expect((await readClass()).state).toBe('READY');

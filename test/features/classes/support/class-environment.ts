@@ -2,6 +2,7 @@ import type { TeacherLimits } from '../../../../src/domain/teacher-limits.ts';
 import type { ClassResult } from '../../../../src/features/classes/operations/submission.ts';
 import { createClassService, type ClassService } from '../../../../src/features/classes/service.ts';
 import type { Replicator } from '../../../../src/features/replication/types.ts';
+import type { JobService } from '../../../../src/jobs/index.ts';
 import type { RunRow } from '../../../../src/jobs/rows.ts';
 import type { ProxmoxClient } from '../../../../src/proxmox/client.ts';
 import type { GuestState } from '../../../../src/simulator/state.ts';
@@ -15,6 +16,7 @@ import { buildClassWorld, clusterId, type ClassWorld } from './class-world.ts';
 
 /** A test environment with one running server and its class service. */
 export interface ClassEnvironment extends Pick<TestEnvironment, 'clock' | 'simulator' | 'store'> {
+  jobs: JobService;
   replicator: Replicator;
   classes: ClassService;
   /** The configuration from which `classes` reads the limits for teachers. */
@@ -42,14 +44,14 @@ export async function openClassEnvironment(
   });
   const { clock, simulator, store, random } = environment;
   const server = environment.boot();
-  const { replicator } = server;
+  const { jobs, replicator } = server;
   const client = server.clients.get(clusterId);
   if (client === undefined) throw new Error(`The world has no cluster ${clusterId}.`);
   const drive = async <Result>(promise: Promise<Result>): Promise<Result> => {
     await environment.drive(promise);
     return promise;
   };
-  await drive(replicator.start());
+  await drive(jobs.start());
   await drive(replicator.scan(clusterId));
   const cluster = { id: clusterId };
   return {
@@ -57,6 +59,7 @@ export async function openClassEnvironment(
     clock,
     simulator,
     store,
+    jobs,
     replicator,
     classes: createClassService({ ...server, clusters: [cluster], random, logger: silentLogger }),
     client,
@@ -64,11 +67,11 @@ export async function openClassEnvironment(
     finish: async (request) => {
       const { run } = await drive(request);
       if (run === undefined) throw new Error('The request did not create a run.');
-      return drive(replicator.finished(run.id));
+      return drive(jobs.finished(run.id));
     },
     guests: () => simulator.state().clusters[0]?.guests ?? [],
     close: async () => {
-      await drive(replicator.stop());
+      await drive(jobs.stop());
       await environment.close();
     },
   };

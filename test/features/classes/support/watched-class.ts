@@ -34,7 +34,7 @@ export async function openClass({ teacherOnly = false } = {}) {
   const run = async () => {
     const worker = environment.boot();
     await environment.settle(worker);
-    await drive(worker.replicator.stop());
+    await drive(worker.jobs.stop());
   };
   const set = (vmid: number, config: Record<string, string | null>) =>
     control({ do: 'set-guest', vmid, config });

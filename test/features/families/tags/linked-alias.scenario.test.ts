@@ -64,7 +64,7 @@ async function startServer() {
   const apply = async (change: Promise<unknown>) => {
     await environment.drive(change);
     for (let round = 0; round < 3; round += 1)
-      await environment.drive(clock.sleep(1000).then(() => services.replicator?.settled()));
+      await environment.drive(clock.sleep(1000).then(() => services.jobs?.settled()));
   };
   await apply(services.start());
   const service = createFamilyService({ store, clock }, () => services.reconcileFamilies());

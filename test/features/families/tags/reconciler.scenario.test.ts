@@ -93,8 +93,8 @@ async function reconcile(options: ReconcileOptions = {}): Promise<void> {
 
 /** Like `reconcile`, but the caller must advance the clock. */
 async function startReconcile({ by = server, policy, scan = true }: ReconcileOptions): Promise<void> {
-  const { replicator } = policy ? environment.boot({ policy }) : by;
-  const reconciler = createTagReconciler({ ...by, replicator, random: () => 1, logger: silentLogger });
+  const { jobs, replicator } = policy ? environment.boot({ policy }) : by;
+  const reconciler = createTagReconciler({ ...by, jobs, replicator, random: () => 1, logger: silentLogger });
   if (scan) await replicator.scan();
   await reconcileFamilies(by);
   reconciler.trigger();

@@ -46,7 +46,7 @@ beforeAll(async () => {
   });
   hub = await createTemplateHub({ config, logger: createSilentLogger(), clock, folder: place.folder });
   ({ url } = await hub.start());
-  await hub.replicator?.settled();
+  await hub.jobs?.settled();
 });
 afterAll(async () => {
   await hub.stop();

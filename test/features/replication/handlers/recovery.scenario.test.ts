@@ -33,7 +33,7 @@ beforeEach(async () => {
   });
   const server = environment.boot();
   await environment.settle(server);
-  await environment.drive(server.replicator.stop());
+  await environment.drive(server.jobs.stop());
   for (const id of ['m', 'd']) await control({ do: 'fault-off', cluster: clusterId, id });
 });
 
@@ -64,6 +64,6 @@ test("a retry succeeds even if an inaccessible guest has taken the failed copy's
     nodes: ['pve2'],
   });
   const [run] = (await environment.drive(requested)) ?? [];
-  expect(await environment.drive(server.replicator.finished(run?.id ?? 0))).toMatchObject({ stepsDone: 1 });
+  expect(await environment.drive(server.jobs.finished(run?.id ?? 0))).toMatchObject({ stepsDone: 1 });
   expect(guests().find(({ vmid }) => vmid === 100)).toMatchObject({ name: 'payroll' });
 });

@@ -76,7 +76,7 @@ test.each([...changes, contentOff])(
     // Wait for the periodic reread, because the guest list does not reveal this configuration change.
     await lab.drive(lab.clock.sleep(11 * 60_000));
     const [run] = (await lab.drive(server.replicator.request({ trigger: 'COMMAND' }))) ?? [];
-    expect(await lab.drive(server.replicator.finished(run?.id ?? 0))).toMatchObject({
+    expect(await lab.drive(server.jobs.finished(run?.id ?? 0))).toMatchObject({
       outcome: 'SUCCEEDED',
       stepsDone: 1,
     });

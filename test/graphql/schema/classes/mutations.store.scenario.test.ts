@@ -17,10 +17,10 @@ let pump: Promise<void>;
 
 beforeAll(async () => {
   environment = await openClassEnvironment({ storage: 'nas', nodes: 2, bytes: 2 ** 20 });
-  const { replicator, classes, store, clock } = environment;
+  const { jobs, replicator, classes, store, clock } = environment;
   const logger = createLogger({ level: 'fatal', format: 'json' });
   const settings = { host: '127.0.0.1', port: 0 };
-  server = createHubServer({ settings, store, services: { replicator, classes }, logger, clock });
+  server = createHubServer({ settings, store, services: { jobs, replicator, classes }, logger, clock });
   await server.listen();
   pump = driveClock();
 });
@@ -65,7 +65,7 @@ const runSchema = z.object({
 
 async function finish(payload: unknown): Promise<void> {
   const { run } = runSchema.parse(payload);
-  await environment.replicator.finished(run.databaseId);
+  await environment.jobs.finished(run.databaseId);
 }
 
 async function create(name: string): Promise<number> {

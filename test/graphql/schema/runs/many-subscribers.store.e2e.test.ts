@@ -1,7 +1,7 @@
 import { request as sendRequest } from 'node:http';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
-import { FakeReplicator } from '../../fake-replicator.ts';
+import { FakeEngine } from '../../fake-engine.ts';
 
 const subscribers = 1000;
 const steps = 200;
@@ -10,11 +10,11 @@ let hub: StartedHub;
 let runId: number;
 let started = 0;
 const streams: Promise<string>[] = [];
-const replicator = new FakeReplicator();
+const engine = new FakeEngine();
 beforeAll(async () => {
-  hub = await startHub({ services: { replicator } });
-  replicator.store = hub.store;
-  const [run] = await replicator.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
+  hub = await startHub({ services: engine.services });
+  engine.store = hub.store;
+  const [run] = await engine.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
   if (!run) throw new TypeError('no run');
   runId = run.id;
   await hub.store.prisma.replicationStep.createMany({
@@ -61,9 +61,9 @@ test('the server delivers the final state of a 200-step run to all of them', asy
   const { prisma } = hub.store;
   for (let step = 0; step < steps; step += 1) {
     await prisma.replicationStep.updateMany({ where: { token: `token-${step}` }, data: { phase: 'DONE' } });
-    await replicator.advance(runId);
+    await engine.advance(runId);
   }
-  await replicator.finish(runId, 'SUCCEEDED');
+  await engine.finish(runId, 'SUCCEEDED');
   const last = (text: string) => text.trim().split('\n\n').slice(-2);
   const ends = new Set((await Promise.all(streams)).map((text) => last(text).join('\n')));
   expect(started).toBe(subscribers);

@@ -78,7 +78,7 @@ async function withSite({ originals, hasClass, mishaps }: Inventory, use: (site:
         classes.createClass({ name: 'Rust', clusterId, sourceVmid: 9000, students: 1 }),
       );
       await drive(classes.deployClass({ classId: created?.id ?? 0, trigger: 'MUTATION' }));
-      await drive(server.replicator.settled());
+      await drive(server.jobs.settled());
     }
     for (const { kind, index } of mishaps) {
       const templates = listTemplates(environment);

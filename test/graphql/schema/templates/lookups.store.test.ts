@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
-import { FakeReplicator } from '../../fake-replicator.ts';
+import { FakeEngine } from '../../fake-engine.ts';
 
-const replicator = new FakeReplicator();
+const engine = new FakeEngine();
 let hub: StartedHub;
 beforeAll(async () => {
-  hub = await startHub({ services: { replicator } });
-  replicator.store = hub.store;
+  hub = await startHub({ services: engine.services });
+  engine.store = hub.store;
   const { prisma } = hub.store;
   await prisma.replicationRun.create({ data: { id: 21, clusterId: 'cluster1', trigger: 'TIMER' } });
   const gone = { vmid: 7000, clusterId: 'cluster2', clusterIp: '10.220.12.6' };
@@ -46,7 +46,7 @@ test('template(vmid:) finds the only cluster that still has the template', async
 test.each(['adoptTemplate', 'restoreTemplate'] as const)(
   '%s looks up the cluster of a VMID',
   async (name) => {
-    const called = vi.spyOn(replicator, name);
+    const called = vi.spyOn(engine, name);
     const send = (input: string) =>
       hub.query(`mutation { result: ${name}(input: { ${input} }) { userErrors { code field } } }`);
     expect(await send('vmid: 7001')).toMatchObject({ errors: [{ extensions: { code: 'BAD_USER_INPUT' } }] });

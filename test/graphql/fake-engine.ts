@@ -1,15 +1,16 @@
-import type { ReplicationService } from '../../src/graphql/services.ts';
+import type { ReplicationService, RunService, Services } from '../../src/graphql/services.ts';
 import { JobError } from '../../src/jobs/errors.ts';
 import { JobEvents } from '../../src/jobs/events.ts';
 import type { Store } from '../../src/store/store.ts';
 
-/** A replicator that records runs without executing them. Assign `store` before use. */
-export class FakeReplicator implements ReplicationService {
+/** A job service and replicator that records runs without executing them. Assign `store` before use. */
+export class FakeEngine implements RunService, ReplicationService {
+  readonly services: Services = { jobs: this, replicator: this };
   readonly events = new JobEvents();
   store: Store | undefined;
 
   get #prisma(): Store['prisma'] {
-    if (!this.store) throw new TypeError('the fake replicator has no store yet');
+    if (!this.store) throw new TypeError('the fake engine has no store yet');
     return this.store.prisma;
   }
 
@@ -90,11 +91,11 @@ export class FakeReplicator implements ReplicationService {
   }
 
   async setPolicy(): Promise<never> {
-    throw new TypeError('the fake replicator has no policies');
+    throw new TypeError('the fake engine has no policies');
   }
 
   async resetPolicy(): Promise<never> {
-    throw new TypeError('the fake replicator has no policies');
+    throw new TypeError('the fake engine has no policies');
   }
 
   /** Advances a run by one step. */

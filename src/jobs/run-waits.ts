@@ -1,33 +1,20 @@
-import type { Lease } from '../../../prisma/generated/sqlite/client.ts';
-import {
-  clusterLeaseName,
-  finalPhases,
-  isOwnerDead,
-  runPriorities,
-  type RunRow,
-  type StepRow,
-} from '../../jobs/index.ts';
-import type { Clock } from '../../lib/clock.ts';
-import { parseUpid } from '../../proxmox/tasks/upid.ts';
-import type { Store } from '../../store/store.ts';
-import {
-  findQuietEnd,
-  findQuietStart,
-  inQuietHours,
-  type EffectivePolicy,
-  type ReplicationPolicy,
-} from '../placements/index.ts';
+import type { Lease } from '../../prisma/generated/sqlite/client.ts';
+import type { Clock } from '../lib/clock.ts';
+import { parseUpid } from '../proxmox/tasks/upid.ts';
+import type { Store } from '../store/store.ts';
+import type { Engine, PausePolicy } from './handlers.ts';
+import { isOwnerDead } from './identifiers.ts';
+import { clusterLeaseName } from './lease.ts';
+import { runPriorities } from './queue.ts';
+import { finalPhases, type RunRow, type StepRow } from './rows.ts';
 
 export interface RunWaitSources {
   store: Pick<Store, 'prisma'>;
   clock: Pick<Clock, 'now'>;
   /** The policies by cluster ID, for a process that does not execute runs. */
-  policies?: ReadonlyMap<string, Pick<EffectivePolicy, 'policy'>>;
-  /** The lease owner ID and replication policies of this process. Omitted if it does not execute runs. */
-  worker?: {
-    owner: string;
-    readPolicies(clusterIds: readonly string[]): Promise<ReadonlyMap<string, EffectivePolicy>>;
-  };
+  policies?: ReadonlyMap<string, PausePolicy>;
+  /** The lease owner ID and the scheduler of this process. Omitted if it does not execute runs. */
+  worker?: Pick<Engine, 'owner' | 'scheduler'>;
 }
 
 /**
@@ -54,7 +41,7 @@ export async function readRunWaits(
     prisma.replicationStep.findMany({
       where: { runId: { in: runs.map(({ id }) => id) }, phase: { notIn: [...finalPhases] } },
     }),
-    sources.worker?.readPolicies(clusterIds),
+    sources.worker?.scheduler.readPausePolicies(clusterIds),
   ]);
   const collectFacts = (run: RunRow): RunWaitFacts => {
     const { clusterId } = run;
@@ -70,7 +57,7 @@ export async function readRunWaits(
         others.find(({ kind }) => isBackground && runPriorities[kind] === 'URGENT') ??
         others.find(({ id, kind }) => id < run.id && kind === run.kind),
       pause: cluster?.paused ? { since: cluster.pausedAt?.getTime() } : undefined,
-      policy: (policies ?? sources.policies)?.get(clusterId)?.policy,
+      policy: (policies ?? sources.policies)?.get(clusterId),
       configured: policies?.has(clusterId),
       worker: lease && describeWorker(lease, sources.worker?.owner),
       steps: steps.filter(({ runId }) => runId === run.id),
@@ -122,7 +109,7 @@ export interface RunWaitFacts {
   before?: Pick<RunRow, 'id' | 'startedAt' | 'createdAt' | 'status'>;
   pause?: { since?: number };
   /** The cluster's policy. Undefined if this process is read-only or not configured for the cluster. */
-  policy?: Pick<ReplicationPolicy, 'paused' | 'quietHours' | 'timezone'>;
+  policy?: PausePolicy;
   /** Whether this process is configured for the cluster. Undefined if it executes no runs. */
   configured?: boolean;
   /** The most recent holder of the cluster's lease. */
@@ -200,11 +187,12 @@ function findPause({ run, pause, policy, now }: RunWaitFacts): RunWait | undefin
     const message = `Replication of ${clusterId} is paused by its policy; see: template-hub replicate policy ${clusterId}`;
     return { reason: 'PAUSED', message };
   }
-  if (policy === undefined || !inQuietHours(policy, now)) return undefined;
-  const until = findQuietEnd(policy, now);
+  const quiet = policy?.findQuietPeriod(now);
+  if (policy === undefined || quiet === undefined) return undefined;
+  const { until } = quiet;
   const end = until === undefined ? 'indefinitely' : `until ${describeTime(until, policy.timezone)}`;
   const message = `Cluster ${clusterId} is in quiet hours ${end}, so no new ${run.kind === 'BUILD' ? 'builds' : 'copies'} will start`;
-  return { reason: 'QUIET_HOURS', since: findQuietStart(policy, now), until, message };
+  return { reason: 'QUIET_HOURS', since: quiet.since, until, message };
 }
 
 /** Explains why a run is still queued. Each cluster executes one run at a time, on one server. */

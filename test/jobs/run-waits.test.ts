@@ -1,18 +1,19 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { replicationPolicySchema } from '../../../src/features/placements/policy/policy.ts';
+import { replicationPolicySchema } from '../../src/features/placements/policy/policy.ts';
 import {
   findQuietEnd,
   findQuietStart,
   inQuietHours,
-} from '../../../src/features/placements/policy/timing.ts';
-import { findRunWait, type RunWaitFacts } from '../../../src/features/replication/run-waits.ts';
-import { buildRun, buildStep } from './support/rows.ts';
+  toPausePolicy,
+} from '../../src/features/placements/policy/timing.ts';
+import { findRunWait, type RunWaitFacts } from '../../src/jobs/run-waits.ts';
+import { buildRun, buildStep } from '../features/replication/support/rows.ts';
 
 /** A Friday, 20:26 UTC. */
 const now = Date.UTC(2026, 10, 27, 20, 26);
 const minute = 60_000;
-const plain = replicationPolicySchema.parse({});
+const plain = toPausePolicy(replicationPolicySchema.parse({}));
 const quiet = replicationPolicySchema.parse({
   quietHours: [{ from: '19:00', to: '06:00' }],
   timezone: 'Europe/Vienna',
@@ -53,7 +54,7 @@ test('a paused run reports when the pause began and how to resume replication', 
 test('a build run reports a pause and quiet hours', () => {
   const run = buildRun({ ...queued, kind: 'BUILD', family: 'debian' });
   expect(findWait({ run, pause: {} })).toMatchObject({ reason: 'PAUSED' });
-  expect(findWait({ run, policy: quiet })).toMatchObject({ reason: 'QUIET_HOURS' });
+  expect(findWait({ run, policy: toPausePolicy(quiet) })).toMatchObject({ reason: 'QUIET_HOURS' });
 });
 
 test('pausing replication does not delay steps that have already started', () => {
@@ -67,14 +68,14 @@ test('pausing replication does not delay steps that have already started', () =>
 });
 
 test('a run that is delayed by quiet hours reports when they end', () => {
-  expect(findWait({ policy: quiet })).toEqual({
+  expect(findWait({ policy: toPausePolicy(quiet) })).toEqual({
     reason: 'QUIET_HOURS',
     since: Date.UTC(2026, 10, 27, 18),
     until: Date.UTC(2026, 10, 28, 5),
     message:
       'Cluster lab is in quiet hours until 28 Nov 2026, 06:00 Europe/Vienna, so no new copies will start',
   });
-  expect(findWait({ policy: { ...quiet, quietHours: [] } })).toBeUndefined();
+  expect(findWait({ policy: toPausePolicy({ ...quiet, quietHours: [] }) })).toBeUndefined();
 });
 
 test('a queued run reports why it is waiting', () => {

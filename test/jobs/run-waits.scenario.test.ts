@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
-import { readRunWaits } from '../../../src/features/replication/run-waits.ts';
-import { createTestEnvironment, type TestEnvironment } from '../../support/environment/environment.ts';
-import { buildWorld, clusterId } from './support/small-world.ts';
+import { readRunWaits } from '../../src/jobs/run-waits.ts';
+import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
+import { createTestEnvironment, type TestEnvironment } from '../support/environment/environment.ts';
 
 let environment: TestEnvironment | undefined;
 
@@ -25,13 +25,13 @@ test('a run on a paused cluster continues once the cluster is resumed', async ()
   await lab.drive(server.replicator.pause(clusterId));
   const [run] = (await lab.drive(server.replicator.request(request))) ?? [];
   const id = run?.id ?? 0;
-  const waits = await lab.drive(server.replicator.findRunWaits([id]));
+  const waits = await lab.drive(server.jobs.findRunWaits([id]));
   expect(waits?.get(id)).toMatchObject({ reason: 'PAUSED', since });
   const { store, clock } = lab;
   expect((await readRunWaits({ store, clock }, [id])).get(id)).toMatchObject({ reason: 'PAUSED', since });
   await lab.drive(server.replicator.resume(clusterId));
-  expect(await lab.drive(server.replicator.finished(id))).toMatchObject({ outcome: 'SUCCEEDED' });
-  expect((await lab.drive(server.replicator.findRunWaits([id])))?.size).toBe(0);
+  expect(await lab.drive(server.jobs.finished(id))).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect((await lab.drive(server.jobs.findRunWaits([id])))?.size).toBe(0);
   const cluster = await store.prisma.cluster.findUniqueOrThrow({ where: { id: clusterId } });
   expect(cluster.pausedAt).toBeNull();
 });
@@ -40,13 +40,13 @@ test('a run that is queued behind another run reports OTHER_RUN', async () => {
   const lab = await open({});
   const server = lab.boot();
   const started = new Promise<void>((resolve) => {
-    server.replicator.events.on('step', ({ phase }) => phase === 'CLONING' && resolve());
+    server.jobs.events.on('step', ({ phase }) => phase === 'CLONING' && resolve());
   });
-  await lab.drive(server.replicator.start().then(() => started));
+  await lab.drive(server.jobs.start().then(() => started));
   const [second] = (await lab.drive(server.replicator.request(request))) ?? [];
   const [first] = await lab.store.prisma.replicationRun.findMany({ orderBy: { id: 'asc' } });
   const ids = [first?.id ?? 0, second?.id ?? 0];
-  const waits = await lab.drive(server.replicator.findRunWaits(ids));
+  const waits = await lab.drive(server.jobs.findRunWaits(ids));
   expect([...(waits?.entries() ?? [])]).toEqual([
     [second?.id, expect.objectContaining({ reason: 'OTHER_RUN' })],
   ]);
@@ -63,11 +63,11 @@ test('a run reports RETRY_BACKOFF while waiting to rescan an unreachable cluster
     await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault: { kind: 'node-off', node } });
   const server = lab.boot();
   const emitted = new Promise<number>((resolve) => {
-    server.replicator.events.on('run', ({ id, errorCode }) => {
+    server.jobs.events.on('run', ({ id, errorCode }) => {
       if (errorCode !== null) resolve(id);
     });
   });
-  const id = (await lab.drive(server.replicator.start().then(() => emitted))) ?? 0;
-  const waits = await lab.drive(server.replicator.findRunWaits([id]));
+  const id = (await lab.drive(server.jobs.start().then(() => emitted))) ?? 0;
+  const waits = await lab.drive(server.jobs.findRunWaits([id]));
   expect(waits?.get(id)).toMatchObject({ reason: 'RETRY_BACKOFF' });
 });
