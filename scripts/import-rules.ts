@@ -43,7 +43,6 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'domain/channel-history.ts',
     'domain/defaults.ts',
     'domain/host-commands.ts',
-    'domain/login-warning.ts',
     'domain/mutation.ts',
     'domain/plan-line.ts',
     'domain/problem.ts',

@@ -49,8 +49,8 @@ test('a class can be deployed from a built version', async () => {
 
   // A password in the family's settings is not in a version that was built before.
   await lab.save({ cloudConfig: { password: 'secret' } });
-  const { warnings } = await lab.drive(classes.previewClass({ ...input, name: 'Later' }));
-  expect(warnings).toContainEqual(expect.stringContaining('no cloud-init password'));
+  const { loginWarning } = await lab.drive(classes.previewClass({ ...input, name: 'Later' }));
+  expect(loginWarning).toContain('no cloud-init password');
 });
 
 test("a version that an operator's forced build displaces is kept until a regular build displaces it", async () => {

@@ -1,5 +1,4 @@
 import { useRef, useState } from 'preact/hooks';
-import { loginWarningPhrase } from '../../../domain/login-warning.ts';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatGuest, Lines } from '../../components/plan-lines.tsx';
@@ -182,7 +181,7 @@ export function ClassPlanLines({
 }) {
   const { keep, rollBack } = plan;
   // The login warning is shown once, just before the VMs exist that need the password.
-  const warnings = plan.warnings.filter((text) => isFirstDeployment || !text.includes(loginWarningPhrase));
+  const warnings = isFirstDeployment ? plan.warnings : plan.warningsWithoutLogin;
   // A reset is planned as the removal and creation of the same VM.
   const reset = plan.remove.filter(({ name }) =>
     plan.create.some((guest) => guest.role !== 'BASE' && guest.name === name),

@@ -114,6 +114,7 @@ export const classPlanFields = graphql(`
       node
     }
     warnings
+    warningsWithoutLogin: warnings(includeLogin: false)
   }
 `);
 

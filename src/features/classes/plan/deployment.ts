@@ -3,7 +3,7 @@ import { requiredTo } from '../../../proxmox/privileges.ts';
 import { ClassError } from '../errors.ts';
 import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
-import { listLoginWarnings } from './login.ts';
+import { findLoginWarning } from './login.ts';
 import { formatTeacherName, formatUniqueName } from './names.ts';
 import { checkClassNode, findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
@@ -52,7 +52,15 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
     ...listWarnings(facts, { create, capabilities, overcommitted: placed.overcommitted }),
     ...checkSpace(facts, create),
   ];
-  return { ...describeCopies(facts, capabilities), create, remove: [], attempt: [], keep: [], warnings };
+  return {
+    ...describeCopies(facts, capabilities),
+    create,
+    remove: [],
+    attempt: [],
+    keep: [],
+    warnings,
+    loginWarning: findLoginWarning(facts, create),
+  };
 }
 
 /** Lists the nodes that get a base of a new publication: first the teacher VM's node, then those with students. */
@@ -231,7 +239,6 @@ export function listWarnings(
 ): string[] {
   return [
     ...listDiskWarnings(facts),
-    ...listLoginWarnings(facts, create),
     ...listAddressWarnings(facts, create),
     ...listNodeWarnings(facts, create),
     ...listPrivilegeWarnings(facts, create),

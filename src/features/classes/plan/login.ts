@@ -1,4 +1,3 @@
-import { loginWarningPhrase } from '../../../domain/login-warning.ts';
 import type { ClassFacts, SourceFacts } from './facts.ts';
 import type { PlannedGuest } from './types.ts';
 
@@ -15,23 +14,21 @@ export function findLogin({
 const passwordSetting = /"(password|(hashed_|plain_text_)?passwd)":|chpasswd(?!":\{"expire":\w+\})/;
 
 /** Warns about a cloud-init source without a password, as long as setting one still reaches the students. */
-export function listLoginWarnings(
+export function findLoginWarning(
   { source, bases, build, teacher }: ClassFacts,
   create: readonly PlannedGuest[],
-): string[] {
+): string | undefined {
   const { name, vmid, login, publication } = source;
   if (
     login === undefined ||
     login === 'PASSWORD' ||
     passwordSetting.test(JSON.stringify(build?.cloudConfig ?? {}))
   )
-    return [];
-  if (create.length === 0 || (bases.length > 0 && publication !== 'NEW')) return [];
+    return undefined;
+  if (create.length === 0 || (bases.length > 0 && publication !== 'NEW')) return undefined;
   const where = login === 'SSH_KEY' ? ' at the console' : '';
   const hasTeacherVm = teacher !== undefined || create.some(({ role }) => role === 'TEACHER');
   const onVm = hasTeacherVm ? 'the teacher VM before you publish it' : 'each student VM';
   const onTemplate = publication || build ? '' : `, or of template ${vmid} before you deploy`;
-  return [
-    `${name} ${loginWarningPhrase}, so students may be unable to log in${where}. Set one in Proxmox, on the Cloud-Init tab of ${onVm}${onTemplate}.`,
-  ];
+  return `${name} has no cloud-init password, so students may be unable to log in${where}. Set one in Proxmox, on the Cloud-Init tab of ${onVm}${onTemplate}.`;
 }

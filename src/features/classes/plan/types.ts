@@ -135,4 +135,6 @@ export interface GuestPlan {
   attempt: PlannedGuestRemoval[];
   keep: RetainedGuest[];
   warnings: string[];
+  /** Says that students may be unable to log in. It is not in `warnings`, so that a client can show it only once. */
+  loginWarning?: string;
 }

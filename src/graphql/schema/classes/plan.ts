@@ -123,8 +123,16 @@ export const ClassPlanRef = builder.objectRef<ClassPlan>('ClassPlan').implement(
       description:
         'Guests that earlier runs created only partially. These guests are deleted when the plan is applied.',
     }),
-    warnings: t.exposeStringList('warnings', {
+    warnings: t.stringList({
+      args: {
+        includeLogin: t.arg.boolean({
+          defaultValue: true,
+          description: 'Whether to include the warning about a missing cloud-init password.',
+        }),
+      },
       description: 'Warnings about problems that do not prevent the plan from being applied.',
+      resolve: ({ warnings, loginWarning }, { includeLogin }) =>
+        loginWarning === undefined || includeLogin === false ? warnings : [...warnings, loginWarning],
     }),
   }),
 });
