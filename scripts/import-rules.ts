@@ -45,6 +45,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'domain/host-commands.ts',
     'domain/mutation.ts',
     'domain/plan-line.ts',
+    'domain/problem-codes.ts',
     'domain/problem.ts',
     'domain/state-names.ts',
     'domain/template-role.ts',

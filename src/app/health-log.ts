@@ -1,3 +1,4 @@
+import { isCode, type ProblemCode } from '../domain/problem-codes.ts';
 import type { ClusterScanned, JobEvents, RunRow } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Log } from '../lib/log.ts';
@@ -23,10 +24,10 @@ const messagesByCode: Readonly<Record<string, string>> = {
   TLS_UNTRUSTED: 'Cluster certificate is not trusted; no requests will be sent',
   UNAUTHENTICATED: 'Cluster authentication failed',
   SAME_CLUSTER: 'Cluster is configured twice; ignoring the duplicate entry',
-};
+} satisfies Partial<Record<ProblemCode, string>>;
 
 /** Error codes that are not logged for runs, because they are already logged as scan failures. */
-const clusterErrorCodes = new Set([
+const clusterErrorCodes: ReadonlySet<string> = new Set<ProblemCode>([
   'UNREACHABLE',
   'TLS_UNTRUSTED',
   'SAME_CLUSTER',
@@ -71,7 +72,7 @@ export class HealthLog {
     if (outcome === 'FAILED' && clusterErrorCodes.has(errorCode ?? '')) return;
     const code = outcome === 'FAILED' || outcome === 'PARTIAL' ? (errorCode ?? outcome) : undefined;
     if (kind === 'BUILD') {
-      if (code === 'IMAGE_REVOKED') return;
+      if (isCode(code, 'IMAGE_REVOKED')) return;
       // A successful check proves nothing about replication or other families, so each family is tracked separately.
       const subject =
         family === null ? 'The cleanup of failed builds' : `The check or build of family ${family}`;

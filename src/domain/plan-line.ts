@@ -1,7 +1,8 @@
 /** How the dashboard and the CLI read a line of a replication or link plan. */
+import type { ProblemCode } from './problem-codes.ts';
 
 /** The reasons that say that the request or the policy wants no replacement, so that nothing is held up. */
-const unwantedCodes: ReadonlySet<string> = new Set([
+const unwantedCodes: ReadonlySet<string> = new Set<ProblemCode>([
   'NOT_REQUESTED',
   'OUTDATED_KEPT',
   'ON_DEMAND',

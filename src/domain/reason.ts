@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { parseJson } from '../lib/json.ts';
+import type { ProblemCode } from './problem-codes.ts';
 
 /** Omitted for the cluster in which the reason arose. For a link, that is the source. */
 const clusterId = z.string().optional();
@@ -25,7 +26,7 @@ export const causeSchema = z.discriminatedUnion('type', [
 export type Cause = z.output<typeof causeSchema>;
 
 /** Why something failed, is blocked or needs attention: a stable code for programs and a sentence for people. */
-export interface Reason<Code = string> {
+export interface Reason<Code extends ProblemCode = ProblemCode> {
   readonly code: Code;
   readonly message: string;
   readonly cause?: Cause;

@@ -1,4 +1,5 @@
 /** The words for states in the dashboard, the CLI and messages. The API and `--json` keep their codes. */
+import type { ProblemCode } from './problem-codes.ts';
 
 /** The name of each state of a template on a node. */
 export const stateNames = {
@@ -42,7 +43,7 @@ export function nameVmState(code: string): string {
 const refusalNames: Readonly<Record<string, string>> = {
   UNAUTHENTICATED: 'Credentials rejected',
   TLS_UNTRUSTED: 'Certificate untrusted',
-};
+} satisfies Partial<Record<ProblemCode, string>>;
 
 /** Returns the name that replaces "Unreachable" for a cluster whose last scan failed with this code, if any. */
 export function nameRefusal(errorCode: string | null): string | undefined {

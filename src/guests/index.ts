@@ -88,7 +88,7 @@ export {
 } from './preconditions/dependents.ts';
 export { choosePool, listAccessWarnings, locateOriginal, type PoolChoice } from './preconditions/exposure.ts';
 export { planPreparation, type CopyPreparation } from './preconditions/preparation.ts';
-export { blockedBy, isCpuProblem, type ReasonCode, type WarningCode } from './preconditions/reasons.ts';
+export { blockedBy, isCpuProblem } from './preconditions/reasons.ts';
 export {
   canCloneInPlace,
   isLinkedCloneIndependent,

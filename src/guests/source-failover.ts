@@ -1,3 +1,4 @@
+import type { ProblemCode } from '../domain/problem-codes.ts';
 import {
   isLastAttempt,
   StepFailure,
@@ -42,12 +43,12 @@ export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
   };
 }
 
-const refusalCodes: ReadonlySet<string> = new Set(['LINKED_CLONE_UNSUPPORTED', 'TRANSFER_UNSUPPORTED']);
+const refusalCodes: ReadonlySet<ProblemCode> = new Set(['LINKED_CLONE_UNSUPPORTED', 'TRANSFER_UNSUPPORTED']);
 /**
  * Generic error codes. Proxmox may refuse a linked clone with a message that Template Hub does not recognize, so these
  * errors also count as a refusal once they will no longer be retried.
  */
-const unclassifiedCodes: ReadonlySet<string> = new Set([
+const unclassifiedCodes: ReadonlySet<ProblemCode> = new Set([
   'TASK_FAILED',
   'MIGRATION_ABORTED',
   'REQUEST_REFUSED',

@@ -1,4 +1,5 @@
 import type { Template, TemplateHistory } from '../../prisma/generated/sqlite/client.ts';
+import { parseProblemCode } from '../domain/problem-codes.ts';
 import type { Reason } from '../domain/reason.ts';
 import type { TrustRule } from '../domain/trust.ts';
 import { HubError, describeError } from '../lib/hub-error.ts';
@@ -212,7 +213,10 @@ export interface ClusterObservation {
 /** Converts an error to a scan failure. Throws the abort reason if the signal has aborted. */
 export function toScanFailure(error: unknown, signal?: AbortSignal): Reason {
   signal?.throwIfAborted();
-  return { code: error instanceof HubError ? error.code : 'UNEXPECTED', message: describeError(error) };
+  return {
+    code: error instanceof HubError ? parseProblemCode(error.code) : 'UNEXPECTED',
+    message: describeError(error),
+  };
 }
 
 /** Returns the names of the nodes that were online when the cluster was observed. */

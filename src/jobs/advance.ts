@@ -3,6 +3,7 @@
  * detect stalled runs. A run makes progress when a step finishes or enters its next phase, or when a task reports
  * something new (`Journal.writeProgress`). Time that the run spends in the queue does not count toward a stall.
  */
+import { isCode } from '../domain/problem-codes.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
 
 /**
@@ -12,7 +13,7 @@ import { isFinal, type RunRow, type StepRow } from './rows.ts';
 export function hasMadeProgress(step: Pick<StepRow, 'phase' | 'errorCode'>): boolean {
   if (isFinal(step)) return true;
   if (step.phase === 'PLANNED' || step.phase === 'ROLLING_BACK') return false;
-  return step.errorCode === null || step.errorCode === 'QUIET_HOURS';
+  return step.errorCode === null || isCode(step.errorCode, 'QUIET_HOURS');
 }
 
 /** Returns `advancedAt` for a run that starts or resumes at `now`, moved forward by its time in the queue. */

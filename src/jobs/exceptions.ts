@@ -17,7 +17,7 @@ export function isInterruption(error: unknown, signal: AbortSignal): boolean {
 const maxSummaryLength = 300;
 
 /** Describes an exception in one line that users may see. Only the log has the whole error. */
-export function describeException(error: unknown): Reason<Uppercase<string>> {
+export function describeException(error: unknown): Reason {
   if (isProxmoxError(error)) return { code: error.code, message: error.message };
   // Any part of a URL may hold a secret.
   const summary = truncate(summarize(error).replaceAll(/:\/\/\S+/g, '://***'), maxSummaryLength);

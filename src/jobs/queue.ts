@@ -1,3 +1,4 @@
+import { isCode } from '../domain/problem-codes.ts';
 import { isWaitingUntil } from '../lib/clock.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import type { Engine } from './handlers.ts';
@@ -118,7 +119,7 @@ export function isDue(
   { notBefore, errorCode }: Pick<StepRow, 'notBefore'> & Partial<Pick<StepRow, 'errorCode'>>,
   now: number,
 ): boolean {
-  return !isWaitingUntil(notBefore, now, errorCode === 'QUIET_HOURS' ? maxQuietMs : maxBackoffMs);
+  return !isWaitingUntil(notBefore, now, isCode(errorCode, 'QUIET_HOURS') ? maxQuietMs : maxBackoffMs);
 }
 
 /** How long a rollback's task may be silent before other work stops waiting for it. */

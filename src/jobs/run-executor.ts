@@ -1,4 +1,5 @@
 import type { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
+import { isCode } from '../domain/problem-codes.ts';
 import type { Reason } from '../domain/reason.ts';
 import { computeBackoff } from '../lib/backoff.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
@@ -53,7 +54,7 @@ async function executeWithRetries(context: RunContext, run: RunRow, cancelled: A
       if (isInterruption(error, context.signal)) throw error;
       if (error instanceof CancellationStalled) {
         await stopTasks(context, run);
-        return abandonRun(context, run, { code: error.code, message: error.message });
+        return abandonRun(context, run, { code: 'CANCELLATION_STALLED', message: error.message });
       }
       logger.error({ err: error, runId: run.id, attempt }, 'Run failed with an unexpected error');
       if (attempt >= settings.attempts) return abandonRun(context, run, describeException(error));
@@ -159,7 +160,7 @@ async function followUp(context: RunContext, run: RunRow, cancelled: AbortSignal
   if (handler.followUp === undefined) return true;
   for (let round = 0; round < maxFollowUps && !cancelled.aborted; round += 1) {
     const steps = await readSteps(context, run);
-    if (!steps.some(({ phase, errorCode }) => phase === 'DONE' || errorCode === 'NODE_UNREACHABLE'))
+    if (!steps.some(({ phase, errorCode }) => phase === 'DONE' || isCode(errorCode, 'NODE_UNREACHABLE')))
       return true;
     if ((await handler.followUp(context, run)) === 0) return true;
     if (!(await executeSteps(context, run, cancelled))) return false;

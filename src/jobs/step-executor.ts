@@ -1,3 +1,4 @@
+import type { ProblemCode } from '../domain/problem-codes.ts';
 import { formatCause, type Reason } from '../domain/reason.ts';
 import { computeBackoff } from '../lib/backoff.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
@@ -111,7 +112,10 @@ async function reload(context: StepContext, id: number): Promise<StepRow> {
 async function cancel(context: StepContext, id: number, handler: StepHandler): Promise<StepRow> {
   const step = await reload(context, id);
   if (isFinal(step) || isUninterruptible(handler, step)) return step;
-  return endAsCancelled(context, step, { errorCode: 'CANCELLED', errorMessage: 'The run was cancelled.' });
+  return endAsCancelled(context, step, {
+    errorCode: 'CANCELLED' satisfies ProblemCode,
+    errorMessage: 'The run was cancelled.',
+  });
 }
 
 /** Ends a step as CANCELLED. If the step has claimed a VMID, its rollback comes first. */

@@ -1,3 +1,4 @@
+import type { ProblemCode } from '../domain/problem-codes.ts';
 import type { Reason } from '../domain/reason.ts';
 import { HubError } from '../lib/hub-error.ts';
 import { findCause } from '../proxmox/error-classification.ts';
@@ -17,17 +18,14 @@ import type { StepRow } from './rows.ts';
  */
 export type FailureAction = 'retry' | 'restart' | 'new-vmid' | 'roll-back' | 'give-up' | 'replan' | 'leave';
 
-/** A `ProxmoxErrorCode`, or a code that a step handler defines, such as `STALE_LOCK`. */
-export type StepFailureCode = Uppercase<string>;
-
-export interface FailureReason<Code = StepFailureCode> extends Reason<Code> {
+export interface FailureReason<Code extends ProblemCode = ProblemCode> extends Reason<Code> {
   /** Diagnostic output, such as the end of the task log. */
   detail?: string;
 }
 
 /** The error that a phase handler throws when it fails. `action` determines how the engine recovers. */
 export class StepFailure extends HubError {
-  declare readonly code: StepFailureCode;
+  declare readonly code: ProblemCode;
   readonly action: FailureAction;
   readonly detail: string | undefined;
   /**
@@ -84,7 +82,7 @@ export function isTransient({ code, retryable }: FailureClass): boolean {
 }
 
 /** How many times in a row an unclassified error may recur and still be treated as transient. */
-const maxIdenticalFailures: ReadonlyMap<StepFailureCode, number> = new Map<StepFailureCode, number>([
+const maxIdenticalFailures: ReadonlyMap<ProblemCode, number> = new Map<ProblemCode, number>([
   ['TASK_FAILED', 1],
   ['MIGRATION_ABORTED', 1],
   ['SERVER_ERROR', 2],

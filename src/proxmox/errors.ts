@@ -1,3 +1,4 @@
+import type { proxmoxErrorCodes } from '../domain/problem-codes.ts';
 import { reloadHint } from '../domain/reload.ts';
 import { HubError } from '../lib/hub-error.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
@@ -96,75 +97,6 @@ function parseNodeName(path: string): string | undefined {
   const node = /^\/nodes\/([^/]+)/.exec(path)?.[1];
   return node === undefined ? undefined : decodeURIComponent(node);
 }
-
-/** All error codes for failed requests and tasks. */
-export const proxmoxErrorCodes = [
-  // No usable response
-  'UNREACHABLE',
-  'TLS_UNTRUSTED',
-  'TIMEOUT',
-  'OUTCOME_UNKNOWN',
-  'MALFORMED_RESPONSE',
-  'RESPONSE_TOO_LARGE',
-  // Duplicate configuration
-  'SAME_CLUSTER',
-  // Authentication and authorization
-  'UNAUTHENTICATED',
-  'FORBIDDEN',
-  'POOL_NOT_FOUND',
-  // Invalid requests
-  'PARAMETER',
-  'PARAMETER_UNSUPPORTED',
-  'NOT_IMPLEMENTED',
-  'REQUEST_REFUSED',
-  'TARGET_IS_LOCAL',
-  // The cluster's state
-  'NO_QUORUM',
-  'NODE_UNREACHABLE',
-  'NODE_UNKNOWN',
-  'WORKER_NOT_STARTED',
-  'SERVER_ERROR',
-  // Locks
-  'LOCKED',
-  'LOCK_TIMEOUT',
-  'STORAGE_LOCK_TIMEOUT',
-  // Guests
-  'GUEST_NOT_FOUND',
-  'VMID_TAKEN',
-  'NO_FREE_VMID',
-  'DIGEST_MISMATCH',
-  'STATE_CHANGED',
-  'RUNNING',
-  'ALREADY_RUNNING',
-  'KVM_UNAVAILABLE',
-  'PROTECTED',
-  'HAS_SNAPSHOTS',
-  'SNAPSHOT_NOT_FOUND',
-  'HA_MANAGED',
-  'REPLICATION_JOB',
-  // Templates and clones
-  'ALREADY_TEMPLATE',
-  'TEMPLATE_UNSUPPORTED',
-  'BASE_IN_USE',
-  'LINKED_CLONE_UNSUPPORTED',
-  'FULL_CLONE_UNSUPPORTED',
-  'TARGET_NEEDS_SHARED',
-  // Storages
-  'STORAGE_UNAVAILABLE',
-  'STORAGE_FULL',
-  'VOLUME_EXISTS',
-  // Tasks
-  'MIGRATION_ABORTED',
-  'MIGRATION_PROBLEMS',
-  'LOCAL_CDROM',
-  'LOCAL_DEVICE',
-  'TRANSFER_UNSUPPORTED',
-  'SSH_BROKEN',
-  'INTERRUPTED',
-  'TASK_FAILED',
-  'TASK_UNEXPECTED',
-  'TASK_NOT_FOUND',
-] as const;
 
 export type ProxmoxErrorCode = (typeof proxmoxErrorCodes)[number];
 

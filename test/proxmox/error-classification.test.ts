@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { proxmoxErrorCodes } from '../../src/domain/problem-codes.ts';
 import {
   classifyExitStatus,
   classifyFailure,
@@ -7,7 +8,7 @@ import {
   classifyTransportError,
   getTaskOutcome,
 } from '../../src/proxmox/error-classification.ts';
-import { proxmoxErrorCodes, type ProxmoxErrorCode, type Retryable } from '../../src/proxmox/errors.ts';
+import { type ProxmoxErrorCode, type Retryable } from '../../src/proxmox/errors.ts';
 
 /** Write errors that the recordings do not cover: status, message, code and retry policy. */
 const errorCases: readonly (readonly [number, string, ProxmoxErrorCode, Retryable])[] = [

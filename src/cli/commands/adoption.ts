@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { isCode } from '../../domain/problem-codes.ts';
 import { mutate, throwOnUserErrors } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, mutation } from '../api/graphql.ts';
@@ -104,7 +105,7 @@ async function adoptTemplate(vmid: number, options: AdoptOptions, context: CliCo
     const { name, sourceVmid, integrityDetail } = template;
     const { problems } = await api.request(problemsDocument, { clusterId });
     const warnings = problems
-      .filter((problem) => problem.code === 'ADOPTED_NOT_SELECTED' && problem.vmid === vmid)
+      .filter((problem) => isCode(problem.code, 'ADOPTED_NOT_SELECTED') && problem.vmid === vmid)
       .map(({ message }) => message);
     if (integrityDetail !== null) warnings.push(`${name} (${vmid}) cannot be cloned yet. ${integrityDetail}`);
     const role = sourceVmid === null ? 'an original' : `a copy of ${sourceVmid}`;

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
+import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
 import type { Problem } from '../../domain/problem.ts';
 import {
   applyAcknowledgements,
@@ -61,7 +62,7 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   const readStore = createStoreReader(config, context.folder);
   const policies = await readStoredPolicies(readStore);
   // The checks of links and builds open the application, which writes to the database.
-  const canWrite = database.views.every(({ code }) => code !== 'DATABASE_NOT_WRITABLE');
+  const canWrite = database.views.every(({ code }) => !isCode(code, 'DATABASE_NOT_WRITABLE'));
   const links = canWrite && config.links?.length ? await tryFetchLinkPlans(options, context) : [];
   const general = await withDuplicateClusterGuard(config.clusters, context, (guard) =>
     Promise.all(
@@ -159,6 +160,7 @@ function toProblem({ commands, alternative, ...view }: ProblemView): Problem {
   const remedy = { commands, ...(alternative && { alternative }) };
   return {
     ...view,
+    code: parseProblemCode(view.code),
     templateName: view.templateName ?? undefined,
     since: null,
     remedy: commands.length > 0 ? remedy : null,
@@ -177,9 +179,11 @@ async function checkDatabaseState(
     if (!(error instanceof DatabaseError)) throw error;
     const [reason = ''] = error.message.split('\n');
     const isSqlite = loadSettings(context, options).databaseUrl.startsWith('file:');
-    const isPending = error.code === 'DATABASE_MISSING' && isSqlite;
+    const isPending = isCode(error.code, 'DATABASE_MISSING') && isSqlite;
     const { pass, fail } = reportOn('database');
-    const check = isPending ? pass('the database will be created on first use') : fail(error.code, reason);
+    const check = isPending
+      ? pass('the database will be created on first use')
+      : fail(parseProblemCode(error.code), reason);
     return { views: [], checks: [check] };
   }
 }

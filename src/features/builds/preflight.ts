@@ -93,7 +93,10 @@ export async function checkPreconditions(input: PreflightInput): Promise<Preflig
 
 function findClusterBlocker({ reachable, failure, guestsHidden, quorate }: ClusterObservation) {
   if (!reachable) return failure ?? { code: 'UNREACHABLE', message: 'The cluster is unreachable' };
-  const noQuorum = { code: 'NO_QUORUM', message: 'The cluster has no quorum and cannot accept changes' };
+  const noQuorum = {
+    code: 'NO_QUORUM',
+    message: 'The cluster has no quorum and cannot accept changes',
+  } as const;
   return guestsHidden ?? (quorate === false ? noQuorum : undefined);
 }
 

@@ -1,3 +1,4 @@
+import { isCode } from '../../domain/problem-codes.ts';
 import {
   readMarkedClass,
   deleteLeftoverRecord,
@@ -59,7 +60,7 @@ export async function assertNotRestored(
   const row = await store.prisma.leftoverGuest.findFirst({ where: { clusterId, vmid: address.vmid } });
   const since = Math.floor(Math.min(createdAt.getTime(), row?.since.getTime() ?? Infinity) / 1000);
   const { restores } = await readTaskHistory(createRetryingClient(client), address, { since, signal });
-  if (restores.length === 0 && row?.reasonCode !== 'UNKNOWN_GUEST') return;
+  if (restores.length === 0 && !isCode(row?.reasonCode, 'UNKNOWN_GUEST')) return;
   const message = `Guest ${address.vmid} was restored after its removal was requested. Attach it to a class, or remove it manually if it is not needed.`;
   const reason = { code: 'UNKNOWN_GUEST', message } as const;
   const now = new Date(clock.now());

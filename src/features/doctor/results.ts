@@ -1,3 +1,4 @@
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 
@@ -11,7 +12,7 @@ export type CheckResult = Problem | { severity: 'OK'; subject: string; message: 
 export function reportOn(subject: string) {
   const report =
     (kind: Problem['kind'], severity: Problem['severity']) =>
-    (code: string, message: string, commands: readonly string[] = []): Problem => {
+    (code: ProblemCode, message: string, commands: readonly string[] = []): Problem => {
       const remedy = commands.length > 0 ? { commands } : null;
       return createProblem({}, { kind, severity, code, subject, title: subject, message, remedy });
     };
@@ -33,7 +34,7 @@ export function nameBlockedTemplates(reasons: readonly (Reason & { sourceName: s
 }
 
 /** The codes that the `access` check reports, with their titles in the status. */
-export const accessTitles: ReadonlyMap<string, string> = new Map([
+export const accessTitles: ReadonlyMap<ProblemCode, string> = new Map([
   ['POOL_UNSAFE', 'Replicas outside their pool'],
   ['GRANT_NOT_INHERITED', 'Replicas lack a permission'],
   ['REPLICA_EXPOSED', 'Replicas open to more users'],

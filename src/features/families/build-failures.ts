@@ -1,4 +1,5 @@
 /** Decides when a failed check or build is repeated, and when it needs an administrator. */
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { RunRow } from '../../jobs/index.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import type { Database } from '../../store/database.ts';
@@ -14,11 +15,14 @@ const temporaryCodes: ReadonlySet<string | null> = new Set(
     contention: ['LOCKED', 'LOCK_TIMEOUT', 'STORAGE_LOCK_TIMEOUT', 'VMID_TAKEN', 'BUILD_IN_PROGRESS'],
     interruption: ['INTERRUPTED', 'BOOT_INTERRUPTED', 'GUEST_VANISHED'],
     task: ['TASK_FAILED', 'TASK_UNEXPECTED', 'TASK_NOT_FOUND'],
-  }).flat(),
+  } satisfies Record<string, ProblemCode[]>).flat(),
 );
 
 /** A run that ends with one of these codes has made its check, and declined to build. */
-const holdCodes: ReadonlySet<string | null> = new Set(['IMAGE_REVOKED', 'DEFINITION_UNCONFIRMED']);
+const holdCodes: ReadonlySet<string | null> = new Set<ProblemCode>([
+  'IMAGE_REVOKED',
+  'DEFINITION_UNCONFIRMED',
+]);
 
 const backoff = { firstMs: 15 * 60_000, maxMs: 4 * 3_600_000 };
 

@@ -1,8 +1,9 @@
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Database } from '../../store/database.ts';
 import { findNextRunTime } from '../placements/index.ts';
 import type { LinksOptions } from './context.ts';
 import type { Link } from './link.ts';
-import type { LinkCode, LinkPlan } from './plan/types.ts';
+import type { LinkPlan } from './plan/types.ts';
 import { toLinkStateKey } from './repository.ts';
 
 /** A period during which a link may start transfers. */
@@ -12,7 +13,7 @@ export interface ScheduleSlot {
 }
 
 /** Temporary reasons for a blocked transfer, which usually end when a backup or reboot finishes. */
-const transientReasons: ReadonlySet<LinkCode> = new Set([
+const transientReasons: ReadonlySet<ProblemCode> = new Set([
   // The transfer was left out of an automatic run, for example because its original is still being edited.
   'NOT_REQUESTED',
   'SOURCE_LOCKED',

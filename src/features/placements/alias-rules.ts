@@ -244,7 +244,7 @@ export function inheritObstacle(
   return { ...placement, obstacle: blocking?.obstacle };
 }
 
-const noChannel = { code: 'NO_CHANNEL', message: 'Promote a version to the channel' };
+const noChannel: Reason = { code: 'NO_CHANNEL', message: 'Promote a version to the channel' };
 
 function explainAbsence(placement: NodePlacement | undefined): Reason | undefined {
   if (!placement) return { code: 'NOT_IN_CLUSTER', message: 'The cluster has no original of that version' };

@@ -5,6 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { PlanBlocker, Template } from '../../../prisma/generated/sqlite/client.ts';
+import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
 import { formatCause, parseCause, type Reason } from '../../domain/reason.ts';
 import { digest } from '../../lib/digest.ts';
 import { parseJson } from '../../lib/json.ts';
@@ -66,14 +67,14 @@ export function listCurrentBlockers(
     const template = byId.get(templateId);
     if (templateId !== null && !template) return [];
     if (template && basis !== null && basis !== computeBlockerBasis(template, policy)) return [];
-    if (code === 'SOURCE_NOT_VERIFIED' && template?.integrity === 'VERIFIED') return [];
+    if (isCode(code, 'SOURCE_NOT_VERIFIED') && template?.integrity === 'VERIFIED') return [];
     const location = {
       templateId,
       vmid: template?.vmid,
       node: node ?? undefined,
       linkTo: linkTo ?? undefined,
     };
-    return { ...location, subject, kind, code, message, cause: parseCause(cause) };
+    return { ...location, subject, kind, code: parseProblemCode(code), message, cause: parseCause(cause) };
   });
 }
 

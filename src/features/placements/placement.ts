@@ -1,5 +1,6 @@
 /** Decides the replication status of an original on a node. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { parseCause, type Cause, type Reason } from '../../domain/reason.ts';
 import { nameState } from '../../domain/state-names.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
@@ -35,7 +36,7 @@ export type PlacementStatus =
 
 interface StatusWithReason {
   readonly status: PlacementStatus;
-  readonly reasonCode: string | null;
+  readonly reasonCode: ProblemCode | null;
   readonly reason: string | null;
 }
 
@@ -193,7 +194,7 @@ export function needsRepair({ integrity }: Pick<SnapshotTemplate, 'integrity'>):
  * created.
  */
 export function permitsUpdate(reason: Reason | undefined): boolean {
-  const copyOnly = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
+  const copyOnly: ProblemCode[] = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
   return reason === undefined || copyOnly.includes(reason.code);
 }
 
@@ -248,7 +249,7 @@ export function findObstacle({
     };
   return shortfall?.isBlocked
     ? {
-        code: shortfall.reasonCode ?? shortfall.status,
+        code: shortfall.reasonCode ?? 'REPLICA_BLOCKED',
         message: shortfall.reason ?? shortfall.status,
         cause: shortfall.cause,
       }
@@ -276,7 +277,7 @@ function describePresence(node: SnapshotNode, guest: PlacementGuest | undefined)
 }
 
 /** Returns whether a blocker concerns the original and clears by itself, so that the copy is merely delayed. */
-export function isSourceDelay(code: string): boolean {
+export function isSourceDelay(code: ProblemCode): boolean {
   return code === 'SOURCE_LOCKED' || code === 'SOURCE_UNAVAILABLE';
 }
 
@@ -285,12 +286,12 @@ function describeShortfall(facts: PlacementFacts, unusable: PlacementGuest | und
   const isOffline = node.state === 'OFFLINE';
   const error = step?.errorCode
     ? {
-        code: step.errorCode,
+        code: parseProblemCode(step.errorCode),
         message: facts.failure ? describeFailure(facts.failure) : (step.errorMessage ?? step.errorCode),
         cause: parseCause(step.errorCause),
       }
     : undefined;
-  const failure =
+  const failure: Reason | undefined =
     step?.phase === 'FAILED' ? (error ?? { code: 'STEP_FAILED', message: 'The copy failed' }) : undefined;
   const report = (status: PlacementStatus, reason: Reason | undefined, isBlocked: boolean): Shortfall => ({
     ...explain(status, reason),

@@ -1,4 +1,5 @@
 /** Decides whether a version is ready, and explains where it cannot be cloned. */
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
 import { isSelectedByLink } from '../../domain/template-selector.ts';
 import { compareStrings } from '../../lib/compare.ts';
@@ -48,7 +49,7 @@ export function computeReadiness(
   return usable.some(({ nodeState }) => nodeState === 'ONLINE') ? 'READY' : 'UNKNOWN';
 }
 
-const selectorCodes: ReadonlySet<string | undefined> = new Set([
+const selectorCodes: ReadonlySet<ProblemCode | undefined> = new Set<ProblemCode>([
   'EXCLUDED_NODE',
   'EXCLUDED_TEMPLATE',
   'NOT_SELECTED',

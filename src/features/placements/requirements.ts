@@ -1,6 +1,6 @@
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
-import type { ReasonCode } from '../../guests/index.ts';
 import { areShared } from '../../inventory/shared-storage.ts';
 import { latestChannel, type AliasDemand } from './aliases.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
@@ -58,7 +58,7 @@ export interface Requirement {
   /** The number of current replicas that the node needs. The original itself serves its own node. */
   readonly replicas: number;
   /** Why the node needs no replica. If this is set, `replicas` does not apply. */
-  readonly exclusion: Reason<ReasonCode> | undefined;
+  readonly exclusion: Reason | undefined;
   /** The VMID of the original with the same name that serves the node instead (`sameName: merge`). */
   readonly servedBy?: number;
 }
@@ -98,11 +98,7 @@ function findSelectionExclusion(
 }
 
 /** Returns the reason why an untrusted or unverified template is not copied. */
-export function findIntegrityExclusion({
-  vmid,
-  integrity,
-  integrityDetail,
-}: Assessed): Reason<ReasonCode> | undefined {
+export function findIntegrityExclusion({ vmid, integrity, integrityDetail }: Assessed): Reason | undefined {
   if (integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED') return undefined;
   const code = integrity === 'UNTRUSTED' ? 'SOURCE_UNTRUSTED' : 'SOURCE_NOT_VERIFIED';
   return { code, message: `Template ${vmid} is not copied. ${integrityDetail}` };
@@ -213,25 +209,25 @@ function findPreferredOriginal(
 }
 
 /** Explains that another original makes a replica or link copy unnecessary. */
-export function describeSameName({ vmid, node }: Located): Reason<ReasonCode> {
+export function describeSameName({ vmid, node }: Located): Reason {
   const message = `No copy is needed because template ${vmid} on node ${node} has the same name and is used instead (sameName: merge)`;
   return { code: 'SAME_NAME', message };
 }
 
 /** Explains why a copy that was edited by hand is left alone. */
-export function describeModifiedCopy({ vmid, integrityDetail }: Assessed): Reason<ReasonCode> {
+export function describeModifiedCopy({ vmid, integrityDetail }: Assessed): Reason {
   return {
     code: 'COPY_MODIFIED',
     message: `Its copy ${vmid} cannot be cloned and will not be overwritten. ${integrityDetail}. Undo the edits with "template-hub template restore", or accept them with "template-hub template adopt"`,
   };
 }
 
-export const outdatedKept: Reason<ReasonCode> = {
+export const outdatedKept: Reason = {
   code: 'OUTDATED_KEPT',
   message: 'The outdated replica is not replaced because the policy is configured with "outdated: keep"',
 };
 
-const derivableCodes: ReadonlySet<string> = new Set<ReasonCode>([
+const derivableCodes: ReadonlySet<ProblemCode> = new Set([
   'SOURCE_UNTRUSTED',
   'EXCLUDED_NODE',
   'NOT_REQUIRED_BY_CLASS',

@@ -4,6 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Prisma, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
+import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { parseCause } from '../../domain/reason.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { rollbackStateSchema } from '../../jobs/index.ts';
@@ -160,7 +161,7 @@ function toFailedAttempt(step: ReplicationStep): FailedAttempt {
     cloneSourceNode: step.cloneSourceNode ?? undefined,
     runId,
     failedAt: findFailureTime(step),
-    code: because?.errorCode ?? step.errorCode ?? 'STEP_FAILED',
+    code: parseProblemCode(because?.errorCode ?? step.errorCode ?? 'STEP_FAILED'),
     message: step.errorMessage ?? 'The step failed',
     cause: parseCause(step.errorCause ?? because?.errorCause),
     basis: parseBasis(step.basis),
@@ -181,7 +182,7 @@ export async function recordFreeSpaceAfterRollbacks({
   const steps = await store.prisma.replicationStep.findMany({
     where: {
       phase: { in: ['FAILED', 'CANCELLED'] },
-      errorCode: 'STORAGE_FULL',
+      errorCode: 'STORAGE_FULL' satisfies ProblemCode,
       vmid: null,
       // After a day, the copy is tried again anyway.
       finishedAt: { lte: new Date(at - usageDelayMs), gte: new Date(at - 24 * 3_600_000) },

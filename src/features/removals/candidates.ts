@@ -1,4 +1,5 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import { isCode } from '../../domain/problem-codes.ts';
 import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
@@ -205,7 +206,7 @@ function formatBasis(
 function findPreviousDecision(pending: PendingRemoval | undefined, basis: string): Candidate['previous'] {
   if (pending?.approvedBasis === basis) return 'APPROVED';
   if (pending?.basis !== basis) return undefined;
-  if (pending.reasonCode === 'MANY_BUILDS') return 'MANY_BUILDS';
+  if (isCode(pending.reasonCode, 'MANY_BUILDS')) return 'MANY_BUILDS';
   return pending.passedGate ? 'ALLOWED' : undefined;
 }
 

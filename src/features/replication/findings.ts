@@ -2,6 +2,7 @@
  * Converts the results of a plan to blockers that can be stored, so that the status can report them without
  * querying Proxmox.
  */
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { isDerivable, type FoundBlocker } from '../placements/index.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
@@ -10,7 +11,11 @@ import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
  * The codes of the warnings that need not be stored, because a template's integrity status or the readiness monitor
  * already reports the same problem for as long as it lasts.
  */
-const reportedElsewhere: ReadonlySet<string> = new Set(['DISK_MISSING', 'SETTINGS_DRIFTED', 'POOL_UNSAFE']);
+const reportedElsewhere: ReadonlySet<ProblemCode> = new Set([
+  'DISK_MISSING',
+  'SETTINGS_DRIFTED',
+  'POOL_UNSAFE',
+]);
 
 /** Selects the warnings of a plan that the status must report. */
 export function listWarningsToStore(warnings: readonly Reason[]): Reason[] {

@@ -1,4 +1,5 @@
 /** Problems with the names that tools clone. */
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { explainAliasDelay, type AliasPlacement, type ClusterEvaluation } from '../placements/index.ts';
 import type { Topic } from './problem.ts';
@@ -44,8 +45,8 @@ export function listRivalProblems({ id: clusterId, aliases }: ClusterEvaluation)
   );
 }
 
-const offline = { code: 'NODE_OFFLINE', message: 'The node is offline' };
-const temporaryCodes = new Set([offline.code, 'NODE_IN_MAINTENANCE']);
+const offline = { code: 'NODE_OFFLINE', message: 'The node is offline' } as const;
+const temporaryCodes: ReadonlySet<ProblemCode> = new Set([offline.code, 'NODE_IN_MAINTENANCE']);
 
 /**
  * Reports, once for each channel, the nodes on which its alias serves another version, and those on which it is missing.

@@ -1,5 +1,6 @@
 /** Reports the removals that wait for an administrator. Each remedy approves only those of its own problem. */
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { findConfirmationError } from '../../guests/index.ts';
@@ -18,7 +19,7 @@ export const readPendingApprovals: ProblemSource = async ({ prisma }, clusterIds
     where: { clusterId: { in: clusterIds }, needsApproval: true },
     orderBy: { vmid: 'asc' },
   });
-  const doubtful = waiting.filter(({ reasonCode }) => reasonCode === 'MAY_BE_NEWER');
+  const doubtful = waiting.filter(({ reasonCode }) => isCode(reasonCode, 'MAY_BE_NEWER'));
   const others = waiting
     .filter((removal) => !doubtful.includes(removal))
     .flatMap((removal) => describeApproval(removal, waiting));
@@ -41,7 +42,7 @@ function describeApproval(removal: PendingRemoval, waiting: readonly PendingRemo
   const alike = inCluster.flatMap((other) => (other.reasonCode === code ? other.vmid : []));
   return createProblem(removal, {
     ...common,
-    code,
+    code: parseProblemCode(code),
     discriminator: null,
     message: `${formatGuest(removal)} has not been removed yet: ${reason ?? code}`,
     remedy: {

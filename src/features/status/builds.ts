@@ -1,4 +1,5 @@
 /** Detects problems of the families that Template Hub builds from cloud images. */
+import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { RunRow } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
@@ -90,7 +91,7 @@ function describeHold({ family, clusterId, unconfirmedVersion }: SourceHealth): 
 }
 
 /** Another build would fail in the same way. The messages of these failures say what to change or wait for. */
-const lastingFailures: ReadonlySet<string | null> = new Set([
+const lastingFailures: ReadonlySet<string | null> = new Set<ProblemCode>([
   'KVM_UNAVAILABLE',
   'CPU_UNSUPPORTED',
   'TOO_FEW_CPUS',
@@ -105,18 +106,19 @@ export function isBuildFailing({ failedRuns, image }: SourceHealth): boolean {
   if (last === undefined) return false;
   // Without a version to clone, even a short delay matters.
   return (
-    image === undefined || !(last.errorCode === 'IMAGE_REVOKED' || assessFailures(failedRuns).isTolerated)
+    image === undefined ||
+    !(isCode(last.errorCode, 'IMAGE_REVOKED') || assessFailures(failedRuns).isTolerated)
   );
 }
 
 function describeFailure(source: SourceHealth): Problem[] {
   const { family, clusterId, failedRuns } = source;
   const failedRun = failedRuns.at(-1);
-  if (failedRun === undefined || failedRun.errorCode === 'DEFINITION_UNCONFIRMED') return [];
+  if (failedRun === undefined || isCode(failedRun.errorCode, 'DEFINITION_UNCONFIRMED')) return [];
   const { id, stepsTotal, errorCode, errorMessage } = failedRun;
-  const force = stepsTotal > 0 || errorCode === 'PREVIOUSLY_FAILED';
+  const force = stepsTotal > 0 || isCode(errorCode, 'PREVIOUSLY_FAILED');
   const isFailing = isBuildFailing(source);
-  const outcome = errorCode === 'IMAGE_REVOKED' ? 'built nothing' : 'failed';
+  const outcome = isCode(errorCode, 'IMAGE_REVOKED') ? 'built nothing' : 'failed';
   const problem = createProblem(
     { clusterId },
     {
@@ -136,7 +138,7 @@ function describeFailure(source: SourceHealth): Problem[] {
     },
   );
   // The key omits the run's code, which the next check changes to PREVIOUSLY_FAILED.
-  return [{ ...problem, code: errorCode ?? 'RUN_FAILED' }];
+  return [{ ...problem, code: errorCode === null ? 'RUN_FAILED' : parseProblemCode(errorCode) }];
 }
 
 const dayMs = 86_400_000;

@@ -1,9 +1,10 @@
 /** Turns what the sources report into one problem for each cause. */
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Problem, Remedy } from '../../domain/problem.ts';
 import { addSentence } from './problem.ts';
 
 /** Causes that affect every template alike, either on one node or in the whole cluster. */
-const sharedCauses: Readonly<Record<string, readonly [scope: 'node' | 'cluster', title: string]>> = {
+const sharedCauses: Partial<Record<ProblemCode, readonly [scope: 'node' | 'cluster', title: string]>> = {
   NO_SPACE: ['node', 'Not enough space'],
   STORAGE_FULL: ['node', 'Storage full'],
   OVERCOMMITTED: ['node', 'Storage overcommitted'],
@@ -17,13 +18,13 @@ const sharedCauses: Readonly<Record<string, readonly [scope: 'node' | 'cluster',
 };
 
 /** Returns whether a problem with this code would affect any template alike. */
-export function isSharedCause(code: string): boolean {
+export function isSharedCause(code: ProblemCode): boolean {
   return code in sharedCauses;
 }
 
 /** Returns the title and discriminator of a problem that belongs to one template, unless its cause is shared. */
 export function identifyCause(
-  code: string,
+  code: ProblemCode,
   { node = null, vmid = null }: { node?: string | null; vmid?: number | null },
   ownTitle: string,
 ): { title: string; discriminator: string | number | null } {
@@ -33,7 +34,7 @@ export function identifyCause(
 }
 
 /** Returns the command that shows how to grant a privilege, if the lack of one is the cause. */
-export function listGrantCommands(code: string | null, clusterId: string | null): string[] {
+export function listGrantCommands(code: ProblemCode, clusterId: string | null): string[] {
   return code === 'FORBIDDEN' || code === 'PRIVILEGE_MISSING'
     ? [`template-hub doctor --cluster ${clusterId}`]
     : [];

@@ -1,4 +1,5 @@
 import type { ReplicationRun, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Database } from '../../store/database.ts';
 
 /** A cause of failure in the latest run of a class. */
@@ -21,7 +22,7 @@ const fixes: Readonly<Record<string, string>> = {
   NO_QUORUM: 'Bring the nodes of the cluster back online',
   NODE_UNREACHABLE: 'Bring the node back online',
   PROTECTED: 'Turn off the protection of the guest in Proxmox',
-};
+} satisfies Partial<Record<ProblemCode, string>>;
 
 /** The suggested action after a failure, keyed by error code or run kind. */
 const nextActions: Readonly<Record<string, string>> = {
@@ -30,7 +31,7 @@ const nextActions: Readonly<Record<string, string>> = {
   CLASS_PUBLISH: 'publish the class again',
   CLASS_RESET: 'reset the VMs again',
   CLASS_DELETE: 'delete the class again',
-};
+} satisfies Partial<Record<ProblemCode | ReplicationRun['kind'], string>>;
 
 /** Returns the causes of failure in the latest run of each class, keyed by class ID. Omits classes without runs. */
 export async function readClassFailures(
@@ -49,7 +50,10 @@ export async function readClassFailures(
         where: {
           OR: [
             { phase: 'FAILED' },
-            { phase: 'DONE', errorCode: { in: ['NOT_STARTED', 'ACCESS_NOT_GRANTED'] } },
+            {
+              phase: 'DONE',
+              errorCode: { in: ['NOT_STARTED', 'ACCESS_NOT_GRANTED'] satisfies ProblemCode[] },
+            },
           ],
         },
         select: { name: true, errorCode: true, errorMessage: true },

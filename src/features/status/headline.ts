@@ -1,4 +1,5 @@
 /** Sums up the status in one sentence, with which both the dashboard and `template-hub status` begin. */
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { needsAction, type Problem } from '../../domain/problem.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
@@ -104,7 +105,11 @@ function describePlanned({ clusters, links }: HeadlineFacts): Headline | undefin
 }
 
 /** While one of these problems exists, even if it is acknowledged, the inventory describes the past. */
-const staleDataCodes = new Set(['SCAN_OVERDUE', 'SCANS_BEHIND', 'DATABASE_NOT_WRITABLE']);
+const staleDataCodes: ReadonlySet<ProblemCode> = new Set([
+  'SCAN_OVERDUE',
+  'SCANS_BEHIND',
+  'DATABASE_NOT_WRITABLE',
+]);
 
 function describeInventory({ clusters, problems }: HeadlineFacts): Headline {
   const originals = clusters.flatMap((cluster) => cluster.originals.filter(actsAsOriginal));

@@ -1,10 +1,11 @@
 /** An old template that something still uses is normal: all those of a cluster are one INFO entry. */
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { formatGuest } from './problem.ts';
 
 const code = 'TEMPLATES_IN_USE';
 
-const useCodes: ReadonlySet<string | null> = new Set([
+const useCodes: ReadonlySet<string | null> = new Set<ProblemCode>([
   'HAS_LINKED_CLONES',
   'BEING_CLONED',
   'STILL_IN_USE',

@@ -1,6 +1,7 @@
 /** Problems that scans, runs and reconcilers have recorded. */
 import type { Cluster, Node } from '../../../prisma/generated/sqlite/client.ts';
 import { onNode } from '../../domain/host-commands.ts';
+import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { nameRefusal } from '../../domain/state-names.ts';
 import { formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
@@ -26,8 +27,9 @@ const readClusterProblems: ProblemSource = async (store, clusterIds, clock) => {
 };
 
 function describeAvailability(cluster: Cluster & { nodes: Node[] }, policy?: ReplicationPolicy): Problem[] {
-  const { id: clusterId, status, lastErrorCode, lastErrorMessage } = cluster;
-  const report = (code: string, details: Pick<Problem, 'title' | 'message'> & Partial<Problem>) =>
+  const { id: clusterId, status, lastErrorMessage } = cluster;
+  const lastErrorCode = cluster.lastErrorCode === null ? null : parseProblemCode(cluster.lastErrorCode);
+  const report = (code: ProblemCode, details: Pick<Problem, 'title' | 'message'> & Partial<Problem>) =>
     createProblem(
       { clusterId, nodes: details.nodes },
       // Each node is a problem of its own, so that one that is off on purpose can be acknowledged.
@@ -70,7 +72,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }, policy?: Rep
   const count = `${online} of ${cluster.nodes.length} nodes online`;
   const problems = cluster.nodes
     .filter(({ state }) => state !== 'ONLINE')
-    .map(({ name, state }) => ({
+    .map(({ name, state }): Problem => ({
       // One outage can show as both states, so they share a key.
       ...report('NODE_OFFLINE', {
         severity: policy && findNodeExclusion(policy, name) ? 'INFO' : 'WARNING',
@@ -83,7 +85,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }, policy?: Rep
         remedy:
           state === 'OFFLINE' ? null : { commands: [onNode(name, 'systemctl status pvestatd pveproxy')] },
       }),
-      code: `NODE_${state}`,
+      code: state === 'OFFLINE' ? 'NODE_OFFLINE' : 'NODE_UNKNOWN',
     }));
   if (cluster.quorate === false) {
     const message = `Cluster ${clusterId} has no quorum and rejects all changes (${count}). Start the missing nodes or repair the network between them`;
@@ -130,7 +132,7 @@ const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
 };
 
 /** Reasons for deferring a removal that are part of routine retention. A missing successor has its own problem. */
-const routineDeferrals: ReadonlySet<string> = new Set([
+const routineDeferrals: ReadonlySet<ProblemCode> = new Set([
   'IN_GRACE_PERIOD',
   'BEING_COPIED',
   'SUCCESSOR_NOT_READY',
@@ -141,8 +143,9 @@ const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   const removals = await prisma.pendingRemoval.findMany({
     where: { clusterId: { in: clusterIds }, needsApproval: false },
   });
-  return removals.flatMap(({ reasonCode: code, reason, ...guest }) => {
-    if (code === null) return [];
+  return removals.flatMap(({ reasonCode, reason, ...guest }) => {
+    if (reasonCode === null) return [];
+    const code = parseProblemCode(reasonCode);
     if (isInUse(code)) return describeInUse(guest);
     const message = `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`;
     const common = { code, subject: 'removals', message };
@@ -162,10 +165,11 @@ const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => {
     where: { clusterId: { in: clusterIds }, errorMessage: { not: null } },
   });
   return rows.map((row) => {
-    const commands = listGrantCommands(row.errorCode, row.clusterId);
-    const title = row.errorCode === 'BEING_CLONED' ? 'Old template still cloned' : 'Tags not updated';
+    const errorCode = parseProblemCode(row.errorCode ?? '');
+    const commands = listGrantCommands(errorCode, row.clusterId);
+    const title = errorCode === 'BEING_CLONED' ? 'Old template still cloned' : 'Tags not updated';
     return createProblem(row, {
-      ...identifyCause(row.errorCode ?? '', row, title),
+      ...identifyCause(errorCode, row, title),
       kind: 'BLOCKED',
       code: 'TAGS_NOT_APPLIED',
       subject: 'tags',
@@ -176,7 +180,7 @@ const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => {
 };
 
 /** Errors of a run that scans report for as long as they last. */
-const availabilityCodes: ReadonlySet<string | null> = new Set([
+const availabilityCodes: ReadonlySet<string | null> = new Set<ProblemCode>([
   'UNREACHABLE',
   'CLUSTER_UNREACHABLE',
   'TIMEOUT',
@@ -268,7 +272,7 @@ const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
 /** Reports the guests created by Template Hub that are untracked or could not be removed yet. */
 export const readLeftoverGuests: ProblemSource = async (store, clusterIds, clock) => {
   const guests = await store.prisma.leftoverGuest.findMany({ where: { clusterId: { in: clusterIds } } });
-  const hasLock = guests.some(({ reasonCode }) => reasonCode === 'STALE_LOCK');
+  const hasLock = guests.some(({ reasonCode }) => isCode(reasonCode, 'STALE_LOCK'));
   const copies = hasLock ? (await readEvaluation({ store, clock })).clusters.flatMap(listCopyProblems) : [];
   return guests.flatMap((guest) => {
     const { clusterId, vmid, name, node, state, reason, reasonCode } = guest;
@@ -291,14 +295,14 @@ export const readLeftoverGuests: ProblemSource = async (store, clusterIds, clock
       return createProblem(guest, {
         ...common,
         message: `${label}: ${reason ?? 'The guest is not tracked'}`,
-        remedy: reasonCode === 'STALE_LOCK' ? { commands: [formatLockRemedy(guest)] } : null,
+        remedy: isCode(reasonCode, 'STALE_LOCK') ? { commands: [formatLockRemedy(guest)] } : null,
       });
     const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
     // A replication run removes the guest once its blocker has cleared.
     const retry = createRunRemedy(clusterId, 'Retry removal');
     const release = onNode(node, `ha-manager remove ${guest.kind === 'QEMU' ? 'vm' : 'ct'}:${vmid}`);
     const remedy = {
-      commands: reasonCode === 'HA_MANAGED' ? [release, ...retry.commands] : retry.commands,
+      commands: isCode(reasonCode, 'HA_MANAGED') ? [release, ...retry.commands] : retry.commands,
       action: { ...retry.action, isDestructive: true },
     };
     return createProblem(guest, { ...common, message: `${label} is pending removal: ${detail}`, remedy });

@@ -1,4 +1,5 @@
 /** Problems with the copies, removals and transfers that a cluster needs. */
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { stateNames } from '../../domain/state-names.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
@@ -113,19 +114,47 @@ function suggestRebuild(
   return { commands: [prepare, `template-hub family build ${builtBy} --force`] };
 }
 
-const updateProblem = { kind: 'OUTDATED', title: 'Update failed', message: 'The update failed' } as const;
+type CopyProblem = Pick<Problem, 'kind' | 'code' | 'title' | 'message'>;
 
-const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'title' | 'message'>>> = {
-  FAILED: { kind: 'FAILED', title: 'Copy failed', message: 'The copy failed' },
-  BLOCKED: { kind: 'BLOCKED', title: 'Copy blocked', message: 'The replica cannot be created' },
+const updateProblem: CopyProblem = {
+  kind: 'OUTDATED',
+  code: 'REPLICA_OUTDATED',
+  title: 'Update failed',
+  message: 'The update failed',
+};
+
+const statusProblems: Partial<Record<PlacementStatus, CopyProblem>> = {
+  FAILED: { kind: 'FAILED', code: 'REPLICA_FAILED', title: 'Copy failed', message: 'The copy failed' },
+  BLOCKED: {
+    kind: 'BLOCKED',
+    code: 'REPLICA_BLOCKED',
+    title: 'Copy blocked',
+    message: 'The replica cannot be created',
+  },
   OUTDATED: {
     kind: 'OUTDATED',
+    code: 'REPLICA_OUTDATED',
     title: 'Copy outdated',
     message: 'The replica was copied before its original changed',
   },
-  MISSING: { kind: 'PENDING', title: 'Copy missing', message: 'The node has no replica' },
-  WAITING: { kind: 'PENDING', title: 'Copy planned', message: 'The copy is planned' },
-  IN_PROGRESS: { kind: 'PENDING', title: stateNames.IN_PROGRESS, message: 'The copy is in progress' },
+  MISSING: {
+    kind: 'PENDING',
+    code: 'REPLICA_MISSING',
+    title: 'Copy missing',
+    message: 'The node has no replica',
+  },
+  WAITING: {
+    kind: 'PENDING',
+    code: 'REPLICA_WAITING',
+    title: 'Copy planned',
+    message: 'The copy is planned',
+  },
+  IN_PROGRESS: {
+    kind: 'PENDING',
+    code: 'REPLICA_IN_PROGRESS',
+    title: stateNames.IN_PROGRESS,
+    message: 'The copy is in progress',
+  },
 };
 
 /** Returns the failure that keeps a node from having its replica, unless it is lifted or something else is in the way. */
@@ -159,7 +188,7 @@ function describeCopy(
   if (isUsable && problem.kind === 'PENDING') return undefined;
   const { reasonCode, reason, cause } =
     problem.kind === 'PENDING' ? noReason : explainShortfall(shortfall, failure);
-  const code = reasonCode ?? `REPLICA_${status}`;
+  const code = reasonCode ?? problem.code;
   const grant = listGrantCommands(code, clusterId);
   const retry = status === 'FAILED' || failure !== undefined;
   // Under ON_DEMAND, a run that names no template would copy all of them.
@@ -202,7 +231,7 @@ function explainShortfall(
 }
 
 /** A copy or transfer whose source cannot be read waits for the source's node. */
-function waitForSource(code: string, node: string | null | undefined): Pick<Problem, 'waitsFor'> {
+function waitForSource(code: ProblemCode, node: string | null | undefined): Pick<Problem, 'waitsFor'> {
   return code === 'SOURCE_UNAVAILABLE' && node ? { waitsFor: [{ node, code: 'NODE_OFFLINE' }] } : {};
 }
 
@@ -321,7 +350,7 @@ function listLinkFailures(
     const [failure] = own.filter(isOutstanding).sort((a, b) => b.failedAt - a.failedAt);
     if (!failure) return [];
     const message = `${formatTemplate(original)} to ${linkTo}: ${describeFailure(failure)}`;
-    const reason = { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause };
+    const reason = { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } as const;
     return { ...reason, subject: 'link', kind: 'FAILED', templateId, vmid, linkTo, failure };
   });
 }
@@ -338,7 +367,8 @@ function describeBlocker(
     linkTo === undefined
       ? `template-hub replicate plan --cluster ${clusterId}`
       : `template-hub link plan --from ${clusterId} --to ${linkTo}`;
-  const needsCheck = linkTo !== undefined && ['PRIVILEGE_MISSING', 'NO_ENDPOINT'].includes(blocker.code);
+  const needsCheck =
+    linkTo !== undefined && (blocker.code === 'PRIVILEGE_MISSING' || blocker.code === 'NO_ENDPOINT');
   const check = needsCheck ? [`template-hub link check --from ${clusterId} --to ${linkTo}`] : [];
   const commands = [...check, command];
   // Transfers that wait for one cause become one problem, whose remedy then names all their templates.

@@ -1,4 +1,5 @@
 import type { Storage } from '../../../prisma/generated/sqlite/client.ts';
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { getDiscriminator, type Problem } from '../../domain/problem.ts';
 /** Says what is true once an announced problem has ended. A problem can also end without a recovery. */
 import { formatTemplate } from '../../inventory/assigned-name.ts';
@@ -94,7 +95,7 @@ function describeRecovery(ended: EndedProblem, state: PresentState): string {
   if (subject === 'templates' && vmid && !state.hasTemplate)
     return `${template} has been removed or replaced`;
   const online = nodes ? `${nodes} is online again` : `Cluster ${clusterId} can be scanned again`;
-  const specific: Partial<Record<string, string>> = {
+  const byCode: Partial<Record<ProblemCode, string>> = {
     NO_QUORUM: `Cluster ${clusterId} has quorum again`,
     NEVER_SCANNED: `Cluster ${clusterId} has been scanned`,
     SCAN_OVERDUE: `The scan of cluster ${clusterId} is no longer overdue`,
@@ -112,6 +113,8 @@ function describeRecovery(ended: EndedProblem, state: PresentState): string {
     STAGE_FAILING: `The stage "${getDiscriminator(ended)}" works again`,
     RUN_STALLED: 'The run has continued or ended',
     IMAGE_STALE: `The ${subject} no longer uses a stale image`,
+  };
+  const bySubject: Partial<Record<string, string>> = {
     replicas: `${template} can be cloned on ${nodes}`,
     link: 'No transfer is held up by this any more',
     tags: 'The tags no longer need an update',
@@ -121,7 +124,7 @@ function describeRecovery(ended: EndedProblem, state: PresentState): string {
     families: 'No promotion needs confirmation',
     runs: 'A later run has finished without this error',
   };
-  const general: Partial<Record<string, string>> = {
+  const byKind: Partial<Record<string, string>> = {
     UNAVAILABLE:
       subject === 'cluster' ? online : `The channel of ${subject} no longer points to an unusable version`,
     FAILED: `The ${subject} no longer has this failure`,
@@ -137,5 +140,5 @@ function describeRecovery(ended: EndedProblem, state: PresentState): string {
     PENDING_APPROVAL: 'No removal is waiting for this approval',
     PENDING: 'The work is no longer pending',
   } satisfies Record<Problem['kind'], string>;
-  return specific[code] ?? specific[subject] ?? general[kind] ?? 'The problem no longer occurs';
+  return byCode[code] ?? bySubject[subject] ?? byKind[kind] ?? 'The problem no longer occurs';
 }

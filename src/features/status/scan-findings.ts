@@ -1,5 +1,6 @@
 /** The low storages, missing privileges and differences in access that scans have found (see `doctor/monitor.ts`). */
 import { z } from 'zod';
+import { parseProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem } from '../../domain/problem.ts';
 import { causeSchema } from '../../domain/reason.ts';
 import { nameState } from '../../domain/state-names.ts';
@@ -9,7 +10,7 @@ import type { ProblemSource } from './problem.ts';
 
 const findingSchema = z.object({
   kind: z.enum(['BLOCKED', 'DEGRADED']),
-  code: z.string(),
+  code: z.string().transform(parseProblemCode),
   message: z.string(),
   cause: causeSchema.optional(),
   subject: z.string(),

@@ -1,4 +1,5 @@
 /** Reports runs that have stopped making progress, whatever the cause. `jobs/advance.ts` defines progress. */
+import { isCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { finalPhases, readRunWaits, type RunRow, type RunWait, type StepRow } from '../../jobs/index.ts';
 import { inQuietHours, readEvaluation, toPausePolicy, type ReplicationPolicy } from '../placements/index.ts';
@@ -61,7 +62,7 @@ function findIdleStart({ run, steps, occupiedAt }: StallFacts): number {
   if (run.status === 'QUEUED') return Math.max(since, occupiedAt);
   if (steps.some(({ phase }) => phase !== 'PLANNED')) return since;
   // A transfer waits for the quiet hours of its link without leaving the cluster to the queue.
-  const deferred = steps.filter(({ errorCode }) => errorCode === 'QUIET_HOURS');
+  const deferred = steps.filter(({ errorCode }) => isCode(errorCode, 'QUIET_HOURS'));
   return Math.max(since, ...deferred.map(({ notBefore }) => Number(notBefore)));
 }
 

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
+import { parseProblemCode } from '../../domain/problem-codes.ts';
 import type { Problem } from '../../domain/problem.ts';
 import { isWaitingUntil, type Clock } from '../../lib/clock.ts';
 import { createWakeSignal, type PassRunner } from '../../lib/concurrency.ts';
@@ -152,7 +153,8 @@ async function readResolution(
   record: ProblemRecord,
   problems: readonly Problem[],
 ): Promise<Resolution> {
-  const ended = { ...record, ...parseDetails(record), nodes: listNodes(record) };
+  const details = parseDetails(record);
+  const ended = { ...record, ...details, code: parseProblemCode(details.code), nodes: listNodes(record) };
   const clusterId = ended.clusterId ?? '';
   const { clusters, families } = await readEvaluation({ store, clock });
   const address = { clusterId, vmid: ended.vmid ?? 0 };

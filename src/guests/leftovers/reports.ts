@@ -1,5 +1,6 @@
 /** Keeps the reported leftover guests up to date after each scan. */
 import { onNode } from '../../domain/host-commands.ts';
+import { isCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { listOnlineNodes, type ObservedGuest } from '../../inventory/observation.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
@@ -28,7 +29,7 @@ export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Prom
     where: { clusterId, state: 'UNKNOWN' },
   })) {
     if (await isResolved(scan, report)) await withdraw(report.vmid);
-    else if (report.reasonCode === 'STALE_LOCK') reportedLocks.add(report.vmid);
+    else if (isCode(report.reasonCode, 'STALE_LOCK')) reportedLocks.add(report.vmid);
   }
   const online = new Set(listOnlineNodes(observation));
   const locked = guests.filter(({ lock, node }) => copyLocks.has(lock) && online.has(node));
@@ -36,7 +37,12 @@ export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Prom
   const claimed = await readClaimedVmids(store.prisma, clusterId);
   // A replica step that failed on a stale lock still claims its VMID. Its failure is shown only while the replica is
   // current and wanted, but the lock remains after that. So treat the VMID as unclaimed, and report the lock here.
-  const where = { clusterId, kind: 'REPLICA', phase: 'FAILED', errorCode: 'STALE_LOCK' } as const;
+  const where = {
+    clusterId,
+    kind: 'REPLICA',
+    phase: 'FAILED',
+    errorCode: 'STALE_LOCK' satisfies ProblemCode,
+  } as const;
   for (const { vmid } of await store.prisma.replicationStep.findMany({ where, select: { vmid: true } }))
     if (vmid !== null) claimed.delete(vmid);
   for (const guest of locked) {
@@ -57,7 +63,7 @@ async function isResolved(
   { store, client, observation, signal }: LeftoverScan,
   { clusterId, vmid, role, reasonCode }: LeftoverGuestRow,
 ): Promise<boolean> {
-  const isLock = reasonCode === 'STALE_LOCK';
+  const isLock = isCode(reasonCode, 'STALE_LOCK');
   const where = { clusterId, vmid, NOT: { managed: true, state: 'MISSING' } } as const;
   if (!isLock && (await store.prisma.classMachine.count({ where })) > 0) return true;
   const listed = observation.guests.find((guest) => guest.vmid === vmid);
@@ -147,7 +153,11 @@ async function findStoppedCopy({ store }: LeftoverScan, guest: PresentGuest): Pr
   const { marker } = guest;
   if (isTransferClone(guest)) return 'TRANSFER';
   if (marker === undefined) return undefined;
-  const where = { token: marker.token, kind: 'REPLICA', errorCode: 'STALE_LOCK' } as const;
+  const where = {
+    token: marker.token,
+    kind: 'REPLICA',
+    errorCode: 'STALE_LOCK' satisfies ProblemCode,
+  } as const;
   return (await store.prisma.replicationStep.count({ where })) > 0 ? 'REPLICA' : undefined;
 }
 

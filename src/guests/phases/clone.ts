@@ -1,3 +1,4 @@
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { fingerprintIdentity, fingerprintMachine } from '../../inventory/lineage/generation.ts';
 import { isIncompleteNameOf, toIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
@@ -165,7 +166,7 @@ export function describeClone(
   };
 }
 
-const ambiguousCodes: ReadonlySet<string> = new Set(['VMID_TAKEN', 'OUTCOME_UNKNOWN', 'LOCK_TIMEOUT']);
+const ambiguousCodes: ReadonlySet<ProblemCode> = new Set(['VMID_TAKEN', 'OUTCOME_UNKNOWN', 'LOCK_TIMEOUT']);
 
 /**
  * Converts the error of a clone request to a step failure. If Proxmox rejected the request, the step frees

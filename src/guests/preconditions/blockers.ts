@@ -11,7 +11,6 @@ import { isOlderVersion } from '../../lib/compare.ts';
 import { lacksKvm } from '../../proxmox/endpoints/nodes.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
-import type { ReasonCode } from './reasons.ts';
 import type { DiskRequest, StorageMap } from './storage.ts';
 
 /**
@@ -56,7 +55,7 @@ interface RuleInput extends NodeRequest {
   facts: ClusterFacts;
 }
 
-export type Rule = (input: RuleInput) => Reason<ReasonCode>[];
+export type Rule = (input: RuleInput) => Reason[];
 
 export const findUnreachableNode: Rule = ({ node, status }) => {
   if (!status) return [{ code: 'NODE_UNKNOWN', message: `Node ${node} does not exist in the cluster` }];
@@ -138,7 +137,7 @@ export const findIsoOnMissingStorage: Rule = ({ guest, source, facts }) => {
 export function findPrivilegeBlocker(
   facts: Pick<ClusterFacts, 'permissions' | 'isRoot'>,
   { pool, vmidRange }: NewGuestLocation,
-): Reason<ReasonCode> | undefined {
+): Reason | undefined {
   if (!lacksGuestPrivilege(facts, requiredTo.createGuests, { pool, vmidRange })) return undefined;
   const where = pool === undefined ? '/vms' : `/pool/${pool} and on /vms`;
   const otherwise =

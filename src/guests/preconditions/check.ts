@@ -1,4 +1,5 @@
 /** The entry point through which every planner asks whether a node can be used. */
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { unknownFacts } from '../../inventory/cluster-facts.ts';
 import {
@@ -21,7 +22,6 @@ import {
   type Rule,
   type TargetCluster,
 } from './blockers.ts';
-import type { ReasonCode } from './reasons.ts';
 import { findStorageBlockers } from './storage.ts';
 
 /** A rule and its effect on each purpose. */
@@ -56,9 +56,9 @@ const preconditions: readonly Precondition[] = [
 
 export interface NodeCheck {
   /** The reasons why the node cannot be used, the most fundamental first. Empty if it can be used. */
-  blockers: Reason<ReasonCode>[];
+  blockers: Reason[];
   /** The missing resources that do not prevent the operation, but will keep guests from starting. */
-  warnings: Reason<ReasonCode>[];
+  warnings: Reason[];
 }
 
 /**
@@ -79,8 +79,8 @@ export function checkNode(cluster: TargetCluster, request: NodeRequest): NodeChe
 export function findBlocker(
   cluster: TargetCluster,
   request: NodeRequest,
-  advice: Partial<Record<ReasonCode, string>> = {},
-): Reason<ReasonCode> | undefined {
+  advice: Partial<Record<ProblemCode, string>> = {},
+): Reason | undefined {
   const [blocker] = checkNode(cluster, request).blockers;
   const hint = blocker && advice[blocker.code];
   return blocker && hint ? { ...blocker, message: `${blocker.message}. ${hint}` } : blocker;

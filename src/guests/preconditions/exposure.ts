@@ -8,7 +8,7 @@ import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { GuestAccess, GuestLocation, HeldPrivilege } from '../../proxmox/guest-access.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { lacksGuestPrivilege } from './blockers.ts';
-import { blockedBy, type ReasonCode, type WarningCode } from './reasons.ts';
+import { blockedBy } from './reasons.ts';
 
 interface Original extends GuestLocation {
   vmid: number;
@@ -36,7 +36,7 @@ export function locateOriginal(
 
 export interface PoolChoice {
   pool?: string;
-  warnings: Reason<WarningCode>[];
+  warnings: Reason[];
 }
 
 /**
@@ -48,7 +48,7 @@ export function choosePool(
   facts: Pick<ClusterFacts, 'access' | 'permissions' | 'isRoot'>,
   original: Original,
   { pool: wanted = original.pool, vmidRange }: { pool?: string; vmidRange?: VmidRange },
-): PoolChoice | { reason: Reason<ReasonCode> } {
+): PoolChoice | { reason: Reason } {
   const { access } = facts;
   if (wanted === undefined || access === undefined) return { pool: wanted, warnings: [] };
   const copies = `Copies of ${original.name} (${original.vmid})`;
@@ -96,12 +96,12 @@ export function listAccessWarnings(
   { access }: Pick<ClusterFacts, 'access'>,
   original: Original,
   replica: GuestLocation,
-): Reason<WarningCode>[] {
+): Reason[] {
   if (typeof access !== 'object') return [];
   const replicas = `Replicas of ${original.name} (${original.vmid})`;
   const lacking = access.listExcess(original, replica);
   const exposed = access.listExcess(replica, original);
-  const warnings: Reason<WarningCode>[] = [];
+  const warnings: Reason[] = [];
   if (lacking.length > 0) {
     const message = `${replicas} lack ${formatGrants(lacking)}. Put the original and its replicas in one pool (the policy's, if it sets one), and grant the role on that pool`;
     warnings.push({ code: 'GRANT_NOT_INHERITED', message });

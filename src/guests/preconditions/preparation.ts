@@ -4,7 +4,6 @@ import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { TemplateDetails } from '../../inventory/observation.ts';
 import { getFileAvailability, type TargetCluster } from './blockers.ts';
 import { checkNode } from './check.ts';
-import type { WarningCode } from './reasons.ts';
 import type { StorageMap } from './storage.ts';
 
 /** Changes to the copy's configuration before migration and conversion. */
@@ -38,7 +37,7 @@ interface PreparationInput extends TargetCluster {
  */
 export function planPreparation(input: PreparationInput): {
   prepare: CopyPreparation;
-  warnings: Reason<WarningCode>[];
+  warnings: Reason[];
 } {
   const { template, guest, node, migration, storages } = input;
   const isShared = (storage: string) => {
@@ -57,7 +56,7 @@ export function planPreparation(input: PreparationInput): {
   return {
     prepare: { detach: detached.map(({ drive }) => drive), remove },
     warnings: [
-      ...detached.map(({ drive, volume }): Reason<WarningCode> => ({
+      ...detached.map(({ drive, volume }): Reason => ({
         code: 'ISO_EJECTED',
         message: `CD drive ${drive} of the copy will be empty: ${volume ?? 'the host drive'} of ${template} cannot be moved to node ${node}`,
       })),
@@ -72,7 +71,7 @@ export function planPreparation(input: PreparationInput): {
  * Returns a warning if the hook script is removed from the copy, which only root@pam may do
  * (`check_vm_modify_config_perm` in qemu-server).
  */
-function listScriptWarnings(input: PreparationInput): Reason<WarningCode>[] {
+function listScriptWarnings(input: PreparationInput): Reason[] {
   const { guest, node, migration, facts } = input;
   const script = guest.needs.files.find(({ key }) => key === 'hookscript');
   if (!script || !facts.isRoot) return [];
@@ -88,7 +87,7 @@ function listScriptWarnings(input: PreparationInput): Reason<WarningCode>[] {
 }
 
 /** Lists warnings about host resources that are missing or different on the target node. */
-function listHostWarnings(input: PreparationInput, removed: readonly string[]): Reason<WarningCode>[] {
+function listHostWarnings(input: PreparationInput, removed: readonly string[]): Reason[] {
   const { needs, disks } = input.guest;
   const files = needs.files.filter(({ key }) => !removed.includes(key));
   const { warnings: missing } = checkNode(input, {
@@ -102,14 +101,14 @@ function listHostWarnings(input: PreparationInput, removed: readonly string[]): 
       code,
       message: `${message}, so clones of ${input.template} will not start on that node`,
     })),
-    ...local.map(({ key }): Reason<WarningCode> => ({
+    ...local.map(({ key }): Reason => ({
       code: 'HOST_DEVICE',
       message: `${key} is a host device, so the replica of ${input.template} will use the corresponding device on the target node`,
     })),
   ];
 }
 
-function listDiskWarnings({ guest, template }: PreparationInput): Reason<WarningCode>[] {
+function listDiskWarnings({ guest, template }: PreparationInput): Reason[] {
   if (guest.disks.some(isCopiedDisk)) return [];
   return [{ code: 'NO_DISK', message: `${template} has no disks, so its clones will be empty` }];
 }

@@ -5,7 +5,7 @@ import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { isHostDisk, type Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { isFileStorage } from '../../proxmox/storage-types.ts';
-import { blockedBy, type ReasonCode } from './reasons.ts';
+import { blockedBy } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
 import {
   acceptsDisks,
@@ -46,7 +46,7 @@ export interface CopySource {
 export function resolveCopySource(
   { kind, node, disks }: { kind: GuestKind; node: string; disks: readonly Disk[] },
   storages: StorageMap,
-): { source: CopySource } | { reason: Reason<ReasonCode> } {
+): { source: CopySource } | { reason: Reason } {
   const copied: CopiedDisk[] = [];
   for (const disk of disks.filter(
     (candidate) => isCopiedDisk(candidate) || candidate.cloudinit || isHostDisk(candidate),
@@ -138,7 +138,7 @@ export function findConversion(
   source: CopySource,
   candidates: readonly ObservedStorage[],
   destination: ObservedStorage,
-): DiskConversion | { reason: Reason<ReasonCode> } {
+): DiskConversion | { reason: Reason } {
   const { name, type, node } = destination;
   const suitable = candidates.filter((via) => canMigrateVolume({ from: via.type, format: 'raw', to: type }));
   const via = suitable.find((candidate) => candidate.name === name) ?? suitable.sort(byFreeSpace)[0];
@@ -156,12 +156,12 @@ export function findConversion(
   return { via, format: needsRaw && source.disks.some(({ format }) => format !== 'raw') ? 'raw' : undefined };
 }
 
-function describeHostDisk({ drive }: Disk, node: string): Reason<ReasonCode> {
+function describeHostDisk({ drive }: Disk, node: string): Reason {
   const message = `Drive ${drive} is a local device or directory on node ${node} and cannot be copied. Detach it from the template`;
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 
-function describeUnavailableStorage(storage: string, node: string): Reason<ReasonCode> {
+function describeUnavailableStorage(storage: string, node: string): Reason {
   const message = `Source storage ${storage} is unavailable on node ${node}, or the Proxmox account does not have ${requiredTo.readStorages} on that storage`;
   return { code: 'STORAGE_UNAVAILABLE', message, cause: { type: 'inactive-storage', storage, node } };
 }

@@ -1,7 +1,6 @@
 import { filesize } from 'filesize';
 import type { Reason } from '../../domain/reason.ts';
 import type { ObservedStorage } from '../../inventory/observation.ts';
-import type { ReasonCode, WarningCode } from './reasons.ts';
 import { getStorageKey, isThinStorage, parseStorageKey } from './storage.ts';
 
 /** The space that a step needs on one storage. Storages are identified by `getStorageKey`. */
@@ -37,7 +36,7 @@ type StorageSpace = Omit<ObservedStorage, 'content' | 'active'>;
 /** Tracks the free space of each storage as a plan adds copies. */
 export interface SpaceLedger {
   /** Reserves storage space for a copy. Returns any overcommit warnings, or the reason it does not fit. */
-  reserve(demand: SpaceDemand): { reason: Reason<ReasonCode> } | { warnings: Reason<WarningCode>[] };
+  reserve(demand: SpaceDemand): { reason: Reason } | { warnings: Reason[] };
   /** Returns the usable bytes minus the reservations. Negative if the storage is overcommitted. */
   getUnreservedBytes(key: string): number | undefined;
 }
@@ -55,9 +54,7 @@ interface StorageBalance {
   reserved: ReadonlyMap<string, { bytes: number; data: number; unknown: number; from: string }>;
 }
 
-type SpaceCheckResult =
-  | { reason: Reason<ReasonCode> }
-  | { warnings: Reason<WarningCode>[]; balance: StorageBalance };
+type SpaceCheckResult = { reason: Reason } | { warnings: Reason[]; balance: StorageBalance };
 
 /**
  * Creates a ledger from the free space that each storage reports. A storage that reports no value is treated

@@ -4,7 +4,6 @@ import { compareStrings } from '../../lib/compare.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { getLinkedCloneSupport, isFileStorage } from '../../proxmox/storage-types.ts';
-import type { ReasonCode } from './reasons.ts';
 
 /** A cluster's storages, indexed by node and name. */
 export interface StorageMap {
@@ -113,12 +112,8 @@ export interface DiskRequest {
 }
 
 /** Lists the reasons why storages of a node cannot hold a guest's disks. */
-export function findStorageBlockers(
-  map: StorageMap,
-  node: string,
-  request: DiskRequest,
-): Reason<ReasonCode>[] {
-  return request.storages.flatMap((name): Reason<ReasonCode>[] => {
+export function findStorageBlockers(map: StorageMap, node: string, request: DiskRequest): Reason[] {
+  return request.storages.flatMap((name): Reason[] => {
     const storage = map.find(node, name);
     if (!storage || !acceptsDisks(storage, request.kind)) {
       const message = `Storage ${name} is unavailable on node ${node} or does not accept guest disks`;

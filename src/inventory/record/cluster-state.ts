@@ -1,5 +1,6 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import type { ClusterStatus, HubEventKind } from '../../../prisma/generated/sqlite/enums.ts';
+import { isCode } from '../../domain/problem-codes.ts';
 import { isInFuture } from '../../lib/clock.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
@@ -187,6 +188,6 @@ export function findClusterEvent(
 
 function getFailureEvent({ status, code }: ClusterState): HubEventKind | undefined {
   if (status !== 'UNREACHABLE') return undefined;
-  if (code === 'TLS_UNTRUSTED') return 'CLUSTER_CERTIFICATE_CHANGED';
-  return code === 'UNAUTHENTICATED' ? 'CLUSTER_AUTH_FAILED' : 'CLUSTER_UNREACHABLE';
+  if (isCode(code, 'TLS_UNTRUSTED')) return 'CLUSTER_CERTIFICATE_CHANGED';
+  return isCode(code, 'UNAUTHENTICATED') ? 'CLUSTER_AUTH_FAILED' : 'CLUSTER_UNREACHABLE';
 }

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
-import type { LinkPlacement, LinkCode } from '../../../src/features/links/plan/types.ts';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
+import type { LinkPlacement } from '../../../src/features/links/plan/types.ts';
 import { isSlotComplete } from '../../../src/features/links/schedule.ts';
 
 const hour = 60 * 60_000;
 
-function createBlockedPlacement(code: LinkCode): LinkPlacement {
+function createBlockedPlacement(code: ProblemCode): LinkPlacement {
   const reason = { code, message: 'blocked' };
   return { sourceVmid: 9000, sourceName: 'debian-12', status: 'BLOCKED', reason, warnings: [] };
 }

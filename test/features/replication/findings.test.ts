@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import { listPlanBlockers } from '../../../src/features/replication/findings.ts';
 import { planReplication } from '../../../src/features/replication/plan/planner.ts';
 import type { PlannedPlacement } from '../../../src/features/replication/plan/types.ts';
-import type { ReasonCode } from '../../../src/guests/index.ts';
 import { cluster, input, template } from './plan/support/observed.ts';
 
 const plan = planReplication(input(cluster(template({ vmid: 100, node: 'pve1' }))));
 
-test.each<[PlannedPlacement['status'], ReasonCode | undefined, string | undefined]>([
+test.each<[PlannedPlacement['status'], ProblemCode | undefined, string | undefined]>([
   ['BLOCKED', 'NO_SPACE', 'BLOCKED'],
   ['OUTDATED', 'NO_SPACE', 'BLOCKED'],
   ['FAILED', 'PREVIOUSLY_REJECTED', 'FAILED'],

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import { computeOverallState, createProblem } from '../../../src/domain/problem.ts';
 import type { Cause } from '../../../src/domain/reason.ts';
 import {
@@ -10,7 +11,7 @@ import {
 } from '../../../src/features/status/causes.ts';
 import { findCause } from '../../../src/proxmox/error-classification.ts';
 
-function blocked(code: string, vmid: number, node: string) {
+function blocked(code: ProblemCode, vmid: number, node: string) {
   const location = { clusterId: 'lab', vmid, node };
   const cause = identifyCause(code, location, 'Copy blocked');
   return createProblem(location, {
@@ -26,7 +27,7 @@ test.each([
   ['SOURCE_LOCKED', { '/1': [1, 'a', 'b'], '/2': [2, 'a'] }],
   ['NO_SPACE', { '/a': [1, 'a'], '/b': [1, 'b'] }],
   ['PRIVILEGE_MISSING', { '': [1, 'a', 'b'] }],
-])('copies that are blocked by %s are grouped by their cause', (code, expected) => {
+] as const)('copies that are blocked by %s are grouped by their cause', (code, expected) => {
   const groups = groupProblems([blocked(code, 1, 'b'), blocked(code, 1, 'a'), blocked(code, 2, 'a')]);
   const entries = groups.map(({ key, vmid, nodes }) => [
     key.replace(`lab/replicas/${code}`, ''),
@@ -40,7 +41,7 @@ const lacks = (privilege: string, path = '/vms'): Cause => ({
   type: 'privileges',
   missing: [{ privilege, path }],
 });
-const lvm = { code: 'STORAGE_LOW', subject: 'storage local-lvm', cause: storage('local-lvm') };
+const lvm = { code: 'STORAGE_LOW', subject: 'storage local-lvm', cause: storage('local-lvm') } as const;
 
 const listed = {
   full: { ...lvm, severity: 'ERROR', nodes: ['a', 'b'] },
@@ -103,6 +104,17 @@ test.each([
     { key: finding.key, message: expect.stringContaining(`, ${names} not copied`) },
   ]);
 });
+
+test.each([
+  ['t1', 'Blocked', 'Blocked'],
+  [undefined, 'Storage fast1 is full', 'Storage fast1 is full. Meanwhile, t1 is not copied'],
+])(
+  'the named template (%s), not the text, decides whether a name is added',
+  (namedTemplate, message, expected) => {
+    const problem = { ...blocked('NO_SPACE', 1, 'a'), message, blockedTemplate: 't1', namedTemplate };
+    expect(groupProblems([problem])[0]?.message).toBe(expected);
+  },
+);
 
 test('the remedy of a group runs all of its templates with one command', () => {
   const problems = [1, 2].map((vmid) => ({

@@ -26,7 +26,13 @@ const run: HeadlineFacts['runs'][number] = {
 };
 
 function problem(change: Partial<Problem>): Problem {
-  const details = { kind: 'BLOCKED', code: 'CODE', subject: 'test', title: 'Title', message: '' } as const;
+  const details = {
+    kind: 'BLOCKED',
+    code: 'UNEXPECTED',
+    subject: 'test',
+    title: 'Title',
+    message: '',
+  } as const;
   return { ...createProblem({ clusterId: 'lab' }, details), ...change };
 }
 

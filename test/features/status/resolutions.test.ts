@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../../src/domain/problem.ts';
 import { defaultPolicy } from '../../../src/features/placements/index.ts';
 import { describeResolution, type PresentState } from '../../../src/features/status/resolutions.ts';
@@ -7,7 +8,7 @@ const node = { name: 'a', state: 'ONLINE', lastErrorCode: null, lastErrorMessage
 const cluster = { policy: defaultPolicy, nodes: [node], originals: [] };
 const storages = [{ node: 'a', name: 'thin', active: true }];
 const healthy = { cluster, storages, problems: [], families: ['debian'], hasTemplate: true };
-const report = (subject: string, code: string, vmid?: number) =>
+const report = (subject: string, code: ProblemCode, vmid?: number) =>
   createProblem(
     { clusterId: 'lab', node: 'a', vmid },
     { kind: 'BLOCKED', subject, code, title: code, message: code },

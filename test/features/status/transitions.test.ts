@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../../src/domain/problem.ts';
 import {
   createRecord,
@@ -123,7 +124,7 @@ const outage = { ...a, subject: 'cluster', code: 'NODE_OFFLINE' };
 const storage = { type: 'storage', storage: 'local-lvm', node: 'a' } as const;
 const full = { ...error, subject: 'storage local-lvm', code: 'STORAGE_LOW', cause: storage };
 const failed = { ...error, code: 'TASK_FAILED' };
-const behind = (code: string, cause?: Problem['cause']): Problem => ({
+const behind = (code: ProblemCode, cause?: Problem['cause']): Problem => ({
   ...a,
   subject: 'family debian',
   code: 'ALIAS_BEHIND',

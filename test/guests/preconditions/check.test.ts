@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import type { NodeRequest, Purpose } from '../../../src/guests/preconditions/blockers.ts';
 import { checkNode, findBlocker } from '../../../src/guests/preconditions/check.ts';
-import type { ReasonCode } from '../../../src/guests/preconditions/reasons.ts';
 import { createStorageMap } from '../../../src/guests/preconditions/storage.ts';
 import { unknownFacts, type ClusterFacts } from '../../../src/inventory/cluster-facts.ts';
 import type { ObservedNode, ObservedStorage } from '../../../src/inventory/observation.ts';
@@ -48,7 +48,7 @@ const stays = { migrates: false };
 const purposes = ['copy', 'transfer', 'start', 'build'] as const;
 
 /** The last column gives the effect on each of `purposes`. */
-const table: [string, Situation, ReasonCode, string][] = [
+const table: [string, Situation, ProblemCode, string][] = [
   ['an offline node', { node: { state: 'OFFLINE' } }, 'NODE_OFFLINE', 'block block block block'],
   ['a silent node', { node: { state: 'UNKNOWN' } }, 'NODE_UNKNOWN', 'block block block block'],
   ['a node outside the cluster', { node: { name: 'pve9' } }, 'NODE_UNKNOWN', 'block block block block'],

@@ -1,6 +1,7 @@
 /** The `template-hub family` commands that build versions from a cloud image. */
 import type { Command } from 'commander';
 import { defaultKeptVersions } from '../../../domain/defaults.ts';
+import { isCode } from '../../../domain/problem-codes.ts';
 import {
   defineImageFamily,
   extendSource,
@@ -211,7 +212,7 @@ async function addFamily(name: string, options: AddOptions, context: CliContext)
     return buildFamily(api, name, { options, context });
   });
   const [build] = runs;
-  if (build?.errorCode === 'IMAGE_REVOKED') {
+  if (isCode(build?.errorCode, 'IMAGE_REVOKED')) {
     if (!options.json) writeBlocks(context, [toSingleLine(build.errorMessage ?? '')]);
     return;
   }

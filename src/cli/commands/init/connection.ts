@@ -314,7 +314,7 @@ async function runChecks(
   );
   // A node that cannot receive templates does not keep the others from being set up.
   const checks = relevant.map((check) =>
-    check.severity === 'ERROR' && ['NO_STORAGE', 'STORAGE_FULL'].includes(check.code)
+    check.severity === 'ERROR' && (check.code === 'NO_STORAGE' || check.code === 'STORAGE_FULL')
       ? { ...check, severity: 'WARNING' as const }
       : check,
   );

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { isHeldUp } from '../../../domain/plan-line.ts';
+import { isCode } from '../../../domain/problem-codes.ts';
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../../api/connection.ts';
@@ -58,10 +59,9 @@ async function printPlan(options: PlanOptions, context: CliContext): Promise<voi
 }
 
 function describePlanError({ clusterId, errorCode, errorMessage }: PlanView): string {
-  const advice =
-    errorCode === 'PAUSED'
-      ? `\nResume with: template-hub replicate resume ${clusterId}\nIf paused by policy, see: template-hub replicate policy ${clusterId}`
-      : '';
+  const advice = isCode(errorCode, 'PAUSED')
+    ? `\nResume with: template-hub replicate resume ${clusterId}\nIf paused by policy, see: template-hub replicate policy ${clusterId}`
+    : '';
   return `Cannot plan replication for ${clusterId}: ${toSingleLine(errorMessage ?? errorCode ?? '')}${advice}`;
 }
 
@@ -116,11 +116,11 @@ export function describePlan(plan: PlanView, recorded: readonly ProblemView[], a
   // Until a run has recorded that the policy excludes a new template, its replicas count as missing.
   const excluded = plan.lines.filter(({ state }) => state === 'EXCLUDED');
   const problems = recorded.flatMap((problem) =>
-    problem.code === 'REPLICA_MISSING' && problem.clusterId === plan.clusterId
+    isCode(problem.code, 'REPLICA_MISSING') && problem.clusterId === plan.clusterId
       ? omitCovered(problem, excluded)
       : problem,
   );
-  const requested = plan.lines.filter((line) => line.reasonCode !== 'NOT_REQUESTED');
+  const requested = plan.lines.filter((line) => !isCode(line.reasonCode, 'NOT_REQUESTED'));
   const visible = requested.filter((line) => (all ? !isHeldUp(line) : needsCopy(line)));
   const current = selectProblems(problems, plan.clusterId);
   // Another cluster's problem, such as a blocked link, can keep templates from reaching this cluster.
@@ -161,7 +161,7 @@ function omitPlanned(problems: readonly ProblemView[], { lines, keep, warnings }
   return problems.flatMap((problem) => {
     const { subject, code, vmid, nodes } = problem;
     if (subject === 'replicas') return omitCovered(problem, open);
-    if (code === 'POLICY_WARNING') return warnings.length > 0 ? [] : problem;
+    if (isCode(code, 'POLICY_WARNING')) return warnings.length > 0 ? [] : problem;
     const isExplained = explained.some(
       (entry) =>
         entry.reasonCode === code && (vmid === null ? nodes.includes(entry.node) : entry.vmid === vmid),

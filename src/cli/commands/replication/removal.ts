@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { isCode } from '../../../domain/problem-codes.ts';
 import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
@@ -142,7 +143,7 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     const action = `remove ${pluralize(remove.length, 'replica')} from cluster ${clusterId}`;
     await confirmByName({ options, action, names: [clusterId] }, context);
     // Replicas that appeared after the preview were not confirmed. Blocked removals are reported by the run.
-    const previewed = [...remove, ...keep.filter(({ reasonCode }) => reasonCode !== 'NOT_MANAGED')];
+    const previewed = [...remove, ...keep.filter(({ reasonCode }) => !isCode(reasonCode, 'NOT_MANAGED'))];
     const confirmed = selection.vmids ?? previewed.map(({ vmid }) => vmid);
     const { run } = await mutate(api, removeDocument, {
       clusterId,

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { isCode } from '../../../domain/problem-codes.ts';
 import { sleepUnlessAborted } from '../../../lib/clock.ts';
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
@@ -207,7 +208,7 @@ export function printRuns(runs: readonly RunView[], { options, context }: WatchI
 /** Throws `RUN_NOT_SUCCEEDED` unless every run succeeded or left only copies that wait for offline nodes. */
 export function assertRunsSucceeded(runs: readonly RunView[]): void {
   const unsuccessful = runs.filter(({ outcome, errorCode }) =>
-    outcome === 'BLOCKED' ? errorCode !== 'NODE_OFFLINE' : outcome !== 'SUCCEEDED',
+    outcome === 'BLOCKED' ? !isCode(errorCode, 'NODE_OFFLINE') : outcome !== 'SUCCEEDED',
   );
   if (unsuccessful.length === 0) return;
   throw new CommandFailed('RUN_NOT_SUCCEEDED', unsuccessful.map(describeUnsuccessfulRun).join('\n'));

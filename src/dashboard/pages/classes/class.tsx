@@ -1,5 +1,6 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
+import { isCode } from '../../../domain/problem-codes.ts';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { Fact } from '../../components/fact.tsx';
 import { useSearchParams } from '../../components/hooks.ts';
@@ -142,7 +143,7 @@ function Failures({ failures }: Pick<ClassView, 'failures'>) {
   const [first] = failures;
   if (!first) return null;
   // A step that failed because of its prerequisite only repeats that cause.
-  const causes = failures.filter(({ code }) => code !== 'SOURCE_STEP_FAILED' || failures.length === 1);
+  const causes = failures.filter(({ code }) => !isCode(code, 'SOURCE_STEP_FAILED') || failures.length === 1);
   const failedGuests = new Set(failures.flatMap(({ guests }) => guests)).size;
   return (
     <div class="notice bad class-failure" role="alert">

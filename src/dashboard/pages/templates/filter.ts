@@ -1,3 +1,4 @@
+import { isCode } from '../../../domain/problem-codes.ts';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { compareNames } from '../../texts/format.ts';
 import type { DisplayState } from '../../texts/states.ts';
@@ -12,7 +13,7 @@ export type Filter = Partial<Record<FilterName | 'text', string>>;
 /** Returns the state to show for a template on a node. Only what can be cloned is shown as in order. */
 export function getDisplayState(placement: Placement): DisplayState {
   const { original, status, nodeState, integrity, cloneable, required } = placement;
-  if (status === 'EXCLUDED') return placement.reasonCode === 'ON_DEMAND' ? 'ON_DEMAND' : status;
+  if (status === 'EXCLUDED') return isCode(placement.reasonCode, 'ON_DEMAND') ? 'ON_DEMAND' : status;
   if (nodeState === 'OFFLINE') return 'OFFLINE';
   if (status !== 'PRESENT' && status !== 'SHARED' && status !== 'OUTDATED') return status;
   if (integrity !== null && integrity !== 'VERIFIED') return integrity;

@@ -1,4 +1,5 @@
 /** Plans and finishes BUILD runs. A run checks one family's source, and has a step only if a build is needed. */
+import { isCode } from '../../../domain/problem-codes.ts';
 import {
   cloneOptionsSchema,
   formatInitialState,
@@ -159,8 +160,8 @@ async function finishBuilds(database: Database, { id: runId, finishedAt }: RunRo
     await database.imageBuild.updateMany({
       where: { token: step.token, state: 'BUILDING' },
       data: {
-        state: errorCode === 'CANCELLED' ? 'CANCELLED' : 'FAILED',
-        bootTest: errorCode === 'BOOT_TEST_FAILED' ? 'FAILED' : null,
+        state: isCode(errorCode, 'CANCELLED') ? 'CANCELLED' : 'FAILED',
+        bootTest: isCode(errorCode, 'BOOT_TEST_FAILED') ? 'FAILED' : null,
         errorCode,
         errorMessage: step.errorMessage,
         finishedAt,

@@ -1,4 +1,5 @@
 /** The files that a build stores in Proxmox temporarily: the downloaded image and the cloud-init seed. */
+import { isCode, type ProblemCode } from '../../../domain/problem-codes.ts';
 import { isSuccess } from '../../../guests/index.ts';
 import { guardClient, isLastAttempt, StepFailure, toFailure, type RunContext } from '../../../jobs/index.ts';
 import { quoteShell } from '../../../lib/shell.ts';
@@ -67,7 +68,7 @@ export async function stageImage(job: BuildJob): Promise<void> {
 }
 
 function explainDownloadFailure(error: StepFailure, { build: { url, digest }, plan }: BuildJob): StepFailure {
-  const giveUp = (code: Uppercase<string>, message: string) =>
+  const giveUp = (code: ProblemCode, message: string) =>
     new StepFailure('give-up', { code, message, detail: error.detail }, error);
   if (error.code === 'DIGEST_MISMATCH')
     return giveUp(
@@ -192,7 +193,7 @@ export async function retryStagingRemoval(
     where: { family, clusterId: cluster.id },
     orderBy: { id: 'desc' },
   });
-  if (build?.errorCode !== 'STAGING_FILES_LEFT') return;
+  if (!isCode(build?.errorCode, 'STAGING_FILES_LEFT')) return;
   const step = await replicationStep.findFirst({ where: { token: build.token } });
   if (step === null) return;
   const client = guardClient(cluster.client, lease);

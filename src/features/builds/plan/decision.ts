@@ -1,5 +1,6 @@
 /** Decides whether a discovered image must be built, and what its version is called. */
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import { isWaitingUntil } from '../../../lib/clock.ts';
 import { compareVersions, describeUnconfirmed, findImageFormat, sortBuilds } from '../../families/index.ts';
 import { sanitizeGuestName } from '../../placements/index.ts';
@@ -35,10 +36,13 @@ export interface DecisionInput {
 export type BuildDecision =
   | { readonly action: 'BUILD' }
   | { readonly action: 'UP_TO_DATE' | 'REVOKED'; readonly version: string }
-  | { readonly action: 'BLOCKED'; readonly code: string; readonly message: string };
+  | { readonly action: 'BLOCKED'; readonly code: ProblemCode; readonly message: string };
 
 /** The failures that the image or the recipe causes. Other failures may clear up before the next check. */
-const inputFailures: readonly unknown[] = ['CUSTOMIZATION_FAILED', 'BOOT_TEST_FAILED'];
+const inputFailures: readonly unknown[] = [
+  'CUSTOMIZATION_FAILED',
+  'BOOT_TEST_FAILED',
+] satisfies ProblemCode[];
 
 /** How long such an input is not built again. Less than a day, so that the next daily check tries it. */
 const inputFailureWaitMs = 20 * 3_600_000;

@@ -1,4 +1,5 @@
 /** Chooses the node, storages, pool and VMIDs of a build, and lists the privileges that the build needs. */
+import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import type { Problem } from '../../../domain/problem.ts';
 import { isTrusted, type TrustRule } from '../../../domain/trust.ts';
 import {
@@ -12,7 +13,6 @@ import {
   listDestinations,
   stagingContent,
   stagingStorage,
-  type ReasonCode,
   type TargetCluster,
 } from '../../../guests/index.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
@@ -53,7 +53,7 @@ export interface PlacementInput {
 /** `checks` lists the host resources that the node lacks, and the nodes that will not get the template. */
 type PlacementResult = { placement: BuildPlacement; checks: Problem[] } | { failure: Problem };
 
-function fail(code: string, message: string, commands?: string[]): { failure: Problem } {
+function fail(code: ProblemCode, message: string, commands?: string[]): { failure: Problem } {
   return { failure: report.fail(code, message, commands) };
 }
 
@@ -96,7 +96,7 @@ export function placeBuild(input: PlacementInput): PlacementResult {
   return { ...result, checks: [...result.checks, ...warnings] };
 }
 
-const temporaryCodes: ReadonlySet<ReasonCode> = new Set([
+const temporaryCodes: ReadonlySet<ProblemCode> = new Set([
   'NODE_OFFLINE',
   'NODE_UNKNOWN',
   'NODE_IN_MAINTENANCE',
@@ -210,7 +210,7 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
 export const kvmAdvice =
   'Set source.options.kvm: false to emulate the CPU, which is much slower, or set source.node to a node that has KVM';
 
-const advice: Partial<Record<ReasonCode, string>> = {
+const advice: Partial<Record<ProblemCode, string>> = {
   BRIDGE_MISSING: `, or the account lacks ${requiredTo.useBridges} on it. Grant that privilege, or set source.options.net0 to "virtio,bridge=<name>"`,
   CPU_UNSUPPORTED:
     ', so the VM cannot start there. Set source.options.cpu to an older type if the image supports one',

@@ -6,7 +6,6 @@ import {
   getStorageKey,
   listDestinations,
   type CopySource,
-  type ReasonCode,
   type TargetCluster,
 } from '../../../guests/index.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
@@ -22,7 +21,7 @@ export interface NodeReach {
   /** Whether that is the storage that the node uses for its guests. */
   readonly isGuestStorage?: boolean;
   /** Why the node cannot clone the template to the storage of its guests. */
-  readonly reason?: Reason<ReasonCode>;
+  readonly reason?: Reason;
 }
 
 export interface ReachInput {
@@ -51,7 +50,7 @@ function findCopy(
   disks: ObservedStorage,
   { node, preferred }: { node: string; preferred: ObservedStorage | undefined },
   { cluster, policy, bytes }: ReachInput,
-): string | Reason<ReasonCode> {
+): string | Reason {
   const { storages } = cluster;
   const blocker = findBlocker(cluster, { node, purpose: 'copy' });
   if (blocker) return blocker;

@@ -1,3 +1,4 @@
+import { isCode, parseProblemCode } from '../../../domain/problem-codes.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import {
   deleteLeftoverRecord,
@@ -107,11 +108,14 @@ export async function recordFailedRemovals(database: Database, run: RunRow, now:
     const { clusterId, vmid, classId } = step;
     if (vmid === null || classId === null) continue;
     // After a failed publication, the class still needs its previous bases.
-    if (run.kind === 'CLASS_PUBLISH' && step.errorCode === 'PREDECESSOR_FAILED') continue;
+    if (run.kind === 'CLASS_PUBLISH' && isCode(step.errorCode, 'PREDECESSOR_FAILED')) continue;
     // A restored guest is reported, and must not become pending again.
-    if (step.errorCode === 'UNKNOWN_GUEST') continue;
+    if (isCode(step.errorCode, 'UNKNOWN_GUEST')) continue;
     const failed = { ...step, vmid, classId };
-    const reason = { code: step.errorCode ?? 'TASK_FAILED', message: step.errorMessage ?? '' };
+    const reason = {
+      code: parseProblemCode(step.errorCode ?? 'TASK_FAILED'),
+      message: step.errorMessage ?? '',
+    };
     if (reason.code === 'NOT_MANAGED') await deleteLeftoverRecord(database, { clusterId, vmid });
     else if ((await recordRemovalBlocker(database, { clusterId, vmid }, { reason, now })) === 0)
       await markForRemovalUnlessNeeded(database, failed, { run, reason, now });

@@ -1,4 +1,5 @@
 /** Phases that give a student's or teacher's guest its VMID, MAC addresses and permissions. */
+import type { Reason } from '../../../domain/reason.ts';
 import {
   assertPredecessorsDone,
   allocatePhase,
@@ -152,7 +153,7 @@ export async function registerStudentPhase(context: StepContext, step: StepRow):
   const entries = row ? listAclEntries(row, vmid, wanted) : [];
   // Another guest may have the VMID by now. It must neither be opened to the student nor recorded as theirs.
   if (!(await findOwnGuest(context, step, []))) return step;
-  const warnings = [];
+  const warnings: Reason[] = [];
   // An entry for Template Hub's own account may restrict that account, so it is added last.
   const rank = ({ id }: AclEntry) => Number(isOwnUser(context.client, id));
   for (const entry of entries.toSorted((left, right) => rank(left) - rank(right))) {

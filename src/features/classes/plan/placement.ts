@@ -5,7 +5,6 @@ import {
   isCpuProblem,
   type NodeCheck,
   type NodeRequest,
-  type ReasonCode,
 } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { ClassError } from '../errors.ts';
@@ -122,7 +121,7 @@ function findClassBlocker(
   facts: ClassFacts,
   capabilities: StorageCapabilities,
   node: string,
-): Reason<ReasonCode> | undefined {
+): Reason | undefined {
   const { spec, source, bases } = facts;
   const templates = [source, ...source.replicas, ...(source.publication ? [] : bases)];
   const hasLocalTemplate = templates.some((template) => template.node === node);

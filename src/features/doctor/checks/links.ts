@@ -1,5 +1,5 @@
 import { inCluster } from '../../../domain/host-commands.ts';
-import type { Reason } from '../../../domain/reason.ts';
+import { isCode, parseProblemCode, type ProblemCode } from '../../../domain/problem-codes.ts';
 import { nameBlockedTemplates, reportOn, type CheckResult } from '../results.ts';
 
 const { pass, warn, fail } = reportOn('link');
@@ -15,12 +15,12 @@ export interface LinkDiagnosis {
     readonly sourceName: string;
     readonly state: string;
     readonly reason: string | null;
-    readonly warnings?: readonly Reason[];
+    readonly warnings?: readonly { code: string; message: string }[];
   }[];
 }
 
 /** The plan warnings that an administrator must fix in the target cluster. */
-const setupWarnings = new Set([
+const setupWarnings: ReadonlySet<ProblemCode> = new Set([
   'SNIPPET_MISSING',
   'MACHINE_UNSUPPORTED',
   'CPU_UNSUPPORTED',
@@ -49,18 +49,22 @@ function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: L
   );
   if (errorMessage !== null)
     return [
-      (errorCode === 'PAUSED' ? warn : fail)(errorCode ?? 'LINK_BLOCKED', `${to} ${errorMessage}`),
+      (isCode(errorCode, 'PAUSED') ? warn : fail)(
+        errorCode === null ? 'LINK_BLOCKED' : parseProblemCode(errorCode),
+        `${to} ${errorMessage}`,
+      ),
       ...endpointFailures,
     ];
   const blocked = lines.flatMap(({ sourceName, state, reason }) =>
     reason !== null && (state === 'BLOCKED' || state === 'FAILED')
-      ? { code: 'TRANSFER_BLOCKED', message: reason, sourceName }
+      ? { code: 'TRANSFER_BLOCKED' as const, message: reason, sourceName }
       : [],
   );
   const blockers = nameBlockedTemplates(blocked).map(({ code, message }) => warn(code, `${to} ${message}`));
   const warnings = lines
     .flatMap((line) => line.warnings ?? [])
-    .flatMap(({ code, message }) => (setupWarnings.has(code) ? warn(code, `${to} ${message}`) : []));
+    .map(({ code, message }) => warn(parseProblemCode(code), `${to} ${message}`))
+    .filter(({ code }) => setupWarnings.has(code));
   const reasons = new Map([...blockers, ...warnings].map((problem) => [problem.message, problem]));
   const problems = [...endpointFailures, ...reasons.values()];
   return problems.length > 0 ? problems : [pass(`${to} no problems found`)];

@@ -1,5 +1,5 @@
+import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import type { VmidRange } from '../../../domain/vmid.ts';
-import type { ReasonCode } from '../../../guests/index.ts';
 import { addGuestAccess, readClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { createTemplateCache } from '../../../inventory/scan/cache.ts';
@@ -17,7 +17,7 @@ import {
 import { accessTitles, nameBlockedTemplates, reportOn, type CheckResult } from '../results.ts';
 import { checkSideEffects } from './side-effects.ts';
 
-const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
+const separatelyCheckedCodes: ReadonlySet<ProblemCode> = new Set<ProblemCode>([
   'NODE_OFFLINE',
   'PRIVILEGE_MISSING',
 ]);

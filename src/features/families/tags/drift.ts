@@ -1,4 +1,5 @@
 import type { AppliedTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { isCode } from '../../../domain/problem-codes.ts';
 import { actsAsOriginal, getTemplateRole, roleColumns } from '../../../domain/template-role.ts';
 import { hasUnknownOrigin } from '../../../inventory/assigned-name.ts';
 import {
@@ -145,7 +146,7 @@ export const tagBackoff = { firstMs: 60_000, maxMs: 3_600_000 };
 
 /** Returns whether a failed tag update must wait for its node to come online or for its retry time. */
 function isWaiting({ guest: { note }, isReachable }: DriftedGuest, now: number): boolean {
-  if (!isReachable) return note?.errorCode === 'NODE_OFFLINE';
+  if (!isReachable) return isCode(note?.errorCode, 'NODE_OFFLINE');
   return isWaitingUntil(note?.retryAt, now, tagBackoff.maxMs);
 }
 

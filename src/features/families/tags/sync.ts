@@ -1,4 +1,5 @@
 import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import { findGuestConfig, isBeingCloned } from '../../../guests/index.ts';
 import { getProxmoxName, readNameNote, writeNameNote } from '../../../inventory/assigned-name.ts';
@@ -158,7 +159,7 @@ async function recordInUse(
 ): Promise<void> {
   onInUse();
   const { row, note } = guest;
-  const errorCode = 'BEING_CLONED';
+  const errorCode: ProblemCode = 'BEING_CLONED';
   const inUseSince = note?.inUseSince ?? new Date(clock.now());
   const errorMessage = isRenameOverdue(row, name, clock.now() - inUseSince.getTime())
     ? `Clones have kept ${getProxmoxName(row)} (${row.vmid} in ${clusterId}) locked for over ten minutes, so it cannot be renamed to ${toProxmoxName(name)}. Tools on ${row.node} may still select it, even if a newer template has the same name. Pause them until their clones have finished`

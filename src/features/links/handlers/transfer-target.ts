@@ -1,4 +1,5 @@
 import { defaultVmidRange } from '../../../domain/defaults.ts';
+import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import {
   allocatePhase,
   classifyOwnership,
@@ -76,7 +77,11 @@ export async function startTransfer(
   if (opensAt > now) {
     const errorMessage = `Waiting for the quiet hours of the link to cluster ${link.to} to end`;
     const notBefore = new Date(opensAt);
-    return context.journal.writeStep(step, { notBefore, errorCode: 'QUIET_HOURS', errorMessage });
+    return context.journal.writeStep(step, {
+      notBefore,
+      errorCode: 'QUIET_HOURS' satisfies ProblemCode,
+      errorMessage,
+    });
   }
   const { client, signal } = target.context;
   const state = readCloneState(step);

@@ -1,3 +1,4 @@
+import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import { formatCause } from '../../../domain/reason.ts';
 import {
   abortTask,
@@ -213,7 +214,7 @@ async function isMigrationStarted(
 }
 
 /** The codes with which `PoolWatch` rejects a copy. */
-const damageCodes = ['STORAGE_FULL', 'INCOMPLETE_COPY'];
+const damageCodes: readonly string[] = ['STORAGE_FULL', 'INCOMPLETE_COPY'] satisfies ProblemCode[];
 
 /**
  * Runs the ROLLING_BACK phase. Waits for any running migration, because stopping it would leave a locked

@@ -14,7 +14,6 @@ import {
   type CopySource,
   type DiskConversion,
   type SpaceLedger,
-  type WarningCode,
 } from '../../../guests/index.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
@@ -22,7 +21,7 @@ import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index
 import { mapNetworkDevices } from '../link.ts';
 import { findOptionBlocker } from './options.ts';
 import { describeMissingPrivileges, findMissingPrivileges, listRequiredPrivileges } from './privileges.ts';
-import type { EndpointFacts, LinkPlanInput, LinkCode } from './types.ts';
+import type { EndpointFacts, LinkPlanInput } from './types.ts';
 
 interface DiskPlacement {
   /** The target storage of each disk. */
@@ -36,7 +35,7 @@ export interface TransferDestination extends DiskPlacement {
   node: string;
   facts: EndpointFacts;
   prepare: CopyPreparation;
-  warnings: Reason<WarningCode>[];
+  warnings: Reason[];
 }
 
 interface DestinationQuery {
@@ -48,7 +47,7 @@ interface DestinationQuery {
   ledgers: { target: SpaceLedger };
 }
 
-type DestinationResult = { destination: TransferDestination } | { reason: Reason<LinkCode> };
+type DestinationResult = { destination: TransferDestination } | { reason: Reason };
 
 /** Chooses the eligible target node with the most free space, or explains why no node is eligible. */
 export function chooseDestination(query: DestinationQuery): DestinationResult {
@@ -88,7 +87,7 @@ function evaluateEndpoint(facts: EndpointFacts, query: DestinationQuery): Destin
 function prepareForNode(
   node: string,
   { original: { vmid, observed }, copy, input: { link, source, target } }: DestinationQuery,
-): Pick<TransferDestination, 'prepare' | 'warnings'> | { reason: Reason<LinkCode> } {
+): Pick<TransferDestination, 'prepare' | 'warnings'> | { reason: Reason } {
   const { needs } = observed.details;
   const guest = {
     ...observed.details,
@@ -134,7 +133,7 @@ function findTokenBlocker(
   { disks, facts: { permissions }, prepare }: TransferDestination,
   node: ObservedNode,
   { original: { observed }, input: { link, target } }: DestinationQuery,
-): Reason<LinkCode> | undefined {
+): Reason | undefined {
   const version = node.version ?? target.observation.version;
   const guest = {
     storages: [...new Set(disks.map(({ storage }) => storage.name))],
@@ -162,7 +161,7 @@ function findTokenBlocker(
 function placeDisks(
   node: string,
   { input, source, target, copy }: DestinationQuery,
-): DiskPlacement | { reason: Reason<LinkCode> } {
+): DiskPlacement | { reason: Reason } {
   const disks = copy.disks.flatMap((disk) => {
     const storage = target.storages.find(node, mapName(input.link.storage, disk.storage.name));
     return storage ? [{ disk, storage }] : [];

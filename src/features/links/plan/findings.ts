@@ -1,24 +1,25 @@
+import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import type { FoundBlocker } from '../../placements/index.ts';
 import { listWarningsToStore } from '../../replication/index.ts';
-import type { LinkCode, LinkPlan } from './types.ts';
+import type { LinkPlan } from './types.ts';
 
 /**
  * The reasons for which an original is withheld on purpose, so that no transfer is due even if a copy is outdated.
  * Such an original may merely have taken the VMID of the copy's original.
  */
-const withheldCodes = new Set<LinkCode | undefined>([
+const withheldCodes = new Set<ProblemCode | undefined>([
   'SOURCE_NOT_VERIFIED',
   'VERSION_RETIRED',
   'VERSION_REVOKED',
 ]);
 
-const outageCodes = new Set<string>([
+const outageCodes: ReadonlySet<ProblemCode> = new Set([
   'CLUSTER_UNREACHABLE',
   'NO_QUORUM',
   'NO_GUESTS_VISIBLE',
   'TARGET_NOT_LISTED',
-] satisfies LinkCode[]);
+]);
 
 /** Returns whether a link is blocked by the state of one of its clusters, which that cluster's scans report. */
 export function isOutage({ code }: Reason): boolean {

@@ -9,7 +9,7 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import type { ObservedPlanTemplate } from '../../replication/index.ts';
 import { findMissingPrivileges, type RequiredPrivilege } from './privileges.ts';
-import type { EndpointFacts, LinkCode } from './types.ts';
+import type { EndpointFacts } from './types.ts';
 
 /** Options that only root@pam may set. An API token never qualifies, even if it belongs to root@pam. */
 const rootOnlyOptions: Readonly<Record<GuestKind, RegExp>> = {
@@ -35,13 +35,13 @@ interface OptionTarget extends Pick<EndpointFacts, 'permissions'> {
 }
 
 /** Returns a blocker listing the options that the target is known to reject, if any. */
-export function findOptionBlocker(template: Template, target: OptionTarget): Reason<LinkCode> | undefined {
+export function findOptionBlocker(template: Template, target: OptionTarget): Reason | undefined {
   const { clusterId, version, permissions, removed } = target;
   const keys = Object.keys(template.details.settings).filter((key) => !removed.includes(key));
   const missing = findMissingPrivileges(listOptionPrivileges(template, version), permissions);
   const reasons = [
     ...keys.flatMap((key) => checkOption(key, template, version) ?? []),
-    ...missing.map(({ key, path, privilege }): Reason<LinkCode> => ({
+    ...missing.map(({ key, path, privilege }): Reason => ({
       code: 'PRIVILEGE_MISSING',
       message: `The link's token needs ${privilege} on ${path} to set ${key}; grant the privilege or change the template`,
     })),
@@ -51,11 +51,7 @@ export function findOptionBlocker(template: Template, target: OptionTarget): Rea
   return reasons[0] && { code: reasons[0].code, message };
 }
 
-function checkOption(
-  key: string,
-  template: Template,
-  version: string | undefined,
-): Reason<LinkCode> | undefined {
+function checkOption(key: string, template: Template, version: string | undefined): Reason | undefined {
   const { kind, vmid } = template;
   const advice = `remove the option (${kind === 'qemu' ? 'qm' : 'pct'} set ${vmid} --delete ${key})`;
   const rootOnly = key === 'features' ? describeRootFeatures(template) : rootOnlyOptions[kind].exec(key)?.[0];

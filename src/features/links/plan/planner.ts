@@ -27,7 +27,7 @@ import {
 } from '../../replication/index.ts';
 import { compareWithOriginal, planCopyUpdate } from './drift.ts';
 import { listPoolWarnings, planTransfer, type TransferContext } from './transfer.ts';
-import type { LinkCode, LinkPlacement, LinkPlan, LinkPlanInput, PlannedTransfer } from './types.ts';
+import type { LinkPlacement, LinkPlan, LinkPlanInput, PlannedTransfer } from './types.ts';
 
 /**
  * Decides which originals to transfer over a link and gives a reason for each one skipped. Class bases and
@@ -66,11 +66,7 @@ interface OriginalPlan {
   update?: PlannedUpdate;
 }
 
-function planOriginal(
-  original: PlanTemplate,
-  context: TransferContext,
-  blocker?: Reason<LinkCode>,
-): OriginalPlan {
+function planOriginal(original: PlanTemplate, context: TransferContext, blocker?: Reason): OriginalPlan {
   const { input } = context;
   const copy = findCopy(original, context);
   if (!copy || !isCurrent(copy, original)) return planNewCopy({ original, copy }, context, blocker);
@@ -106,7 +102,7 @@ function planOriginal(
 function planNewCopy(
   { original, copy }: { original: PlanTemplate; copy: PlanTemplate | undefined },
   context: TransferContext,
-  blocker?: Reason<LinkCode>,
+  blocker?: Reason,
 ): OriginalPlan {
   const { input } = context;
   const { vmid: sourceVmid } = original;
@@ -120,7 +116,7 @@ function planNewCopy(
     (copy ? undefined : findSameNameExclusion(original, context));
   if (exclusion)
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : 'EXCLUDED', reason: exclusion } };
-  const block = (reason: Reason<LinkCode>): OriginalPlan => {
+  const block = (reason: Reason): OriginalPlan => {
     const status = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : status, reason } };
   };
@@ -146,10 +142,7 @@ function planNewCopy(
  * Under `sameName: merge`, a link brings a name to its target once: not if an original of the target can stand in,
  * and from only one of several merged originals. A family's version does not yield to the target's original.
  */
-function findSameNameExclusion(
-  original: PlanTemplate,
-  context: TransferContext,
-): Reason<LinkCode> | undefined {
+function findSameNameExclusion(original: PlanTemplate, context: TransferContext): Reason | undefined {
   const { input, source, target } = context;
   const isOwn = ({ lineage, integrity }: PlanTemplate) =>
     lineage.role === 'original' && !lineage.origin && integrity === 'VERIFIED';
@@ -236,7 +229,7 @@ function hasGeneration({ observed }: PlanTemplate, generation: string | undefine
 function findExclusion(
   { vmid, name, observed }: PlanTemplate,
   { input, hasCopy }: { input: LinkPlanInput; hasCopy: boolean },
-): Reason<LinkCode> | undefined {
+): Reason | undefined {
   const { link, request } = input;
   const template = { vmid, name, tags: observed?.tags ?? [], pool: observed?.pool };
   const { include, exclude } = link.templates;
@@ -264,10 +257,7 @@ function findExclusion(
   };
 }
 
-function findVersionExclusion(
-  vmid: number,
-  { retired, revoked }: LinkPlanInput,
-): Reason<LinkCode> | undefined {
+function findVersionExclusion(vmid: number, { retired, revoked }: LinkPlanInput): Reason | undefined {
   const describe = (state: string) => `Template ${vmid} is not transferred because its version was ${state}`;
   if (retired?.has(vmid)) return { code: 'VERSION_RETIRED', message: describe('retired') };
   return revoked?.has(vmid) ? { code: 'VERSION_REVOKED', message: describe('revoked') } : undefined;
@@ -283,7 +273,7 @@ const maxLeftovers = 2;
  * Returns the reason why the whole link is blocked, if any. The link is blocked if part of the target cluster
  * cannot be read, because a copy may already exist there.
  */
-function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): Reason<LinkCode> | undefined {
+function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): Reason | undefined {
   const { source, target, link, leftovers = [] } = input;
   const clusterBlocker = findClusterBlocker(source.observation) ?? findClusterBlocker(target.observation);
   if (clusterBlocker) return clusterBlocker;
@@ -323,7 +313,7 @@ function findClusterBlocker({
   failure,
   guestsHidden,
   quorate,
-}: ClusterObservation): Reason<LinkCode> | undefined {
+}: ClusterObservation): Reason | undefined {
   if (!reachable) {
     const message = failure?.message ?? 'no response';
     return { code: 'CLUSTER_UNREACHABLE', message: `Cannot scan cluster ${clusterId}: ${message}` };

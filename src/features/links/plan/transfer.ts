@@ -11,7 +11,6 @@ import {
   type CloneOptionsInput,
   type CopySource,
   type SpaceLedger,
-  type WarningCode,
 } from '../../../guests/index.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import { digest } from '../../../lib/digest.ts';
@@ -35,7 +34,7 @@ import {
   type PlanTemplate,
 } from '../../replication/index.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
-import type { LinkCode, LinkPlanInput, PlannedTransfer } from './types.ts';
+import type { LinkPlanInput, PlannedTransfer } from './types.ts';
 
 export interface TransferContext {
   input: LinkPlanInput;
@@ -47,9 +46,7 @@ export interface TransferContext {
   taken: Set<number>;
 }
 
-type TransferResult =
-  | { step: PlannedTransfer; warnings: Reason<WarningCode>[] }
-  | { reason: Reason<LinkCode> };
+type TransferResult = { step: PlannedTransfer; warnings: Reason[] } | { reason: Reason };
 
 /** Plans the transfer of one original, or returns the reason why the transfer would fail. */
 export function planTransfer(original: ObservedPlanTemplate, context: TransferContext): TransferResult {
@@ -95,7 +92,7 @@ function chooseClonePool(
  * Checks that the source cluster's account may create the clone, and that the target cluster's account may
  * convert the copy to a template. The copy does not belong to a pool at that point.
  */
-function findAccountBlocker({ link, source, target }: LinkPlanInput): Reason<LinkCode> | undefined {
+function findAccountBlocker({ link, source, target }: LinkPlanInput): Reason | undefined {
   if (!lacksGuestPrivilege(target.facts, requiredTo.createGuests, { vmidRange: target.policy.vmidRange }))
     return findPrivilegeBlocker(source.facts, source.policy);
   const message = `The Proxmox account of cluster ${link.to} cannot convert the copy to a template. Grant the account its role, including ${requiredTo.createGuests}, on /vms, because a newly transferred guest does not belong to any pool`;
@@ -104,10 +101,7 @@ function findAccountBlocker({ link, source, target }: LinkPlanInput): Reason<Lin
 }
 
 /** Warns if an existing copy is in no pool despite the target's policy, or if a new copy cannot join the pool. */
-export function listPoolWarnings(
-  { link, target }: LinkPlanInput,
-  copy?: PlanTemplate,
-): Reason<WarningCode>[] {
+export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTemplate): Reason[] {
   const { pool } = target.policy;
   const { permissions } = target.facts;
   if (pool === undefined || permissions === undefined) return [];
@@ -115,7 +109,7 @@ export function listPoolWarnings(
     (path) => path === '/' || `/pool/${pool}/`.startsWith(`${path}/`),
   );
   const has = (privilege: string) => paths.some((path) => permissions[path]?.[privilege] !== undefined);
-  const warn = (message: string): Reason<WarningCode>[] => [{ code: 'POOL_NOT_ASSIGNED', message }];
+  const warn = (message: string): Reason[] => [{ code: 'POOL_NOT_ASSIGNED', message }];
   if (copy) {
     // Proxmox reports a guest's pool only to accounts with Pool.Audit.
     if (!copy.observed || copy.observed.pool !== undefined || !has(requiredTo.readPools)) return [];
@@ -247,7 +241,7 @@ function reserveSpace(
   copy: CopySource,
   destination: TransferDestination,
   { ledgers, input }: TransferContext,
-): { warnings: Reason<WarningCode>[] } | { reason: Reason<LinkCode> } {
+): { warnings: Reason[] } | { reason: Reason } {
   const sourceSpace = ledgers.source.reserve({
     permanent: [],
     temporary: listSpaceUses(copy.disks, { target: copy.node, storage: destination.conversion?.via }),

@@ -1,6 +1,6 @@
 import type { Reason } from '../../../domain/reason.ts';
 import type { VmidRange } from '../../../domain/vmid.ts';
-import type { CloneOptionsInput, PlannedUpdate, ReasonCode, WarningCode } from '../../../guests/index.ts';
+import type { CloneOptionsInput, PlannedUpdate } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
@@ -8,16 +8,6 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { PlacementStatus, PlanBasis, ReplicationPolicy } from '../../placements/index.ts';
 import type { PlanInput } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
-
-/** Machine-readable reasons why a template is not transferred. */
-export type LinkCode =
-  | ReasonCode
-  | 'NO_ENDPOINT'
-  | 'TARGET_NOT_LISTED'
-  | 'NO_FREE_VMID'
-  | 'LEFTOVERS'
-  | 'OPTION_REJECTED'
-  | 'HOOK_SCRIPT';
 
 /** The current state of the source or target cluster. */
 export type LinkSide = Pick<PlanInput, 'findFamily' | 'observation' | 'rows' | 'policy'>;
@@ -66,8 +56,8 @@ export interface LinkPlacement {
   /** VMID of the existing or planned copy. */
   vmid?: number;
   node?: string;
-  reason?: Reason<LinkCode>;
-  warnings: Reason<WarningCode>[];
+  reason?: Reason;
+  warnings: Reason[];
   /** Bytes to transfer. Set only if a transfer is planned. */
   bytes?: number;
 }
@@ -96,7 +86,7 @@ export interface LinkPlan {
   from: string;
   to: string;
   /** The problem that blocks the whole link, if any. */
-  blocker?: Reason<LinkCode>;
+  blocker?: Reason;
   /** The transfer status of each original template, sorted by source VMID. */
   lines: LinkPlacement[];
   steps: PlannedTransfer[];

@@ -1,6 +1,5 @@
 import type { Reason } from '../../../domain/reason.ts';
 import { matchesSelector, type SelectableTemplate } from '../../../domain/template-selector.ts';
-import type { ReasonCode } from '../../../guests/index.ts';
 import type { PolicyRules } from '../../../inventory/lineage/lineage.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 import type { ReplicationPolicy } from './policy.ts';
@@ -30,7 +29,7 @@ export function findTemplateExclusion(
   policy: ReplicationPolicy,
   template: SelectableTemplate,
   isRequested: boolean,
-): Reason<ReasonCode> | undefined {
+): Reason | undefined {
   const { include, exclude } = policy.templates;
   if (matchesSelector(exclude, template)) {
     return { code: 'EXCLUDED_TEMPLATE', message: `The policy excludes template ${template.vmid}` };
@@ -50,7 +49,7 @@ export function findTemplateExclusion(
 }
 
 /** Returns the reason the policy excludes a node, if any. */
-export function findNodeExclusion(policy: ReplicationPolicy, node: string): Reason<ReasonCode> | undefined {
+export function findNodeExclusion(policy: ReplicationPolicy, node: string): Reason | undefined {
   const { include, exclude } = policy.nodes;
   if (matchesAnyGlob(exclude, node)) {
     return { code: 'EXCLUDED_NODE', message: `The policy excludes node ${node}` };

@@ -1,4 +1,5 @@
 import { filesize } from 'filesize';
+import { parseProblemCode, type ProblemCode } from '../../../domain/problem-codes.ts';
 import {
   findLeftoverReplicas,
   publishLeftoverNames,
@@ -196,12 +197,12 @@ async function findCancelledCopyError(
       runId,
       phase: 'CANCELLED',
       rejectedAt: null,
-      errorCode: { in: ['SOURCE_GONE', 'SOURCE_CHANGED'] },
+      errorCode: { in: ['SOURCE_GONE', 'SOURCE_CHANGED'] satisfies ProblemCode[] },
     },
     orderBy: { id: 'asc' },
   });
   return step?.errorCode && step.errorMessage
-    ? { code: step.errorCode, message: step.errorMessage }
+    ? { code: parseProblemCode(step.errorCode), message: step.errorMessage }
     : undefined;
 }
 

@@ -1,5 +1,5 @@
 import type { Reason } from '../../../domain/reason.ts';
-import { planUpdate, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
+import { planUpdate, type PlannedUpdate } from '../../../guests/index.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import { digestSettings } from '../../../inventory/settings.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
@@ -19,7 +19,7 @@ import type { PlanContext, PlanTemplate } from './cluster-model.ts';
 import type { PlanInput } from './types.ts';
 
 /** Explains why a copy is repaired. Returns an empty list if the copy needs no repair. */
-export function listRepairWarnings(copy: PlanTemplate | undefined): Reason<WarningCode>[] {
+export function listRepairWarnings(copy: PlanTemplate | undefined): Reason[] {
   if (!copy || !needsRepair(copy)) return [];
   const code = copy.integrity === 'OUTDATED' ? 'SETTINGS_DRIFTED' : 'DISK_MISSING';
   return [
@@ -31,7 +31,7 @@ export function listRepairWarnings(copy: PlanTemplate | undefined): Reason<Warni
 }
 
 /** Stops further copies to a node if a replacement has lost its disks too, so that copies do not accumulate. */
-export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason<ReasonCode> | undefined {
+export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason | undefined {
   const damaged = replicas.filter(({ integrity }) => integrity === 'DISK_MISSING').map(({ vmid }) => vmid);
   if (damaged.length < 2) return undefined;
   const message = `No new replica will be created because several replicas on this node have missing disks. Check the storage, then run: template-hub replicate remove ${damaged.join(' ')}`;
@@ -45,7 +45,7 @@ export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason<
 export function findRepairExclusion(
   copy: Pick<TemplateRow, 'vmid' | 'node' | 'state' | 'isReplica' | 'sourceVmid'>,
   cluster: Pick<ClusterEvaluation, 'originals'> | undefined,
-): Reason<ReasonCode> | undefined {
+): Reason | undefined {
   const original = cluster?.originals.find(
     ({ vmid }) => vmid === (copy.isReplica ? copy.sourceVmid : copy.vmid),
   );

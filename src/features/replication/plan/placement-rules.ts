@@ -1,5 +1,6 @@
+import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import type { Reason } from '../../../domain/reason.ts';
-import { createSpaceLedger, findBlocker, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
+import { createSpaceLedger, findBlocker } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
 import {
@@ -80,7 +81,7 @@ export function evaluatePlacement(
 /** Decides whether a replica that is not current is updated in place, replaced or kept. */
 function evaluateOutdated(
   candidate: Required<CopyCandidate>,
-  { placement, reason }: { placement: PlannedPlacement; reason: Reason<ReasonCode> | undefined },
+  { placement, reason }: { placement: PlannedPlacement; reason: Reason | undefined },
   { input, model }: PlanContext,
 ): PlacementEvaluation {
   const { source, outdated } = candidate;
@@ -140,7 +141,7 @@ function canCopy(vmid: number, target: string, { input, model }: PlanContext): b
 }
 
 /** Finds a problem in the cluster that prevents a required copy. */
-function findCopyBlocker(pair: CopyCandidate, { input, model }: PlanContext): Reason<ReasonCode> | undefined {
+function findCopyBlocker(pair: CopyCandidate, { input, model }: PlanContext): Reason | undefined {
   const { source, node } = pair;
   // While the source's node is offline, a replica can be cloned instead, but only for a node that has no replica
   // yet. Replacing an existing replica requires a comparison with the source itself.
@@ -163,7 +164,7 @@ export function isCurrentReplica(replica: PlanTemplate, source: PlanTemplate): b
  * The exclusions that come from the policy. Exclusions because of a version or a class are not listed, because
  * families and classes remove their own copies.
  */
-const policyExclusions = new Set<ReasonCode | undefined>([
+const policyExclusions = new Set<ProblemCode | undefined>([
   'EXCLUDED_NODE',
   'EXCLUDED_TEMPLATE',
   'NOT_SELECTED',
@@ -208,13 +209,13 @@ export function isRequested(
 }
 
 /** The reason reported for work that an automatic run leaves for a later run (see `PlanInput.postponed`). */
-export const postponedReason: Reason<ReasonCode> = {
+export const postponedReason: Reason = {
   code: 'NOT_REQUESTED',
   message: 'The template has just changed, or its copy was cancelled, so a later run copies it',
 };
 
 /** Returns the reason a source cannot currently be copied to any node, if there is one. */
-export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Reason<ReasonCode> | undefined {
+export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Reason | undefined {
   if (!source.observed || !isOnline(model, source.node)) {
     const message = `The scan could not read template ${source.vmid} on node ${source.node ?? 'unknown'}`;
     return { code: 'SOURCE_UNAVAILABLE', message };
@@ -238,7 +239,7 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
  * Blocks a copy while shared storage is inactive, for example after a reboot, so that a temporary outage does
  * not create an unnecessary replica.
  */
-function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Reason<ReasonCode> | undefined {
+function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Reason | undefined {
   const inactive = findSharedStorages(...toRequirementInput(pair, context))?.find(({ active }) => !active);
   if (inactive === undefined) return undefined;
   const message = `Shared storage ${inactive.name} is currently inactive on node ${pair.node}`;
@@ -272,7 +273,7 @@ export function listSameNameWarnings({
 }: {
   source: PlanTemplate;
   others: readonly PlanTemplate[];
-}): Reason<WarningCode>[] {
+}): Reason[] {
   if (others.length === 0) return [];
   const named = others.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
   const message = `Several templates are named ${source.name} (${source.vmid} on ${source.node}, ${named}), and each is replicated separately. If they are copies of the same template, set sameName: merge in the policy`;

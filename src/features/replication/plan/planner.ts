@@ -1,10 +1,5 @@
 import type { Reason } from '../../../domain/reason.ts';
-import {
-  createSpaceLedger,
-  type PlannedUpdate,
-  type ReasonCode,
-  type SpaceLedger,
-} from '../../../guests/index.ts';
+import { createSpaceLedger, type PlannedUpdate, type SpaceLedger } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { decideRetry, findFailure, findUnknownPolicyNames, formatWorkKey } from '../../placements/index.ts';
 import { buildClusterModel, type PlanContext } from './cluster-model.ts';
@@ -61,7 +56,7 @@ export function planReplication(input: PlanInput): Plan {
 }
 
 /** Returns the reason no work can start on the cluster, if any. */
-function findClusterBlocker({ observation, policy }: PlanInput): Reason<ReasonCode> | undefined {
+function findClusterBlocker({ observation, policy }: PlanInput): Reason | undefined {
   const { reachable, quorate, clusterId, failure, guestsHidden } = observation;
   if (!reachable) {
     return {
@@ -156,7 +151,7 @@ function planCopy(
 function admitDraft(
   draft: StepDraft,
   { input, model, ledger }: PlanningContext,
-): (StepDraft & { canRetryEarly: boolean }) | { reason: Reason<ReasonCode> } {
+): (StepDraft & { canRetryEarly: boolean }) | { reason: Reason } {
   const { step } = draft;
   const failure = findFailure(input.failures, { ...step, node: step.targetNode });
   const { observation, request } = input;
@@ -174,7 +169,7 @@ function admitDraft(
   return { ...draft, step: { ...step, basis }, warnings, canRetryEarly };
 }
 
-function blockPlacement(placement: PlannedPlacement, reason: Reason<ReasonCode>): PlannedPlacement {
+function blockPlacement(placement: PlannedPlacement, reason: Reason): PlannedPlacement {
   // FAILED means that a copy was attempted; BLOCKED means that none can be attempted.
   const status = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
   return { ...placement, status: placement.status === 'OUTDATED' ? 'OUTDATED' : status, reason };

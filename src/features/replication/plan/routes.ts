@@ -9,7 +9,6 @@ import {
   listSpaceUses,
   type CopiedDisk,
   type CopySource,
-  type ReasonCode,
   type SpaceDemand,
   type StorageMap,
 } from '../../../guests/index.ts';
@@ -25,7 +24,7 @@ export interface CopyRoute extends SpaceDemand {
   targetStorage?: string;
 }
 
-export type RouteResult = { route: CopyRoute } | { reason: Reason<ReasonCode> };
+export type RouteResult = { route: CopyRoute } | { reason: Reason };
 
 export interface RouteRequest {
   source: CopySource;
@@ -200,7 +199,7 @@ function canMigrateDisk({ storage, format }: CopiedDisk, to: ObservedStorage | u
 function checkStorages(
   { storages, target, source: { kind }, fullCloneOnly }: RouteRequest,
   names: readonly string[],
-): { reason: Reason<ReasonCode> } | undefined {
+): { reason: Reason } | undefined {
   const [blocker] = findStorageBlockers(storages, target, {
     kind,
     storages: names,

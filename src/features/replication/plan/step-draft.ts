@@ -11,8 +11,6 @@ import {
   type CopyPreparation,
   type CopySource,
   type PoolChoice,
-  type ReasonCode,
-  type WarningCode,
 } from '../../../guests/index.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
@@ -46,7 +44,7 @@ export interface DraftRequest {
 export interface StepDraft {
   step: PlannedStep;
   route: CopyRoute;
-  warnings: Reason<WarningCode>[];
+  warnings: Reason[];
   /** The drives of the guest that the step prefers to clone. */
   layout: CopySource;
   /** The existing templates that would produce an identical copy if cloned. */
@@ -54,7 +52,7 @@ export interface StepDraft {
 }
 
 /** Plans the cheapest step that copies a template to a node, or returns the reason why it is impossible. */
-export function draftStep(request: DraftRequest): StepDraft | { reason: Reason<ReasonCode> } {
+export function draftStep(request: DraftRequest): StepDraft | { reason: Reason } {
   const results = request.copies.map((copy) => ({ copy, result: routeFrom(copy, request) }));
   const routes = results.flatMap(({ copy, result }) =>
     'route' in result && givesSameResult(request, { copy, ...result }) ? [{ copy, ...result }] : [],
@@ -92,7 +90,7 @@ function getRouteCost(route: CopyRoute): number {
 function routeFrom(
   copy: ObservedPlanTemplate,
   { target, policy, model }: DraftRequest,
-): { route: CopyRoute; layout: CopySource } | { reason: Reason<ReasonCode> } {
+): { route: CopyRoute; layout: CopySource } | { reason: Reason } {
   const { kind, node, details } = copy.observed;
   const described = resolveCopySource({ kind, node, disks: details.disks }, model.storages);
   if ('reason' in described) return described;
@@ -153,7 +151,7 @@ function planPool({ source, policy, model }: DraftRequest): ReturnType<typeof ch
  * @see `GET /cluster/resources` in pve-manager, `PVE/API2/Cluster.pm`, and `clone_vm` in qemu-server,
  *   `src/PVE/API2/Qemu.pm`
  */
-function listPoolWarnings({ facts }: ClusterModel): Reason<WarningCode>[] {
+function listPoolWarnings({ facts }: ClusterModel): Reason[] {
   if (!facts?.permissions || facts.isRoot) return [];
   if (Object.values(facts.permissions).some((granted) => requiredTo.readPools in granted)) return [];
   const message = `If the original is in a pool, the replica cannot join it. Grant ${requiredTo.readPools} on /pool to the Proxmox account`;

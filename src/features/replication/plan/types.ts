@@ -4,10 +4,8 @@ import type {
   CopyPreparation,
   DependentCode,
   PlannedUpdate,
-  ReasonCode,
   RetiredOriginal,
   SourceRoute,
-  WarningCode,
 } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { IntegrityRow } from '../../../inventory/integrity.ts';
@@ -64,11 +62,11 @@ export interface PlannedPlacement {
   /** The copy method, if the plan has a step for this placement. */
   method?: CopyMethod | 'UPDATE';
   /** The reason no copy is planned. */
-  reason?: Reason<ReasonCode>;
+  reason?: Reason;
   /** Whether a failed copy or update may be retried at once, because a possible cause of the failure has changed. */
   canRetryEarly?: boolean;
   /** Problems that do not prevent the planned copy. */
-  warnings?: Reason<WarningCode>[];
+  warnings?: Reason[];
 }
 
 /** The parameters of the clone request other than `newid`, `name`, `description` and `full`. */
@@ -174,7 +172,7 @@ export interface Plan {
    * The reason that no work can start, if any: the cluster is unreachable, is paused, has no quorum or lists
    * no guests.
    */
-  blocker?: Reason<ReasonCode>;
+  blocker?: Reason;
   /** All placements, sorted by source and node. */
   placements: PlannedPlacement[];
   /** The copies to make, ordered from largest to smallest. */

@@ -24,18 +24,20 @@ test.each<[string, Record<string, string>, Partial<ClassFacts>, string[]]>([
   ['a deployed class', {}, { bases }, []],
 ])('the login warning for %s', (...[, options, change, expected]) => {
   const source = { ...createClassFacts().source, login: findLogin(options) };
-  const { warnings } = planDeployment(createClassFacts({ ...change, source }), {
+  const { loginWarning } = planDeployment(createClassFacts({ ...change, source }), {
     students: 1,
     teacher: true,
   });
-  expect(warnings).toEqual(expected.map((text): unknown => expect.stringContaining(text)));
+  expect(loginWarning === undefined ? [] : [loginWarning]).toEqual(
+    expected.map((text): unknown => expect.stringContaining(text)),
+  );
 });
 
 test('the login warning of a class without a teacher VM names the student VMs', () => {
   const source = { ...createClassFacts().source, login: findLogin({}) };
-  const { warnings } = planDeployment(createClassFacts({ ...built(), source }), {
+  const { loginWarning } = planDeployment(createClassFacts({ ...built(), source }), {
     students: 1,
     teacher: false,
   });
-  expect(warnings).toEqual([expect.stringContaining('each student VM')]);
+  expect(loginWarning).toContain('each student VM');
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { ProblemCode } from '../../../../src/domain/problem-codes.ts';
 import type { FailedAttempt } from '../../../../src/features/placements/index.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import type { PlanInput } from '../../../../src/features/replication/plan/types.ts';
@@ -22,7 +23,7 @@ function original(more: { digest?: string; config?: Record<string, string> } = {
 }
 
 /** Builds a failure of the first planned step. */
-function buildFailure(planned: PlanInput, code = 'FORBIDDEN'): FailedAttempt {
+function buildFailure(planned: PlanInput, code: ProblemCode = 'FORBIDDEN'): FailedAttempt {
   const [step] = planReplication(planned).steps;
   if (step === undefined) throw new Error('The plan has no steps');
   const { sourceVmid, targetNode, basis } = step;
