@@ -140,7 +140,7 @@ const ownCodes = [
   'NO_DISK',
   'NO_DATA_DISK',
   'DISK_MISSING',
-  'DRIFTED',
+  'OUTDATED',
   'MODIFIED',
   'UNVERIFIED',
   'UNTRUSTED',
