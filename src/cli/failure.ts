@@ -1,5 +1,6 @@
+import { ConfigError } from '../config/errors.ts';
 import { describeDataOwner } from '../lib/data-owner.ts';
-import { describeError, HubError } from '../lib/hub-error.ts';
+import { describeError, HubError, isAccessDenied } from '../lib/hub-error.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError } from './errors.ts';
@@ -68,16 +69,12 @@ const fileErrorHints = new Map([
   ['ENOSPC', 'The disk is full. Free some space or choose another path.'],
 ]);
 
-function printError(
-  { code, message: reason, command, commands: fix = [], cause: error }: HubError,
-  { asJson, couldUseServer }: Invocation,
-  context: CliContext,
-): void {
+function printError(error: HubError, { asJson, couldUseServer }: Invocation, context: CliContext): void {
+  const { code, message: reason, command, commands: fix = [] } = error;
   const { stderr, environment } = context;
   const cause = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
-  // Errors keep either the operating system's error or its text, which starts with the code.
-  const systemCode = error instanceof Error && 'code' in error ? String(error.code) : '';
-  const isDenied = /^(EACCES|EPERM|SQLITE_PERM)$/.test(systemCode) || reason.includes('EACCES');
+  const isDenied =
+    error instanceof ConfigError ? error.issues.some((issue) => issue.isDenied) : isAccessDenied(error);
   const needsRoot = isDenied && environment['SERVICE_ENVIRONMENT_FILE'] && process.getuid?.();
   const advice = needsRoot ? ['Run the command as root or with sudo.'] : [];
   const owner = isDenied ? describeDataOwner() : undefined;

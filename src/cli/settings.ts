@@ -102,7 +102,7 @@ function withOptionNames({ issues, warnings }: ConfigError, options: SettingOpti
       text,
     );
   return new ConfigError(
-    issues.map(({ where, message }) => ({ where: rename(where), message: rename(message) })),
+    issues.map((issue) => ({ ...issue, where: rename(issue.where), message: rename(issue.message) })),
     warnings,
   );
 }

@@ -3,7 +3,7 @@ import { basename, extname, resolve } from 'node:path';
 import { LineCounter, parseDocument, type Document, type ErrorCode } from 'yaml';
 import { z } from 'zod';
 import { rereadCloudConfigs } from '../lib/cloud-config.ts';
-import { describeError } from '../lib/hub-error.ts';
+import { describeError, isAccessDenied } from '../lib/hub-error.ts';
 import { clusterEntryKeys } from './cluster-entry.ts';
 import type { Environment } from './environment.ts';
 import type { ConfigIssue } from './errors.ts';
@@ -84,7 +84,7 @@ function readText(options: { file: string; required: boolean }, issues: ConfigIs
     const message = isMissing
       ? 'does not exist; create it with "template-hub init" or correct CLUSTERS_FILE'
       : describeError(error);
-    issues.push({ where: options.file, message });
+    issues.push({ where: options.file, message, isDenied: isAccessDenied(error) });
     return undefined;
   }
 }

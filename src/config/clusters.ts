@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { z } from 'zod';
 import { includesTrustedLocation } from '../domain/trust.ts';
 import { formatEndpoint, type TlsTrust } from '../lib/endpoint.ts';
+import { isAccessDenied } from '../lib/hub-error.ts';
 import { findSimilar, didYouMean } from '../lib/suggestions.ts';
 import {
   clusterEntryKeys,
@@ -164,7 +165,11 @@ function readCaFile(file: string, context: ClusterEntryContext): string {
       message: `${file} does not contain a valid PEM certificate`,
     });
   } catch (error) {
-    context.issues.push({ where: context.where('ca_file'), message: describeFileError(error) });
+    context.issues.push({
+      where: context.where('ca_file'),
+      message: describeFileError(error),
+      isDenied: isAccessDenied(error),
+    });
   }
   return '';
 }

@@ -7,6 +7,8 @@ export interface ConfigIssue {
   readonly where: string;
   /** The problem and how to fix it. */
   readonly message: string;
+  /** Whether a file could not be read for lack of permission. The error is not kept, because its path may be a secret. */
+  readonly isDenied?: boolean;
 }
 
 /** Thrown when the configuration is invalid. Lists every issue, not only the first. */

@@ -2,6 +2,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { aliasClashAdvice, findAliasClash, type AliasedFamily } from '../domain/alias-scope.ts';
 import { findMissingTrust } from '../domain/trust.ts';
+import { isAccessDenied } from '../lib/hub-error.ts';
 import { didYouMean } from '../lib/suggestions.ts';
 import { readSection } from './clusters-file.ts';
 import type { ClusterConfig } from './config.ts';
@@ -58,7 +59,7 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
       return inlineCloudConfig(family, dirname(file));
     } catch (error) {
       const where = `${basename(file)}: families[${index}].source.cloudConfig.file`;
-      issues.push({ where, message: describeFileError(error) });
+      issues.push({ where, message: describeFileError(error), isDenied: isAccessDenied(error) });
       return undefined;
     }
   });

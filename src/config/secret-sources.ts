@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { z } from 'zod';
 import { withAccessTo } from '../lib/data-owner.ts';
 import { isWorldReadable } from '../lib/file-permissions.ts';
-import { describeError } from '../lib/hub-error.ts';
+import { describeError, isAccessDenied } from '../lib/hub-error.ts';
 import type { Environment } from './environment.ts';
 import { ConfigError, type ConfigIssue } from './errors.ts';
 import { readTextFile } from './text-file.ts';
@@ -126,7 +126,7 @@ function readSecretFile(file: string, where: string, context: SecretsContext): s
     if (secret.trim() !== '') return secret;
     context.issues.push({ where, message: `${file} is empty; it must contain the secret` });
   } catch (error) {
-    context.issues.push({ where, message: describeError(error) });
+    context.issues.push({ where, message: describeError(error), isDenied: isAccessDenied(error) });
   }
   return undefined;
 }
@@ -138,7 +138,11 @@ function listCredentials({ environment, issues }: SecretsContext): string[] {
   try {
     return withAccessTo(folder, () => readdirSync(folder));
   } catch (error) {
-    issues.push({ where: 'CREDENTIALS_DIRECTORY', message: describeError(error) });
+    issues.push({
+      where: 'CREDENTIALS_DIRECTORY',
+      message: describeError(error),
+      isDenied: isAccessDenied(error),
+    });
     return [];
   }
 }

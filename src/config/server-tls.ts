@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { isWorldReadable } from '../lib/file-permissions.ts';
-import { describeError } from '../lib/hub-error.ts';
+import { describeError, isAccessDenied } from '../lib/hub-error.ts';
 import type { ServerTlsConfig } from './config.ts';
 import type { Settings } from './environment.ts';
 import type { ConfigIssue } from './errors.ts';
@@ -57,7 +57,7 @@ function readPemFile<Parsed>(
   try {
     pem = readTextFile(resolve(folder, file), maxPemBytes);
   } catch (error) {
-    issues.push({ where, message: describeError(error) });
+    issues.push({ where, message: describeError(error), isDenied: isAccessDenied(error) });
     return undefined;
   }
   try {

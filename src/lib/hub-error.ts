@@ -26,3 +26,10 @@ export class HubError extends Error {
 export function describeError(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
+
+/** Returns whether the operating system has denied access, according to an error or any of its causes. */
+export function isAccessDenied(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  const code = 'code' in error ? String(error.code) : '';
+  return ['EACCES', 'EPERM', 'SQLITE_PERM'].includes(code) || isAccessDenied(error.cause);
+}
