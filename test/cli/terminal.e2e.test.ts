@@ -24,7 +24,7 @@ describe('tables', () => {
     const lines = linesOf(shown);
     expect(lines[0]).toMatch(/^ +VMID +NAME +CLUSTER +NODE +ROLE$/);
     for (const line of lines) expect(stringWidth(line)).toBeLessThanOrEqual(80);
-    expect(lines.some((line) => /^\d+ templates: \d+ originals, /.test(line))).toBe(true);
+    expect(lines.some((line) => /^\d+ originals, /.test(line))).toBe(true);
     expect(shown).toMatch(/\[1m *VMID/);
   });
 

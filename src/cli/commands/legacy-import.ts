@@ -91,7 +91,7 @@ function describeImport(report: ImportReport): string[] {
 function listCounts({ clusters, templates, classes, machines }: ImportCounts): string {
   return [
     pluralize(clusters, 'cluster'),
-    pluralize(templates, 'template'),
+    `${pluralize(templates, 'template')} including replicas`,
     pluralize(classes, 'class', 'classes'),
     pluralize(machines, 'VM'),
   ].join(', ');

@@ -86,7 +86,7 @@ async function approveRemovals(vmids: number[], options: RemovalOptions, context
     const { clusterId } = await selectCluster(api, options.cluster);
     const selected = vmids.length > 0 ? vmids : undefined;
     const { removals } = await mutate(api, approveDocument, { clusterId, vmids: selected, dryRun: true });
-    const subject = `the removal of ${pluralize(removals.length, 'template')} from cluster ${clusterId}`;
+    const subject = `the removal of ${pluralize(removals.length, 'template or replica', 'templates or replicas')} from cluster ${clusterId}`;
     if (removals.length > 0) {
       if (!options.json) writeBlocks(context, describe(removals));
       await confirmByName({ options, action: `approve ${subject}`, names: [clusterId] }, context);

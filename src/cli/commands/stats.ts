@@ -70,7 +70,7 @@ export function describeStats(stats: StatsView): Block[] {
   ]);
   const size = formatSize(stats.totalBytes);
   return [
-    createTable(['node', 'templates', 'size'], rows),
+    createTable(['node', 'templates and replicas', 'size'], rows),
     `${pluralize(stats.totalTemplates, 'template')} (${parts.join(', ')})${size === null ? '' : `, ${size}`}${missing}`,
     ...stats.clusters.flatMap(describeStatusWarning),
   ];

@@ -306,7 +306,7 @@ function summarizeTemplates(templates: readonly TemplateView[]): string {
   const bytes = templates.reduce((sum, { diskBytes }) => sum + (diskBytes ?? 0n), 0n);
   // Imported templates have no size until they are scanned.
   const size = bytes === 0n ? [] : [formatBytes(bytes)];
-  return `${pluralize(templates.length, 'template')}: ${[...parts, ...size].join(', ')}`;
+  return [...parts, ...size].join(', ');
 }
 
 /** Formats a template with one property per line. */

@@ -39,7 +39,7 @@ describe('template-hub import', () => {
     );
     expect(stderr).toBe('');
     expect(code).toBe(0);
-    expect(stdout).toContain(': 2 clusters, 36 templates, 2 classes, 3 VMs\n');
+    expect(stdout).toContain(': 2 clusters, 36 templates including replicas, 2 classes, 3 VMs\n');
     expect(stdout).toContain(
       'templates 18: created_by_id 999 refers to an unknown user and was imported as null',
     );
@@ -79,8 +79,8 @@ describe('template-hub import', () => {
   it('changes nothing when the same file is imported again', async () => {
     await hub('import', findSample('lab_portal'));
     const { stdout } = await hub('import', findSample('lab_portal'));
-    expect(stdout).toContain(': 0 clusters, 0 templates, 0 classes, 0 VMs\n');
-    expect(stdout).toContain('Unchanged: 2 clusters, 36 templates, 2 classes, 3 VMs\n');
+    expect(stdout).toContain(': 0 clusters, 0 templates including replicas, 0 classes, 0 VMs\n');
+    expect(stdout).toContain('Unchanged: 2 clusters, 36 templates including replicas, 2 classes, 3 VMs\n');
     expect(countRows('templates')).toBe(36);
   });
 

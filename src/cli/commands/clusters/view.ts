@@ -64,7 +64,7 @@ export function describeClusters(clusters: readonly ClusterView[]): Block[] {
       ['cluster', 'host', 'version', 'nodes', 'templates', 'state', 'scanned'],
       clusters.map(clusterRow),
     ),
-    `${pluralize(clusters.length, 'cluster')}, ${pluralize(nodes, 'node')}, ${pluralize(templates, 'template')}`,
+    `${pluralize(clusters.length, 'cluster')}, ${pluralize(nodes, 'node')}, ${pluralize(templates, 'template')} including replicas`,
   ];
 }
 

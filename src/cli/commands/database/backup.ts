@@ -51,7 +51,7 @@ async function restore(file: string, options: SettingOptions, context: CliContex
   const restored = await restoreSqlite({ file, database, now: context.clock.now() });
   if (options.json) return writeJson(context.stdout, { database, file, ...restored });
   const { templates, bytes, pending, kept } = restored;
-  const summary = `${pluralize(templates, 'template')}, ${formatBytes(bytes)}`;
+  const summary = `${pluralize(templates, 'template')} including replicas, ${formatBytes(bytes)}`;
   const start = context.environment['SERVICE_ENVIRONMENT_FILE']
     ? 'systemctl start template-hub'
     : 'template-hub serve';

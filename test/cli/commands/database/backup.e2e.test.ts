@@ -187,7 +187,9 @@ describe('template-hub restore', () => {
     await hub('backup', 'backup.db');
     const environment = { DATABASE_URL: 'file:./other/place.db' };
     const restored = await runHubInProcess(['restore', 'backup.db'], { ...temp, environment });
-    expect(restored.stdout).toMatch(/^Restored \S+\/other\/place\.db from \S+\/backup\.db: 36 templates, /);
+    expect(restored.stdout).toMatch(
+      /^Restored \S+\/other\/place\.db from \S+\/backup\.db: 36 templates including replicas, /,
+    );
     expect(restored.stdout).not.toContain('Moved the previous database');
     const { stdout } = await runHubInProcess(['stats', '--json'], { ...temp, environment });
     expect(JSON.parse(stdout)).toMatchObject({ totalTemplates: 36 });
