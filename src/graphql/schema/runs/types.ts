@@ -127,7 +127,7 @@ builder.queryFields((t) => ({
   ),
 }));
 
-builder.prismaNode('ReplicationStep', {
+export const ReplicationStepRef = builder.prismaNode('ReplicationStep', {
   ...nodeOptions,
   description: 'The part of a run that creates or removes one guest.',
   fields: (t) => ({

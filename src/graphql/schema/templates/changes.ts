@@ -8,6 +8,7 @@ import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 import { ChangeKind } from '../enums.ts';
 import { nodeOptions } from '../fields.ts';
+import { ReplicationStepRef } from '../runs/types.ts';
 
 export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
   ...nodeOptions,
@@ -50,6 +51,20 @@ export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
     }),
   }),
 });
+
+builder.prismaObjectField('TemplateChange', 'step', (t) =>
+  t.field({
+    type: ReplicationStepRef,
+    nullable: true,
+    select: { runId: true, clusterId: true, vmid: true },
+    description: 'The step that caused the change. Null if there is none, or if it ran in another cluster.',
+    resolve: async ({ runId, clusterId, vmid }, _args, { loaders }) => {
+      if (runId === null || clusterId === null) return null;
+      const steps = await loaders.stepList.load({ parent: { runId, clusterId, vmid }, query: {} });
+      return steps.at(-1) ?? null;
+    },
+  }),
+);
 
 builder.queryField('templateChanges', (t) =>
   t.connection(
