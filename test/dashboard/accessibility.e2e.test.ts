@@ -88,7 +88,7 @@ describe('dashboard accessibility', () => {
     await page.getByRole('dialog').waitFor();
     expect.soft(await checkColorSchemes(page), 'placement dialog').toEqual([]);
     await page.getByRole('button', { name: 'Remove this replica' }).click();
-    await page.getByText('1 template would be removed').waitFor();
+    await page.getByText('1 replica would be removed').waitFor();
     expect.soft(await checkColorSchemes(page), 'removal preview').toEqual([]);
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Search' }).click();

@@ -49,7 +49,7 @@ describe('the dashboard', () => {
     await go('/');
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     await press('Remove this replica');
-    await sheet().getByText('1 template would be removed').waitFor();
+    await sheet().getByText('1 replica would be removed').waitFor();
     await sheet().getByRole('button', { name: 'Remove replicas' }).click();
     await page.getByRole('button', { name: 'debian-12 on alpha2: Missing' }).click();
     await press('Copy to this node');

@@ -216,7 +216,7 @@ describe('the dashboard of an empty or offline server', () => {
 
 /** Returns the elements of the home page that have their own scroll area or are too wide for their place. */
 async function findOverflow(page: Page): Promise<string[]> {
-  await page.locator('.storage').first().waitFor();
+  await page.locator('.recent-changes').first().waitFor();
   return page.evaluate(() => {
     const scrolling = [
       ...document.querySelectorAll('main :is(div, section, table):not(tr *, [popover], dialog *)'),

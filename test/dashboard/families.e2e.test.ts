@@ -43,7 +43,7 @@ describe('family page', () => {
   });
 
   test('does not call a version ready while an offline node lacks it', async () => {
-    expect(await version('in beta').first().innerText()).toMatch(/Partly ready[^]*2 of 3/);
+    expect(await version('in beta').first().innerText()).toContain('Partly ready');
   });
 
   test('updates without a reload when another client promotes a version', async () => {

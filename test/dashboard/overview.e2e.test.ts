@@ -42,7 +42,8 @@ describe('overview', () => {
     await page.getByLabel('Until').fill(`${new Date().getFullYear() + 1}-06-01`);
     await confirm();
     await expect.poll(headline).toMatch(/^\d+ templates on \d+ nodes; beta3 is off$/);
-    expect(await page.locator('main').innerText()).not.toMatch(/Needs attention|Degraded/);
+    expect(await page.getByRole('region', { name: 'Problems' }).count()).toBe(0);
+    expect(await page.locator('main :is(.warn, .bad)').count()).toBe(0);
     expect(await page.locator('.headline.good').count()).toBe(0);
     await page.getByText('1 acknowledged problem').click();
     await problem('Acknowledged until').getByRole('button', { name: 'Reopen' }).click();

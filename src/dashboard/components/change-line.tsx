@@ -10,7 +10,11 @@ export function useClusterLabel(): (clusterId: string | null) => string | null {
 }
 
 /** Renders the name of a change's template, as a link if the template still has a page. */
-export function ChangedTemplate({ change: { name, vmid, clusterId, template } }: { change: ChangeRow }) {
+export function ChangedTemplate({
+  change: { name, vmid, clusterId, template },
+}: {
+  change: Omit<ChangeRow, 'kind'>;
+}) {
   if (clusterId === null || template === null) return name;
   return <a href={`/templates/${encodeURIComponent(clusterId)}/${vmid}`}>{name}</a>;
 }

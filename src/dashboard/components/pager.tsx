@@ -30,12 +30,21 @@ export function usePagination(listKey: string): Pagination {
   };
 }
 
-/** Renders the total count and the Previous and Next buttons. `label` names the list for screen readers. */
-export function Pager({ label, page, pagination }: { label?: string; page: Page; pagination: Pagination }) {
+interface PagerProps {
+  /** Names the list for screen readers. */
+  readonly label?: string;
+  /** Says what the total counts, such as "including replicas". */
+  readonly note?: string;
+  readonly page: Page;
+  readonly pagination: Pagination;
+}
+
+/** Renders the total count and the Previous and Next buttons. */
+export function Pager({ label, note, page, pagination }: PagerProps) {
   const { totalCount, pageInfo } = page;
   return (
     <nav class="pager" aria-label={label ? `Pagination of ${label}` : 'Pagination'}>
-      {formatNumber(totalCount)} total
+      {formatNumber(totalCount)} total{note && `, ${note}`}
       {!pagination.isFirst && (
         <button type="button" onClick={pagination.back}>
           Previous

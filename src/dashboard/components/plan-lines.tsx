@@ -70,9 +70,15 @@ export function PlanLines({ plan }: { plan: Plan }) {
       />
       {blocked.length > 0 && <p>{pluralize(blocked.length, 'copy', 'copies')} blocked or failed:</p>}
       <Lines items={blocked.map((line) => formatReason(line.sourceName, line.targetNode, line.reason))} />
-      {plan.remove.length > 0 && <p>{pluralize(plan.remove.length, 'template')} would be removed:</p>}
+      {plan.remove.length > 0 && (
+        <p>
+          {pluralize(plan.remove.length, 'template or replica', 'templates or replicas')} would be removed:
+        </p>
+      )}
       <Lines items={plan.remove.map(describeRemoval)} />
-      {plan.keep.length > 0 && <p>{pluralize(plan.keep.length, 'template')} would be kept:</p>}
+      {plan.keep.length > 0 && (
+        <p>{pluralize(plan.keep.length, 'template or replica', 'templates or replicas')} would be kept:</p>
+      )}
       <Lines items={plan.keep.map((kept) => formatReason(kept.name, kept.node, kept.reason))} />
       {[...plan.warnings, ...warnings].map((warning) => (
         <p key={warning} class="notice warn">

@@ -14,9 +14,17 @@ import { Age } from './time.tsx';
 /** Transfer progress of a run or step. */
 type CopyProgress = Pick<RunRow, 'bytesDone' | 'bytesTotal' | 'bytesPerSecond' | 'estimatedEndAt'>;
 
-export function ProgressBar({ percent, label }: { percent: number; label: string }) {
+export function ProgressBar({
+  percent,
+  label,
+  isQuiet,
+}: {
+  percent: number;
+  label: string;
+  isQuiet?: boolean;
+}) {
   return (
-    <span class="bar">
+    <span class={isQuiet || percent >= 100 ? 'bar quiet' : 'bar'}>
       <progress max={100} value={percent} aria-label={label} />
       <span>{Math.floor(percent)} %</span>
     </span>
@@ -155,6 +163,6 @@ export function foundNoNewImage(run: Pick<RunRow, 'family' | 'outcome' | 'stepsT
 
 /** Renders a badge with the outcome of a finished run or the status of an active run. */
 export function RunState({ run }: { run: RunRow }) {
-  if (foundNoNewImage(run)) return <span class="tag good">No new image</span>;
+  if (foundNoNewImage(run)) return <span class="tag">No new image</span>;
   return <StateTag state={run.outcome ?? run.status} />;
 }

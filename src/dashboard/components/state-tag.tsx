@@ -1,10 +1,12 @@
 import { nameState } from '../../domain/state-names.ts';
 
-/** The color class of each state. Other states are neutral. */
+/**
+ * The color class of each exception, and of work in progress. Other states are neutral. These include outdated and
+ * orphaned, which a replica is during any edit or rebuild. If such a state lasts, a problem reports it.
+ */
 const colors: Readonly<Record<string, readonly string[]>> = {
-  good: ['DELIVERED', 'DONE', 'ONLINE', 'ORIGINAL', 'PRESENT', 'READY', 'SUCCEEDED'],
   busy: ['BUILDING', 'REPLICATING', 'RUNNING', 'STARTED'],
-  warn: ['BLOCKED', 'GONE', 'MISSING', 'ORPHANED', 'OUTDATED', 'PARTIAL'],
+  warn: ['BLOCKED', 'GONE', 'MISSING', 'PARTIAL'],
   bad: ['DENIED', 'FAILED', 'OFFLINE', 'REVOKED', 'UNREACHABLE'],
 };
 

@@ -129,7 +129,7 @@ function UserMenu() {
     <>
       <button type="button" class="plain" popovertarget="you" title="User menu">
         <CircleUser />
-        <span>{viewer?.isAnonymous ? 'Anonymous' : viewer?.name}</span>
+        {!viewer?.isAnonymous && <span>{viewer?.name}</span>}
       </button>
       <div id="you" popover="auto" class="menu">
         <fieldset>

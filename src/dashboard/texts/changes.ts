@@ -26,8 +26,16 @@ export function describeChange(
   nodes: readonly (string | null)[],
 ): string {
   const [event, preposition] = phrases[kind];
-  const names = [...new Set(nodes)].filter((node) => node !== null).sort(compareNames);
-  if (preposition === undefined || names.length === 0) return event;
+  const names = formatNodes(nodes);
+  if (preposition === undefined || names === '') return event;
   const origin = fromNode === null ? '' : ` from ${fromNode}`;
-  return `${event}${origin} ${preposition} ${names.join(', ')}`;
+  return `${event}${origin} ${preposition} ${names}`;
+}
+
+/** Lists the known nodes once each, in natural order. */
+export function formatNodes(nodes: readonly (string | null)[]): string {
+  return [...new Set(nodes)]
+    .filter((node) => node !== null)
+    .sort(compareNames)
+    .join(', ');
 }

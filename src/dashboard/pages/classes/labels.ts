@@ -10,7 +10,7 @@ export const classStateLabels: Readonly<
   DRAFT: ['Draft', ''],
   DEPLOYING: ['Deploying', 'busy'],
   TEACHER_ONLY: ['Teacher only', ''],
-  READY: ['Ready', 'good'],
+  READY: ['Ready', ''],
   NODE_OFFLINE: ['Node offline', 'warn'],
   UNKNOWN: ['Unknown', 'warn'],
   DEGRADED: ['Degraded', 'warn'],

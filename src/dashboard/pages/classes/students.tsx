@@ -158,7 +158,6 @@ const columns: readonly Column<Row>[] = [
 type VmState = Machine['state'] | MachineStatus['power'] | 'FAILED';
 
 const vmStateColors: Partial<Record<VmState, string>> = {
-  RUNNING: 'good',
   UNKNOWN: 'warn',
   MISSING: 'warn',
   FAILED: 'bad',

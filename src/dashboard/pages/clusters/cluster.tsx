@@ -132,7 +132,7 @@ function Facts({ cluster }: { cluster: ClusterView }) {
         </Fact>
       )}
       <Fact name="Templates">
-        <a href={`/?cluster=${encodeURIComponent(cluster.clusterId)}`}>{templateCount}</a>
+        <a href={`/?cluster=${encodeURIComponent(cluster.clusterId)}`}>{templateCount}</a>, including replicas
       </Fact>
     </dl>
   );
@@ -223,6 +223,7 @@ function Storages({ storages }: Pick<ClusterView, 'storages'>) {
           render: ({ node, name, availableBytes, totalBytes }) =>
             Number(totalBytes) > 0 && (
               <ProgressBar
+                isQuiet
                 percent={100 - (Number(availableBytes) / Number(totalBytes)) * 100}
                 label={`Used: ${name}, ${node}`}
               />

@@ -4,7 +4,6 @@ import { usePageTitle } from '../../components/hooks.ts';
 import { PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
-import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
@@ -17,23 +16,15 @@ const clustersDocument = graphql(
         ...ClusterRow
         removed
       }
-      placementCounts {
-        clusterId
-        status
-        cloneable
-        required
-      }
     }
   `,
   [clusterFields],
 );
 
-/** Lists all clusters with their status and how completely their templates are replicated. */
+/** Lists all clusters with their status. */
 export function ClustersPage() {
   usePageTitle('Clusters');
   const result = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
-  const getCoverage = (id: string) =>
-    sumCoverage(result.data?.placementCounts.filter(({ clusterId }) => clusterId === id) ?? []);
   return (
     <QueryResult result={result}>
       {({ clusters }) =>
@@ -73,12 +64,7 @@ export function ClustersPage() {
                   isNumeric: true,
                 },
                 {
-                  name: 'Coverage',
-                  value: ({ clusterId }) => formatCoverage(getCoverage(clusterId)),
-                  isNumeric: true,
-                },
-                {
-                  name: 'Templates',
+                  name: 'Templates and replicas',
                   value: ({ templateCount }) => templateCount,
                   isNumeric: true,
                   isMinor: true,

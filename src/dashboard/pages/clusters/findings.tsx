@@ -10,7 +10,7 @@ const diagnoseDocument = graphql(mutation('diagnoseCluster', 'findings { level s
 
 type Finding = ResultOf<typeof diagnoseDocument>['payload']['findings'][number];
 
-const levelClasses = { OK: 'good', WARNING: 'warn', FAILURE: 'bad' };
+const levelClasses = { OK: '', WARNING: 'warn', FAILURE: 'bad' };
 
 /** Renders a button that runs the `template-hub doctor` checks, followed by the results and suggested fixes. */
 export function Findings({ clusterId }: { clusterId: string }) {

@@ -107,7 +107,7 @@ function MemberPreview({ preview }: { preview: Preview<readonly Member[]> }) {
         {preview.plan?.map(({ clusterId, vmid, version, claimedBy, ...member }) => (
           <li key={`${clusterId}/${vmid}`} class="tags">
             {member.name} <small>{`${vmid} in ${clusterNames[clusterId] ?? clusterId}`}</small>
-            <span class={version === null || claimedBy !== null ? 'tag warn' : 'tag good'}>
+            <span class={version === null || claimedBy !== null ? 'tag warn' : 'tag'}>
               {claimedBy === null ? formatVersion(version) : `Belongs to ${claimedBy}`}
             </span>
           </li>

@@ -157,7 +157,7 @@ function CheckResult({ check }: { check: SourceCheck }) {
   return (
     <>
       {reason === null ? (
-        <p class={action === 'REVOKED' ? 'notice warn' : 'notice good'}>
+        <p class={action === 'REVOKED' ? 'notice warn' : 'notice'}>
           {action === 'BUILD' && `A new version will be built on node ${node} and storage ${storage}.`}
           {action === 'UP_TO_DATE' && `Version ${version} already has this image and these settings.`}
           {action === 'REVOKED' && `The newest version, ${version}, was revoked. Waiting for the next image.`}

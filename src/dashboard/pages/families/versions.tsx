@@ -4,7 +4,6 @@ import { Menu } from '../../components/menu.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { Age } from '../../components/time.tsx';
-import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import type { Placement } from '../../live/fragments.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -36,7 +35,6 @@ export function VersionTable({ family, start }: VersionTableProps) {
       name: 'Channels',
       render: ({ version }) => version && <Channels channels={listChannels(channels, version)} />,
     },
-    { name: 'Coverage', render: ({ version }) => version && describeCoverage(version), isMinor: true },
     {
       name: 'Originals',
       isMinor: true,
@@ -153,12 +151,6 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
   );
 }
 
-/** Formats how many of a version's required copies can be cloned. Returns null if no copies are required. */
-function describeCoverage({ originals }: Version): string | null {
-  const coverage = sumCoverage(originals.flatMap(({ placements }) => placements));
-  return coverage.required + coverage.unknown === 0 ? null : formatCoverage(coverage);
-}
-
 function VersionButtons({ family, version, start }: VersionTableProps & { version: Version }) {
   const { name, state } = version;
   const renderButton = (label: string, action: FamilyAction) => (
@@ -201,11 +193,16 @@ interface VersionProgress extends Pick<Version, 'state'> {
   }[];
 }
 
+/** The statuses of a node that lacks a template, but not for long or not for certain. */
+const patientStatuses: ReadonlySet<Placement['status']> = new Set(['WAITING', 'IN_PROGRESS', 'UNKNOWN']);
+
 export function VersionTag({ version: { state, originals } }: { version: VersionProgress }) {
   const placements = originals.flatMap((original) => original.placements);
-  const { cloneable, required } = sumCoverage(placements);
+  const isLacking = placements.some(
+    ({ required, cloneable, status }) => required && !cloneable && !patientStatuses.has(status),
+  );
   // A version becomes READY without the nodes that are offline or blocked.
-  if (state === 'READY' && cloneable < required) return <span class="tag warn">Partly ready</span>;
+  if (state === 'READY' && isLacking) return <span class="tag warn">Partly ready</span>;
   // A version is also REPLICATING while it waits for the next run.
   const isCopying = placements.some(({ status }) => status === 'IN_PROGRESS');
   return <StateTag state={state === 'REPLICATING' && !isCopying ? 'PENDING' : state} />;

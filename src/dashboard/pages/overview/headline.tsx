@@ -14,11 +14,12 @@ export const headlineFields = graphql(`
   }
 `);
 
-const appearances = {
+/** The color class and icon of each state of the headline, and of each severity of a problem. */
+export const appearances = {
   ERROR: { color: 'bad', Icon: CircleAlert },
   WARNING: { color: 'warn', Icon: TriangleAlert },
   COPYING: { color: 'busy', Icon: CircleArrowDown },
-  PLANNED: { color: 'busy', Icon: Clock },
+  PLANNED: { color: 'neutral', Icon: Clock },
   INFO: { color: 'neutral', Icon: Info },
   OK: { color: 'good', Icon: CircleCheck },
 };

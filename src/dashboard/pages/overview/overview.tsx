@@ -18,7 +18,6 @@ const overviewDocument = graphql(
     query Overview {
       clusters {
         clusterId
-        name
       }
       headline {
         ...HeadlineRow
@@ -26,7 +25,7 @@ const overviewDocument = graphql(
       problems {
         ...ProblemRow
       }
-      templateChanges(first: 60) {
+      templateChanges(first: 100) {
         nodes {
           ...RecentChange
         }
@@ -36,7 +35,7 @@ const overviewDocument = graphql(
   [recentChangeFields, headlineFields, problemFields],
 );
 
-/** The home page: the headline, the problems, the matrix of templates by nodes, and then storage and recent changes. */
+/** The home page: the headline, the problems, the matrix of templates by nodes, and then filling storages and recent changes. */
 export function OverviewPage() {
   usePageTitle('Overview');
   const { state, refetch } = useLiveQuery(originalsQuery);
@@ -57,10 +56,10 @@ function Overview({ originals }: { originals: QueryState<Originals> & { refetch(
     <>
       <div class="summary">
         <QueryResult result={result}>
-          {({ clusters, headline, problems }) => (
+          {({ headline, problems }) => (
             <>
               <Headline {...headline} />
-              <ProblemsCard clusters={clusters} problems={problems} />
+              <ProblemsCard problems={problems} />
             </>
           )}
         </QueryResult>

@@ -5,16 +5,14 @@ import { ActionButton } from '../../actions/action.tsx';
 import { getButtonClass } from '../../actions/button-class.ts';
 import { TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { Card } from '../../components/page.tsx';
+import { useClusterLabel } from '../../components/change-line.tsx';
 import { Commands } from '../../components/snippet.tsx';
-import { StateIcon } from '../../components/state-icon.tsx';
-import { Age } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
-import type { ClusterRow } from '../../live/fragments.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { refetchAll } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { formatDateTime, formatNumber, pluralize } from '../../texts/format.ts';
+import { appearances } from './headline.tsx';
 
 export const problemFields = graphql(`
   fragment ProblemRow on Problem {
@@ -26,9 +24,7 @@ export const problemFields = graphql(`
     title
     message
     clusterId
-    nodes
     vmid
-    since
     warnsAt
     acknowledged
     acknowledgedUntil
@@ -53,16 +49,12 @@ export const problemFields = graphql(`
 
 export type Problem = ResultOf<typeof problemFields>;
 
-interface ProblemsProps {
-  readonly clusters: readonly Pick<ClusterRow, 'clusterId' | 'name'>[];
-  readonly problems: readonly Problem[];
-}
-
 /** More problems would push the matrix out of sight. */
 const firstProblems = 3;
 
 /** Lists the problems that need action, and folds away those that can wait or are acknowledged. Pending work is left out. */
-export function ProblemsCard({ clusters, problems }: ProblemsProps) {
+export function ProblemsCard({ problems }: { problems: readonly Problem[] }) {
+  const labelCluster = useClusterLabel();
   const [limit, setLimit] = useState(firstProblems);
   const open = problems.filter(needsAction);
   const waiting = problems.filter(({ warnsAt, acknowledged }) => warnsAt !== null && !acknowledged);
@@ -73,7 +65,8 @@ export function ProblemsCard({ clusters, problems }: ProblemsProps) {
         <ProblemItem
           key={problem.key}
           problem={problem}
-          cluster={clusters.find(({ clusterId }) => clusterId === problem.clusterId)?.name}
+          cluster={labelCluster(problem.clusterId)}
+          isHeadline={problem === open[0]}
         />
       ))}
     </ul>
@@ -81,14 +74,14 @@ export function ProblemsCard({ clusters, problems }: ProblemsProps) {
   return (
     <>
       {open.length > 0 && (
-        <Card title={`Needs attention (${formatNumber(open.length)})`}>
+        <section class="card" aria-label="Problems">
           {renderList(open.slice(0, limit))}
           {open.length > limit && (
             <button type="button" onClick={() => setLimit(limit * 10)}>
               Show more ({formatNumber(open.length - limit)})
             </button>
           )}
-        </Card>
+        </section>
       )}
       {waiting.length > 0 && (
         <details class="can-wait">
@@ -106,11 +99,17 @@ export function ProblemsCard({ clusters, problems }: ProblemsProps) {
   );
 }
 
-const severityIcons = { ERROR: 'FAILED', WARNING: 'ORPHANED', INFO: 'WAITING' } as const;
+interface ProblemItemProps {
+  readonly problem: Problem;
+  readonly cluster: string | null;
+  /** Whether the page's headline already shows the problem's icon, title and cluster. */
+  readonly isHeadline: boolean;
+}
 
-function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string | undefined }) {
-  const { key, severity, title, message, nodes, since, action, acknowledged, acknowledgedUntil } = problem;
+function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
+  const { key, severity, title, message, action, acknowledged, acknowledgedUntil } = problem;
   const { alternative, warnsAt } = problem;
+  const { color, Icon } = appearances[acknowledged ? 'INFO' : severity];
   const [dialog, setDialog] = useState<'action' | 'alternative' | 'acknowledge'>();
   const chosen = dialog === 'alternative' ? alternative?.action : dialog === 'action' && action;
   const [day, setDay] = useState('');
@@ -124,25 +123,19 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
     execute('acknowledgeProblem', { key, until: day ? new Date(`${day}T00:00`) : null });
   return (
     <li>
-      <StateIcon state={severityIcons[severity]} />
       <div class="problem">
-        <h3>{title}</h3>
+        {!isHeadline && (
+          <h2 class={color}>
+            <Icon /> {title} <small>{cluster}</small>
+          </h2>
+        )}
         <div>{message}</div>
-        <small class="tags">
-          {cluster}
-          {nodes.map((node) => (
-            <span key={node} class="tag">
-              {node}
-            </span>
-          ))}
-          <Age at={since} />
-          {warnsAt !== null && !acknowledged && (
-            <span>Becomes a warning on {formatDateTime(Date.parse(warnsAt))}</span>
-          )}
-          {acknowledgedUntil !== null && (
-            <span>Acknowledged until {formatDateTime(Date.parse(acknowledgedUntil))}</span>
-          )}
-        </small>
+        {warnsAt !== null && !acknowledged && (
+          <small>Becomes a warning on {formatDateTime(Date.parse(warnsAt))}</small>
+        )}
+        {acknowledgedUntil !== null && (
+          <small>Acknowledged until {formatDateTime(Date.parse(acknowledgedUntil))}</small>
+        )}
         <ProblemCommands problem={problem} />
       </div>
       <div class="actions">

@@ -3,34 +3,24 @@ import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { useQuery } from '../../live/queries.ts';
 import { formatBytes } from '../../texts/format.ts';
-import { listDiskStorages, storageDocument } from './usage.ts';
+import { listFillingStorages, storageDocument } from './usage.ts';
 
-const shareLegend = { label: 'Templates', sample: 'busy' };
-const legend = [
-  { label: 'Used', sample: 'used' },
-  { label: 'Reserve', sample: 'reserve' },
-];
+const legend = [{ label: 'Reserve', sample: 'reserve' }];
 
-/** Shows one bar per node and disk storage. A bar turns red when it reaches the reserve. */
+/** Shows a bar for each storage that is filling, or nothing. A bar turns red when it reaches the reserve. */
 export function StorageCard() {
   const result = useQuery(storageDocument, {}, { kinds: ['clusters', 'changes'] });
-  const bars = result.data?.clusters.flatMap(({ storages }) => listDiskStorages(storages)) ?? [];
-  const hasShare = bars.some(({ templates = 0 }) => templates > 0);
+  const clusters = result.data?.clusters ?? [];
+  const bars = clusters.flatMap(({ name, storages }) =>
+    listFillingStorages(storages).map((bar) =>
+      clusters.length > 1 ? { ...bar, label: `${name} · ${bar.label}` } : bar,
+    ),
+  );
+  if (bars.length === 0 && !result.error) return null;
   return (
-    <Card title="Storage" actions={<Legend items={hasShare ? [shareLegend, ...legend] : legend} />}>
+    <Card title="Storage filling up" actions={<Legend items={legend} />}>
       <QueryResult result={result}>
-        {({ clusters }) => (
-          <div class="storages">
-            {clusters.map(({ clusterId, name, storages }) => (
-              <div key={clusterId}>
-                {clusters.length > 1 && <h3>{name}</h3>}
-                {listDiskStorages(storages).map((bar) => (
-                  <StorageBar key={bar.label} {...bar} />
-                ))}
-              </div>
-            ))}
-          </div>
-        )}
+        {() => bars.map((bar) => <StorageBar key={bar.label} {...bar} />)}
       </QueryResult>
     </Card>
   );
@@ -42,18 +32,17 @@ function StorageBar({
   free,
   reserve,
   templates = 0,
-}: ReturnType<typeof listDiskStorages>[number]) {
+}: ReturnType<typeof listFillingStorages>[number]) {
   const toStyle = (bytes: number) => ({ inlineSize: `${(bytes / total) * 100}%` });
   return (
     <div class="storage">
       <span>{label}</span>
       <small>
-        {templates > 0 && `Templates ${formatBytes(templates)} · `}
+        {templates > 0 && `Templates and replicas ${formatBytes(templates)} · `}
         {formatBytes(free)} free of {formatBytes(total)}
       </small>
       <div class="usage-bar" role="img" aria-label={`Reserve ${formatBytes(reserve)}`}>
         <i class={free <= reserve ? 'bad' : 'used'} style={toStyle(total - free)} />
-        {templates > 0 && <i class="busy" style={toStyle(templates)} />}
         <i class="reserve" style={toStyle(reserve)} />
       </div>
     </div>

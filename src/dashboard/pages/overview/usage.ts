@@ -25,11 +25,14 @@ export const storageDocument = graphql(`
 
 export type StorageData = ResultOf<typeof storageDocument>;
 
+/** A storage is filling once less than this share of it is free beyond its reserve. The warning comes later, at 5%. */
+const fillingShare = 0.15;
+
 /**
- * Returns the measured storages that hold disks, with sizes in bytes. A shared storage appears once. `templates` is
+ * Returns the disk storages that are filling, with sizes in bytes. A shared storage appears once. `templates` is
  * undefined if their share is unknown.
  */
-export function listDiskStorages(storages: StorageData['clusters'][number]['storages']) {
+export function listFillingStorages(storages: StorageData['clusters'][number]['storages']) {
   const bars = storages
     .filter(({ active, holdsDisks, totalBytes }) => active && holdsDisks && Number(totalBytes) > 0)
     .map(({ node, name, type, shared, totalBytes, availableBytes, reserveBytes, templateBytes }) => {
@@ -44,7 +47,8 @@ export function listDiskStorages(storages: StorageData['clusters'][number]['stor
         reserve: Number(reserveBytes),
         templates: isKnown ? Number(templateBytes) : undefined,
       };
-    });
+    })
+    .filter(({ total, free, reserve }) => free - reserve < total * fillingShare);
   return [...new Map(bars.map((bar) => [bar.label, bar])).values()].sort((a, b) =>
     compareNames(a.label, b.label),
   );

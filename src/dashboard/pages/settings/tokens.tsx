@@ -116,7 +116,7 @@ export const roleLabels: Readonly<Record<ApiToken['role'], string>> = {
 };
 
 const stateLabels = {
-  ACTIVE: ['Expires', 'good'],
+  ACTIVE: ['Expires', ''],
   EXPIRED: ['Expired', 'warn'],
   REVOKED: ['Revoked', 'bad'],
 } satisfies Record<ApiToken['state'], readonly [string, string]>;

@@ -137,9 +137,7 @@ function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
         {
           name: 'State',
           value: ({ active }) => Number(active),
-          render: ({ active }) => (
-            <span class={active ? 'tag good' : 'tag'}>{active ? 'Enabled' : 'Disabled'}</span>
-          ),
+          render: ({ active }) => <span class="tag">{active ? 'Enabled' : 'Disabled'}</span>,
         },
         { ...createAgeColumn('Created', 'createdAt'), isMinor: true },
         {
@@ -308,9 +306,7 @@ function Deliveries({ id }: { id: string }) {
                 { name: 'Event', render: describeDelivery },
                 {
                   name: 'State',
-                  render: ({ state }) => (
-                    <StateTag state={state} color={state === 'PENDING' ? 'busy' : undefined} />
-                  ),
+                  render: ({ state }) => <StateTag state={state} />,
                 },
                 { name: 'Attempts', isNumeric: true, render: ({ attempts }) => attempts },
                 { name: 'Last response', render: ({ lastStatus, lastError }) => lastError ?? lastStatus },

@@ -53,7 +53,9 @@ export function Lineage({ template }: { template: LineageRow & { buildId: string
         {({ rows, isComplete }) => (
           <>
             {rows.length === 0 && <p>No copies of this template remain.</p>}
-            {!isComplete && <p class="notice">Only the first {rows.length} templates are shown.</p>}
+            {!isComplete && (
+              <p class="notice">Only the first {rows.length} templates and replicas are shown.</p>
+            )}
             <ul>{buildLineage(rows).map((branch) => renderBranch(branch, id, clusterNames))}</ul>
           </>
         )}

@@ -14,9 +14,11 @@ export interface MatrixLayout {
   readonly columns: 'wide' | 'compact' | 'summarized';
   /** The minimum width of all node columns together. */
   readonly nodesWidth: number;
+  /** How many columns stay empty, so that the others align with those of a larger cluster. */
+  readonly spareColumns: number;
 }
 
-/** The minimum width of the name and coverage columns together. */
+/** The minimum width of the name column. */
 const labelsWidth = 18;
 /** The padding on both sides of a stacked row together. */
 const stackedPadding = 1.5;
@@ -26,19 +28,31 @@ const summaryWidth = 16;
 /** Below this width, as on a phone, a name always gets its own line. */
 const stackingWidth = labelsWidth + summaryWidth;
 
-/** Returns the most readable layout in which the nodes fit into `width`. */
-export function chooseLayout(nodes: readonly string[], width: number): MatrixLayout {
-  // A heading has the node's name and may have the word "Offline", which is as wide as five average characters.
-  const characters = Math.max(5, ...nodes.map(({ length }) => length));
-  const wide = nodes.length * (characters * 0.45 + 0.4);
-  const compact = nodes.length * compactCellWidth;
+/**
+ * Returns the most readable layout in which a cluster's nodes fit into `width`.
+ *
+ * @param clusters - The node names of all clusters on the page. Those with a column per node get the same columns.
+ */
+export function chooseLayout(
+  nodes: readonly string[],
+  clusters: readonly (readonly string[])[],
+  width: number,
+): MatrixLayout {
+  const fits = ({ length }: readonly string[]) => length * compactCellWidth <= width - stackedPadding;
   const isNarrow = width < stackingWidth;
-  if (compact > width - stackedPadding)
-    return { isStacked: isNarrow, columns: 'summarized', nodesWidth: summaryWidth };
+  if (!fits(nodes))
+    return { isStacked: isNarrow, columns: 'summarized', nodesWidth: summaryWidth, spareColumns: 0 };
 
+  const aligned = clusters.filter(fits);
+  const count = Math.max(...aligned.map(({ length }) => length));
+  const spareColumns = count - nodes.length;
+  // A heading has the node's name and may have the word "Offline", which is as wide as five average characters.
+  const characters = Math.max(5, ...aligned.flat().map(({ length }) => length));
+  const wide = count * (characters * 0.45 + 0.4);
+  const compact = count * compactCellWidth;
   const isStacked = isNarrow || compact > width - labelsWidth;
   const available = width - (isStacked ? stackedPadding : labelsWidth);
   return wide <= available
-    ? { isStacked, columns: 'wide', nodesWidth: wide }
-    : { isStacked, columns: 'compact', nodesWidth: compact };
+    ? { isStacked, columns: 'wide', nodesWidth: wide, spareColumns }
+    : { isStacked, columns: 'compact', nodesWidth: compact, spareColumns };
 }

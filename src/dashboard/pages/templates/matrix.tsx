@@ -1,16 +1,14 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { ClusterTags } from '../../components/cluster-tags.tsx';
 import { useHasBeenVisible, useIncrementalCount, useWidth } from '../../components/hooks.ts';
 import { memo, useRenderCache } from '../../components/memo.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
-import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
-import { useClusters } from '../../live/use-clusters.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
-import { osLabels, placementLabels } from '../../texts/states.ts';
+import { placementLabels } from '../../texts/states.ts';
 import { listOtherNames, useAliases, type FamilyAliases } from './aliases.ts';
 import { getDisplayState, hasReplicas } from './filter.ts';
 import { chooseLayout } from './matrix-layout.ts';
@@ -33,7 +31,12 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
   const shown = useIncrementalCount(rows.length, initialRows);
   const clusters = Map.groupBy(rows.slice(0, shown), ({ clusterId }) => clusterId ?? '');
   const first = new Set(rows.slice(0, initialRows).map(({ id }) => id));
-  const clusterData = useClusters();
+  const shared = {
+    nodeNames: [...Map.groupBy(rows, ({ clusterId }) => clusterId).values()].map(listNodes),
+    nameWidth: measureNames(rows),
+    hasChannels: rows.some(({ channels }) => channels.length > 0),
+  };
+  const clusterNames = useClusterNames();
   const aliases = useAliases();
   return (
     <div class="matrices">
@@ -42,25 +45,28 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
           <div class="tags">
             <h2>
               <a href={`/clusters/${encodeURIComponent(clusterId)}`}>
-                {clusterData?.clusters.find((cluster) => cluster.clusterId === clusterId)?.name ?? clusterId}
+                {clusterNames[clusterId] ?? clusterId}
               </a>
             </h2>
-            {clusterData?.clusters
-              .filter((cluster) => cluster.clusterId === clusterId)
-              .map((cluster) => (
-                <span key={clusterId} class="tags">
-                  <ClusterTags cluster={cluster} />
-                  {cluster.version !== null && <small>Proxmox VE {cluster.version}</small>}
-                </span>
-              ))}
             <Legend rows={group} />
             {canActAs('ADMIN') && group.some(hasReplicas) && <RemovalMenu clusterId={clusterId} />}
           </div>
-          <ClusterMatrix clusterId={clusterId} rows={group} first={first} aliases={aliases} {...rest} />
+          <ClusterMatrix
+            clusterId={clusterId}
+            rows={group}
+            first={first}
+            aliases={aliases}
+            shared={shared}
+            {...rest}
+          />
         </section>
       ))}
     </div>
   );
+}
+
+function listNodes(rows: readonly TemplateRow[]): string[] {
+  return rows[0]?.placements.map(({ node }) => node) ?? [];
 }
 
 /** Explains the symbols that the rows use. */
@@ -101,9 +107,11 @@ interface ClusterMatrixProps extends MatrixProps {
   readonly clusterId: string;
   /** IDs of the matrix rows included in the initial render. */
   readonly first: ReadonlySet<string>;
+  /** The measures of all clusters together, which align their columns. */
+  readonly shared: { nodeNames: string[][]; nameWidth: number; hasChannels: boolean };
 }
 
-function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: ClusterMatrixProps) {
+function ClusterMatrix({ clusterId, rows, first, aliases, shared, selected, select }: ClusterMatrixProps) {
   const table = useRef<HTMLTableElement>(null);
   const [opened, setOpened] = useState<{ row: TemplateRow; node?: string }>();
   /** The cell that receives keyboard focus (roving tabindex). The arrow keys select another cell. */
@@ -113,10 +121,11 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
     setActive(at);
     setOpened({ row, node: placement?.node });
   }, []);
-  const nodes = rows[0]?.placements.map(({ node }) => node) ?? [];
-  const { isStacked, columns, nodesWidth } = chooseLayout(nodes, useWidth(table) ?? Infinity);
+  const nodes = listNodes(rows);
+  const { nodeNames, nameWidth, hasChannels } = shared;
+  const width = useWidth(table) ?? Infinity;
+  const { isStacked, columns, nodesWidth, spareColumns } = chooseLayout(nodes, nodeNames, width);
   const summarized = columns === 'summarized';
-  const hasChannels = rows.some(({ channels }) => channels.length > 0);
   const size = { rows: rows.length, columns: summarized ? 1 : nodes.length };
   // A filter or a narrower window can remove the cell that was active, and the Tab key must still reach the grid.
   const tabStop = { row: clamp(active.row, size.rows - 1), column: clamp(active.column, size.columns - 1) };
@@ -144,7 +153,7 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
         aria-label={clusterId}
         class={`matrix ${columns} ${isStacked ? 'stacked' : ''} ${hasChannels ? '' : 'without-channels'}`}
         onKeyDown={move}
-        style={{ '--name': `${measureNames(rows)}rem`, '--nodes': `${nodesWidth}rem` }}
+        style={{ '--name': `${nameWidth}rem`, '--nodes': `${nodesWidth}rem`, '--spare': spareColumns }}
       >
         <MatrixHead
           nodes={summarized ? [`On ${pluralize(nodes.length, 'node')}`] : nodes}
@@ -179,7 +188,7 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
   );
 }
 
-const detailLabels = { size: 'Size', os: 'OS', channel: 'Channel' };
+const detailLabels = { size: 'Size', channel: 'Channel' };
 
 function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: readonly string[] }) {
   const originals = rows.filter(({ isReplica }) => !isReplica);
@@ -209,9 +218,6 @@ function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: re
             {node} {states.get(node) === 'OFFLINE' && <small>{placementLabels.OFFLINE}</small>}
           </th>
         ))}
-        <th scope="col" title="Number of target nodes that can clone the template">
-          Coverage
-        </th>
       </tr>
     </thead>
   );
@@ -244,25 +250,17 @@ interface MatrixRowProps {
   open(row: TemplateRow, at: GridPosition, placement?: Placement): void;
 }
 
-/** The statuses of a node that lacks a template, but not for long or not for certain. */
-const patientStatuses: ReadonlySet<Placement['status']> = new Set(['WAITING', 'IN_PROGRESS', 'UNKNOWN']);
-
 /**
  * Renders the matrix row for an original template. Cells are not rendered until the row nears the viewport or
  * receives keyboard focus.
  */
 const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
   const { row, index, summarized, activeColumn, isFirst, isSelected, alias, select, open } = props;
-  const { name, vmid, osType, diskBytes, placements } = row;
+  const { name, vmid, diskBytes, placements } = row;
   const channels = row.channels.map((channel) => channel.name).join(', ');
-  const os = osType === null ? undefined : (osLabels[osType] ?? osType);
   const renderCached = useRenderCache();
   const rowRef = useRef<HTMLTableRowElement>(null);
   const hasCells = useHasBeenVisible(rowRef, isFirst) || activeColumn !== undefined;
-  const coverage = sumCoverage(placements);
-  const isShort = placements.some(
-    ({ required, cloneable, status }) => required && !cloneable && !patientStatuses.has(status),
-  );
   return (
     <tr ref={rowRef} aria-selected={select && isSelected}>
       <th scope="row">
@@ -276,8 +274,8 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
           />
         )}
         <div>
-          {/* The columns show the state of the nodes. */}
-          <TemplateTag template={{ ...row, clusterNode: null }} isQuiet />
+          {/* The columns show the state of the nodes, and of orphaned replicas. */}
+          {!row.isReplica && <TemplateTag template={{ ...row, clusterNode: null }} isQuiet />}
           <a href={getTemplatePath(row)}>{name}</a> <small>{vmid}</small>
           {alias && (
             <small class="clone-name">
@@ -287,9 +285,6 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
         </div>
       </th>
       <td class="detail detail-size">{diskBytes !== null && formatBytes(diskBytes)}</td>
-      <td class="detail detail-os" title={os}>
-        {os?.split(' ')[0]}
-      </td>
       <td class="detail detail-channel" title={channels}>
         {channels}
       </td>
@@ -318,7 +313,6 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
           ));
         })
       )}
-      <td class={isShort ? 'number short' : 'number'}>{formatCoverage(coverage)}</td>
     </tr>
   );
 });

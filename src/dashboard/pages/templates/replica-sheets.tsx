@@ -135,7 +135,7 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
         <>
           <p>
             {remove.length > 0
-              ? `${pluralize(remove.length, 'template')} would be removed:`
+              ? `${pluralize(remove.length, 'replica')} would be removed:`
               : 'There are no replicas that can be removed.'}
           </p>
           <Lines items={remove.map(formatGuest)} />
@@ -144,7 +144,7 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
               <strong>{text}</strong>
             </p>
           ))}
-          {keep.length > 0 && <p>{pluralize(keep.length, 'template')} would be kept:</p>}
+          {keep.length > 0 && <p>{pluralize(keep.length, 'replica')} would be kept:</p>}
           <Lines items={keep.map(({ name, node, reason }) => formatReason(name, node, reason))} />
         </>
       )}

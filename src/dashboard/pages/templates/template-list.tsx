@@ -10,7 +10,8 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canOpen } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { compareNames, formatBytes } from '../../texts/format.ts';
+import { formatBytes } from '../../texts/format.ts';
+import { nestReplicas } from './list-order.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 
 const listDocument = graphql(`
@@ -37,6 +38,9 @@ const listDocument = graphql(`
         }
         isReplica
         isClassTemplate
+        source {
+          id
+        }
         sourceVmid
         sourceClusterId
         diskBytes
@@ -77,26 +81,21 @@ export function TemplatesPage() {
       <QueryResult result={{ ...result, data: shown.current }}>
         {({ templates }) => (
           <>
-            <DataTable
+            <DataTable<ListRow>
               label="Templates"
-              rows={field === 'NAME' ? sortByName(templates.nodes, order.direction) : templates.nodes}
+              rows={field === 'NAME' ? nestReplicas(templates.nodes, order.direction) : templates.nodes}
               columns={columns}
               getKey={({ id }) => id}
               changeSort={setSort}
               toolbar={search}
               empty={!text && result.data && <NoTemplates />}
             />
-            <Pager page={templates} pagination={pagination} />
+            <Pager page={templates} pagination={pagination} note="including replicas" />
           </>
         )}
       </QueryResult>
     </>
   );
-}
-
-/** Sorts one page as people expect. The server pages by code point, which puts upper case first. */
-function sortByName(rows: readonly ListRow[], direction: 'ASC' | 'DESC'): ListRow[] {
-  return rows.toSorted((a, b) => compareNames(a.name, b.name) * (direction === 'ASC' ? 1 : -1));
 }
 
 export function NoTemplates() {
@@ -123,7 +122,11 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
       name: 'Name',
       field: 'NAME',
       value: ({ name }) => name,
-      render: (row) => <a href={getTemplatePath(row)}>{row.name}</a>,
+      render: (row) => (
+        <a class={row.isNested && 'nested'} href={getTemplatePath(row)}>
+          {row.name}
+        </a>
+      ),
     },
     {
       name: 'State',
@@ -131,7 +134,7 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
       value: ({ state }) => state,
       render: (row) => (
         <span>
-          <TemplateTag template={row} /> <small>{describeCopy(row)}</small>
+          {describeRole(row)} <TemplateTag template={row} isQuiet />
         </span>
       ),
     },
@@ -153,14 +156,13 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
   ];
 }
 
-type ListRow = ResultOf<typeof listDocument>['templates']['nodes'][number];
+type ListRow = ResultOf<typeof listDocument>['templates']['nodes'][number] & { isNested?: true };
 
-/** Says what kind of copy a template is. Returns null for an original. */
-function describeCopy(row: ListRow): string | null {
+function describeRole(row: ListRow): string {
   const role = getTemplateRole(row);
   if (role === 'class-base') return 'Class base template';
   if (row.sourceClusterId !== null)
     return `Copied from ${row.sourceVmid ? `template ${row.sourceVmid} in ` : ''}cluster ${row.sourceClusterId}`;
-  if (role === 'original') return null;
-  return row.sourceVmid === null ? 'Replica' : `Replica of ${row.sourceVmid}`;
+  if (role === 'original') return 'Original';
+  return row.isNested || row.sourceVmid === null ? 'Replica' : `Replica of ${row.sourceVmid}`;
 }

@@ -1,53 +1,122 @@
 import { expect, test } from 'vitest';
-import { groupChanges, type RecentChange } from '../../../../src/dashboard/pages/overview/change-groups.ts';
+import {
+  describeChangeGroup,
+  groupChanges,
+  type RecentChange,
+} from '../../../../src/dashboard/pages/overview/change-groups.ts';
 
-const earlier = '2026-12-18T09:00:00.000Z';
+type Change = Partial<RecentChange> & Pick<RecentChange, 'kind'>;
 
-function copy(node: string, overrides: Partial<RecentChange> = {}): RecentChange {
-  return {
-    id: node,
-    at: '2026-12-18T10:00:00.000Z',
-    kind: 'REPLICATED',
-    name: `debian-${node}`,
-    vmid: 90_000,
-    clusterId: 'lab',
-    node,
-    fromNode: null,
-    detail: null,
-    runId: 1,
-    template: { id: node },
-    changed: { name: `debian-${node}`, source: { name: 'debian', vmid: 9000 } },
-    ...overrides,
-  };
+const originalRow = { role: 'ORIGINAL', pool: null, integrity: 'VERIFIED', source: null } as const;
+const replicaRow = {
+  ...originalRow,
+  role: 'REPLICA',
+  source: { id: 'web', name: 'web', vmid: 100 },
+} as const;
+const replica = { name: 'copy', vmid: 900, node: 'pve2', changed: replicaRow };
+const step = { kind: 'REPLICA', sourceVmid: 100, removalCause: null } as const;
+const copied: Change = { ...replica, kind: 'REPLICATED', vmid: 901, runId: 1, step };
+const outdated: Change = { ...replica, kind: 'OUTDATED', changed: null };
+const replaced: Change = {
+  ...outdated,
+  kind: 'REMOVED',
+  runId: 1,
+  step: { ...step, kind: 'REMOVE', removalCause: 'REPLACED' },
+};
+const missing: Change = { kind: 'MISSING' };
+const successor: Change = { kind: 'DISCOVERED', vmid: 101 };
+const successorCopied: Change = { ...copied, step: { ...step, sourceVmid: 101 } };
+
+/** Returns the lines for scans and runs that are a minute apart. Both are sorted oldest first. */
+function summarize(...occasions: Change[][]): string[] {
+  const defaults = { name: 'web', vmid: 100, clusterId: 'lab', node: 'pve1', changed: originalRow };
+  const unset = { id: '', fromNode: null, detail: null, runId: null, template: null, step: null };
+  const changes = occasions.flatMap((occasion, minute) =>
+    occasion.map((change) => ({
+      ...defaults,
+      ...unset,
+      at: new Date(minute * 60_000).toISOString(),
+      ...change,
+    })),
+  );
+  return groupChanges(changes.toReversed())
+    .map((group) => `${group.name} ${describeChangeGroup(group)}`)
+    .toReversed();
 }
 
-test("a run's copies form one group under their original, even if other changes lie between them", () => {
-  const changes = [copy('pve3'), copy('pve4', { kind: 'MODIFIED' }), copy('pve2', { at: earlier })];
-  expect(groupChanges(changes)).toMatchObject([
-    { name: 'debian', vmid: 9000, at: changes[0]?.at, nodes: ['pve3', 'pve2'] },
-    { name: 'debian-pve4', vmid: 90_000, nodes: ['pve4'] },
-  ]);
+test.each<[string, Change[][]]>([
+  ['between two scans', [[{ kind: 'REBUILT' }, outdated], [copied]]],
+  ['after a deletion', [[missing], [{ kind: 'REAPPEARED' }, { kind: 'REBUILT' }, outdated], [copied]]],
+  [
+    'under a new VMID',
+    [[missing, { ...outdated, kind: 'ORPHANED' }], [successor, outdated], [successorCopied]],
+  ],
+  ['before the deletion', [[successor], [successorCopied], [missing]]],
+])('a rebuild %s is one line', (_name, occasions) => {
+  expect(summarize(...occasions, [replaced])).toEqual(['web rebuilt, and copied to pve2']);
 });
 
 test.each<[string, Partial<RecentChange>]>([
-  ['another run made it', { runId: 2 }],
-  ['it is in another cluster', { clusterId: 'edge' }],
-  ['its original is unknown', { changed: null }],
-  ['its VMID now belongs to another replica', { name: 'rocky-pve2' }],
-])('a copy stays apart if %s', (_reason, overrides) => {
-  expect(groupChanges([copy('pve3'), copy('pve2', overrides)])).toHaveLength(2);
+  ['has another name', { name: 'db' }],
+  ['is in another pool', { changed: { ...originalRow, pool: 'tenant' } }],
+  ['is in another cluster', { clusterId: 'edge' }],
+  ['comes much later', { at: '1970-02-01T00:00:00.000Z' }],
+])('a new template is no rebuild if it %s', (_name, overrides) => {
+  expect(summarize([missing], [{ ...successor, ...overrides }])).toHaveLength(2);
 });
 
-test('changes without a run are grouped by the scan that found them', () => {
-  const found = { kind: 'OUTDATED', name: 'debian-replica', runId: null } as const;
-  const changes = [copy('pve2', found), copy('pve3', found), copy('pve4', { ...found, at: earlier })];
-  expect(groupChanges(changes).map(({ nodes }) => nodes)).toEqual([['pve2', 'pve3'], ['pve4']]);
+test('a template that comes and goes was not rebuilt', () => {
+  expect(summarize([{ kind: 'DISCOVERED' }], [missing])).toEqual([
+    'web is new on pve1',
+    'web disappeared from pve1',
+  ]);
+});
+
+test('an edit names only the replicas that have followed', () => {
+  const edited: Change = { ...replica, kind: 'OUTDATED', detail: 'memory' };
+  const behind: Change = {
+    ...edited,
+    vmid: 902,
+    node: 'pve3',
+    changed: { ...replicaRow, integrity: 'DRIFTED' },
+  };
+  expect(summarize([behind])).toEqual(['web edited']);
+  expect(summarize([edited, behind])).toEqual(['web edited, and updated on pve2']);
+  expect(summarize([{ ...edited, changed: null }], [copied, replaced])).toEqual([
+    'web edited, and copied to pve2',
+  ]);
+});
+
+test('class bases are not copies of the original', () => {
+  const base: Change = {
+    ...copied,
+    step: { ...step, kind: 'CLASS_BASE' },
+    changed: { ...replicaRow, role: 'CLASS_BASE' },
+  };
+  expect(summarize([{ kind: 'REBUILT' }], [base], [{ ...base, vmid: 902, node: 'pve1' }])).toEqual([
+    'web rebuilt',
+    'web used for a class on pve1, pve2',
+  ]);
+});
+
+test('a lost replica is told under its original, unless another replica has taken its VMID', () => {
+  const lost = { ...replica, ...missing };
+  expect(summarize([lost], [copied])).toEqual(['web lost its replica on pve2, and was copied to pve2']);
+  expect(summarize([{ ...lost, name: 'other', vmid: 901 }], [copied])).toEqual([
+    'other disappeared from pve2',
+    'web copied to pve2',
+  ]);
+});
+
+test('a removal is listed unless the replica was replaced', () => {
+  const removed: Change = { ...replaced, step: { ...step, kind: 'REMOVE', removalCause: 'REQUESTED' } };
+  expect(summarize([removed], [{ ...removed, vmid: 902, node: 'pve3' }])).toEqual([
+    'copy removed from pve2, pve3',
+  ]);
 });
 
 test('a replica that a scan discovered during its run is listed only as a copy', () => {
-  const found = { kind: 'DISCOVERED', runId: null } as const;
-  expect(groupChanges([copy('pve2'), copy('pve2', found), copy('pve3', found)])).toMatchObject([
-    { kind: 'REPLICATED', nodes: ['pve2'] },
-    { kind: 'DISCOVERED', nodes: ['pve3'] },
+  expect(summarize([{ ...replica, kind: 'DISCOVERED', vmid: 901 }], [copied])).toEqual([
+    'web copied to pve2',
   ]);
 });

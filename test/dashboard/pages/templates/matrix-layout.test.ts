@@ -15,7 +15,16 @@ test.each([
   { count: 32, prefix: 'pve', width: phone, columns: 'summarized', isStacked: true },
 ])('$count nodes named $prefix fit into $width rem as $columns', ({ count, prefix, width, ...expected }) => {
   const nodes = Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`);
-  const { nodesWidth, ...layout } = chooseLayout(nodes, width);
-  expect(layout).toEqual(expected);
+  const { nodesWidth, ...layout } = chooseLayout(nodes, [nodes], width);
+  expect(layout).toEqual({ ...expected, spareColumns: 0 });
   expect(nodesWidth).toBeLessThan(width);
+});
+
+test('a cluster gets the columns of the largest one that has a column per node', () => {
+  const [small, large] = [['proxmox-1'], ['pve1', 'pve2', 'pve3']];
+  const clusters = [small, large, Array.from({ length: 70 }, (_, index) => `pve${index}`)];
+  expect(chooseLayout(small, clusters, laptop)).toEqual({
+    ...chooseLayout(large, clusters, laptop),
+    spareColumns: 2,
+  });
 });
