@@ -13,7 +13,7 @@ export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; i
   if (state === 'MISSING') return <StateTag state={state} />;
   if (version?.state === 'REVOKED' || version?.state === 'RETIRED') return <StateTag state={version.state} />;
   if (clusterNode && clusterNode.state !== 'ONLINE') return <StateTag state={clusterNode.state} />;
-  if (integrity === 'DRIFTED') return <StateTag state="OUTDATED" />;
+  if (integrity === 'OUTDATED') return <StateTag state="OUTDATED" />;
   if (integrity !== 'VERIFIED') return <StateTag state={integrity} color="warn" />;
   if (state !== 'PRESENT') return <StateTag state={state} />;
   return isQuiet ? null : <StateTag state={isReplica ? 'PRESENT' : 'ORIGINAL'} />;

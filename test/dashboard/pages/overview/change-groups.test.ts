@@ -78,7 +78,7 @@ test('an edit names only the replicas that have followed', () => {
     ...edited,
     vmid: 902,
     node: 'pve3',
-    changed: { ...replicaRow, integrity: 'DRIFTED' },
+    changed: { ...replicaRow, integrity: 'OUTDATED' },
   };
   expect(summarize([behind])).toEqual(['web edited']);
   expect(summarize([edited, behind])).toEqual(['web edited, and updated on pve2']);
