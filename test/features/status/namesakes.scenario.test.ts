@@ -220,15 +220,15 @@ describe('the last copy stays', () => {
 
   describe('if a container is restored with the same MAC address', () => {
     async function openContainer() {
-      const history = { isReadable: true };
-      const lab = await openLab({
-        injectFaults: (transport) => (request) =>
-          transport(
-            !history.isReadable && /\/tasks\?.*source=all/.test(request.path)
-              ? { ...request, path: '/api2/json/nodes/unreachable/tasks' }
-              : request,
-          ),
-      });
+      const lab = await openLab();
+      const fault = {
+        kind: 'refuse',
+        status: 403,
+        reason: 'Permission check failed',
+        path: '/nodes/pve1/tasks(\\?|$)',
+      } as const;
+      const setHistoryReadable = (isReadable: boolean) =>
+        lab.control(isReadable ? { do: 'fault-off' } : { do: 'fault-on', fault });
       const config = { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01' };
       const guest = { vmid: 500, name: 'web', node: 'pve1', type: 'lxc' as const, template: true, config };
       const add = () =>
@@ -244,14 +244,14 @@ describe('the last copy stays', () => {
         await lab.settle();
         return copy;
       };
-      return { lab, history, replace };
+      return { lab, setHistoryReadable, replace };
     }
 
     test.each([true, false])('and the history is readable at once: %s', async (isReadable) => {
-      const { lab, history, replace } = await openContainer();
-      history.isReadable = isReadable;
+      const { lab, setHistoryReadable, replace } = await openContainer();
+      await setHistoryReadable(isReadable);
       const copy = await replace('backup');
-      history.isReadable = true;
+      await setHistoryReadable(true);
       await lab.settle();
 
       expect(lab.listVmids()).toContain(copy);
@@ -266,12 +266,12 @@ describe('the last copy stays', () => {
     });
 
     test('but not once the history shows a rebuild', async () => {
-      const { lab, history, replace } = await openContainer();
-      history.isReadable = false;
+      const { lab, setHistoryReadable, replace } = await openContainer();
+      await setHistoryReadable(false);
       const copy = await replace('rebuild');
       expect(lab.listVmids()).toContain(copy);
 
-      history.isReadable = true;
+      await setHistoryReadable(true);
       await lab.settle();
       expect(lab.listVmids()).not.toContain(copy);
       expect(await lab.listWarnings()).toEqual([]);
