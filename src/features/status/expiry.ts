@@ -34,7 +34,7 @@ export function describeExpiry(
       name: 'The API token',
       advice: `Extend the token and its user in Proxmox, or run "template-hub init" with a new token in PVE_TOKEN. ${reloadHint}`,
     },
-  ];
+  ] as const;
   return credentials.flatMap(({ end, name, advice, ...details }) => {
     if (end === null || end.getTime() - now > warningMs) return [];
     const verb = end.getTime() > now ? 'expires' : 'expired';

@@ -4,6 +4,7 @@
  * - UNKNOWN: the guest is only reported, and an administrator decides what to do with it.
  */
 import type { LeftoverGuest } from '../../../prisma/generated/sqlite/client.ts';
+import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -106,7 +107,7 @@ export async function recordRemovalBlocker(
 export async function recordRemovalBlockers(
   store: Store,
   clusterId: string,
-  { keep, now }: { keep: readonly { vmid: number; reason: string; message: string }[]; now: Date },
+  { keep, now }: { keep: readonly { vmid: number; reason: ProblemCode; message: string }[]; now: Date },
 ): Promise<void> {
   if (keep.length === 0) return;
   await store.transaction(async (database) => {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { assertInputType, buildSchema, coerceInputValue } from 'graphql';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import type { Cause } from '../../../src/domain/reason.ts';
 import { checkProblems } from '../../../src/features/doctor/index.ts';
 import { savePlanBlockers, type FoundBlocker } from '../../../src/features/placements/index.ts';
@@ -323,7 +324,7 @@ const denied = (feature: string) => ({
   cause: lacks('VM.Allocate'),
 });
 
-test.each<[string, object, string, Cause | undefined, boolean]>([
+test.each<[string, object, ProblemCode, Cause | undefined, boolean]>([
   ['edge', full, 'NO_SPACE', inTarget(storage('lvm', 'pve1')), true],
   ['edge', full, 'NO_SPACE', inTarget(storage('lvm')), true],
   ['edge', full, 'NO_SPACE', inTarget(storage('lvm', 'pve2')), false],

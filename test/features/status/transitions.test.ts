@@ -120,10 +120,10 @@ test.each([
   },
 );
 
-const outage = { ...a, subject: 'cluster', code: 'NODE_OFFLINE' };
+const outage: Problem = { ...a, subject: 'cluster', code: 'NODE_OFFLINE' };
 const storage = { type: 'storage', storage: 'local-lvm', node: 'a' } as const;
-const full = { ...error, subject: 'storage local-lvm', code: 'STORAGE_LOW', cause: storage };
-const failed = { ...error, code: 'TASK_FAILED' };
+const full: Problem = { ...error, subject: 'storage local-lvm', code: 'STORAGE_LOW', cause: storage };
+const failed: Problem = { ...error, code: 'TASK_FAILED' };
 const behind = (code: ProblemCode, cause?: Problem['cause']): Problem => ({
   ...a,
   subject: 'family debian',

@@ -174,7 +174,7 @@ describe.each(purposes)('checkNode for the purpose %s', (purpose) => {
 it.each<Partial<ObservedNode>>([{ state: 'UNKNOWN' }, { listed: false }])(
   'findBlocker reports the cause of a failed scan for the node %j',
   (status) => {
-    const failure = { code: 'UNREACHABLE', message: 'no response' };
+    const failure = { code: 'UNREACHABLE', message: 'no response' } as const;
     expect(findBlocker(...arrange({ node: { ...status, failure } }, 'copy'))?.message).toContain(
       failure.message,
     );

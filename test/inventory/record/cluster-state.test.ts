@@ -5,7 +5,7 @@ import { isClusterReachable } from '../../../src/server/metrics/store-metrics.ts
 
 const node: ObservedNode = { name: 'pve1', state: 'ONLINE', listed: true, guests: 1 };
 const healthy = { reachable: true, quorate: true, nodes: [node] };
-const failure = { code: 'GUEST_LIST_INCOMPLETE', message: 'The guest list is incomplete.' };
+const failure = { code: 'GUEST_LIST_INCOMPLETE', message: 'The guest list is incomplete.' } as const;
 
 describe('computeClusterStatus', () => {
   it.each([

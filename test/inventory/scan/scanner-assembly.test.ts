@@ -5,7 +5,7 @@ import { assembleObservation, type ScanData } from '../../../src/inventory/scan/
 import type { GuestResource } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 import { node, template } from '../../features/replication/plan/support/observed.ts';
 
-const failure = { code: 'FORBIDDEN', message: 'no' };
+const failure = { code: 'FORBIDDEN', message: 'no' } as const;
 const details = template({ vmid: 100, node: 'pve1' }).details;
 const config = { fingerprint: '', name: 'read', tags: [] };
 
@@ -144,15 +144,17 @@ it('a scan reports GUEST_LIST_INCOMPLETE if the guest list omits existing templa
 });
 
 it('a scan with several failures reports the most severe failure', () => {
-  const [guestsHidden, storagesHidden] = ['blind', 'hidden'].map((code) => ({ code, message: '' }));
+  const [guestsHidden, storagesHidden] = (['NO_GUESTS_VISIBLE', 'NO_STORAGES_VISIBLE'] as const).map(
+    (code) => ({ code, message: '' }),
+  );
   const getFailureCode = (lists: ScanData['lists']) => assemble({ lists, unconfirmed: [7] }).failure?.code;
-  expect(getFailureCode({ failure, visibility: { guestsHidden, storagesHidden } })).toBe('blind');
+  expect(getFailureCode({ failure, visibility: { guestsHidden, storagesHidden } })).toBe('NO_GUESTS_VISIBLE');
   expect(getFailureCode({ failure, visibility: { storagesHidden } })).toBe('FORBIDDEN');
-  expect(getFailureCode({ visibility: { storagesHidden } })).toBe('hidden');
+  expect(getFailureCode({ visibility: { storagesHidden } })).toBe('NO_STORAGES_VISIBLE');
   const nodes = [node('pve1', { failure }), node('pve2')];
   const seen = assemble({ nodes, lists: { visibility: { guestsHidden } } }).nodes;
   expect(seen.map((entry) => [entry.listed, entry.failure?.code])).toEqual([
     [false, 'FORBIDDEN'],
-    [false, 'blind'],
+    [false, 'NO_GUESTS_VISIBLE'],
   ]);
 });

@@ -212,7 +212,7 @@ async function addFamily(name: string, options: AddOptions, context: CliContext)
     return buildFamily(api, name, { options, context });
   });
   const [build] = runs;
-  if (isCode(build?.errorCode, 'IMAGE_REVOKED')) {
+  if (build && isCode(build.errorCode, 'IMAGE_REVOKED')) {
     if (!options.json) writeBlocks(context, [toSingleLine(build.errorMessage ?? '')]);
     return;
   }

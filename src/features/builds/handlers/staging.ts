@@ -193,7 +193,7 @@ export async function retryStagingRemoval(
     where: { family, clusterId: cluster.id },
     orderBy: { id: 'desc' },
   });
-  if (!isCode(build?.errorCode, 'STAGING_FILES_LEFT')) return;
+  if (!build || !isCode(build.errorCode, 'STAGING_FILES_LEFT')) return;
   const step = await replicationStep.findFirst({ where: { token: build.token } });
   if (step === null) return;
   const client = guardClient(cluster.client, lease);
