@@ -205,7 +205,10 @@ function isSameEvent(first: TemplateEvent, second: TemplateEvent): boolean {
  */
 function findRebuild(first: ChangeGroup, second: ChangeGroup): ChangeGroup | undefined {
   if (first.changed?.pool !== second.changed?.pool) return undefined;
-  if (first.kind === 'MISSING' && (second.kind === 'DISCOVERED' || second.kind === 'REBUILT')) return second;
+  // A container that is rebuilt with the same MAC address only reappears.
+  const hasAppeared =
+    second.kind === 'DISCOVERED' || second.kind === 'REBUILT' || second.kind === 'REAPPEARED';
+  if (first.kind === 'MISSING' && hasAppeared) return second;
   const isOtherGuest = first.members.every(({ vmid }) => vmid !== second.vmid);
   return first.kind === 'DISCOVERED' && second.kind === 'MISSING' && isOtherGuest ? first : undefined;
 }

@@ -51,6 +51,7 @@ test.each<[string, Change[][]]>([
     'under a new VMID',
     [[missing, { ...outdated, kind: 'ORPHANED' }], [successor, outdated], [successorCopied]],
   ],
+  ['with the same generation', [[missing], [{ kind: 'REAPPEARED' }, outdated], [copied]]],
   ['before the deletion', [[successor], [successorCopied], [missing]]],
 ])('a rebuild %s is one line', (_name, occasions) => {
   expect(summarize(...occasions, [replaced])).toEqual(['web rebuilt, and copied to pve2']);
