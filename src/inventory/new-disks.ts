@@ -11,7 +11,8 @@ type DiskColumns = Pick<
  * volume (`get_next_vm_diskname` in pve-storage), so the generation hash does not show a new disk of the same size.
  *
  * The original keeps its build ID, and with it its version and channels. Only its copies are made again, so a false
- * positive is cheap. Known false positives are moving the disk to another storage, attaching the same disk again, and a
+ * positive loses nothing, although a container's old copies may then need approval (see `proof/history.ts`).
+ * Known false positives are moving the disk to another storage, attaching the same disk again, and a
  * `chown` on directory storage, where Proxmox reports the file's `ctime` (`PVE::Storage::Plugin::file_size_info`).
  */
 export function hasNewDisk(

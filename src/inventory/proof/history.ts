@@ -57,7 +57,8 @@ export async function addHistories(
 
 function needsHistory(template: ObservedTemplate, row: EvidenceRow | undefined): boolean {
   const { isRead, details } = template;
-  if (!isRead || !details || details.marker) return false;
+  const isCopy = details?.marker !== undefined && details.marker.kind !== 'original';
+  if (!isRead || !details || isCopy) return false;
   if (row?.generation !== details.generation) return true;
   return !row.isReplica && (row.history === null || row.node !== template.node || hasNewDisk(template, row));
 }

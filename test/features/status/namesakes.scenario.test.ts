@@ -265,6 +265,31 @@ describe('the last copy stays', () => {
       expect(lab.listVmids()).toEqual(expect.arrayContaining(copies));
     });
 
+    test('after it was adopted', async () => {
+      const { lab } = await openContainer();
+      const vmid = (await lab.resolve('web', 'pve2')) ?? 0;
+      await lab.delete(500);
+      await lab.settle();
+      await lab.hub('template', 'adopt', String(vmid), '--as-original');
+      await lab.settle();
+      const copy = await lab.resolve('web', 'pve1');
+      const { net0 = '', description = '' } = lab.guests().find((guest) => guest.vmid === vmid)?.config ?? {};
+      const guest = {
+        vmid,
+        name: 'web',
+        node: 'pve2',
+        type: 'lxc' as const,
+        template: true,
+        config: { net0, description },
+      };
+      await lab.delete(vmid);
+      await lab.apply({ do: 'add-guest', cluster: 'lab', guest: { ...guest, disks: [disk('rootfs')] } });
+      await lab.logRestore(vmid, 'pve2');
+      await lab.settle();
+
+      expect(lab.listVmids()).toContain(copy);
+    });
+
     test('but not once the history shows a rebuild', async () => {
       const { lab, setHistoryReadable, replace } = await openContainer();
       await setHistoryReadable(false);
