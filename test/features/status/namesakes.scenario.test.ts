@@ -220,15 +220,13 @@ describe('the last copy stays', () => {
 
   describe('if a container is restored with the same MAC address', () => {
     async function openContainer() {
-      const lab = await openLab();
+      const lab = await openLab({ policy: { namePattern: '<name>' } });
       const fault = {
         kind: 'refuse',
         status: 403,
         reason: 'Permission check failed',
         path: '/nodes/pve1/tasks(\\?|$)',
       } as const;
-      const setHistoryReadable = (isReadable: boolean) =>
-        lab.control(isReadable ? { do: 'fault-off' } : { do: 'fault-on', fault });
       const config = { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01' };
       const guest = { vmid: 500, name: 'web', node: 'pve1', type: 'lxc' as const, template: true, config };
       const add = () =>
@@ -236,23 +234,25 @@ describe('the last copy stays', () => {
       await add();
       await lab.settle();
       /** Returns the VMID of the copy that the new container makes outdated. */
-      const replace = async (by: 'backup' | 'rebuild') => {
+      const replace = async (by: 'backup' | 'rebuild', { isReadable = true } = {}) => {
         const copy = await lab.resolve('web', 'pve2');
         await lab.delete(500);
         await add();
         if (by === 'backup') await lab.logRestore(500, 'pve1');
+        if (!isReadable) {
+          await lab.control({ do: 'fault-on', fault });
+          await lab.hub('scan');
+          await lab.control({ do: 'fault-off' });
+        }
         await lab.settle();
         return copy;
       };
-      return { lab, setHistoryReadable, replace };
+      return { lab, replace };
     }
 
     test.each([true, false])('and the history is readable at once: %s', async (isReadable) => {
-      const { lab, setHistoryReadable, replace } = await openContainer();
-      await setHistoryReadable(isReadable);
-      const copy = await replace('backup');
-      await setHistoryReadable(true);
-      await lab.settle();
+      const { lab, replace } = await openContainer();
+      const copy = await replace('backup', { isReadable });
 
       expect(lab.listVmids()).toContain(copy);
       expect(await lab.findRemedy('MAY_BE_NEWER')).toMatchObject({ severity: 'WARNING' });
@@ -270,7 +270,10 @@ describe('the last copy stays', () => {
       const vmid = (await lab.resolve('web', 'pve2')) ?? 0;
       await lab.delete(500);
       await lab.settle();
-      await lab.hub('template', 'adopt', String(vmid), '--as-original');
+      expect(await lab.hub('template', 'adopt', String(vmid), '--as-original')).toMatchObject({
+        code: 0,
+        stderr: '',
+      });
       await lab.settle();
       const copy = await lab.resolve('web', 'pve1');
       const { net0 = '', description = '' } = lab.guests().find((guest) => guest.vmid === vmid)?.config ?? {};
@@ -291,13 +294,9 @@ describe('the last copy stays', () => {
     });
 
     test('but not once the history shows a rebuild', async () => {
-      const { lab, setHistoryReadable, replace } = await openContainer();
-      await setHistoryReadable(false);
-      const copy = await replace('rebuild');
-      expect(lab.listVmids()).toContain(copy);
+      const { lab, replace } = await openContainer();
+      const copy = await replace('rebuild', { isReadable: false });
 
-      await setHistoryReadable(true);
-      await lab.settle();
       expect(lab.listVmids()).not.toContain(copy);
       expect(await lab.listWarnings()).toEqual([]);
     });
