@@ -117,7 +117,7 @@ describe('removal failure tracking', () => {
   it('records and clears the reason why a removal is blocked', async () => {
     const guest = { clusterId, vmid: 200, kind: 'QEMU', node: 'pve1', name: 'x', number: 1 } as const;
     await markForRemoval(store.prisma, { ...guest, baseVmid: null, role: 'STUDENT', classId }, new Date(0));
-    const keep = [{ vmid: 200, reason: 'PROTECTED', message: 'it is protected' }];
+    const keep = [{ vmid: 200, reason: 'PROTECTED', message: 'it is protected' }] as const;
     await recordRemovalBlockers(store, clusterId, { keep, now });
     const reported = { reasonCode: 'PROTECTED', reason: 'it is protected', lastCheckedAt: now };
     expect(await readLeftovers()).toMatchObject([reported]);

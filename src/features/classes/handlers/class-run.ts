@@ -50,7 +50,7 @@ async function planClassRemovals(
       if (!isProxmoxError(error)) throw error;
       const message = `Cannot check whether the guest is safe to remove, so the next run will check again: ${error.message}`;
       const pending = await readPendingRemovals(store.prisma, classRow.id);
-      const keep = pending.map(({ vmid }) => ({ vmid, reason: 'CHECK_FAILED', message }));
+      const keep = pending.map(({ vmid }) => ({ vmid, reason: 'CHECK_FAILED' as const, message }));
       await recordRemovalBlockers(store, clusterId, { keep, now });
       return [];
     },
