@@ -39,13 +39,14 @@ test.each([
   expect(await readLines(cluster)).toEqual(['subject rebuilt, and copied to pve2, pve3', firstLine]);
 });
 
-test('an edit is one line, whether the replicas are updated or replaced', async () => {
+test('an edit is one line, which remains after its replicas are replaced', async () => {
   const cluster = await openFollowedCluster();
   await cluster.change({ do: 'set-guest', vmid: original.vmid, config: { memory: '4096' } });
   expect(await readLines(cluster)).toEqual(['subject edited, and updated on pve2, pve3', firstLine]);
+  // The server records any change to a disk as a rebuild.
   await cluster.change({ do: 'resize-disk', vmid: original.vmid, size: 2 ** 30 });
   expect(await readLines(cluster)).toEqual([
-    'subject edited, and copied to pve2, pve3',
+    'subject rebuilt, and copied to pve2, pve3',
     'subject edited',
     firstLine,
   ]);

@@ -1,5 +1,5 @@
 import type { ChangeRow } from '../live/fragments.ts';
-import { compareNames } from './format.ts';
+import { compareNames, pluralize } from './format.ts';
 
 /** What happened to the template, and the preposition that introduces its nodes if they matter. */
 const phrases: Readonly<Record<ChangeRow['kind'], readonly [event: string, preposition?: string]>> = {
@@ -32,10 +32,10 @@ export function describeChange(
   return `${event}${origin} ${preposition} ${names}`;
 }
 
-/** Lists the known nodes once each, in natural order. */
+const maxListedNodes = 3;
+
+/** Returns `pve2, pve3` or, as in the headline, a count such as `7 nodes` if the list would be long. */
 export function formatNodes(nodes: readonly (string | null)[]): string {
-  return [...new Set(nodes)]
-    .filter((node) => node !== null)
-    .sort(compareNames)
-    .join(', ');
+  const names = [...new Set(nodes)].filter((node) => node !== null).sort(compareNames);
+  return names.length > maxListedNodes ? pluralize(names.length, 'node') : names.join(', ');
 }

@@ -69,12 +69,11 @@ function Overview({ originals }: { originals: QueryState<Originals> & { refetch(
         <QueryResult result={originals}>{(loaded) => <TemplateMatrix originals={loaded} />}</QueryResult>
       )}
       {data && (
-        <div class="grid">
+        <>
           <StorageCard />
           <Card title="Recent changes" actions={<a href="/changes">All changes</a>}>
             <RecentChanges changes={data.templateChanges.nodes} />
-          </Card>
-        </div>
+          </Card></>
       )}
     </>
   );

@@ -126,7 +126,7 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
       <div class="problem">
         {!isHeadline && (
           <h2 class={color}>
-            <Icon /> {title} <small>{cluster}</small>
+            <Icon /> {title} {cluster && <small>· {cluster}</small>}
           </h2>
         )}
         <div>{message}</div>

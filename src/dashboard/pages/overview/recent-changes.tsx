@@ -17,7 +17,7 @@ export function RecentChanges({ changes }: { changes: readonly RecentChange[] })
         return (
           <li key={group.id}>
             <span>
-              <ChangedTemplate change={group} /> {text} {cluster && <small>· {cluster}</small>}
+              <ChangedTemplate change={group} /> {text} {cluster && <small>·&nbsp;{cluster}</small>}
             </span>
             <Age at={group.at} />
           </li>

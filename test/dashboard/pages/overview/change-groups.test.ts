@@ -121,3 +121,8 @@ test('a replica that a scan discovered during its run is listed only as a copy',
     'web copied to pve2',
   ]);
 });
+
+test('more than three nodes are counted', () => {
+  const copies = [2, 3, 4, 5].map((index) => ({ ...copied, vmid: 900 + index, node: `pve${index}` }));
+  expect(summarize(copies)).toEqual(['web copied to 4 nodes']);
+});
