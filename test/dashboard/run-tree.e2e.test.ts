@@ -96,9 +96,9 @@ test('with three templates, only the selected one has lines, and each has one li
   const copies = page.locator('.recent-changes li > span', { hasText: 'copied' });
   await copies.first().waitFor();
   expect((await copies.allInnerTexts()).sort()).toEqual([
-    'template-9000 copied to pve2, pve3',
-    'template-9001 copied to pve1, pve3',
-    'template-9002 copied to pve1, pve2',
+    'template-9000 is new on pve1, and was copied to pve2, pve3',
+    'template-9001 is new on pve2, and was copied to pve1, pve3',
+    'template-9002 is new on pve3, and was copied to pve1, pve2',
   ]);
   expect(dashboard.violations).toEqual([]);
 });

@@ -73,7 +73,8 @@ function Overview({ originals }: { originals: QueryState<Originals> & { refetch(
           <StorageCard />
           <Card title="Recent changes" actions={<a href="/changes">All changes</a>}>
             <RecentChanges changes={data.templateChanges.nodes} />
-          </Card></>
+          </Card>
+        </>
       )}
     </>
   );
