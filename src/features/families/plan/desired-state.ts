@@ -125,8 +125,7 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
   const { decisions, coverage, orphanedBuilds, now } = input;
   const { spec, channels } = family;
   const obstacles = findObstacles(family, input);
-  const unfit = new Set(obstacles.keys());
-  const versions = listVersions(family, input, unfit);
+  const versions = listVersions(family, input, obstacles);
   // After a database loss or restore, `latest` resumes where its alias is, whichever version is ready first.
   const current = decisions
     .filter(({ builds }) => builds.accepted.some((id) => coverage.formerLatest.has(id)))
@@ -167,7 +166,7 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
     versions,
     pointedTo: new Set([...pointedTo, ...served]),
     orphaned,
-    unfit,
+    obstacles,
     deleted,
     now,
   });
@@ -218,7 +217,7 @@ function warn(about: string, messages: readonly string[]): FamilyWarning[] {
 
 /**
  * Finds the versions that cannot stand in for the one in use: `latest`, or else the oldest that is kept in replicas.
- * They are not ready, so they neither become `latest` nor count toward `keep`.
+ * They are not ready, so they neither become `latest` nor displace an intact version.
  */
 function findObstacles(
   family: StoredFamily,
@@ -247,7 +246,7 @@ function findObstacles(
 function listVersions(
   family: StoredFamily,
   { decisions, coverage, revocations, now }: DesiredFamilyInput,
-  unfit: ReadonlySet<string>,
+  obstacles: ReadonlyMap<string, StandInObstacle>,
 ): DesiredVersion[] {
   const decided = new Map(
     decisions.flatMap((item) => (item.version === undefined ? [] : [[item.version, item]])),
@@ -258,7 +257,7 @@ function listVersions(
     const decision = decided.get(name);
     const ids = decision?.members.map(({ original }) => original.id) ?? [];
     const before = stored.get(name);
-    const readiness = unfit.has(name) ? 'NOT_READY' : coverage.findReadiness(ids);
+    const readiness = obstacles.has(name) ? 'NOT_READY' : coverage.findReadiness(ids);
     const recorded = isInFuture(Number(before?.readySince), now) ? new Date(now) : before?.readySince;
     const since = recorded ?? (readiness === 'READY' ? new Date(now) : null);
     const builds = decision ? JSON.stringify(decision.builds) : (before?.builds ?? '{}');

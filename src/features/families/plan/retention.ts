@@ -1,4 +1,5 @@
 import type { PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
+import type { StandInObstacle } from '../../../inventory/lineage/successors.ts';
 import { isRevoked } from '../../../inventory/revocations.ts';
 import { digest } from '../../../lib/digest.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
@@ -16,8 +17,8 @@ interface RetiredSearch {
   readonly pointedTo: ReadonlySet<string>;
   /** The versions of which only link copies are left, so that the source cluster cannot get them back. */
   readonly orphaned?: ReadonlySet<string>;
-  /** The versions that cannot stand in for the others, such as one without a disk. */
-  readonly unfit?: ReadonlySet<string>;
+  /** The versions that cannot stand in for the others, such as one without a disk, with the reason. */
+  readonly obstacles?: ReadonlyMap<string, StandInObstacle>;
   /** The versions whose original was deleted, and of which replicas are left. */
   readonly deleted?: ReadonlySet<string>;
   /** The current time, in epoch milliseconds. */
@@ -30,15 +31,18 @@ interface RetiredSearch {
  * version are kept because they are still replicating. A version that cannot be parsed is neither retired nor
  * counted.
  *
- * A version whose original was deleted is retained and retired like any other, so its last copies stay until a newer
- * version is READY. It cannot be copied again, so it never displaces a version that has an original.
+ * A version is lost if its original was deleted or has lost a disk. It is retained and retired like any other, so its
+ * last copies stay until a newer version is READY. It cannot be copied again, so it displaces only other lost versions.
+ *
+ * A retired version returns only if it lacks successors. If the loss of a node brought back more, they would all be
+ * retired again at once, and their removal would need approval.
  */
 export function findRetired({
   family,
   versions,
   pointedTo,
   orphaned,
-  unfit,
+  obstacles,
   deleted,
   now,
 }: RetiredSearch): Set<string> {
@@ -52,16 +56,18 @@ export function findRetired({
   const newest = new Set<VersionFacts>();
   let newerReady = 0;
   let newer = 0;
-  let newerDeleted = 0;
+  let newerLost = 0;
   for (const candidate of usable) {
     const isReady = candidate.readySince !== null;
+    const isRetired = candidate.retiredAt !== null;
+    const isLost = !candidate.hasOriginal || obstacles?.get(candidate.name) === 'DISK_MISSING';
     // A retired version returns if a successor is lost, but not if one is temporarily missing from a node.
-    const withOriginal = candidate.retiredAt === null ? newerReady : newer;
-    const successors = withOriginal + (candidate.hasOriginal ? 0 : newerDeleted);
-    if (successors < (keep.versions ?? 0) || (newerReady === 0 && !isReady)) newest.add(candidate);
+    const successors = (isRetired ? newer : newerReady) + (isLost ? newerLost : 0);
+    const isSucceeded = (isRetired ? successors : newerReady) > 0;
+    if (successors < (keep.versions ?? 0) || (!isSucceeded && !isReady)) newest.add(candidate);
     if (isReady) newerReady += 1;
-    if (!candidate.hasOriginal) newerDeleted += 1;
-    else if (!orphaned?.has(candidate.name) && !unfit?.has(candidate.name)) newer += 1;
+    if (isLost) newerLost += 1;
+    else if (!orphaned?.has(candidate.name) && !obstacles?.has(candidate.name)) newer += 1;
   }
   const oldest = keep.days === undefined ? undefined : now - keep.days * dayMs;
   return new Set(

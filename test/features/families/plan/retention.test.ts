@@ -47,6 +47,30 @@ describe('a version whose original was deleted', () => {
   });
 });
 
+describe.each(['deleted', 'damaged'])('after the build node has lost its originals, which are %s', (loss) => {
+  const lost = { hasOriginal: loss === 'damaged', readySince: null };
+  const retired = { readySince: null, retiredAt: new Date(today) };
+  const states = { lost, retired, lostRetired: { ...lost, ...retired }, ready: {} };
+
+  it.each<[string, (keyof typeof states)[], string[]]>([
+    ['only as many versions return as are kept', ['retired', 'retired', 'retired', 'lost', 'lost'], ['1']],
+    ['lost versions stay retired', ['lostRetired', 'lostRetired', 'lost', 'lost'], ['2', '1']],
+    ['no version is retired before a new one is ready', ['lost', 'lost', 'lost'], []],
+    ['each new version retires one lost version', ['lost', 'lost', 'ready'], ['1']],
+  ])('%s', (_name, oldestFirst, expected) => {
+    const facts = oldestFirst.map((state, index) => describeVersion(`${index + 1}`, 1, states[state]));
+    const names = oldestFirst.flatMap((state, index) => (state.startsWith('lost') ? `${index + 1}` : []));
+    const losses =
+      loss === 'deleted'
+        ? { deleted: new Set(names) }
+        : { obstacles: new Map(names.map((name) => [name, 'DISK_MISSING' as const])) };
+    const spec = { version: { ...family.version, order: 'NUMBER' }, keep: { versions: 2 } } as const;
+    expect([
+      ...findRetired({ family: spec, versions: facts, ...losses, pointedTo: new Set(), now: today }),
+    ]).toEqual(expected);
+  });
+});
+
 describe('retention', () => {
   it('never retires a version that a channel points to', () => {
     fc.assert(
