@@ -95,6 +95,29 @@ test.each(['deleted', 'damaged', 'restored'] as const)(
   },
 );
 
+test('a retired version stays retired when the build node loses all its disks', async () => {
+  const lab = await openLab({ family: { keep: { versions: 3 } } });
+  const { store, simulator } = lab.environment;
+  for (const image of ['second', 'third', 'fourth']) {
+    await lab.publish(image);
+    await lab.build();
+  }
+  const listRetired = () =>
+    store.prisma.familyVersion.findMany({
+      where: { retiredAt: { not: null } },
+      select: { name: true, retiredAt: true },
+    });
+  const retired = await listRetired();
+  expect(retired).not.toEqual([]);
+
+  for (const { vmid, node } of lab.state().guests.filter((guest) => guest.node === 'pve1'))
+    await simulator.control({ do: 'remove-volume', node, storage: 'local-lvm', name: `base-${vmid}-disk-0` });
+  await lab.replicate();
+
+  expect(await lab.served()).toEqual([undefined, 'fourth']);
+  expect(await listRetired()).toEqual(retired);
+});
+
 test('the replicas of a restored, promoted original serve both channels, and one can take its place', async () => {
   const lab = await openLab();
   const [vmid, replica] = [lab.holder('pve1'), lab.holder('pve2')];
