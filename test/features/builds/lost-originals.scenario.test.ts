@@ -98,8 +98,8 @@ test.each(['deleted', 'damaged', 'restored'] as const)(
 test('a retired version stays retired when the build node loses all its disks', async () => {
   const lab = await openLab({ family: { keep: { versions: 3 } } });
   const { store, simulator } = lab.environment;
-  for (const image of ['second', 'third', 'fourth']) {
-    await lab.publish(image);
+  for (const [index, image] of ['second', 'third', 'fourth'].entries()) {
+    await lab.publish(image, { daysAgo: 3 - index });
     await lab.build();
   }
   const listRetired = () =>
