@@ -93,36 +93,40 @@ export const TemplateRef = builder.prismaNode('Template', {
       ...crossClusterField('Template', 'sourceGeneration'),
       description: `Content fingerprint (\`generation\`) that the source template had when this replica was created. ${forOwnClients}`,
     }),
-    imported: t.exposeBoolean('imported', {
-      extensions: declareColumns('imported'),
-      description:
-        'Whether the template was imported from the legacy database and has not been verified by a scan.',
-    }),
-    createdAt: t.expose('createdAt', {
-      extensions: declareColumns('createdAt'),
-      type: 'DateTime',
-      description: 'When the template was first recorded in the database.',
-    }),
-    updatedAt: t.expose('updatedAt', {
-      extensions: declareColumns('updatedAt'),
-      type: 'DateTime',
-      description: 'When the database record of the template was last updated.',
-    }),
-    lastVerifiedAt: t.expose('lastVerifiedAt', {
-      extensions: declareColumns('lastVerifiedAt'),
-      type: 'DateTime',
-      nullable: true,
-      description:
-        'When a scan last found the template in Proxmox. Null if no scan has found the template yet.',
-    }),
-    missingSince: t.expose('missingSince', {
-      extensions: declareColumns('missingSince'),
-      type: 'DateTime',
-      nullable: true,
-      description: 'When a complete scan first failed to find the template. Null if it is not missing.',
-    }),
   }),
 });
+
+// The history of the template's record.
+builder.prismaObjectFields('Template', (t) => ({
+  imported: t.exposeBoolean('imported', {
+    extensions: declareColumns('imported'),
+    description:
+      'Whether the template was imported from the legacy database and has not been verified by a scan.',
+  }),
+  createdAt: t.expose('createdAt', {
+    extensions: declareColumns('createdAt'),
+    type: 'DateTime',
+    description: 'When the template was first recorded in the database.',
+  }),
+  updatedAt: t.expose('updatedAt', {
+    extensions: declareColumns('updatedAt'),
+    type: 'DateTime',
+    description: 'When the database record of the template was last updated.',
+  }),
+  lastVerifiedAt: t.expose('lastVerifiedAt', {
+    extensions: declareColumns('lastVerifiedAt'),
+    type: 'DateTime',
+    nullable: true,
+    description:
+      'When a scan last found the template in Proxmox. Null if no scan has found the template yet.',
+  }),
+  missingSince: t.expose('missingSince', {
+    extensions: declareColumns('missingSince'),
+    type: 'DateTime',
+    nullable: true,
+    description: 'When a complete scan first failed to find the template. Null if it is not missing.',
+  }),
+}));
 
 builder.prismaObjectFields('Template', (t) => ({
   role: t.field({
@@ -199,6 +203,10 @@ builder.prismaObjectFields('Template', (t) => ({
     nullable: true,
     description: 'The reason why the template is not verified. Null if it is verified.',
   }),
+}));
+
+// The template's disks and settings in Proxmox.
+builder.prismaObjectFields('Template', (t) => ({
   diskBytes: t.expose('diskBytes', {
     extensions: declareColumns('diskBytes'),
     type: 'BigInt',
