@@ -135,7 +135,7 @@ function describeCandidate(
   const version = findVersion([row, ...copies, cause === 'RETIRED' ? source : undefined], facts);
   const basis = formatBasis({ cause, row, version }, facts);
   const successors = version ? listSuccessors(row, { version, node }, facts) : [];
-  const isLast = isLastCopy({ build, source, version }, facts);
+  const isLast = isLastCopy(build, source, facts);
   const endsBuild = cause === 'RETIRED_ORIGINAL' || (cause !== 'REPLACED' && isLast);
   const buildTags = [...tags, ...copies.flatMap((copy) => splitNames(copy.tags))];
   return {
@@ -174,20 +174,12 @@ function isReplacedBy(copy: TemplateRow, source: TemplateRow | undefined): boole
   return copy.state === 'OUTDATED' || copy.buildId === source.buildId;
 }
 
-/** A family that keeps its originals relies on them as its archive, so only one with all its disks counts there. */
-function isLastCopy(
-  {
-    build,
-    source,
-    version,
-  }: { build: string; source: TemplateRow | undefined; version: Version | undefined },
-  facts: Facts,
-): boolean {
+/** An original that has lost a disk does not hold its build any more. */
+function isLastCopy(build: string, source: TemplateRow | undefined, facts: Facts): boolean {
   const originals = [
     ...(facts.originalsByBuild.get(build) ?? []),
     ...(source?.buildId === build ? [source] : []),
   ];
-  if (version?.family.spec.removeOriginals) return originals.length === 0;
   return originals.every(({ integrity }) => integrity === 'DISK_MISSING');
 }
 

@@ -209,12 +209,6 @@ test.each<[string, ...Change[]]>([
   ['a tag of a known channel', tagged, channel('qa', 2)],
   ['the last copy after the grace period', ...lostOriginal, rules({ removeOriginals: true })],
   ['a copy of a damaged original after the grace period', damagedOriginal, rules({ removeOriginals: true })],
-  [
-    'a copy of a damaged original that is due for removal itself',
-    damagedOriginal,
-    rules({ removeOriginals: true }),
-    version(1, { retiredAt: now }),
-  ],
   ['a version that an administrator revoked', noSuccessor, revoked, version(1, { revokedByAdmin: true })],
   ['a removal in a new installation', emptied, scanned],
 ])('the gate passes %s', async (_name, ...changes) => {
@@ -299,6 +293,13 @@ test.each<[string, string, ...Change[]]>([
   ['SUCCESSOR_NOT_READY', 'too few successors', rules({ keep: { versions: 2 } })],
   ['LAST_COPY', 'a replica whose original has lost a disk', damagedOriginal],
   ['LAST_COPY', 'a link copy whose original has lost a disk', linkCopy, damagedOriginal],
+  [
+    'IN_GRACE_PERIOD',
+    'a copy of a damaged original that is due for removal itself',
+    damagedOriginal,
+    rules({ removeOriginals: true }),
+    version(1, { retiredAt: now }),
+  ],
   ['IN_GRACE_PERIOD', 'a copy in the grace period', ...inGracePeriod],
   [
     'IN_GRACE_PERIOD',

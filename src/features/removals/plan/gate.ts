@@ -41,7 +41,7 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
   readonly mayBeNewer?: boolean;
   /** For an orphan, the VMID of a template that has the name or family of the lost original, but does not replace it. */
   readonly namesake?: number;
-  /** Whether no original of the build would remain or, in a family that keeps its originals, no intact one. */
+  /** Whether no intact original of the build would remain. */
   readonly isLastCopy: boolean;
   /** Whether someone has deleted the build's original, in a family that has no grace period for originals. */
   readonly isGivenUp?: boolean;
