@@ -34,8 +34,8 @@ interface RetiredSearch {
  * A version is lost if its original was deleted or has lost a disk. It is retained and retired like any other, so its
  * last copies stay until a newer version is READY. It cannot be copied again, so it displaces only other lost versions.
  *
- * A retired version returns only if it lacks successors. If the loss of a node brought back more, they would all be
- * retired again at once, and their removal would need approval.
+ * While a newer version is in use, a retired one returns only if it lacks successors. If the loss of a node brought
+ * back more, they would all be retired again at once, and their removal would need approval.
  */
 export function findRetired({
   family,
@@ -57,15 +57,17 @@ export function findRetired({
   let newerReady = 0;
   let newer = 0;
   let newerLost = 0;
+  let isNewerInUse = false;
   for (const candidate of usable) {
     const isReady = candidate.readySince !== null;
     const isRetired = candidate.retiredAt !== null;
     const isLost = !candidate.hasOriginal || obstacles?.get(candidate.name) === 'DISK_MISSING';
     // A retired version returns if a successor is lost, but not if one is temporarily missing from a node.
     const successors = (isRetired ? newer : newerReady) + (isLost ? newerLost : 0);
-    const isSucceeded = (isRetired ? successors : newerReady) > 0;
+    const isSucceeded = newerReady > 0 || (isRetired && isNewerInUse && successors > 0);
     if (successors < (keep.versions ?? 0) || (!isSucceeded && !isReady)) newest.add(candidate);
     if (isReady) newerReady += 1;
+    if (pointedTo.has(candidate.name)) isNewerInUse = true;
     if (isLost) newerLost += 1;
     else if (!orphaned?.has(candidate.name) && !obstacles?.has(candidate.name)) newer += 1;
   }

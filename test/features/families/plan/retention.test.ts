@@ -66,7 +66,13 @@ describe.each(['deleted', 'damaged'])('after the build node has lost its origina
         : { obstacles: new Map(names.map((name) => [name, 'DISK_MISSING' as const])) };
     const spec = { version: { ...family.version, order: 'NUMBER' }, keep: { versions: 2 } } as const;
     expect([
-      ...findRetired({ family: spec, versions: facts, ...losses, pointedTo: new Set(), now: today }),
+      ...findRetired({
+        family: spec,
+        versions: facts,
+        ...losses,
+        pointedTo: new Set([`${facts.length}`]),
+        now: today,
+      }),
     ]).toEqual(expected);
   });
 });
@@ -115,6 +121,21 @@ describe('retention', () => {
     expect(find({ versions: 2, days: 29 })).toEqual([]);
     expect(find({ versions: 2 }, '1')).toEqual(['4', '2']);
   });
+
+  it.each([{ versions: 1 }, { days: 1 }])(
+    'brings a version back if no newer one can be used, with %j',
+    (limits) => {
+      const facts = [
+        describeVersion('3', 2, { readySince: null }),
+        describeVersion('2', 3, { revokedFrom: new Date(today) }),
+        describeVersion('1', 4, { readySince: null, retiredAt: new Date(today) }),
+      ];
+      const spec = { ...family, keep: limits };
+      expect([...findRetired({ family: spec, versions: facts, pointedTo: new Set(), now: today })]).toEqual([
+        '2',
+      ]);
+    },
+  );
 
   it('keeps a ready version while newer versions are still being replicated', () => {
     const facts = [
