@@ -88,14 +88,18 @@ describe('a store on PostgreSQL', () => {
           ? database.$executeRaw`UPDATE leases SET fence = fence + 1 WHERE name = ${name}`
           : database.lease.update({ where: { name }, data: { fence: { increment: 1 } } });
       const locked = { a: Promise.withResolvers<void>(), b: Promise.withResolvers<void>() };
+      const winnerHasBoth = Promise.withResolvers<void>();
       let tries = 0;
       const countBoth = (first: 'a' | 'b', second: 'a' | 'b') =>
         store.transaction(async (database) => {
           tries += 1;
+          // Otherwise the retry could take its first row back before the winner wakes up, and deadlock again.
+          if (tries > 2) await winnerHasBoth.promise;
           await count(database, first);
           locked[first].resolve();
           await locked[second].promise;
           await count(database, second);
+          winnerHasBoth.resolve();
           return first;
         });
       expect(await Promise.all([countBoth('a', 'b'), countBoth('b', 'a')])).toEqual(['a', 'b']);
