@@ -1,6 +1,6 @@
 /**
  * Every code that says why something has failed, is blocked or needs attention. Codes are stored, and are part of
- * the keys of acknowledged problems, so never rename one, and keep it here while a database may contain it.
+ * the keys of acknowledged problems, so renaming or removing one needs a migration.
  */
 
 /** The codes of failed Proxmox requests and tasks. */

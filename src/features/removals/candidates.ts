@@ -174,7 +174,7 @@ function isReplacedBy(copy: TemplateRow, source: TemplateRow | undefined): boole
   return copy.state === 'OUTDATED' || copy.buildId === source.buildId;
 }
 
-/** An original that has lost a disk does not hold its build any more. */
+/** Returns whether only copies of a build remain, because each of its originals is deleted or has lost a disk. */
 function isLastCopy(build: string, source: TemplateRow | undefined, facts: Facts): boolean {
   const originals = [
     ...(facts.originalsByBuild.get(build) ?? []),

@@ -64,6 +64,7 @@ function needsHistory(template: ObservedTemplate, row: EvidenceRow | undefined):
 }
 
 /**
+ * Returns whether a backup may have replaced the container that `row` describes.
  * A container has no `vmgenid`, so its backup looks like the recorded guest. If it was missing or has a new disk, it
  * is that guest only if the history shows no restore.
  */

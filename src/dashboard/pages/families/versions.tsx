@@ -193,7 +193,7 @@ interface VersionProgress extends Pick<Version, 'state'> {
   }[];
 }
 
-/** The statuses of a node that lacks a template, but not for long or not for certain. */
+/** The placement statuses in which a node's copy is only temporarily absent, or its state is unknown. */
 const patientStatuses: ReadonlySet<Placement['status']> = new Set(['WAITING', 'IN_PROGRESS', 'UNKNOWN']);
 
 export function VersionTag({ version: { state, originals } }: { version: VersionProgress }) {

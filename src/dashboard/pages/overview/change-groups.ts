@@ -205,7 +205,7 @@ function isSameEvent(first: TemplateEvent, second: TemplateEvent): boolean {
  */
 function findRebuild(first: ChangeGroup, second: ChangeGroup): ChangeGroup | undefined {
   if (first.changed?.pool !== second.changed?.pool) return undefined;
-  // A container that is rebuilt with the same MAC address only reappears.
+  // A container that is rebuilt with the same MAC address keeps its generation, so it is recorded as REAPPEARED.
   const hasAppeared =
     second.kind === 'DISCOVERED' || second.kind === 'REBUILT' || second.kind === 'REAPPEARED';
   if (first.kind === 'MISSING' && hasAppeared) return second;
