@@ -42,6 +42,14 @@ export function getProxmoxName(template: { name: string; assignedName?: string |
   return template.assignedName ?? template.name;
 }
 
+/** The pattern for the regular name of a replica that yields to a namesake (see `placements/contested-names.ts`). */
+export const namesakePattern = 'namesake-<vmid>-<name>';
+
+/** Returns whether a replica has yielded to a namesake, so that its original's name and tags must not select it. */
+export function hasYieldedName({ name }: Pick<Template, 'name'>): boolean {
+  return /^namesake-\d+-/.test(name);
+}
+
 /** Names a template in a message, such as `debian-12 (9000)`. */
 export function formatTemplate(template: {
   name: string;

@@ -3,6 +3,7 @@ import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
 import { whereActsAsOriginal, whereReplica } from '../domain/template-role.ts';
 import { whereListed } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
+import { hasYieldedName } from './assigned-name.ts';
 import { findCloneObstacle, findCloneRefusal, readAvailability, readRevocations } from './cloneable.ts';
 import { wherePublished } from './lineage/publication.ts';
 import { isSameCluster, listCopyConditions } from './lineage/relatives.ts';
@@ -60,8 +61,9 @@ const attachedReplica: Prisma.TemplateWhereInput = { ...whereReplica, state: { n
 
 /**
  * Lists the templates that match a name, sorted by ID. A template matches if `name` is its name in Proxmox or its
- * regular name (see `assigned-name.ts`), or if it is a replica of an original with that regular name. Class templates
- * do not count as replicas. If an original has the name, bases published from a teacher VM are excluded.
+ * regular name (see `assigned-name.ts`), or if it is a replica of an original with that regular name and has not
+ * yielded it. Class templates do not count as replicas. If an original has the name, bases published from a teacher VM
+ * are excluded.
  */
 export async function findTemplatesByName(
   prisma: Database,
@@ -76,7 +78,8 @@ export async function findTemplatesByName(
   const named = [{ name }, { proxmoxName: name }].map((match) =>
     originals.length > 0 ? { ...match, NOT: wherePublished } : match,
   );
-  return findServable(prisma, { ...inCluster, OR: [...named, ...replicas] });
+  const found = await findServable(prisma, { ...inCluster, OR: [...named, ...replicas] });
+  return found.filter((row) => [row.name, row.proxmoxName].includes(name) || !hasYieldedName(row));
 }
 
 /** The locations of an original and its replicas. */

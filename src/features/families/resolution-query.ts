@@ -1,5 +1,6 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
+import { hasYieldedName } from '../../inventory/assigned-name.ts';
 import {
   availabilityColumns,
   findCloneObstacle,
@@ -66,10 +67,13 @@ async function readTemplateFacts(
   const revokedReason = version?.revokedReason ?? 'no reason is recorded';
   const local = usable.filter((template) => template.node === (node ?? template.node));
   const originals = [...new Set(local.map((item) => (item.isReplica && item.sourceVmid) || item.vmid))];
+  const ids = usable.map(({ id }) => id);
+  // This adds all replicas of the matching originals, including those that have yielded the name.
+  const instances = await findInstances(store, { id: { in: ids } }, request);
   return {
     pointer: { isChannel: false, version: null, revokedFrom, revokedReason, originals },
     clusterIds,
-    instances: await findInstances(store, { id: { in: usable.map(({ id }) => id) } }, request),
+    instances: instances.filter((instance) => ids.includes(instance.id) || !hasYieldedName(instance)),
   };
 }
 

@@ -1,5 +1,9 @@
+/**
+ * Evaluates a snapshot of a cluster: derives which templates each node needs, which it has, and what they should be
+ * named. `index.ts` gives an overview of the rules. Everything here is pure.
+ */
 import { getTemplateRole } from '../../domain/template-role.ts';
-import { hasUnknownOrigin } from '../../inventory/assigned-name.ts';
+import { hasUnknownOrigin, hasYieldedName, namesakePattern } from '../../inventory/assigned-name.ts';
 import { listInactiveStorages, type Availability } from '../../inventory/cloneable.ts';
 import { readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
@@ -19,6 +23,7 @@ import {
 } from './alias-rules.ts';
 import { expandAlias, latestChannel, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
+import { findYieldedNames, mustYield } from './contested-names.ts';
 import { createDueFinder } from './due-work.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
 import { computePlacement, isUpToDate, listUpdatingCopies, type NodePlacement } from './placement.ts';
@@ -26,10 +31,6 @@ import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, findSupersedingVersion, type RequiredOriginal } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
-/**
- * Evaluates a snapshot of a cluster: derives which templates each node needs, which it has, and what they should be
- * named. `index.ts` gives an overview of the rules. Everything here is pure.
- */
 import { groupSameNames } from './same-names.ts';
 import type {
   Catalog,
@@ -96,6 +97,8 @@ export interface ClusterEvaluation extends Pick<
    * and should keep it.
    */
   readonly names: ReadonlyMap<number, DesiredName>;
+  /** The nodes on which an original's replicas yield their name, by its VMID (see `contested-names.ts`). */
+  readonly yieldedNames: ReadonlyMap<number, readonly string[]>;
   readonly aliases: readonly ClusterAlias[];
   /** The template names that `aliases` expand to on any node. */
   readonly reservedNames: ReadonlySet<string>;
@@ -163,7 +166,8 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
   ]);
   const updating = listUpdatingCopies(cluster, originals, catalog.links);
-  const names = evaluateNames(cluster, catalog, { aliases, originals, updating });
+  const yieldedNames = findYieldedNames(cluster, originals);
+  const names = evaluateNames(cluster, catalog, { aliases, originals, updating, yieldedNames });
   const orphans = templates.filter(({ state }) => state === 'ORPHANED');
   const storageNames = [
     ...new Set(cluster.storages.flatMap(({ name, enabled }) => (enabled ? name : []))),
@@ -188,6 +192,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...listUnneededReplicas([...replicas.values()], originals, { ...names, policy }),
     aliases,
     ...names,
+    yieldedNames,
     newUsedAliases: used.size > usedAliases.length ? [...used].sort() : undefined,
     unconfirmed,
     formerLatest: disputed.flatMap(({ channel, claims }) =>
@@ -259,6 +264,8 @@ function createRequirementContext(
     isOnline: (node: string | null) => nodes.some(({ name, state }) => name === node && state === 'ONLINE'),
     hasReplica: (vmid: number, node: string) =>
       replicas.has(`${vmid} ${node} false`) || running.has(`${vmid} ${node}`),
+    hasYielded: (vmid: number, node: string) =>
+      replicas.get(`${vmid} ${node} false`)?.some(hasYieldedName) ?? false,
   };
 }
 
@@ -408,8 +415,9 @@ function listUnneededReplicas(
 function evaluateNames(
   { policy, nodes, templates, recorded, isReplicating }: ClusterSnapshot,
   { built, revoked }: Catalog,
-  { aliases, originals, updating }: Pick<ClusterEvaluation, 'aliases' | 'originals' | 'updating'>,
+  facts: Pick<ClusterEvaluation, 'aliases' | 'originals' | 'updating' | 'yieldedNames'>,
 ): Pick<ClusterEvaluation, 'names' | 'reservedNames' | 'aliasHolders' | 'aliasPlacements'> {
+  const { aliases, originals, updating, yieldedNames } = facts;
   const expand = (some: readonly ClusterAlias[]) =>
     new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
   const reserved = expand(aliases);
@@ -419,11 +427,12 @@ function evaluateNames(
     if (node === null || row.generation === null || hasUnknownOrigin(row)) return [];
     const source = inheritsVersion(row) ? sources.get(row.sourceVmid ?? 0) : undefined;
     const versionId = (source ?? row).versionId;
+    const pattern = source && mustYield(row, source, yieldedNames) ? namesakePattern : policy.namePattern;
     const guest: NamedGuest = {
       ...row,
       node,
       creator: findCreator(row, built),
-      policyName: source && avoidAliases(policy.namePattern, { ...source, node }, reserved),
+      policyName: source && avoidAliases(pattern, { ...source, node }, reserved),
       isRevoked: revoked.has(getBuildKey(source ?? row)),
       aliases: listVersionAliases(aliases, versionId),
       isUpdating: updating.has(row.id),

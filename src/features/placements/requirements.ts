@@ -1,3 +1,4 @@
+/** Decides whether a node needs replicas of an original. Plans, lookups and removals all follow this rule. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
@@ -5,7 +6,6 @@ import { areShared } from '../../inventory/shared-storage.ts';
 import { latestChannel, type AliasDemand } from './aliases.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { findNodeExclusion, findTemplateExclusion } from './policy/selection.ts';
-/** Decides whether a node needs replicas of an original. Plans, lookups and removals all follow this rule. */
 import type { ProfiledOriginal } from './same-names.ts';
 import type { SnapshotFamily } from './snapshot.ts';
 import { canReplaceReplica, countNeededReplicas } from './surplus.ts';
@@ -44,6 +44,8 @@ export interface RequirementContext {
   readonly isRequested: (vmid: number, node: string) => boolean;
   /** Whether a node has a replica of an original, in any state, or a step is making one. */
   readonly hasReplica: (vmid: number, node: string) => boolean;
+  /** Whether a node has a replica of an original that has yielded its name (see `contested-names.ts`). */
+  readonly hasYielded: (vmid: number, node: string) => boolean;
   readonly isOnline: (node: string | null) => boolean;
   /**
    * Whether a copy of an original to a node could start now. Only the planner has the facts to provide this
@@ -172,14 +174,14 @@ export function findSharedStorages(
  *
  * An original that is on the node, or already has a replica there, is preferred. Otherwise a new original, or an
  * outage of the source's node, would give the node a second copy of the same template. If the node has both, the replica
- * is preferred unless the original can replace it.
+ * is preferred if it is in use under that name, and the original cannot replace it.
  */
 function findPreferredOriginal(
   original: RequiredOriginal,
   node: string,
   context: RequirementContext,
 ): RequiredOriginal | undefined {
-  const { policy, sameNames, hasReplica, isOnline, isRequested } = context;
+  const { policy, sameNames, hasReplica, hasYielded, isOnline, isRequested } = context;
   if (policy.sameName !== 'merge' || sameNames.length === 0) return undefined;
   // Prefer an original that belongs to a family's version, because its version has to be copied in any case.
   // A restored backup comes last, because it may be an old image.
@@ -195,13 +197,14 @@ function findPreferredOriginal(
   const shared = wanted.filter((item) => findSharedStorages(item, node, context));
   const sources = shared.length > 0 ? shared : wanted;
   const onNode = [original, ...all].filter((item) => item.node === node);
-  const withReplica = selected.find(
+  const withReplica = selected.filter(
     (source) =>
       hasReplica(source.vmid, node) && !onNode.some((item) => canReplaceReplica(item, source, policy)),
   );
   const preferred =
-    withReplica ??
+    withReplica.find(({ vmid }) => !hasYielded(vmid, node)) ??
     onNode[0] ??
+    withReplica[0] ??
     sources.find(({ vmid }) => shared.length === 0 && context.canCopy?.(vmid, node)) ??
     sources.find((item) => isOnline(item.node)) ??
     sources[0];

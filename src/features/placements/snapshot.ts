@@ -1,3 +1,7 @@
+/**
+ * Reads from the database everything that `evaluate.ts` needs. The number of queries does not depend on the number
+ * of templates, nodes or families.
+ */
 import { z } from 'zod';
 import type {
   FamilyChannel,
@@ -11,10 +15,7 @@ import type {
 import { listHomeClusters } from '../../domain/alias-scope.ts';
 import { roleColumns } from '../../domain/template-role.ts';
 import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';
-/**
- * Reads from the database everything that `evaluate.ts` needs. The number of queries does not depend on the number
- * of templates, nodes or families.
- */
+import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns, readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import { parseJson } from '../../lib/json.ts';
@@ -132,7 +133,7 @@ export interface ClusterSnapshot extends OpenSteps, Availability, Agenda {
   readonly isAvailable: boolean;
   readonly nodes: readonly SnapshotNode[];
   readonly templates: readonly SnapshotTemplate[];
-  /** The profiles of the originals and link copies, by template ID. */
+  /** The profiles of the originals and link copies, by template ID. An orphan has that of its lost original. */
   readonly profiles?: ReadonlyMap<number, TemplateProfile>;
   readonly isReplicating: boolean;
   /** Whether someone has paused replication. The policy can pause it too. */
@@ -288,11 +289,13 @@ export async function readClusterSnapshots(
   });
   const templates = Map.groupBy(rows, ({ clusterId }) => clusterId);
   // A query of its own saves loading these columns for the replicas, which are most of the rows.
-  const originals = await prisma.template.findMany({
-    where: { ...where, state: { not: 'MISSING' }, isReplica: false },
-    select: { id: true, ...profileColumns },
+  const profiled = await prisma.template.findMany({
+    where: { ...where, state: { not: 'MISSING' }, OR: [{ isReplica: false }, { state: 'ORPHANED' }] },
+    select: { id: true, isReplica: true, ...profileColumns },
   });
-  const profiles = new Map(originals.map((row) => [row.id, readProfile(row)]));
+  const profiles = new Map(
+    profiled.map((row) => [row.id, row.isReplica ? readLostProfile(row) : readProfile(row)]),
+  );
   const recoveries = await prisma.recoveryState.findMany({ where });
   return clusters.map(({ id, quorate, nodes, storages, ...cluster }) => ({
     id,

@@ -54,7 +54,7 @@ export async function readFailures(
   return originals.flatMap(({ failures }) => failures);
 }
 
-/** Returns the planning inputs that depend on the versions and aliases of families. */
+/** Returns the planning inputs that depend on the versions and aliases of families, and on contested names. */
 export async function readVersionFacts(
   context: Pick<ReplicationRuntime, 'store' | 'clock'>,
   clusterId: string,
@@ -64,6 +64,7 @@ export async function readVersionFacts(
     retiredOrphans,
     abandoned,
     reservedNames,
+    yieldedNames,
     aliasHolders,
   } = (await readClusterEvaluation(context, clusterId)) ?? {};
   return {
@@ -73,6 +74,7 @@ export async function readVersionFacts(
     retiredOrphans,
     abandoned,
     reservedNames,
+    yieldedNames,
     aliasHolders,
   };
 }

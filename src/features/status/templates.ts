@@ -16,6 +16,7 @@ import {
 import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { readClassBaseReplicas } from './class-base-replicas.ts';
+import { listContestedNames } from './contested-names.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
@@ -299,7 +300,7 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
 };
 
 export const templateTopic: Topic = {
-  rules: [listSurplus, listUnselectedAdoptions, listOlderNamesakes],
+  rules: [listSurplus, listUnselectedAdoptions, listOlderNamesakes, listContestedNames],
   sources: [
     readIntegrityProblems,
     readLostMarkers,

@@ -1,11 +1,11 @@
-import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
-import type { ObservedTemplate } from '../observation.ts';
-import type { TemplateRow } from '../template-rows.ts';
 /**
  * When an administrator adopts a replica as the new original, the replica receives a marker of kind
  * `original`. That marker identifies the lost original, so a single write redirects all other replicas,
  * including those on nodes that are offline.
  */
+import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
+import type { ObservedTemplate } from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
 import { parseProfile, readProfile, type ProfileRow, type TemplateProfile } from './profile.ts';
 
 /**

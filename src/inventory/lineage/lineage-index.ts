@@ -1,8 +1,8 @@
+/** The facts from which `lineage.ts` and `orphans.ts` work out where each template came from. */
 import { isTrusted, type TrustRule } from '../../domain/trust.ts';
 import type { LinkedOriginals, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import type { RemoteOrigin } from './marker.ts';
-/** The facts from which `lineage.ts` and `orphans.ts` work out where each template came from. */
 import {
   readProfile,
   toCandidateFacts,

@@ -1,3 +1,4 @@
+/** Loads the evidence for lineage claims and discards the claims that cannot be verified. */
 import { z } from 'zod';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -17,7 +18,6 @@ import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { listClaims, readClaim } from './claims.ts';
 import { backupProof, findOrigin, hasOwnIdentity, isKnownBackup, type GuestOrigin } from './clones.ts';
 import { readPins, unreadPin, updatePins, type Pins, type ProofContext } from './first-use.ts';
-/** Loads the evidence for lineage claims and discards the claims that cannot be verified. */
 import { addHistories } from './history.ts';
 import { readBuiltIds } from './provenance.ts';
 import { isAccepted, isRestored, readOwnMachines, restoredProof, type OwnTemplates } from './restores.ts';

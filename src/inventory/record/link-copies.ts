@@ -1,3 +1,7 @@
+/**
+ * Carries a change of an original over to its link copies and their replicas, without reading their cluster. A scan
+ * of that cluster applies the same rules to what it reads, so the order of the scans does not matter.
+ */
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Store } from '../../store/store.ts';
@@ -11,10 +15,6 @@ import {
   type Expectation,
 } from '../drift.ts';
 import { describeUntrustedOriginal } from '../integrity.ts';
-/**
- * Carries a change of an original over to its link copies and their replicas, without reading their cluster. A scan
- * of that cluster applies the same rules to what it reads, so the order of the scans does not matter.
- */
 import { formatProfile, readProfile } from '../lineage/profile.ts';
 import type { FamilyLookup } from '../lineage/successors.ts';
 import {

@@ -1,5 +1,5 @@
-import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 /** Labels on the simulator's disks, which only its control interface can reach. */
+import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import type { Labels } from './lab.ts';
 

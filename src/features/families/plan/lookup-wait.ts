@@ -1,6 +1,6 @@
+/** Decides whether a lookup that found no template is worth repeating, and what it waits for. */
 import { actsAsOriginal } from '../../../domain/template-role.ts';
 import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
-/** Decides whether a lookup that found no template is worth repeating, and what it waits for. */
 import type { FamilyLookup } from '../../../inventory/lineage/successors.ts';
 import { getBuildKey } from '../../../inventory/revocations.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';

@@ -1,7 +1,7 @@
 import type { AppliedTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
 import { isCode } from '../../../domain/problem-codes.ts';
 import { actsAsOriginal, getTemplateRole, roleColumns } from '../../../domain/template-role.ts';
-import { hasUnknownOrigin } from '../../../inventory/assigned-name.ts';
+import { hasUnknownOrigin, hasYieldedName } from '../../../inventory/assigned-name.ts';
 import {
   computeRevocationTags,
   getBuildKey,
@@ -284,10 +284,10 @@ export async function readTagState(
         },
         originalTags:
           original && isCopyOf(row, original)
-            ? without(
-                splitNames(original.tags).filter((tag) => !isRevocationTag(tag)),
-                [...(family?.own ?? []), ...splitNames(findRecord(original)?.channels ?? '')],
-              )
+            ? without(listInheritableTags(row, original), [
+                ...(family?.own ?? []),
+                ...splitNames(findRecord(original)?.channels ?? ''),
+              ])
             : undefined,
         channels: computeReleaseTags(row, original, family, { listInherited, revocations }),
       },
@@ -295,6 +295,10 @@ export async function readTagState(
   });
   const matched = new Set(guests.map(({ note }) => note));
   return { guests, gone: records.filter((note) => !matched.has(note)).map(({ vmid }) => vmid) };
+}
+
+function listInheritableTags(replica: Row, original: Row): string[] {
+  return hasYieldedName(replica) ? [] : splitNames(original.tags).filter((tag) => !isRevocationTag(tag));
 }
 
 /** Computes the channel tags and the revocation tag of a template. */

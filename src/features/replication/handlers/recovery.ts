@@ -8,6 +8,7 @@ import {
   type GuestInspection,
   type MarkedClone,
 } from '../../../guests/index.ts';
+import { namesakePattern } from '../../../inventory/assigned-name.ts';
 import { findUnconvertedDisk } from '../../../inventory/lineage/conversion.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
@@ -105,7 +106,10 @@ export function listReplicaNames(
   policy: ReplicationPolicy,
 ): Set<string> {
   const pairs = templates.flatMap(({ name, vmid }) => nodes.map((node) => ({ name, vmid, node: node.name })));
-  return new Set(pairs.map((pair) => formatReplicaName(policy.namePattern, pair)));
+  return new Set([
+    ...pairs.map((pair) => formatReplicaName(policy.namePattern, pair)),
+    ...templates.map((template) => formatReplicaName(namesakePattern, template)),
+  ]);
 }
 
 export interface CloneAssignment {

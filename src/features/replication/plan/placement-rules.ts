@@ -1,7 +1,7 @@
 import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import { createSpaceLedger, findBlocker } from '../../../guests/index.ts';
-import { getProxmoxName } from '../../../inventory/assigned-name.ts';
+import { getProxmoxName, hasYieldedName } from '../../../inventory/assigned-name.ts';
 import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
 import {
   describeModifiedCopy,
@@ -122,6 +122,8 @@ function toRequirementInput(
         input.request !== undefined && isRequested(input.request, { source: { vmid }, node: target }),
       hasReplica: (vmid, target) =>
         [model.replicas, model.running].some((map) => map.has(formatPlacementKey(vmid, target))),
+      hasYielded: (vmid, target) =>
+        model.replicas.get(formatPlacementKey(vmid, target))?.some(hasYieldedName) ?? false,
       isOnline: (name) => isOnline(model, name),
       canCopy: (vmid, target) => canCopy(vmid, target, { input, model }),
       sameNames: model.listSameNames(source).map((other) => toRequiredOriginal(other, input)),

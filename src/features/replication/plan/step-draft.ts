@@ -12,7 +12,7 @@ import {
   type CopySource,
   type PoolChoice,
 } from '../../../guests/index.ts';
-import { formatTemplate } from '../../../inventory/assigned-name.ts';
+import { formatTemplate, namesakePattern } from '../../../inventory/assigned-name.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
@@ -38,6 +38,8 @@ export interface DraftRequest {
   model: ClusterModel;
   replacesVmid?: number;
   reservedNames?: ReadonlySet<string>;
+  /** Whether the copy gets neither the name nor the tags of its original, because they select a namesake. */
+  yieldsName?: boolean;
 }
 
 /** A planned copy step for which storage space has not been reserved yet. */
@@ -190,11 +192,13 @@ function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRout
 }
 
 function buildStep(
-  { source, reference, target, policy, model, replacesVmid, reservedNames }: DraftRequest,
+  { source, reference, target, policy, model, replacesVmid, reservedNames, yieldsName }: DraftRequest,
   { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
 ): Omit<PlannedStep, 'basis' | 'expected'> {
   const { vmid, name, lineage } = source;
   const { observed } = reference;
+  const pattern = yieldsName ? namesakePattern : policy.namePattern;
+  const originalTags = yieldsName ? [] : observed.tags;
   const writtenStorages = [...route.temporary, ...route.permanent].map(({ key }) => key);
   return {
     kind: 'REPLICA',
@@ -211,9 +215,9 @@ function buildStep(
     clone: route.clone,
     migrate: route.migrate,
     prepare,
-    name: avoidAliases(policy.namePattern, { name, node: target, vmid }, reservedNames),
+    name: avoidAliases(pattern, { name, node: target, vmid }, reservedNames),
     // The replicas of a class base keep the tags of the class.
-    tags: lineage.classId === undefined ? computeInitialTags(policy.tags, observed.tags) : undefined,
+    tags: lineage.classId === undefined ? computeInitialTags(policy.tags, originalTags) : undefined,
     bytes: copy.observed.details.diskBytes,
     bandwidthLimit: policy.bandwidthLimit,
     storages: [...new Set([...listSourceStorageKeys(copy, model), ...writtenStorages])].sort(),

@@ -248,6 +248,8 @@ export interface PlanInput {
   aliasHolders?: ReadonlySet<number>;
   /** The names of aliases, which no replica gets as its regular name. */
   reservedNames?: ReadonlySet<string>;
+  /** The nodes on which an original's replicas yield their name to a namesake, by the VMID of the original. */
+  yieldedNames?: ReadonlyMap<number, readonly string[]>;
   /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
   pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: Reason<DeferralCode> })[];
   /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */
