@@ -27,25 +27,10 @@ interface RetiredSearch {
 
 /**
  * Returns the versions to retire: those that no channel points to and that neither `keep.versions` nor
- * `keep.days` retains. Only READY versions displace older ones, and versions newer than the newest READY
- * version are kept because they are still replicating. A version that cannot be parsed is neither retired nor
- * counted.
- *
- * A version is lost if its original was deleted or has lost a disk. It is retained and retired like any other, so its
- * last copies stay until a newer version is READY. It cannot be copied again, so it displaces only other lost versions.
- *
- * While a newer version is in use, a retired one returns only if it lacks successors. If the loss of a node brought
- * back more, they would all be retired again at once, and their removal would need approval.
+ * `keep.days` retains. A version that cannot be parsed is neither retired nor counted.
  */
-export function findRetired({
-  family,
-  versions,
-  pointedTo,
-  orphaned,
-  obstacles,
-  deleted,
-  now,
-}: RetiredSearch): Set<string> {
+export function findRetired(search: RetiredSearch): Set<string> {
+  const { family, versions, pointedTo, deleted, now } = search;
   const { keep, version } = family;
   if (!hasRetention(family)) return new Set();
   const newestFirst = versions
@@ -53,24 +38,7 @@ export function findRetired({
     .filter(({ name }) => isValidVersion(version.order, name))
     .toSorted((a, b) => compareVersions(version.order, b.name, a.name));
   const usable = newestFirst.filter((candidate) => !isRevoked(candidate, now));
-  const newest = new Set<VersionFacts>();
-  let newerReady = 0;
-  let newer = 0;
-  let newerLost = 0;
-  let isNewerInUse = false;
-  for (const candidate of usable) {
-    const isReady = candidate.readySince !== null;
-    const isRetired = candidate.retiredAt !== null;
-    const isLost = !candidate.hasOriginal || obstacles?.get(candidate.name) === 'DISK_MISSING';
-    // A retired version returns if a successor is lost, but not if one is temporarily missing from a node.
-    const successors = (isRetired ? newer : newerReady) + (isLost ? newerLost : 0);
-    const isSucceeded = newerReady > 0 || (isRetired && isNewerInUse && successors > 0);
-    if (successors < (keep.versions ?? 0) || (!isSucceeded && !isReady)) newest.add(candidate);
-    if (isReady) newerReady += 1;
-    if (pointedTo.has(candidate.name)) isNewerInUse = true;
-    if (isLost) newerLost += 1;
-    else if (!orphaned?.has(candidate.name) && !obstacles?.has(candidate.name)) newer += 1;
-  }
+  const newest = new Set(usable.filter((item, index) => !isDisplaced(item, usable.slice(0, index), search)));
   const oldest = keep.days === undefined ? undefined : now - keep.days * dayMs;
   return new Set(
     newestFirst
@@ -78,6 +46,39 @@ export function findRetired({
       .filter(({ firstSeenAt }) => oldest === undefined || firstSeenAt.getTime() < oldest)
       .map(({ name }) => name),
   );
+}
+
+/**
+ * Returns whether the `newer` versions include enough successors to satisfy `keep.versions` without `version`.
+ *
+ * A version that is not READY may still be replicating, so it also needs a newer one that is READY. If it is already
+ * retired, a newer one in use suffices. Otherwise the loss of a node would bring back all retired versions, and their
+ * second retirement would need approval.
+ */
+function isDisplaced(version: VersionFacts, newer: readonly VersionFacts[], search: RetiredSearch): boolean {
+  const successors = newer.filter((other) => isSuccessor(other, version, search)).length;
+  if (successors < (search.family.keep.versions ?? 0)) return false;
+  if ([version, ...newer].some(({ readySince }) => readySince !== null)) return true;
+  return version.retiredAt !== null && successors > 0 && newer.some(({ name }) => search.pointedTo.has(name));
+}
+
+/**
+ * Returns whether `newer` counts towards `keep.versions` in place of `version`. It must be READY to retire a version,
+ * but need only be intact to keep it retired, so that nothing returns because a node temporarily lacks a copy.
+ *
+ * A version is lost if its original was deleted or has lost a disk. It is retained and retired like any other. It cannot
+ * be copied again, so it displaces only other lost versions.
+ */
+function isSuccessor(
+  newer: VersionFacts,
+  version: VersionFacts,
+  { orphaned, obstacles }: RetiredSearch,
+): boolean {
+  const isLost = ({ name, hasOriginal }: VersionFacts) =>
+    !hasOriginal || obstacles?.get(name) === 'DISK_MISSING';
+  if (isLost(newer)) return isLost(version);
+  if (version.retiredAt === null) return newer.readySince !== null;
+  return !orphaned?.has(newer.name) && !obstacles?.has(newer.name);
 }
 
 /** Returns a fingerprint of the family settings that determine which templates are removed. */
