@@ -174,7 +174,7 @@ export function findSharedStorages(
  *
  * An original that is on the node, or already has a replica there, is preferred. Otherwise a new original, or an
  * outage of the source's node, would give the node a second copy of the same template. If the node has both, the replica
- * is preferred if it is in use under that name, and the original cannot replace it.
+ * is preferred unless it has yielded its name or the original can replace it.
  */
 function findPreferredOriginal(
   original: RequiredOriginal,

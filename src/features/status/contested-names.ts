@@ -3,7 +3,7 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { ClusterEvaluation } from '../placements/index.ts';
 import { formatGuest } from './problem.ts';
 
-/** Lists one note for each contested name, which says where that name does not give which original. */
+/** Lists one note for each contested name, with the nodes on which it does not select each original. */
 export function listContestedNames({ id: clusterId, originals, yieldedNames }: ClusterEvaluation): Problem[] {
   const yielding = originals.flatMap((original) => {
     const nodes = yieldedNames.get(original.vmid);
