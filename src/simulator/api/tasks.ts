@@ -28,7 +28,7 @@ function listTasks(call: ApiCall): ApiResult {
   const start = parameters.integer('start') ?? 0;
   const limit = parameters.integer('limit') ?? 50;
   const running = source === 'archive' ? [] : cluster.tasks.running(node);
-  const finished = source === 'active' ? [] : cluster.tasks.finished(node);
+  const finished = source === 'active' ? [] : cluster.tasks.indexed(node);
   const matches = createFilter(call);
   const chosen = [...running, ...finished].filter(matches);
   const rows = chosen.slice(start, start + limit).map(describeListed);

@@ -63,7 +63,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     maintenance: z.boolean().optional(),
     bridges: z.array(z.string()).optional(),
   }),
-  z.object({ do: z.literal('add-guest'), cluster, guest: guestSchema }),
+  /** Adds a guest with the tasks that would have made it: its creation and conversion or, if `restored`, a restore. */
+  z.object({ do: z.literal('add-guest'), cluster, guest: guestSchema, restored: z.boolean().default(false) }),
   /**
    * Removes a guest, its ACL entries, its pool membership and, by default, its volumes. If `task` is set,
    * also records a destroy task.
@@ -76,7 +77,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   }),
   /**
    * Restores a backup of the guest's current state, in place or under the free VMID `as`, and records the task.
-   * Like `qmrestore`, it keeps the UUID, the creation time and the MAC addresses, but writes a new `vmgenid`.
+   * Like `qmrestore`, it keeps the UUID, the creation time and the MAC addresses, but writes a new `vmgenid`
+   * and creates new volumes.
    */
   z.object({ do: z.literal('restore-guest'), cluster, vmid, as: vmid.optional() }),
   /** Migrates a guest with its local volumes at once, without validation, and records the task. */

@@ -2,7 +2,7 @@ import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Cluster, Node } from '../engine/cluster.ts';
 import { changeDrive, formatDrive, listConfigVolumes, parseDrive } from '../engine/drives.ts';
-import { createGuest, type Guest } from '../engine/guests.ts';
+import { createGuest, isTemplate, type Guest } from '../engine/guests.ts';
 import { applyChanges } from '../engine/property-string.ts';
 import { broadcast } from '../engine/statistics.ts';
 import type { Volume } from '../engine/volumes.ts';
@@ -11,6 +11,7 @@ import { startBackup } from '../guests/backup.ts';
 import { forgetGuest, removeGuest } from '../guests/destroy.ts';
 import { setRunning } from '../guests/power.ts';
 import { recordSnapshot } from '../guests/snapshot.ts';
+import { chooseSuffix } from '../storage/volume-names.ts';
 import { addGuest, addTask, expandCluster, setPool, setToken } from '../world/builder.ts';
 import { formatSize } from '../world/schema.ts';
 import type { ControlReport, ControlStep } from './schema.ts';
@@ -172,7 +173,7 @@ function setGuest(cluster: Cluster, step: StepByAction<'set-guest'>): void {
   if (step.running !== undefined) setRunning(cluster, guest, step.running, step.uptime);
 }
 
-function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): void {
+function runAddGuest(cluster: Cluster, { guest, restored }: StepByAction<'add-guest'>): void {
   requireNode(cluster, guest.node);
   const expanded = expandCluster({
     ...cluster.world,
@@ -181,7 +182,17 @@ function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): vo
     volumes: [],
   });
   for (const volume of expanded.volumes) cluster.volumes.add({ ...volume, createdAt: cluster.nowSeconds() });
-  for (const expandedGuest of expanded.guests) addGuest(cluster, expandedGuest);
+  for (const expandedGuest of expanded.guests) {
+    addGuest(cluster, expandedGuest);
+    const added = requireGuest(cluster, expandedGuest.vmid);
+    if (restored) recordRestore(cluster, added);
+    else recordCreation(cluster, added);
+  }
+}
+
+function recordCreation(cluster: Cluster, guest: Guest): void {
+  recordGuestTask(cluster, guest, 'create');
+  if (isTemplate(guest)) recordGuestTask(cluster, guest, 'template');
 }
 
 function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): ControlReport {
@@ -198,7 +209,35 @@ function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): C
 
 function restoreGuest(cluster: Cluster, { vmid, as = vmid }: StepByAction<'restore-guest'>): ControlReport {
   const saved = requireGuest(cluster, vmid);
-  const guest = as === vmid ? saved : duplicateGuest(cluster, saved, as);
+  if (as !== vmid) return recordRestore(cluster, duplicateGuest(cluster, saved, as));
+  replaceVolumes(cluster, saved);
+  return recordRestore(cluster, saved);
+}
+
+/**
+ * Gives a guest new volumes with the same content. A VM's old volumes are freed first, so the new ones get their names.
+ * A container's are freed last, so `disk-0` becomes `disk-1`, as observed on Proxmox VE 9.2.
+ */
+function replaceVolumes(cluster: Cluster, guest: Guest): void {
+  const disks = listConfigVolumes(guest.config).flatMap((drive) => {
+    const volume = cluster.volumes.findById(drive.volume, guest.node);
+    return volume?.vmid === guest.vmid ? { drive, volume } : [];
+  });
+  const taken = disks.map(({ volume }) => volume.name);
+  for (const { drive, volume } of disks) {
+    const name =
+      guest.type === 'lxc'
+        ? volume.name.replace(/disk-\d+(?=[^/]*$)/, chooseSuffix(guest.vmid, taken))
+        : volume.name;
+    taken.push(name);
+    cluster.volumes.remove(volume);
+    cluster.volumes.add({ ...volume, name, createdAt: cluster.nowSeconds() });
+    const line = formatDrive(changeDrive(drive, `${volume.storage}:${name}`, {}));
+    cluster.guests.change(guest, ({ config }) => config.set(drive.key, line));
+  }
+}
+
+function recordRestore(cluster: Cluster, guest: Guest): ControlReport {
   if (guest.config.has('vmgenid'))
     cluster.guests.change(guest, ({ config }) => config.set('vmgenid', cluster.randomUuid()));
   return recordGuestTask(cluster, guest, 'restore');
@@ -235,7 +274,7 @@ function moveGuest(cluster: Cluster, { vmid, node }: StepByAction<'move-guest'>)
 function recordGuestTask(
   cluster: Cluster,
   guest: Guest,
-  action: 'destroy' | 'restore' | 'migrate',
+  action: 'create' | 'template' | 'destroy' | 'restore' | 'migrate',
 ): ControlReport {
   const now = cluster.nowSeconds();
   // Proxmox calls the migration of a VM `qmigrate`.

@@ -18,7 +18,18 @@ export interface Task {
   readonly ended: Promise<void>;
 }
 
+/** A node's list of finished tasks: the files `index` and `index.1` in `/var/log/pve/tasks`. */
+interface TaskIndex {
+  readonly current: Task[];
+  readonly rotated: readonly Task[];
+  bytes: number;
+}
+
+/** Above this size, `index` replaces `index.1` (`active_workers` in pve-common's `RESTEnvironment.pm`). */
+const maxIndexBytes = 50_000;
+
 export class TaskRegistry {
+  readonly #indexes = new Map<string, TaskIndex>();
   readonly #tasks = new Map<string, Task>();
   /** Finished tasks in order of completion. */
   readonly #archive: Task[] = [];
@@ -33,6 +44,23 @@ export class TaskRegistry {
   archive(task: Task): void {
     this.#archive.push(task);
     this.#lastEvents.set(task.parts.node, task);
+    this.#addToIndex(task);
+  }
+
+  #addToIndex(task: Task): void {
+    const { node } = task.parts;
+    const index = this.#indexes.get(node) ?? { current: [], rotated: [], bytes: 0 };
+    index.current.push(task);
+    // A line holds the UPID, the end time as eight hexadecimal digits, and the status.
+    index.bytes += `${task.upid} 00000000 ${task.exitStatus ?? 'unexpected status'}\n`.length;
+    const isFull = index.bytes > maxIndexBytes;
+    this.#indexes.set(node, isFull ? { current: [], rotated: index.current, bytes: 0 } : index);
+  }
+
+  /** Lists the finished tasks that a node still remembers, most recent first. */
+  indexed(node: string): Task[] {
+    const { rotated = [], current = [] } = this.#indexes.get(node) ?? {};
+    return [...rotated, ...current].toReversed();
   }
 
   find(upid: string): Task | undefined {

@@ -54,8 +54,8 @@ function backUp(simulator: Simulator, { kind, vmid }: GuestAddress, storage: str
       await simulator.control({
         do: 'add-guest',
         guest: { ...place, type: kind, template: true, config, disks },
+        restored: true,
       });
-      await simulator.control({ do: 'restore-guest', vmid: place.vmid });
     },
   };
 }
