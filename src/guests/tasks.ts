@@ -8,8 +8,14 @@ import {
   type StepRow,
 } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
-import { getTaskStatus, listNodeTasks, stopTask, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
-import { findCause, getTaskOutcome } from '../proxmox/error-classification.ts';
+import {
+  getTaskStatus,
+  hasSucceeded,
+  listNodeTasks,
+  stopTask,
+  type TaskStatus,
+} from '../proxmox/endpoints/tasks.ts';
+import { findCause } from '../proxmox/error-classification.ts';
 import { ignoreProxmoxError, isProxmoxError, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { truncate } from '../proxmox/http/response.ts';
@@ -267,7 +273,7 @@ export async function readTaskHistory(
   const tasks = await listNodeTasks(client, node, { source: 'all', vmid, ...search });
   const removedAt = Math.max(
     0,
-    ...tasks.flatMap((task) => (destroyTypes.has(task.type) ? task.startTime : [])),
+    ...tasks.flatMap((task) => (destroyTypes.has(task.type) && hasSucceeded(task) ? task.startTime : [])),
   );
   const done = tasks.filter((task) => task.startTime > removedAt && hasSucceeded(task));
   const timesOf = (...types: string[]) =>
@@ -283,10 +289,6 @@ export async function readTaskHistory(
     restores: timesOf('qmrestore', 'vzrestore'),
     stops,
   };
-}
-
-function hasSucceeded({ exitStatus }: TaskStatus): boolean {
-  return exitStatus !== undefined && isSuccess({ outcome: getTaskOutcome(exitStatus) });
 }
 
 export const cloneTypes: readonly string[] = ['qmclone', 'vzclone'];

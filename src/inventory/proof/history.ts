@@ -1,13 +1,12 @@
 /** Reads from the task history whether a new original came straight from a backup, which `isNewer` needs to know. */
 import type { TemplateHistory } from '../../../prisma/generated/sqlite/enums.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
-import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { hasNewDisk } from '../new-disks.ts';
-import { listOnlineNodes, type ClusterObservation, type ObservedTemplate } from '../observation.ts';
-import { endsWithRestore, findLastLifecycleTask } from './clones.ts';
+import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { ProofContext } from './first-use.ts';
+import { decideHistory, readLifecycle } from './lifecycle.ts';
 import type { EvidenceRow } from './rules.ts';
 
 type HistoryContext = Pick<ProofContext, 'store' | 'client' | 'signal'>;
@@ -33,9 +32,7 @@ export async function addHistories(
     const isReadable = !isFirstScan && (await canListAllTasks(context, node));
     if (isReadable === undefined) continue;
     for (const template of onNode) {
-      const history = isReadable
-        ? await readHistory(context, template, listOnlineNodes(observation))
-        : 'UNKNOWN';
+      const history = isReadable ? await readHistory(context, template, observation) : 'UNKNOWN';
       // Further requests to the node would probably fail too, and each could take until its timeout.
       if (history === undefined) break;
       histories.set(template.vmid, history);
@@ -66,16 +63,18 @@ function needsHistory(template: ObservedTemplate, row: EvidenceRow | undefined):
 /**
  * Returns whether a backup may have replaced the container that `row` describes.
  * A container has no `vmgenid`, so its backup looks like the recorded guest. If it was missing or has a new disk, it
- * is that guest only if the history shows no restore.
+ * is that guest only if the history is known and shows no restore.
  */
 function mayBeBackup(
   template: ObservedTemplate,
   row: EvidenceRow | undefined,
   history: TemplateHistory | undefined,
 ): boolean {
-  return (
-    template.kind === 'lxc' && history !== 'CONVERTED' && (row === undefined || hasNewDisk(template, row))
-  );
+  if (template.kind !== 'lxc' || history === 'CONVERTED') return false;
+  if (row === undefined || hasNewDisk(template, row)) return true;
+  // ZFS reports no creation times. There, a restore in place shows only in the names of the volumes.
+  const hasChanged = row.generation !== null && row.generation !== template.details?.generation;
+  return hasChanged && row.diskCreatedAt === null;
 }
 
 /**
@@ -92,16 +91,8 @@ async function canListAllTasks(
 
 /** Reads whether a template was restored or converted. Returns undefined if a request fails. */
 async function readHistory(
-  { client, signal }: HistoryContext,
-  { vmid, node }: ObservedTemplate,
-  onlineNodes: readonly string[],
+  ...request: Parameters<typeof readLifecycle>
 ): Promise<TemplateHistory | undefined> {
-  const listTasks = (name: string) => listNodeTasks(client, name, { source: 'all', vmid, signal });
-  const own = await ignoreProxmoxError(listTasks(node));
-  if (own === undefined) return undefined;
-  // Tasks stay behind when a guest migrates, so the other nodes are asked if the template did not arise on this one.
-  const aroseHere = findLastLifecycleTask(own)?.type.endsWith('destroy') === false;
-  const otherNodes = aroseHere ? [] : onlineNodes.filter((name) => name !== node);
-  const others = await ignoreProxmoxError(Promise.all(otherNodes.map(listTasks)));
-  return others && (endsWithRestore([...own, ...others.flat()]) ? 'RESTORED' : 'CONVERTED');
+  const lifecycle = await readLifecycle(...request);
+  return lifecycle && decideHistory(lifecycle);
 }

@@ -52,7 +52,7 @@ export async function proveObservation(
   const originals = await readLinkedOriginals(context.store.prisma, observation.clusterId);
   const origins = new Map<number, GuestOrigin | undefined>();
   for (const template of listPossibleClones(observation, { loaded, own }))
-    origins.set(template.vmid, await findOrigin(context.client, template, context.signal));
+    origins.set(template.vmid, await findOrigin(context, template, observation));
   const proven = applyEvidence({ ...observation, originals }, { loaded, pins, own, origins });
   return addHistories(context, proven, new Map(loaded.map(({ claim, row }) => [claim.vmid, row])));
 }

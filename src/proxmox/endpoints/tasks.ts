@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
+import { getTaskOutcome } from '../error-classification.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeNonEmpty, nothing, text } from '../lenient-schemas.ts';
 import { parseUpid, upidSchema } from '../tasks/upid.ts';
@@ -20,6 +21,11 @@ export interface TaskStatus extends TaskOrigin {
   running: boolean;
   /** The task's result (`OK`, `WARNINGS: n` or an error message); undefined while it is running. */
   exitStatus?: string;
+}
+
+/** Returns whether a task has ended without an error. Warnings count as success. */
+export function hasSucceeded({ exitStatus }: Pick<TaskStatus, 'exitStatus'>): boolean {
+  return exitStatus !== undefined && ['ok', 'warnings'].includes(getTaskOutcome(exitStatus));
 }
 
 export interface TaskFilter {

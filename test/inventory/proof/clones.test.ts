@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Marker } from '../../../src/inventory/lineage/marker.ts';
-import { endsWithRestore, hasOwnIdentity } from '../../../src/inventory/proof/clones.ts';
+import { hasOwnIdentity } from '../../../src/inventory/proof/clones.ts';
 import type { Claim } from '../../../src/inventory/proof/rules.ts';
 
 const inherited: Marker = {
@@ -34,16 +34,4 @@ test.each<[string, Partial<Claim>, string | undefined, boolean]>([
   ],
 ])('%s an identity of its own', (_name, change, machineId, expected) => {
   expect(hasOwnIdentity({ ...clone, ...change }, machineId, (id) => id === 'known')).toBe(expected);
-});
-
-test.each([
-  [[], false],
-  [['qmrestore'], true],
-  [['vzrestore', 'vzdump'], true],
-  [['qmtemplate', 'qmrestore'], true],
-  [['qmrestore', 'qmstart', 'qmtemplate'], false],
-  [['qmrestore', 'qmdestroy'], false],
-])('after the tasks %j, a template is a restored backup: %s', (types, expected) => {
-  const newestFirst = types.map((type, startTime) => ({ type, startTime })).toReversed();
-  expect(endsWithRestore(newestFirst)).toBe(expected);
 });

@@ -31,10 +31,22 @@ test.each<[string, Situation, string | undefined]>([
   const templates = { create: isFirstScan ? [] : [{ vmid: 101, name: 'ubuntu' }] };
   await store.prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'lab', templates } });
   const lab = simulateCluster();
+  const task = { node: 'pve1', type: 'qmtemplate', id: '100', startTime: 1, endTime: 1, exitStatus: 'OK' };
+  await lab.simulator.control({ do: 'add-task', task });
 
   const observation = cluster(template({ vmid: 100, node }));
   const generation = observation.templates[0]?.details?.generation ?? null;
   const rows = new Map([[100, row && templateRow({ generation, ...row })]]);
   const result = await lab.run(addHistories({ store, client: lab.connect({ user }) }, observation, rows));
   expect(result.templates.map(({ history }) => history)).toEqual([expected]);
+});
+
+test('a container with other volumes and no tasks may be a backup, also without creation times', async () => {
+  const { store, remove } = await openTemporaryStore();
+  onTestFinished(remove);
+  const lab = simulateCluster();
+  const observation = cluster({ ...template({ vmid: 100, node: 'pve1' }), kind: 'lxc' });
+  const rows = new Map([[100, templateRow({ generation: 'other', diskCreatedAt: null, diskBytes: null })]]);
+  const result = await lab.run(addHistories({ store, client: lab.connect() }, observation, rows));
+  expect(result.templates).toMatchObject([{ history: 'UNKNOWN', mayBeBackup: true }]);
 });

@@ -4,7 +4,6 @@ import {
   findPartialVolumes,
   inspectAfterBackup,
   isPlannedGuest,
-  isSuccess,
   describeHidden,
   readTaskHistory,
   toUnusedDisks,
@@ -18,8 +17,7 @@ import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { startGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus } from '../../../proxmox/endpoints/guests.ts';
 import { getNodeUptime } from '../../../proxmox/endpoints/nodes.ts';
-import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
-import { getTaskOutcome } from '../../../proxmox/error-classification.ts';
+import { hasSucceeded, listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import { cloudInitDrive, findChangedOptions, systemDrive } from '../plan/changes.ts';
@@ -108,10 +106,7 @@ async function describeForeignTask(job: BuildJob, role: GuestRole, { address, co
   const filter = { source: 'all', vmid: address.vmid, since: config.createdAt } as const;
   const all = await listNodeTasks(client, address.node, { ...filter, signal });
   // The tasks of an earlier guest with this VMID end with its deletion.
-  const deletions = all.filter(
-    ({ type, exitStatus = '' }) =>
-      type.endsWith('destroy') && isSuccess({ outcome: getTaskOutcome(exitStatus) }),
-  );
+  const deletions = all.filter((task) => task.type.endsWith('destroy') && hasSucceeded(task));
   // A console is the only way to see why a boot fails, so it is allowed.
   const foreign = all
     .filter(
