@@ -28,7 +28,7 @@ import {
   toCandidate,
 } from '../placements/index.ts';
 import type { PlannedRemoval } from '../replication/index.ts';
-import type { Candidate, CandidateVersion } from './plan/gate.ts';
+import type { RemovalCandidate, CandidateVersion } from './plan/keep-rules.ts';
 import { readRecovery } from './recovery.ts';
 
 export interface RemovalContext {
@@ -50,7 +50,7 @@ export async function readCandidates<Selected extends SelectedTemplate>(
   context: RemovalContext,
   clusterId: string,
   selected: readonly Selected[],
-): Promise<(Candidate & { basis: string; selection: Selected })[]> {
+): Promise<(RemovalCandidate & { basis: string; selection: Selected })[]> {
   if (selected.length === 0) return [];
   const facts = await readFacts(context, clusterId);
   return selected.flatMap((selection) => {
@@ -127,7 +127,7 @@ function describeCandidate(
   { vmid, node, cause, tags = [] }: SelectedTemplate,
   row: TemplateRow,
   facts: Facts,
-): Candidate & { basis: string } {
+): RemovalCandidate & { basis: string } {
   const build = getBuildKey(row);
   const copies = facts.byBuild.get(build) ?? [];
   const source = row.isReplica ? facts.templates.get(row.sourceVmid ?? 0) : undefined;
@@ -150,7 +150,7 @@ function describeCandidate(
     isReplacedBySameBuild: replacement?.buildId === build,
     hasLostReplacement: cause === 'REPLACED' && !isReplacedBy(row, source),
     mayBeNewer: row.mayBeNewer || (endsBuild && mayBeMisdated(row, { version, successors }, facts)),
-    namesake: cause === 'ORPHANED' ? findNamesake(row, facts) : undefined,
+    failedSuccessor: cause === 'ORPHANED' ? findFailedSuccessorVmid(row, facts) : undefined,
     isLastCopy: isLast,
     isGivenUp: !facts.existingBuilds.has(build) && !version?.family.spec.removeOriginals,
     ...listChannels(build, version, facts),
@@ -161,7 +161,10 @@ function describeCandidate(
   };
 }
 
-function findNamesake(orphan: TemplateRow, { originals, families, findFamily }: Facts): number | undefined {
+function findFailedSuccessorVmid(
+  orphan: TemplateRow,
+  { originals, families, findFamily }: Facts,
+): number | undefined {
   const lost = readLostProfile(orphan);
   // A family without a `keep` rule forgets a version with its original, so the family is found by its rules.
   const family = families.find(({ name }) => name === findFamily(lost)?.family);
@@ -195,7 +198,10 @@ function formatBasis(
   return JSON.stringify([cause, row.id, row.generation, recovery.databaseId, retirement]);
 }
 
-function findPreviousDecision(pending: PendingRemoval | undefined, basis: string): Candidate['previous'] {
+function findPreviousDecision(
+  pending: PendingRemoval | undefined,
+  basis: string,
+): RemovalCandidate['previous'] {
   if (pending?.approvedBasis === basis) return 'APPROVED';
   if (pending?.basis !== basis) return undefined;
   if (isCode(pending.reasonCode, 'MANY_BUILDS')) return 'MANY_BUILDS';
@@ -294,7 +300,7 @@ function listChannels(
   build: string,
   version: Version | undefined,
   { families, versions, unconfirmed }: Facts,
-): Pick<Candidate, 'channels' | 'formerChannels'> {
+): Pick<RemovalCandidate, 'channels' | 'formerChannels'> {
   const list = (isDormant: boolean) =>
     families
       .filter(({ dormant }) => dormant === isDormant)

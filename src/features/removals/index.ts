@@ -1,6 +1,6 @@
 /**
  * The gate that every automatic removal of a template must pass. Replication plans select the candidates, and the pure
- * rules in `plan/gate.ts` decide whether each is removed, kept or submitted for approval. `service.ts` applies the gate
+ * rules in `plan/` decide whether each is removed, kept or submitted for approval. `service.ts` applies the gate
  * to plans and again before each deletion, and stores approvals. `recovery.ts` detects an empty or restored database.
  */
 

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import {
-  findHolds,
-  type Candidate,
-  type CandidateVersion,
-} from '../../../../src/features/removals/plan/gate.ts';
+import { findHolds } from '../../../../src/features/removals/plan/gate.ts';
+import type {
+  CandidateVersion,
+  RemovalCandidate,
+} from '../../../../src/features/removals/plan/keep-rules.ts';
 import type { DeferralCode } from '../../../../src/features/replication/index.ts';
 import type { DependentCode } from '../../../../src/guests/index.ts';
 
-type Change = Partial<Omit<Candidate, 'version'>> & { version?: Partial<CandidateVersion> | null };
+type Change = Partial<Omit<RemovalCandidate, 'version'>> & { version?: Partial<CandidateVersion> | null };
 
 /** Builds a replica that routine retention removes. `version: null` puts it outside all families. */
-function buildCandidate({ version, ...change }: Change = {}): Candidate {
+function buildCandidate({ version, ...change }: Change = {}): RemovalCandidate {
   const routine: CandidateVersion = {
     family: 'debian',
     name: '1',

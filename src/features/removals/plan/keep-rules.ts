@@ -1,0 +1,211 @@
+/**
+ * The rules by which the removal gate keeps a template. Each is a pure function that returns a hold or nothing, and
+ * states its own exemptions. No rule can overrule another, so a new rule can only keep more.
+ */
+import type { DeferralCode, PlannedRemoval } from '../../replication/index.ts';
+
+/** The family version that a removal candidate belongs to. */
+export interface CandidateVersion {
+  readonly family: string;
+  readonly name: string;
+  readonly isRetired: boolean;
+  readonly revokedBy: 'ADMIN' | 'OPERATOR' | undefined;
+  /** Whether this version was previously retained under the family's current rules. */
+  readonly wasKeptByRules: boolean;
+  /** Whether the version would be retained if no operator had changed a channel or forced a build. */
+  readonly isRetiredByOperator: boolean;
+  /**
+   * The number of additional newer versions that must be usable on the node before this version can be
+   * removed.
+   */
+  readonly missingSuccessors: number;
+  /** The state of the grace period after which `removeOriginals` deletes the version. `NONE` without that setting. */
+  readonly gracePeriod: 'NONE' | 'RUNNING' | 'ENDED';
+}
+
+/** The details that the removal gate uses to evaluate a template selected for removal. */
+export interface RemovalCandidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause'> {
+  readonly build: string;
+  readonly version: CandidateVersion | undefined;
+  readonly isVerified: boolean;
+  /** The alias that the template holds on its node, if no successor has taken it over. */
+  readonly alias?: string;
+  /** Whether a new copy of the same build takes the template's place. */
+  readonly isReplacedBySameBuild: boolean;
+  /** Whether the template that was to replace this one has since been deleted or damaged, or is unrelated. */
+  readonly hasLostReplacement?: boolean;
+  /** Whether the template that replaces this one is not known to be newer. */
+  readonly mayBeNewer?: boolean;
+  /** For an orphan, the VMID of a template that has the name or family of the lost original, but does not replace it. */
+  readonly failedSuccessor?: number;
+  /** Whether no intact original of the build would remain. */
+  readonly isLastCopy: boolean;
+  /** Whether someone has deleted the build's original, in a family that has no grace period for originals. */
+  readonly isGivenUp?: boolean;
+  /** The channels that point to the build, as `family@channel`. */
+  readonly channels: readonly string[];
+  /** The channels that pointed to the build in families that were renamed or removed from the clusters file. */
+  readonly formerChannels: readonly string[];
+  /** Channel tags on the build's templates that match no channel in the database. */
+  readonly unknownTags: readonly string[];
+  /**
+   * Whether records that protect the build may have been lost because the database was recreated or restored.
+   */
+  readonly isRecovered: boolean;
+  /** Whether an administrator removed the family that made the build, and chose to delete its templates. */
+  readonly isDiscarded?: boolean;
+  /** The earlier decision about this removal, if its circumstances have not changed. */
+  readonly previous: 'APPROVED' | 'ALLOWED' | 'MANY_BUILDS' | undefined;
+}
+
+/** Why a rule keeps a template. `because` completes a sentence such as "Template 100 is kept because". */
+export interface Hold {
+  readonly code: DeferralCode;
+  readonly because: string;
+}
+
+type KeepRule = (candidate: RemovalCandidate) => Hold | undefined;
+
+/** The rules that apply even to an approved removal. In both lists, the order only decides which hold is reported. */
+export const protections: readonly KeepRule[] = [
+  keepUnverified,
+  keepAliasHolder,
+  keepChannelVersion,
+  keepWithoutReplacement,
+  keepAfterFailedSuccessor,
+  keepUnknownChannel,
+  keepUnretiredVersion,
+  keepUntilSuccessorsAreUsable,
+  keepLastCopy,
+];
+
+/** The rules that keep a template until an administrator approves its removal. */
+export const approvalRules: readonly KeepRule[] = [
+  keepAfterRecovery,
+  keepFormerChannelVersion,
+  keepPossiblyNewer,
+  keepRevokedByOperator,
+  keepAfterRuleChange,
+  keepRetiredByOperator,
+];
+
+/** Returns whether a copy gives way to a new copy of the same build, whose original is intact. */
+function isRecopied({ isReplacedBySameBuild, hasLostReplacement }: RemovalCandidate): boolean {
+  return isReplacedBySameBuild && !hasLostReplacement;
+}
+
+/** Returns whether the replacement is known to hold the same build, and not an older backup of it. */
+function keepsBuild({ isReplacedBySameBuild, mayBeNewer }: RemovalCandidate): boolean {
+  return isReplacedBySameBuild && !mayBeNewer;
+}
+
+/** Returns whether a removal ends a version or an orphan, without an administrator's order to discard it. */
+export function isPruning({ cause, isDiscarded }: RemovalCandidate): boolean {
+  return cause !== 'REPLACED' && !isDiscarded;
+}
+
+/** Returns whether a family's retention asks for a removal, as opposed to the policy or an administrator. */
+function isRetirement(candidate: RemovalCandidate): boolean {
+  return isPruning(candidate) && candidate.cause !== 'ORPHANED';
+}
+
+function keepUnverified({ isVerified }: RemovalCandidate): Hold | undefined {
+  if (isVerified) return undefined;
+  return { code: 'UNVERIFIED', because: 'it is unverified, untrusted or was edited manually' };
+}
+
+function keepAliasHolder({ alias, node }: RemovalCandidate): Hold | undefined {
+  if (!alias) return undefined;
+  return { code: 'STILL_WANTED', because: `it is the only template named ${alias} on ${node}` };
+}
+
+function keepChannelVersion(candidate: RemovalCandidate): Hold | undefined {
+  if (isRecopied(candidate) || candidate.channels.length === 0) return undefined;
+  return { code: 'STILL_WANTED', because: `its version is in use by ${candidate.channels.join(', ')}` };
+}
+
+function keepWithoutReplacement({ hasLostReplacement }: RemovalCandidate): Hold | undefined {
+  if (!hasLostReplacement) return undefined;
+  return { code: 'SUCCESSOR_NOT_READY', because: 'no intact template replaces it' };
+}
+
+function keepAfterFailedSuccessor({ failedSuccessor }: RemovalCandidate): Hold | undefined {
+  if (failedSuccessor === undefined) return undefined;
+  const because = `template ${failedSuccessor} has the name or family of its original, but does not replace it`;
+  return { code: 'SUCCESSOR_NOT_READY', because };
+}
+
+/** A discarded build is exempt, because its channels were removed with its family. */
+function keepUnknownChannel(candidate: RemovalCandidate): Hold | undefined {
+  if (isRecopied(candidate) || candidate.isDiscarded || candidate.unknownTags.length === 0) return undefined;
+  const because = `it, its original or a copy is tagged ${candidate.unknownTags.join(', ')} and the database has no such channel. Promote a version to that channel or remove the tag`;
+  return { code: 'UNKNOWN_CHANNEL_TAG', because };
+}
+
+function keepUnretiredVersion(candidate: RemovalCandidate): Hold | undefined {
+  if (!isRetirement(candidate) || candidate.version?.isRetired) return undefined;
+  return { code: 'STILL_WANTED', because: 'its version is no longer retired' };
+}
+
+function keepUntilSuccessorsAreUsable(candidate: RemovalCandidate): Hold | undefined {
+  const { version, node } = candidate;
+  if (!isRetirement(candidate) || !version?.missingSuccessors || version.revokedBy) return undefined;
+  const because = `the versions that replace ${version.family} ${version.name} are not usable on ${node} yet`;
+  return { code: 'SUCCESSOR_NOT_READY', because };
+}
+
+/** A grace period ends by itself, so it has a code of its own, which status reports only as a note. */
+function keepLastCopy(candidate: RemovalCandidate): Hold | undefined {
+  const { cause, version, isLastCopy, isGivenUp, isDiscarded } = candidate;
+  if (cause !== 'RETIRED' || isDiscarded || !isLastCopy || !version) return undefined;
+  if (version.gracePeriod === 'ENDED' || (isGivenUp && version.missingSuccessors === 0)) return undefined;
+  if (version.gracePeriod === 'RUNNING')
+    return {
+      code: 'IN_GRACE_PERIOD',
+      because: 'its original is gone, and the grace period of its version has not ended',
+    };
+  const because =
+    'it is among the last copies of its version: the original has lost a disk, or it is gone and no newer version replaces it. They are removed only with removeOriginals, after the grace period';
+  return { code: 'LAST_COPY', because };
+}
+
+function keepAfterRecovery(candidate: RemovalCandidate): Hold | undefined {
+  if (keepsBuild(candidate) || !candidate.isRecovered) return undefined;
+  const because = 'the database was empty or restored, so promotions may have been lost';
+  return { code: 'DATABASE_RECOVERED', because };
+}
+
+function keepFormerChannelVersion(candidate: RemovalCandidate): Hold | undefined {
+  if (keepsBuild(candidate) || candidate.formerChannels.length === 0) return undefined;
+  const because = `its version was in use by ${candidate.formerChannels.join(', ')} until that family was renamed or removed`;
+  return { code: 'RULES_CHANGED', because };
+}
+
+function keepPossiblyNewer({ mayBeNewer }: RemovalCandidate): Hold | undefined {
+  if (!mayBeNewer) return undefined;
+  const because =
+    'the template that replaces it was restored from a backup, has fewer disks, or is not known to be a newer build';
+  return { code: 'MAY_BE_NEWER', because };
+}
+
+function keepRevokedByOperator(candidate: RemovalCandidate): Hold | undefined {
+  const { version } = candidate;
+  if (!isPruning(candidate) || version?.revokedBy !== 'OPERATOR') return undefined;
+  const because = `no administrator has confirmed the revocation of ${version.family} ${version.name}`;
+  return { code: 'REVOKED_BY_OPERATOR', because };
+}
+
+function keepAfterRuleChange(candidate: RemovalCandidate): Hold | undefined {
+  const { version } = candidate;
+  if (!isPruning(candidate) || !version?.isRetired || version.wasKeptByRules) return undefined;
+  const because = `the current rules of family ${version.family} never kept version ${version.name}. Either the rules are new, or a template was added or renamed with an old version`;
+  return { code: 'RULES_CHANGED', because };
+}
+
+function keepRetiredByOperator(candidate: RemovalCandidate): Hold | undefined {
+  const { version } = candidate;
+  if (!isPruning(candidate) || !version?.isRetired) return undefined;
+  if (!version.isRetiredByOperator || version.revokedBy) return undefined;
+  const because = `an operator retired ${version.family} ${version.name} by changing a channel or forcing a build`;
+  return { code: 'RETIRED_BY_OPERATOR', because };
+}
