@@ -6,7 +6,7 @@ import { createRevokedCloneTracker } from '../features/families/index.ts';
 import { refreshLinkBlockers, type LinkContext, type LinksOptions } from '../features/links/index.ts';
 import {
   readClusterEvaluation,
-  recordNamesakes,
+  recordConflictingGuests,
   recordFreeSpaceAfterRollbacks,
   type ClusterEvaluation,
 } from '../features/placements/index.ts';
@@ -227,7 +227,7 @@ function createScanListeners(options: ScanStageOptions): ScanListener[] {
     (scan) => updateLeftoverReports(scan, now()),
     (scan) => reconcileUntrackedGuests(scan, now(), random),
     syncScannedMachines,
-    recordNamesakes,
+    recordConflictingGuests,
     recordFreeSpaceAfterRollbacks,
     createRevokedCloneTracker({ clock }),
     createReadinessMonitor({

@@ -179,7 +179,7 @@ async function readLiveServers({ server }: Pick<Database, 'server'>, now: number
 }
 
 /** A server and the clusters in its configuration. */
-export interface Candidate {
+export interface EligibleServer {
   readonly owner: string;
   readonly clusterIds: readonly string[];
 }
@@ -191,7 +191,7 @@ export interface Candidate {
  *
  * @returns Owner IDs by cluster ID.
  */
-export function assignClusters(servers: readonly Candidate[]): Map<string, string> {
+export function assignClusters(servers: readonly EligibleServer[]): Map<string, string> {
   const ids = [...new Set(servers.flatMap(({ clusterIds }) => clusterIds))].toSorted(compareStrings);
   const shares = new Map(servers.map(({ owner }) => [owner, 0]));
   const quota = Math.floor(ids.length / servers.length);

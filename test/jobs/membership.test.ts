@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assignClusters, type Candidate } from '../../src/jobs/membership.ts';
+import { assignClusters, type EligibleServer } from '../../src/jobs/membership.ts';
 
 const names = (prefix: string, count: number) => Array.from({ length: count }, (_, index) => prefix + index);
 const several = (most: number) => fc.integer({ min: 1, max: most });
@@ -25,7 +25,7 @@ test('assignClusters assigns a cluster only to a server that is configured for i
   const ids = names('c', 12);
   const candidates = fc
     .array(fc.subarray(ids), { maxLength: 6 })
-    .map((lists) => lists.map((clusterIds, index): Candidate => ({ owner: `s${index}`, clusterIds })));
+    .map((lists) => lists.map((clusterIds, index): EligibleServer => ({ owner: `s${index}`, clusterIds })));
   fc.assert(
     fc.property(candidates, (servers) => {
       const shared = assignClusters(servers);

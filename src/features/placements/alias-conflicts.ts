@@ -1,6 +1,6 @@
 /**
- * Finds namesakes: guests that are named like an alias, although Template Hub did not give them that name. Also
- * stores two facts that the template rows do not contain: the namesakes that are not templates, and the aliases
+ * Finds conflicting guests: guests that are named like an alias, although Template Hub did not give them that name. Also
+ * stores two facts that the template rows do not contain: the conflicting guests that are not templates, and the aliases
  * that have ever been used in a cluster.
  */
 import { z } from 'zod';
@@ -9,18 +9,20 @@ import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { Store } from '../../store/store.ts';
 import { aliasRulesSchema, expandAlias, listAliases } from './aliases.ts';
 
-export const namesakesSchema = z.array(z.object({ vmid: z.int(), node: z.string(), name: z.string() }));
+export const conflictingGuestsSchema = z.array(
+  z.object({ vmid: z.int(), node: z.string(), name: z.string() }),
+);
 
 /** A guest that has the name of an alias without having got it from Template Hub. */
-export type Namesake = z.output<typeof namesakesSchema>[number];
+export type ConflictingGuest = z.output<typeof conflictingGuestsSchema>[number];
 
 /**
- * Returns a function that lists the namesakes of an alias, sorted by VMID.
+ * Returns a function that lists the conflicting guests of an alias, sorted by VMID.
  *
  * @param guests - The guests to search. `isManaged` means that Template Hub has named the guest or may rename it.
- *   Such a guest never counts as a namesake.
+ *   Such a guest never counts as a conflicting guest.
  */
-export function createNamesakeFinder<Guest extends Namesake>(
+export function createConflictingGuestFinder<Guest extends ConflictingGuest>(
   nodes: readonly { name: string }[],
   guests: readonly (Guest & { isManaged?: boolean })[],
 ): (alias: string) => Guest[] {
@@ -57,7 +59,7 @@ export function findAliasConflict(
     const { name = guest.name ?? '', details } = templates.get(guest.vmid) ?? {};
     return { ...guest, name, isManaged: (details?.assignedName ?? details?.marker) !== undefined };
   });
-  const found = createNamesakeFinder(
+  const found = createConflictingGuestFinder(
     scan.nodes,
     guests,
   )(alias).map(
@@ -76,7 +78,7 @@ export function suggestAlias(alias: string, findConflict: (alias: string) => unk
 }
 
 /** Stores the guests that are named like an alias of any active family and are not templates, if they have changed. */
-export async function recordNamesakes({
+export async function recordConflictingGuests({
   store,
   observation: { clusterId: id, nodes, guests, templates },
 }: {
@@ -90,17 +92,19 @@ export async function recordNamesakes({
   );
   const names = new Set(aliases.flatMap((alias) => nodes.map(({ name }) => expandAlias(alias, name))));
   const tracked = new Set(templates.map(({ vmid }) => vmid));
-  const namesakes = JSON.stringify(
+  const conflictingGuests = JSON.stringify(
     guests.flatMap(({ vmid, node, name = '' }) =>
       names.has(name) && !tracked.has(vmid) ? { vmid, node, name } : [],
     ),
   );
-  if ((await store.prisma.cluster.count({ where: { id, namesakes } })) === 0)
-    await store.transaction(({ cluster }) => cluster.update({ where: { id }, data: { namesakes } }));
+  if ((await store.prisma.cluster.count({ where: { id, namesakes: conflictingGuests } })) === 0)
+    await store.transaction(({ cluster }) =>
+      cluster.update({ where: { id }, data: { namesakes: conflictingGuests } }),
+    );
 }
 
 /**
- * Stores the aliases that have been used in a cluster. A namesake blocks only the first use of an alias. Without
+ * Stores the aliases that have been used in a cluster. A conflicting guest blocks only the first use of an alias. Without
  * this record, it could also block an established alias at a moment when no template has that alias.
  */
 export async function recordUsedAliases(

@@ -8,9 +8,9 @@
 import type { Reason } from '../../domain/reason.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
+import { createConflictingGuestFinder, type ConflictingGuest } from './alias-conflicts.ts';
 import { expandAlias, isHomeCluster, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { findCreator, toProxmoxName, type DesiredName } from './names.ts';
-import { createNamesakeFinder, type Namesake } from './namesakes.ts';
 import { findObstacle, type NodePlacement } from './placement.ts';
 import type {
   Catalog,
@@ -39,7 +39,7 @@ export interface ClusterAlias {
    */
   readonly frozenVersionIds?: readonly (number | null)[];
   /** The guests that are named like the alias although Template Hub did not give them that name, sorted by VMID. */
-  readonly namesakes: readonly Namesake[];
+  readonly conflictingGuests: readonly ConflictingGuest[];
   /** Whether a template has ever got the alias in this cluster. */
   readonly isUsed: boolean;
   /** Whether no template may get the alias yet, because a user's template had the name first. */
@@ -74,13 +74,15 @@ export function listClusterAliases(
   const byAssignedName = Map.groupBy(templates, ({ assignedName }) => assignedName);
   const memberBuilds = new Set(templates.flatMap((row) => (row.versionId === null ? [] : getBuildKey(row))));
   const isLinkTarget = links.some(({ toId }) => toId === id);
-  const findNamesakes = createNamesakeFinder<Namesake & Partial<Pick<SnapshotTemplate, 'kind'>>>(nodes, [
+  const findConflictingGuests = createConflictingGuestFinder<
+    ConflictingGuest & Partial<Pick<SnapshotTemplate, 'kind'>>
+  >(nodes, [
     ...templates.map((row) => ({
       ...row,
       node: row.node ?? '',
       isManaged: row.assignedName !== null || findCreator(row, built) === 'hub',
     })),
-    ...cluster.namesakes,
+    ...cluster.conflictingGuests,
   ]);
   return [...Map.groupBy(claims, ({ pattern }) => pattern)].flatMap(([pattern, group]) => {
     const holders = nodes.flatMap(({ name }) => byAssignedName.get(expandAlias(pattern, name)) ?? []);
@@ -95,8 +97,8 @@ export function listClusterAliases(
     );
     if (!owner || !(hasLeftoverHolder || group.some(({ isPresent }) => isPresent))) return [];
     const { family, channel, kinds } = owner;
-    const found = findNamesakes(pattern);
-    const namesakes = found.map(({ vmid, node, name }) => ({ vmid, node, name }));
+    const found = findConflictingGuests(pattern);
+    const conflictingGuests = found.map(({ vmid, node, name }) => ({ vmid, node, name }));
     const isUsed = holders.length > 0 || cluster.usedAliases.includes(pattern);
     const isWithheld = !isUsed && found.some(({ kind }) => kind !== undefined && kinds.has(kind));
     const frozenVersionIds = unconfirmed
@@ -112,7 +114,7 @@ export function listClusterAliases(
       pattern,
       pointer,
       frozenVersionIds,
-      namesakes,
+      conflictingGuests,
       isUsed,
       isWithheld,
       competingFamilies,

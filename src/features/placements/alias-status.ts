@@ -15,9 +15,9 @@ export interface AliasStatus extends Pick<AliasPlacement, 'family' | 'channel' |
  */
 export function listAliasStatuses({ id, nodes, aliases, aliasPlacements }: ClusterEvaluation): AliasStatus[] {
   const online = new Set(nodes.flatMap(({ name, state }) => (state === 'ONLINE' ? name : [])));
-  const withheld = aliases.flatMap(({ family, channel, pattern, namesakes, isWithheld }) => {
+  const withheld = aliases.flatMap(({ family, channel, pattern, conflictingGuests, isWithheld }) => {
     if (!isWithheld) return [];
-    const guests = namesakes.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
+    const guests = conflictingGuests.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
     const reason = `Guest ${guests} had the name first. Rename it, or give the channel another alias`;
     const state = { family: family.name, channel, holder: undefined, status: 'BLOCKED', reason } as const;
     return nodes.map(({ name: node }) => ({

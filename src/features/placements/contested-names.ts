@@ -16,7 +16,7 @@ interface PlacedOriginal extends SnapshotTemplate {
 }
 
 /** An original's claim to its name. A lost original keeps its claim while it has orphans, because it may be rebuilt. */
-interface Claim {
+interface NameClaim {
   readonly profile: TemplateProfile;
   /** Undefined if the original is lost. */
   readonly original?: PlacedOriginal;
@@ -70,19 +70,19 @@ export function mustYield(
 function listClaims(
   { templates, profiles, policy }: ClusterSnapshot,
   originals: readonly PlacedOriginal[],
-): Claim[] {
+): NameClaim[] {
   const copies = templates.filter(({ isReplica, isClassTemplate }) => isReplica && !isClassTemplate);
   const attached = Map.groupBy(
     copies.filter(({ state }) => state !== 'ORPHANED'),
     ({ sourceVmid }) => sourceVmid,
   );
-  const existing = originals.filter(actsAsOriginal).flatMap((original): Claim | [] => {
+  const existing = originals.filter(actsAsOriginal).flatMap((original): NameClaim | [] => {
     const replicas = attached.get(original.vmid) ?? [];
     const { isTrusted, isSelected, hasMissingDisk } = toCandidate(original, policy);
     const isCopied = replicas.length > 0 || (isSelected && !hasMissingDisk);
     return isTrusted && isCopied ? { profile: original.profile, original, replicas } : [];
   });
-  const lost = copies.flatMap((replica): Claim | [] => {
+  const lost = copies.flatMap((replica): NameClaim | [] => {
     const profile = replica.state === 'ORPHANED' && profiles?.get(replica.id);
     return profile && toCandidateFacts(replica.integrity).isTrusted ? { profile, replicas: [replica] } : [];
   });
@@ -102,9 +102,9 @@ function listClaims(
  * | It was discovered earlier              | A later template cannot take the name                    |
  * | It has the lower VMID                  | The choice is the same as between merged originals       |
  */
-function listOwningPools(claims: readonly Claim[], node: string): TemplateProfile['pool'][] {
+function listOwningPools(claims: readonly NameClaim[], node: string): TemplateProfile['pool'][] {
   const isOnNode = (template: SnapshotTemplate | undefined) => template?.node === node;
-  const listNamed = ({ replicas }: Claim) => replicas.filter((replica) => !hasYieldedName(replica));
+  const listNamed = ({ replicas }: NameClaim) => replicas.filter((replica) => !hasYieldedName(replica));
   const holders = claims.filter((claim) => listNamed(claim).some(isOnNode));
   if (holders.length > 0) return holders.map(({ profile }) => profile.pool);
   const ranked = claims.toSorted(
@@ -123,7 +123,7 @@ function listOwningPools(claims: readonly Claim[], node: string): TemplateProfil
  * Returns whether an original's copy to a node is blocked, and one scan discovered all originals, as the first scan does
  * with copies made by hand. Otherwise the node waits, so that a full storage does not give the name to a later template.
  */
-function isPassedOver({ original, profile }: Claim, claims: readonly Claim[], node: string): boolean {
+function isPassedOver({ original, profile }: NameClaim, claims: readonly NameClaim[], node: string): boolean {
   const isBlocked = original?.placements.find((placement) => placement.node === node)?.status === 'BLOCKED';
   return isBlocked && claims.every((other) => other.profile.discoveredAt === profile.discoveredAt);
 }

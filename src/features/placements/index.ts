@@ -64,7 +64,12 @@ export {
 export { findFailedSuccessor } from './failed-successors.ts';
 export { findDistribution } from './lookups.ts';
 export { avoidAliases, isAliasName, listLostNames, toProxmoxName, type DesiredName } from './names.ts';
-export { findAliasConflict, recordNamesakes, recordUsedAliases, suggestAlias } from './namesakes.ts';
+export {
+  findAliasConflict,
+  recordConflictingGuests,
+  recordUsedAliases,
+  suggestAlias,
+} from './alias-conflicts.ts';
 export { listOutstandingWork, type OutstandingWork } from './outstanding.ts';
 export {
   findObstacle,

@@ -2,7 +2,7 @@
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { SelectableTemplate } from '../../domain/template-selector.ts';
 import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
-import { findStandInObstacle, type Candidate } from '../../inventory/lineage/successors.ts';
+import { findStandInObstacle, type StandInCandidate } from '../../inventory/lineage/successors.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { isSelectedTemplate } from './policy/selection.ts';
@@ -42,7 +42,7 @@ export function canStandIn(
 export function toCandidate(
   { profile, integrity, vmid, name, tags, pool }: SnapshotTemplate & Pick<ProfiledOriginal, 'profile'>,
   policy: ReplicationPolicy,
-): Candidate {
+): StandInCandidate {
   const isSelected = isSelectedTemplate(policy, {
     vmid,
     name,

@@ -21,10 +21,10 @@ import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
+import { conflictingGuestsSchema, type ConflictingGuest } from './alias-conflicts.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
 import { parseAgenda, type Agenda, type DueWork } from './due-work.ts';
-import { namesakesSchema, type Namesake } from './namesakes.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
 import { readOpenSteps, type OpenSteps } from './steps.ts';
 
@@ -140,7 +140,7 @@ export interface ClusterSnapshot extends OpenSteps, Availability, Agenda {
   readonly isPaused: boolean;
   readonly blockers: readonly PlanBlocker[];
   /** The guests from the last scan that are named like an alias, and are not templates. */
-  readonly namesakes: readonly Namesake[];
+  readonly conflictingGuests: readonly ConflictingGuest[];
   /** The aliases that Template Hub has ever given to a template in this cluster. */
   readonly usedAliases: readonly string[];
   /** The templates whose name or tags this database has set, as `<VMID> <generation>`. */
@@ -311,7 +311,7 @@ export async function readClusterSnapshots(
     isPaused: cluster.paused,
     ...parseAgenda(cluster.dueWork),
     blockers: cluster.planBlockers,
-    namesakes: namesakesSchema.parse(parseJson(cluster.namesakes)),
+    conflictingGuests: conflictingGuestsSchema.parse(parseJson(cluster.namesakes)),
     usedAliases: z.array(z.string()).parse(parseJson(cluster.usedAliases)),
     recorded: new Set(cluster.appliedTags.map(({ vmid, generation }) => `${vmid} ${generation}`)),
     recoveredBuilds: listRecoveredBuilds(

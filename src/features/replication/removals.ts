@@ -13,7 +13,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { DeferredRemoval, RemovalDeferralCode, ReplicaRemoval } from './types.ts';
 
-export interface RemovalCandidate {
+export interface RemovalTarget {
   vmid: number;
   /** The source VMID expected in the guest's lineage marker. */
   sourceVmid: number;
@@ -21,9 +21,9 @@ export interface RemovalCandidate {
   original?: RetiredOriginal;
 }
 
-export interface PartitionedRemovals<Candidate> {
-  remove: Candidate[];
-  keep: (Candidate & { reason: Reason<RemovalDeferralCode> })[];
+export interface PartitionedRemovals<Target> {
+  remove: Target[];
+  keep: (Target & { reason: Reason<RemovalDeferralCode> })[];
 }
 
 /**
@@ -32,16 +32,16 @@ export interface PartitionedRemovals<Candidate> {
  *
  * @throws {ProxmoxError} If a check fails for a reason other than an unreachable node.
  */
-export async function partitionRemovals<Candidate extends RemovalCandidate>(
+export async function partitionRemovals<Target extends RemovalTarget>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
-  candidates: readonly Candidate[],
-  check = (candidate: Candidate) => checkCandidate(access, candidate),
-): Promise<PartitionedRemovals<Candidate>> {
-  const partitioned: PartitionedRemovals<Candidate> = { remove: [], keep: [] };
-  for (const candidate of candidates) {
-    const result = await check(candidate);
-    if (result === 'REMOVABLE') partitioned.remove.push(candidate);
-    else if (result !== 'GONE') partitioned.keep.push({ ...candidate, reason: result });
+  targets: readonly Target[],
+  check = (target: Target) => checkTarget(access, target),
+): Promise<PartitionedRemovals<Target>> {
+  const partitioned: PartitionedRemovals<Target> = { remove: [], keep: [] };
+  for (const target of targets) {
+    const result = await check(target);
+    if (result === 'REMOVABLE') partitioned.remove.push(target);
+    else if (result !== 'GONE') partitioned.keep.push({ ...target, reason: result });
   }
   return partitioned;
 }
@@ -50,30 +50,28 @@ export async function partitionRemovals<Candidate extends RemovalCandidate>(
  * Partitions the removals of a plan. A guest whose check fails is kept and reported, so that the rest of the
  * plan can proceed. A template that is being cloned is left to a later plan.
  */
-export function partitionPlannedRemovals<Candidate extends RemovalCandidate & { node: string }>(
+export function partitionPlannedRemovals<Target extends RemovalTarget & { node: string }>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
-  candidates: readonly Candidate[],
-): Promise<PartitionedRemovals<Candidate>> {
-  return partitionRemovals(access, candidates, async (candidate) => {
+  targets: readonly Target[],
+): Promise<PartitionedRemovals<Target>> {
+  return partitionRemovals(access, targets, async (target) => {
     try {
-      const result = await checkCandidate(access, candidate);
+      const result = await checkTarget(access, target);
       if (result === 'GONE') return result;
       // A clone shows as a lock in a container's configuration, and not at all in that of a VM.
       const mayBeCloned = result === 'REMOVABLE' || result.code === 'LOCKED';
-      return mayBeCloned && (await isBeingCloned(access, candidate))
-        ? describeBeingCloned(candidate.vmid)
-        : result;
+      return mayBeCloned && (await isBeingCloned(access, target)) ? describeBeingCloned(target.vmid) : result;
     } catch (error) {
       if (!isProxmoxError(error)) throw error;
-      const message = `Cannot check whether guest ${candidate.vmid} is safe to remove, so the next run will check again: ${error.message}`;
+      const message = `Cannot check whether guest ${target.vmid} is safe to remove, so the next run will check again: ${error.message}`;
       return { code: 'CHECK_FAILED', message };
     }
   });
 }
 
-async function checkCandidate(
+async function checkTarget(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
-  { vmid, sourceVmid, original }: RemovalCandidate,
+  { vmid, sourceVmid, original }: RemovalTarget,
 ): Promise<'REMOVABLE' | 'GONE' | Reason<RemovalDeferralCode>> {
   try {
     const guest = await inspectVmid(client, vmid, signal);

@@ -5,9 +5,9 @@ import { explainAliasDelay, type AliasPlacement, type ClusterEvaluation } from '
 import type { Topic } from './problem.ts';
 
 /** Reports each guest that a tool could select in place of a channel's version. */
-export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluation): Problem[] {
-  return aliases.flatMap(({ family, channel, namesakes, isWithheld }) =>
-    namesakes.map(({ vmid, node, name }) => {
+export function listConflictingGuestProblems({ id: clusterId, aliases }: ClusterEvaluation): Problem[] {
+  return aliases.flatMap(({ family, channel, conflictingGuests, isWithheld }) =>
+    conflictingGuests.map(({ vmid, node, name }) => {
       const effect = isWithheld
         ? 'no version gets that name'
         : 'tools that clone by name may get that guest instead';
@@ -103,4 +103,6 @@ function describeAliases(placements: readonly AliasPlacement[]): string[] {
   return [...sentences].map(([text, group]) => `On ${group.map(({ node }) => node).join(', ')}, ${text}`);
 }
 
-export const aliasTopic: Topic = { rules: [listAliasProblems, listNamesakeProblems, listRivalProblems] };
+export const aliasTopic: Topic = {
+  rules: [listAliasProblems, listConflictingGuestProblems, listRivalProblems],
+};

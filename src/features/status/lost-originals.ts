@@ -60,11 +60,11 @@ interface LostBuild {
   readonly replicas: readonly Orphan[];
   /** The name of the lost original. */
   readonly name: string;
-  readonly namesake: Namesake | undefined;
+  readonly failedSuccessor: FailedSuccessor | undefined;
 }
 
 /** An original that has the name of a lost one, but has not taken its place. */
-interface Namesake {
+interface FailedSuccessor {
   /** Undefined if it could stand in, but is an earlier template or another version. */
   readonly obstacle: StandInObstacle | undefined;
   readonly explanation: string;
@@ -103,8 +103,8 @@ export const readLostOriginals: ProblemSource = async (store, clusterIds, clock)
   return [...builds.values()].flatMap((replicas) => {
     const [first] = replicas;
     if (!first) return [];
-    const namesake = findNamesake(first, evaluation);
-    const problem = describeLostBuild({ first, replicas, name: readLostName(first), namesake }, facts);
+    const failedSuccessor = describeFailedSuccessor(first, evaluation);
+    const problem = describeLostBuild({ first, replicas, name: readLostName(first), failedSuccessor }, facts);
     return postponeWarning(problem, replicas, clock.now());
   });
 };
@@ -144,14 +144,14 @@ function postponeWarning(problem: Problem, replicas: readonly Orphan[], now: num
 }
 
 function describeLostBuild(build: LostBuild, facts: Facts): Problem {
-  const { first, replicas, name, namesake } = build;
+  const { first, replicas, name, failedSuccessor } = build;
   const isReleased = facts.released.has(first.buildId);
   const original = first.sourceVmid === null ? name : `${name} (${first.sourceVmid})`;
   const note = isReleased ? undefined : explainRoutine(build, facts);
   const { advice, ...suggestion } = note
     ? { advice: note, severity: 'INFO' as const }
     : suggestRemedy(build, facts);
-  const sentences = [note ? undefined : namesake?.explanation, advice].flatMap((text) =>
+  const sentences = [note ? undefined : failedSuccessor?.explanation, advice].flatMap((text) =>
     text ? `. ${text}` : [],
   );
   const remains = replicas.map(formatGuest).join(', ');
@@ -172,15 +172,15 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
 
 /** Says what will happen to the replicas without anyone acting. Returns undefined if a person must decide. */
 function explainRoutine(
-  { first, replicas, namesake }: LostBuild,
+  { first, replicas, failedSuccessor }: LostBuild,
   { evaluation, revoked, passedOver }: Facts,
 ): string | undefined {
   const cluster = evaluation.clusters.find(({ id }) => id === first.clusterId);
   // A legacy replica has no generation, and no run replaces or removes it.
   if (cluster === undefined || replicas.some(({ sourceGeneration }) => sourceGeneration === null))
     return undefined;
-  // The removal gate keeps orphans for as long as a namesake exists.
-  const isKept = namesake !== undefined || replicas.every((replica) => passedOver.has(replica));
+  // The removal gate keeps orphans for as long as a failed successor exists.
+  const isKept = failedSuccessor !== undefined || replicas.every((replica) => passedOver.has(replica));
   if (cluster.policy.orphans === 'remove' && !isKept) return 'A later run removes them (orphans: remove)';
   const { versionId, vmid, buildId } = first;
   const family = evaluation.families.find(({ versions }) => versions.some(({ id }) => id === versionId));
@@ -196,7 +196,7 @@ function explainRoutine(
 }
 
 function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
-  const { first, replicas, namesake } = build;
+  const { first, replicas, failedSuccessor } = build;
   const { evaluation, originals, released, revoked } = facts;
   // Another cluster has the original. An adopted replica of its link copy would stop following the link.
   const isLinked = originals.some(
@@ -215,10 +215,10 @@ function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
   const intact = replicas.find(({ integrity }) => integrity === 'VERIFIED');
   if (!intact) return {};
   const adopt = adoptAsOriginal(intact);
-  if (!namesake) return offerChoice({ remove, adopt }, released.has(first.buildId));
+  if (!failedSuccessor) return offerChoice({ remove, adopt }, released.has(first.buildId));
   const advice = 'To go on using the image in these copies, adopt one as the original';
   // An attempt to rebuild the template shows that it is still wanted.
-  if (rebuildObstacles.has(namesake.obstacle)) return { advice, remedy: adopt };
+  if (rebuildObstacles.has(failedSuccessor.obstacle)) return { advice, remedy: adopt };
   return {
     advice: `${advice}. Remove them only if nobody needs that image`,
     remedy: { ...adopt, alternative: remove },
@@ -244,7 +244,10 @@ const obstacleReasons: Record<StandInObstacle, string> = {
 };
 
 /** Explains why the result of `findFailedSuccessor` does not replace an orphan's lost original. */
-function findNamesake(orphan: Orphan, { clusters, families }: Evaluation): Namesake | undefined {
+function describeFailedSuccessor(
+  orphan: Orphan,
+  { clusters, families }: Evaluation,
+): FailedSuccessor | undefined {
   const lost = readLostProfile(orphan);
   const cluster = clusters.find(({ id }) => id === orphan.clusterId);
   const family = families.find(({ versions }) => versions.some(({ id }) => id === orphan.versionId));

@@ -11,7 +11,7 @@ import {
   type ProfileRow,
   type TemplateProfile,
 } from './profile.ts';
-import type { Candidate, FamilyLookup, TemplateIdentity } from './successors.ts';
+import type { StandInCandidate, FamilyLookup, TemplateIdentity } from './successors.ts';
 
 /** The lineage columns of a `Template` row. */
 export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isClassTemplate' | 'classId'> &
@@ -94,7 +94,7 @@ export function describeTemplate(
   return template ? toProfile(template, row, at) : readProfile(row ?? { vmid, name: '' });
 }
 
-export interface LocalCandidate extends Candidate {
+export interface LocalCandidate extends StandInCandidate {
   /** The VMID in the scanned cluster. For a link copy, `vmid` is that of its original. */
   readonly localVmid: number;
 }

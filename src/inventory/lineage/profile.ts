@@ -137,7 +137,7 @@ export function isNewlyDiscovered(
   return details.machineId === undefined || details.identity !== row.identity;
 }
 
-/** Returns what a template's integrity says about it as a `Candidate`. */
+/** Returns what a template's integrity says about it as a `StandInCandidate`. */
 export function toCandidateFacts(integrity: Integrity) {
   return {
     isTrusted: integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED',

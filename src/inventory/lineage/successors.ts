@@ -27,7 +27,7 @@ export interface FamilyMembership {
 export type FamilyLookup = (template: TemplateIdentity) => FamilyMembership | undefined;
 
 /** An existing template that might take the place of another. */
-export interface Candidate extends TemplateProfile {
+export interface StandInCandidate extends TemplateProfile {
   /** Whether its origin is verified, and it passes its cluster's trust rule. */
   readonly isTrusted: boolean;
   /** Whether the policy or link copies it, at least on request. */
@@ -51,7 +51,7 @@ export type StandInObstacle =
  * @param isSameFamily - Whether both are versions of one family (see `shareFamily`).
  */
 export function findStandInObstacle(
-  candidate: Candidate,
+  candidate: StandInCandidate,
   other: TemplateProfile,
   isSameFamily: boolean,
 ): StandInObstacle | undefined {
@@ -116,7 +116,7 @@ export function mayBeRestoredSince(
  * Another version of its family under another VMID is no rebuild, because versions are meant to exist side by side.
  * Of several rebuilds, the one with the same VMID is preferred, then a newer one, and then the last discovered.
  */
-export function findRebuild<Item extends Candidate>(
+export function findRebuild<Item extends StandInCandidate>(
   lost: TemplateProfile,
   candidates: readonly Item[],
   findFamily?: FamilyLookup,

@@ -5,10 +5,10 @@ import { fingerprintGeneration, fingerprintIdentity } from '../lineage/generatio
 import { findLegacyReplicas } from '../lineage/legacy.ts';
 import { findMarkers, parseMarker, parseTransitMarker } from '../lineage/marker.ts';
 import type { ClusterObservation } from '../observation.ts';
-import type { Claim } from './rules.ts';
+import type { LineageClaim } from './rules.ts';
 
 /** Lists the unverified lineage claims of the templates whose configuration is known. */
-export function listClaims({ templates, nodes }: ClusterObservation): Claim[] {
+export function listClaims({ templates, nodes }: ClusterObservation): LineageClaim[] {
   const legacy = findLegacyReplicas(
     templates,
     nodes.map(({ name }) => name),
@@ -32,7 +32,11 @@ export function listClaims({ templates, nodes }: ClusterObservation): Claim[] {
 }
 
 /** Reads the lineage claim in the notes of a single guest, which need not be a template. */
-export function readClaim(clusterId: string, { kind, vmid }: GuestAddress, config: GuestConfig): Claim {
+export function readClaim(
+  clusterId: string,
+  { kind, vmid }: GuestAddress,
+  config: GuestConfig,
+): LineageClaim {
   const { description, template, options } = config;
   return {
     vmid,

@@ -5,7 +5,7 @@ import type { LineageProof } from '../observation.ts';
  * marker. A clone is an ordinary original, whichever copy it was cloned from. A backup stays unverified.
  */
 import { endsWithRestore, readLifecycle } from './lifecycle.ts';
-import type { Claim, EvidenceRow } from './rules.ts';
+import type { LineageClaim, EvidenceRow } from './rules.ts';
 
 /**
  * Returns whether a template with an inherited marker looks like a clone rather than a restored backup. Cloning gives a
@@ -16,7 +16,7 @@ import type { Claim, EvidenceRow } from './rules.ts';
  * @param isShared - Returns whether another template has, or once had, the given machine ID.
  */
 export function hasOwnIdentity(
-  { marker, inherited, identity }: Claim,
+  { marker, inherited, identity }: LineageClaim,
   machineId: string | undefined,
   isShared: (machineId: string) => boolean,
 ): boolean {
@@ -57,6 +57,6 @@ export const backupProof: LineageProof = {
  * Returns whether an earlier scan has recognized a backup. The stored result is needed because old tasks expire from
  * the history.
  */
-export function isKnownBackup({ generation }: Claim, row: EvidenceRow | undefined): boolean {
+export function isKnownBackup({ generation }: LineageClaim, row: EvidenceRow | undefined): boolean {
   return row?.generation === generation && row.integrityCode === 'RESTORE_LOGGED';
 }

@@ -13,7 +13,7 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../observation.ts';
 import { readClaim } from './claims.ts';
-import { hashClaim, type Claim } from './rules.ts';
+import { hashClaim, type LineageClaim } from './rules.ts';
 
 const pinsSchema = z.record(z.string(), z.string());
 
@@ -35,7 +35,7 @@ export interface ProofContext {
 
 interface PinInput {
   observation: ClusterObservation;
-  claims: readonly Claim[];
+  claims: readonly LineageClaim[];
   /**
    * Whether any marker in the cluster was signed with a known key. If so, unsigned lineage claims are not
    * trusted.
@@ -157,7 +157,7 @@ async function pinStoppedGuest(
   return toPin(readClaim(client.clusterId, guest, config));
 }
 
-function toPin(claim: Claim): string | undefined {
+function toPin(claim: LineageClaim): string | undefined {
   const { marker, template, name } = claim;
   if (marker?.kind === 'teacher' || marker?.kind === 'student') return undefined;
   // Test the name instead of `claim.legacySource`. That field is set only if an original with a matching name is found,

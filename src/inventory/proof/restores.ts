@@ -6,7 +6,7 @@
 import type { Database } from '../../store/database.ts';
 import type { LineageProof, TemplateDetails } from '../observation.ts';
 import { hasProvenance } from './provenance.ts';
-import type { Claim, Evidence } from './rules.ts';
+import type { LineageClaim, Evidence } from './rules.ts';
 
 export const restoredProof: LineageProof = {
   basis: 'none',
@@ -41,7 +41,7 @@ export async function readOwnMachines(
 }
 
 /** Returns whether an earlier scan or an adoption has accepted a template as it is now. */
-export function isAccepted({ generation }: Claim, row: Evidence['row']): boolean {
+export function isAccepted({ generation }: LineageClaim, row: Evidence['row']): boolean {
   return row?.generation === generation && row.integrity !== 'UNVERIFIED';
 }
 
@@ -55,7 +55,7 @@ export function isRestored(
     assignedName,
     description,
   }: Pick<TemplateDetails, 'machineId' | 'assignedName' | 'description'>,
-  { claim, row, key }: Pick<Evidence, 'row' | 'key'> & { claim: Claim },
+  { claim, row, key }: Pick<Evidence, 'row' | 'key'> & { claim: LineageClaim },
   { built, machines }: OwnTemplates,
 ): boolean {
   const { generation, identity, marker, inherited } = claim;

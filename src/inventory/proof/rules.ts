@@ -17,7 +17,7 @@ import type { LineageProof } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 
 /** A guest and the unverified lineage indicated by its notes and name. */
-export interface Claim {
+export interface LineageClaim {
   vmid: number;
   name: string;
   template: boolean;
@@ -82,13 +82,13 @@ export interface Evidence {
 const copyKinds: ReadonlySet<MarkerKind> = new Set(['replica', 'class-base', 'link-copy']);
 
 /** Hashes a claim, so that trust on first use does not extend to later edits or to another guest. */
-export function hashClaim({ marker, name, identity }: Claim): string {
+export function hashClaim({ marker, name, identity }: LineageClaim): string {
   const text = `${identity} ${marker ? formatMarker(marker) : name}`;
   return createHash('sha256').update(text).digest('base64url').slice(0, 22);
 }
 
 /** Returns whether a row, a recorded step, a signature or trust on first use proves a guest's marker. */
-export function isMarkerProven(claim: Claim, evidence: Evidence): boolean {
+export function isMarkerProven(claim: LineageClaim, evidence: Evidence): boolean {
   const { marker, identity, template, vmid } = claim;
   if (marker === undefined) return false;
   if (marker.kind === 'original') return isAdoptionProven(marker, claim, evidence);
@@ -118,7 +118,7 @@ export function isMarkerProven(claim: Claim, evidence: Evidence): boolean {
   return step.vmid === vmid && (isTokenEnough || !template || !copyKinds.has(marker.kind));
 }
 
-function isAdoptionProven({ token, build }: Marker, claim: Claim, evidence: Evidence): boolean {
+function isAdoptionProven({ token, build }: Marker, claim: LineageClaim, evidence: Evidence): boolean {
   if (token !== formatOriginalToken(claim.generation)) return false;
   if (evidence.key || evidence.pin === hashClaim(claim)) return true;
   // Only adoption gives an original the build ID of another guest.
@@ -127,7 +127,7 @@ function isAdoptionProven({ token, build }: Marker, claim: Claim, evidence: Evid
 }
 
 /** Decides which of a template's claims apply. `marker` is set only if the marker is proven. */
-export function proveTemplate(claim: Claim, evidence: Evidence): LineageProof & { marker?: Marker } {
+export function proveTemplate(claim: LineageClaim, evidence: Evidence): LineageProof & { marker?: Marker } {
   const { marker, legacySource, identity: guest } = claim;
   if (marker && isMarkerProven(claim, evidence)) {
     const isSigned = evidence.key === 'current' && marker.guest === guest;
@@ -156,13 +156,13 @@ export function proveTemplate(claim: Claim, evidence: Evidence): LineageProof & 
  * Returns whether a template was recorded as an original before its notes or name identified it as a copy. If
  * so, the template remains an original.
  */
-function isEstablishedOriginal(claim: Claim, { row, hasCopies }: Evidence): boolean {
+function isEstablishedOriginal(claim: LineageClaim, { row, hasCopies }: Evidence): boolean {
   if (hasCopies) return true;
   if (!row || !isOriginal(row)) return false;
   return row.name === claim.name || (row.generation === claim.generation && claim.legacySource === undefined);
 }
 
-function describeClaim({ marker, inherited, legacySource }: Claim): string | undefined {
+function describeClaim({ marker, inherited, legacySource }: LineageClaim): string | undefined {
   if (marker) return 'Its notes say that Template Hub created it, but that cannot be verified';
   if (inherited)
     return `Its notes come from guest ${inherited.vmid}, so this may be a restored backup of that guest, or a clone of a class's published content`;
@@ -171,13 +171,13 @@ function describeClaim({ marker, inherited, legacySource }: Claim): string | und
 }
 
 /** Builds the marker that lets a legacy replica be recognized after the database is lost. */
-function toLegacyMarker({ vmid, identity: guest }: Claim, source: number): Marker {
+function toLegacyMarker({ vmid, identity: guest }: LineageClaim, source: number): Marker {
   return { kind: 'replica', vmid, source, generation: unknownGeneration, token: legacyToken, guest };
 }
 
 /** Returns the row if it describes this guest, rather than an earlier guest with the same VMID. */
 function findOwnRow(
-  { vmid, generation, identity }: Claim,
+  { vmid, generation, identity }: LineageClaim,
   { row, steps }: Evidence,
 ): EvidenceRow | undefined {
   if (row === undefined) return undefined;

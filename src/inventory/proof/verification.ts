@@ -27,7 +27,7 @@ import {
   isMarkerProven,
   proveTemplate,
   evidenceColumns,
-  type Claim,
+  type LineageClaim,
   type Evidence,
   type EvidenceRow,
   type EvidenceStep,
@@ -135,7 +135,7 @@ export async function previewProof(
 }
 
 interface ClusterEvidence {
-  loaded: readonly (Evidence & { claim: Claim })[];
+  loaded: readonly (Evidence & { claim: LineageClaim })[];
   pins: Pins;
   own: OwnTemplates | undefined;
   /** Where the new templates with an inherited marker came from, by VMID (see `clones.ts`). */
@@ -241,8 +241,8 @@ export async function signProvenMarkers(
 async function loadEvidence(
   { prisma, vault }: Store,
   clusterId: string,
-  claims: readonly Claim[],
-): Promise<(Evidence & { claim: Claim })[]> {
+  claims: readonly LineageClaim[],
+): Promise<(Evidence & { claim: LineageClaim })[]> {
   const known = await readRows(prisma, clusterId, claims);
   const unrecorded = claims.filter(({ vmid, marker, generation }) => {
     const row = known.get(vmid);
@@ -264,7 +264,7 @@ async function loadEvidence(
 async function readRows(
   database: Database,
   id: string,
-  claims: readonly Claim[],
+  claims: readonly LineageClaim[],
 ): Promise<Map<number, EvidenceRow>> {
   const host = (await readClusterAddress(database, id)) ?? '';
   const rows = await database.template.findMany({
@@ -284,7 +284,7 @@ const stepStateSchema = z.object({ identity: z.string().optional() });
 async function readSteps(
   database: Database,
   clusterId: string,
-  claims: readonly Claim[],
+  claims: readonly LineageClaim[],
 ): Promise<EvidenceStep[]> {
   const steps: EvidenceStep[] = [];
   for (const batch of chunk(claims)) {

@@ -1,11 +1,11 @@
 /** Tests which family an alias belongs to in a cluster, and what is in its way before the first build. */
 import { describe, expect, test } from 'vitest';
+import { findAliasConflict, suggestAlias } from '../../../src/features/placements/alias-conflicts.ts';
 import { findAliasByName } from '../../../src/features/placements/alias-rules.ts';
 import { evaluateCluster } from '../../../src/features/placements/evaluate.ts';
 import { toProxmoxName } from '../../../src/features/placements/names.ts';
-import { findAliasConflict, suggestAlias } from '../../../src/features/placements/namesakes.ts';
 import type { SnapshotFamily, SnapshotTemplate } from '../../../src/features/placements/snapshot.ts';
-import { listNamesakeProblems, listRivalProblems } from '../../../src/features/status/aliases.ts';
+import { listConflictingGuestProblems, listRivalProblems } from '../../../src/features/status/aliases.ts';
 import type { ObservedGuest, ObservedTemplate } from '../../../src/inventory/observation.ts';
 import { buildSnapshot, clusterId, original, replica } from './world.ts';
 
@@ -31,7 +31,7 @@ function evaluateBoth(templates: SnapshotTemplate[], change: Partial<SnapshotFam
     const desired = result.names.get(id);
     return (desired ? toProxmoxName(desired) : name) === 'os' ? vmid : [];
   });
-  const problems = [...listNamesakeProblems(result), ...listRivalProblems(result)];
+  const problems = [...listConflictingGuestProblems(result), ...listRivalProblems(result)];
   return {
     named,
     resolvesTo: findAliasByName(result.aliases, 'os', ['pve1'])?.family.name,

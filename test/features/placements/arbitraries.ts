@@ -65,7 +65,7 @@ export const worlds: fc.Arbitrary<World> = fc
     retired: someVersions,
     isBuilt: fc.boolean(),
     isReplicating: fc.boolean(),
-    hasNamesake: mostly(false, true),
+    hasConflictingGuest: mostly(false, true),
     step: fc.option(
       fc.record({
         sourceVmid: version.map((id) => id * 100),
@@ -75,7 +75,7 @@ export const worlds: fc.Arbitrary<World> = fc
       { nil: undefined, freq: 2 },
     ),
   })
-  .map(({ originals, replicas, holders, alias, hasHandMade, hasNamesake, blockers, ...rest }) => {
+  .map(({ originals, replicas, holders, alias, hasHandMade, hasConflictingGuest, blockers, ...rest }) => {
     const expand = (name: string | null) => alias.replace('<node>', name ?? '');
     const sources = originals.map((facts, index) =>
       original(index + 1, { ...facts, storageNames: facts.onSharedStorage ? 'nas' : 'lvm' }),
@@ -105,7 +105,7 @@ export const worlds: fc.Arbitrary<World> = fc
       templates: [...sources, ...copies, ...(hasHandMade ? handMade : [])].map((row) =>
         holding.some((holder) => holder?.id === row.id) ? { ...row, assignedName: expand(row.node) } : row,
       ),
-      namesakes: hasNamesake ? [{ vmid: 950, node: 'pve3', name: expand('pve3') }] : [],
+      conflictingGuests: hasConflictingGuest ? [{ vmid: 950, node: 'pve3', name: expand('pve3') }] : [],
       blockers: blockers.map(({ version: id, ...blocker }) => ({
         ...blocker,
         original: sources[id - 1] ?? original(id),

@@ -103,7 +103,7 @@ function listEvents(world: World): (() => Promise<unknown>)[] {
   const vmids = cluster.templates.map(({ vmid }) => vmid);
   return [
     updateCluster({ filePolicy: JSON.stringify(cluster.policy) }),
-    updateCluster({ namesakes: JSON.stringify(cluster.namesakes) }),
+    updateCluster({ namesakes: JSON.stringify(cluster.conflictingGuests) }),
     updateCluster({ usedAliases: JSON.stringify(cluster.usedAliases) }),
     each(cluster.nodes, ({ name, state }) => prisma.node.updateMany({ where: { name }, data: { state } })),
     each(cluster.templates, (row) =>

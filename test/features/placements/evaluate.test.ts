@@ -6,7 +6,7 @@ import { computeCoverage, computeDesiredFamily } from '../../../src/features/fam
 import type { StoredFamily } from '../../../src/features/families/repository.ts';
 import { familySchema } from '../../../src/features/families/spec.ts';
 import type { SnapshotTemplate } from '../../../src/features/placements/index.ts';
-import { listAliasProblems, listNamesakeProblems } from '../../../src/features/status/aliases.ts';
+import { listAliasProblems, listConflictingGuestProblems } from '../../../src/features/status/aliases.ts';
 import { groupProblems } from '../../../src/features/status/causes.ts';
 import { addChannelProblems } from '../../../src/features/status/channels.ts';
 import { listCopyProblems } from '../../../src/features/status/placements.ts';
@@ -84,7 +84,7 @@ function reconcile(start: World) {
   const { cluster, evaluation } = evaluate(world);
   const problems = addChannelProblems(
     { evaluation, clusterIds: [clusterId], isRestricted: false, moves: [] },
-    [listCopyProblems, listAliasProblems, listNamesakeProblems].flatMap((list) => list(cluster)),
+    [listCopyProblems, listAliasProblems, listConflictingGuestProblems].flatMap((list) => list(cluster)),
   );
   return {
     latest,
@@ -365,7 +365,7 @@ describe("a promotion of a user's template", () => {
   ])('%s', check);
 });
 
-describe('a namesake', () => {
+describe('a conflicting guest', () => {
   const handMade = (change: Partial<SnapshotTemplate> = {}) =>
     original(9, { name: 'os', versionId: null, ...change });
   const copies = [2, 3].map((node) => replica(9, node, { name: 'os' }));
@@ -375,7 +375,7 @@ describe('a namesake', () => {
     policy,
     templates: [...everywhere(1), handMade(change), ...copies],
   });
-  const namesakes = [{ vmid: 950, node: 'pve3', name: 'os' }];
+  const conflictingGuests = [{ vmid: 950, node: 'pve3', name: 'os' }];
   const taken = (node: string) => [`ERROR ALIAS_TAKEN ${node}`];
 
   test.each<Row>([
@@ -391,12 +391,12 @@ describe('a namesake', () => {
     ],
     [
       'that is no template does not stop the first use',
-      { ...image, templates: everywhere(1), namesakes },
+      { ...image, templates: everywhere(1), conflictingGuests },
       { named: [100, 102, 103], problems: taken('pve3') },
     ],
     [
       'does not stop an update',
-      { ...updated, namesakes },
+      { ...updated, conflictingGuests },
       { named: [200, 202, 203], problems: taken('pve3') },
     ],
     [
@@ -406,7 +406,7 @@ describe('a namesake', () => {
         channels: { latest: 2 },
         revoked: [2],
         templates: [...everywhere(1), ...everywhere(2, holds)],
-        namesakes,
+        conflictingGuests,
       },
       { named: [100, 102, 103], problems: taken('pve3') },
     ],
@@ -423,7 +423,9 @@ describe('a namesake', () => {
   ])('%s', check);
 
   test('is named in its problem', () => {
-    expect(listNamesakeProblems(evaluate({ ...image, namesakes }).cluster)).toMatchObject([{ vmid: 950 }]);
+    expect(listConflictingGuestProblems(evaluate({ ...image, conflictingGuests }).cluster)).toMatchObject([
+      { vmid: 950 },
+    ]);
   });
 });
 

@@ -32,7 +32,10 @@ interface WorldBlocker extends Partial<Pick<PlanBlocker, 'kind' | 'code'>> {
 }
 
 export interface World extends Partial<
-  Pick<ClusterSnapshot, 'namesakes' | 'usedAliases' | 'isReplicating' | 'isPaused' | 'newWork' | 'dueWork'>
+  Pick<
+    ClusterSnapshot,
+    'conflictingGuests' | 'usedAliases' | 'isReplicating' | 'isPaused' | 'newWork' | 'dueWork'
+  >
 > {
   readonly templates: readonly SnapshotTemplate[];
   readonly policy?: ReplicationPolicyInput;
@@ -163,7 +166,7 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
     isAvailable: true,
     quorate: null,
     isReplicating: world.isReplicating ?? false,
-    namesakes: world.namesakes ?? [],
+    conflictingGuests: world.conflictingGuests ?? [],
     usedAliases: world.usedAliases ?? [],
     isPaused: world.isPaused ?? false,
     newWork: world.newWork,

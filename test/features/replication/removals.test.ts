@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  partitionPlannedRemovals,
-  type RemovalCandidate,
-} from '../../../src/features/replication/removals.ts';
+import { partitionPlannedRemovals, type RemovalTarget } from '../../../src/features/replication/removals.ts';
 import {
   hidden,
   openStepLab,
@@ -20,7 +17,7 @@ import { drive } from '../../support/manual-clock.ts';
 
 const original = { name: 'other', generation: '', family: 'template', version: '1' };
 
-test.each<[string, string[], Change, Partial<RemovalCandidate>?]>([
+test.each<[string, string[], Change, Partial<RemovalTarget>?]>([
   ['a replica', ['removed'], unchanged],
   ['a deleted guest', [], unchanged, { vmid: 101 }],
   ['an unreadable guest', ['FORBIDDEN'], hidden],

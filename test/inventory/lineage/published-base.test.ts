@@ -3,7 +3,7 @@ import { planAdoption } from '../../../src/features/replication/plan/adoption.ts
 import type { Marker } from '../../../src/inventory/lineage/marker.ts';
 import { formatPublishedGeneration } from '../../../src/inventory/lineage/publication.ts';
 import type { ObservedTemplate } from '../../../src/inventory/observation.ts';
-import { hashClaim, proveTemplate, type Claim } from '../../../src/inventory/proof/rules.ts';
+import { hashClaim, proveTemplate, type LineageClaim } from '../../../src/inventory/proof/rules.ts';
 import { reconcileTemplates } from '../../../src/inventory/record/template-changes.ts';
 import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
 import { observe, template } from '../../features/replication/plan/support/observed.ts';
@@ -68,8 +68,15 @@ it('a disk that the teacher added does not make a diskless original look damaged
   expect(scan(100, [diskless, base], [])).toMatchObject({ integrity: 'VERIFIED' });
 });
 
-const claim: Claim = { vmid: 101, name: 'base', template: true, identity: 'i1', generation: 'g1', marker };
-const clone: Claim = { ...claim, vmid: 150, marker: undefined, inherited: marker };
+const claim: LineageClaim = {
+  vmid: 101,
+  name: 'base',
+  template: true,
+  identity: 'i1',
+  generation: 'g1',
+  marker,
+};
+const clone: LineageClaim = { ...claim, vmid: 150, marker: undefined, inherited: marker };
 
 it("a clone of a published base is unverified, even if it has a legacy replica's name on first use", () => {
   const named = { ...clone, name: 't100-replica-pve2', legacySource: 100 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Marker } from '../../../src/inventory/lineage/marker.ts';
 import { hasOwnIdentity } from '../../../src/inventory/proof/clones.ts';
-import type { Claim } from '../../../src/inventory/proof/rules.ts';
+import type { LineageClaim } from '../../../src/inventory/proof/rules.ts';
 
 const inherited: Marker = {
   kind: 'replica',
@@ -11,7 +11,7 @@ const inherited: Marker = {
   token: 't',
   guest: 'replica',
 };
-const clone: Claim = {
+const clone: LineageClaim = {
   vmid: 150,
   name: 'web',
   template: true,
@@ -20,7 +20,7 @@ const clone: Claim = {
   inherited,
 };
 
-test.each<[string, Partial<Claim>, string | undefined, boolean]>([
+test.each<[string, Partial<LineageClaim>, string | undefined, boolean]>([
   ['a clone has', {}, 'new', true],
   ['a backup with the UUID of a copy has not', {}, 'known', false],
   ['a container with the MAC address in its marker has not', { identity: 'replica' }, 'new', false],

@@ -4,7 +4,7 @@ import {
   hashClaim,
   isMarkerProven,
   proveTemplate,
-  type Claim,
+  type LineageClaim,
   type Evidence,
 } from '../../../src/inventory/proof/rules.ts';
 import { createMarkerSigner, signMarker, verifyMarker } from '../../../src/inventory/proof/signature.ts';
@@ -13,7 +13,14 @@ import { templateRow } from '../support/template-row.ts';
 
 const [identity, other, generation] = ['a'.repeat(16), 'b'.repeat(16), 'c'.repeat(16)];
 const marker: Marker = { kind: 'replica', vmid: 100, source: 9000, generation, token: 'token' };
-const claim: Claim = { vmid: 100, name: 'debian-replica', template: true, identity, generation, marker };
+const claim: LineageClaim = {
+  vmid: 100,
+  name: 'debian-replica',
+  template: true,
+  identity,
+  generation,
+  marker,
+};
 const vaultOf = (...keys: string[]) => createVault({ read: () => keys });
 
 describe('a signature', () => {
@@ -74,7 +81,7 @@ describe('proveTemplate', () => {
   const transfer = { from: 'lab', to: 'edge', via: 999, at: 4e9 };
   const adopted = { marker: { ...marker, kind: 'original', token: `original-${generation}` } } as const;
 
-  it.each<[string, string, Partial<Claim>, Partial<Evidence>]>([
+  it.each<[string, string, Partial<LineageClaim>, Partial<Evidence>]>([
     ['original', 'a template that claims nothing', { marker: undefined }, {}],
     ['marker', 'a signed marker without a database', signed, { key: 'current' }],
     ['marker', 'a marker that the previous key signed', signed, { key: 'previous' }],

@@ -171,15 +171,15 @@ function addEvent(
   recent: readonly ChangeGroup[],
 ): { group: ChangeGroup; replaces?: ChangeGroup } {
   const group = { ...event, members: [event] };
-  const namesakes = recent.filter(({ name }) => name === event.name);
+  const sameName = recent.filter(({ name }) => name === event.name);
   const continued =
     event.kind === 'REPLICATED'
       ? findCause(event, recent)
-      : namesakes.find((other) => isSameEvent(other, event));
+      : sameName.find((other) => isSameEvent(other, event));
   if (continued)
     return { group: { ...continued, members: [...continued.members, event] }, replaces: continued };
 
-  const [previous] = namesakes;
+  const [previous] = sameName;
   const rebuild = previous && findRebuild(previous, group);
   if (!rebuild) return { group };
   const members = rebuild.members.filter(({ kind }) => kind === 'REPLICATED');

@@ -87,7 +87,7 @@ function collectFacts(stored: KnownVersion | undefined, replacing: number | unde
 }
 
 /** The templates with the same content that claim a version. They join it together or not at all. */
-interface Candidate<T extends BuildOriginal = BuildOriginal> {
+interface ClaimingBuild<T extends BuildOriginal = BuildOriginal> {
   readonly claims: readonly BuildClaim<T>[];
   /** False if there are only link copies. */
   readonly hasOriginal: boolean;
@@ -105,7 +105,7 @@ function listCandidates<T extends BuildOriginal>(
   all: readonly BuildClaim<T>[],
   stored: KnownVersion | undefined,
   findObstacle: StandInCheck | undefined,
-): Candidate<T>[] {
+): ClaimingBuild<T>[] {
   return [...Map.groupBy(all, ({ original }) => getBuildKey(original)).values()].flatMap((claims) => {
     const templates = claims.map(({ original }) => original);
     const original = templates.find(isSource);
@@ -128,7 +128,7 @@ function hasAccepted(stored: KnownVersion, { buildId, versionId }: BuildOriginal
 
 type Verdict = 'clone' | 'too-late' | 'ambiguous' | 'outranked' | 'member';
 
-interface JudgedCandidate<T extends BuildOriginal = BuildOriginal> extends Candidate<T> {
+interface JudgedCandidate<T extends BuildOriginal = BuildOriginal> extends ClaimingBuild<T> {
   readonly verdict: Verdict;
 }
 
@@ -157,16 +157,16 @@ function isMember({ verdict }: JudgedCandidate): boolean {
  * 6. The newer `web-7` appears in an unrelated cluster instead. Both are members.
  */
 function judgeCandidates<T extends BuildOriginal>(
-  candidates: readonly Candidate<T>[],
+  candidates: readonly ClaimingBuild<T>[],
   facts: StoredFacts,
 ): JudgedCandidate<T>[] {
   const accepted = candidates.filter(({ isAccepted }) => isAccepted);
-  const isClone = (candidate: Candidate) =>
+  const isClone = (candidate: ClaimingBuild) =>
     facts.before.excluded.includes(getBuildKey(candidate.template)) || mayBeNewClone(candidate, accepted);
-  const isTooLate = ({ isAccepted }: Candidate) => !isAccepted && facts.isClosed;
+  const isTooLate = ({ isAccepted }: ClaimingBuild) => !isAccepted && facts.isClosed;
   const remaining = candidates.filter((candidate) => !isClone(candidate) && !isTooLate(candidate));
 
-  const judge = (candidate: Candidate, preferredMembers: readonly Candidate[]): Verdict => {
+  const judge = (candidate: ClaimingBuild, preferredMembers: readonly ClaimingBuild[]): Verdict => {
     if (isClone(candidate)) return 'clone';
     if (isTooLate(candidate)) return 'too-late';
     if (facts.pin === 'revoked') return 'member';
@@ -185,7 +185,7 @@ function judgeCandidates<T extends BuildOriginal>(
  * if the version is pinned, or the new one cannot stand in for it.
  * A link copy without an original comes after both.
  */
-function comparePreference(a: Candidate, b: Candidate, { pin }: StoredFacts): number {
+function comparePreference(a: ClaimingBuild, b: ClaimingBuild, { pin }: StoredFacts): number {
   const originalFirst = Number(b.hasOriginal) - Number(a.hasOriginal);
   const acceptedFirst = Number(b.isAccepted) - Number(a.isAccepted);
   const standInFirst = Number(b.canStandIn) - Number(a.canStandIn);
@@ -197,7 +197,7 @@ function comparePreference(a: Candidate, b: Candidate, { pin }: StoredFacts): nu
 }
 
 /** A clone that was made for another purpose has its source's cluster and creation time, but another name. */
-function mayBeNewClone({ isAccepted, template }: Candidate, sources: readonly Candidate[]): boolean {
+function mayBeNewClone({ isAccepted, template }: ClaimingBuild, sources: readonly ClaimingBuild[]): boolean {
   if (isAccepted) return false;
   return sources.some(
     ({ template: { clusterId, ctime, name } }) =>
@@ -209,7 +209,7 @@ function mayBeNewClone({ isAccepted, template }: Candidate, sources: readonly Ca
  * A version has one content per cluster, unless the policy merges hand-made originals with the same name. For example,
  * `web-7` on pve1 and `web-7` on pve2 coexist under `sameName: merge`, but not if Template Hub built either.
  */
-function canCoexist(a: Candidate, b: Candidate, { isRetired }: StoredFacts): boolean {
+function canCoexist(a: ClaimingBuild, b: ClaimingBuild, { isRetired }: StoredFacts): boolean {
   if (a.clusters.isDisjointFrom(b.clusters)) return true;
   const [first, second] = [a.template, b.template];
   if (first.clusterId !== second.clusterId || first.name !== second.name) return false;
@@ -252,7 +252,7 @@ function recordVerdicts(
   };
 }
 
-function listBuildIds(candidates: readonly Candidate[]): string[] {
+function listBuildIds(candidates: readonly ClaimingBuild[]): string[] {
   return candidates.flatMap(({ template }) => template.buildId ?? []).sort();
 }
 
@@ -284,7 +284,7 @@ function describeConflicts(
   return [];
 }
 
-function describeCause(members: readonly Candidate[], pin: KnownVersion['pin']): string {
+function describeCause(members: readonly ClaimingBuild[], pin: KnownVersion['pin']): string {
   if (members.length > 0) return `the version belongs to ${describeAll(members)}`;
   if (pin !== undefined) return `the version belongs to the disk content that was ${pin}`;
   return 'the version may have been inherited by cloning another template';
@@ -299,7 +299,7 @@ function describeRemedy(judged: readonly JudgedCandidate[], pin: KnownVersion['p
   return canForce ? `${remedy}, or repeat the promotion with --force to accept the new original` : remedy;
 }
 
-function describeAll(candidates: readonly Candidate[]): string {
+function describeAll(candidates: readonly ClaimingBuild[]): string {
   return candidates.map(({ template }) => describeOriginal(template)).join(', ');
 }
 

@@ -24,7 +24,7 @@ export interface Assignment<T extends Original> {
 }
 
 /** A family with its priority and compiled version pattern. */
-interface Claim {
+interface FamilyMatcher {
   readonly family: FamilySpec;
   readonly priority: number;
   readonly readVersion: (original: Original) => string | undefined;
@@ -46,7 +46,7 @@ export function assignOriginals<T extends Original>(
 export function createAssigner(
   families: readonly FamilySpec[],
 ): <T extends Original>(original: T) => Assignment<T> | undefined {
-  const find = createClaimFinder(
+  const find = createMatcherFinder(
     families.map((family, priority) => ({ family, priority, readVersion: createReader(family.version) })),
   );
   const withSource = new Set(families.flatMap(({ name, source }) => (source ? name : [])));
@@ -63,14 +63,16 @@ export function createAssigner(
 type ListName = 'names' | 'tags' | 'pools';
 
 /** Returns a function that lists the families matching an original, in priority order. */
-function createClaimFinder(claims: readonly Claim[]): (original: Original) => Claim[] {
-  const index = (list: ListName): GlobIndex<Claim> =>
+function createMatcherFinder(matchers: readonly FamilyMatcher[]): (original: Original) => FamilyMatcher[] {
+  const index = (list: ListName): GlobIndex<FamilyMatcher> =>
     createGlobIndex(
-      claims.flatMap((claim) => claim.family.originals[list].map((pattern) => ({ pattern, value: claim }))),
+      matchers.flatMap((matcher) =>
+        matcher.family.originals[list].map((pattern) => ({ pattern, value: matcher })),
+      ),
     );
   const [byName, byTag, byPool] = [index('names'), index('tags'), index('pools')];
   const byVmid = Map.groupBy(
-    claims.flatMap((claim) => claim.family.originals.vmids.map((vmid) => ({ vmid, claim }))),
+    matchers.flatMap((matcher) => matcher.family.originals.vmids.map((vmid) => ({ vmid, matcher }))),
     ({ vmid }) => vmid,
   );
   return ({ vmid, name, tags, pool, clusterId }) => {
@@ -78,7 +80,7 @@ function createClaimFinder(claims: readonly Claim[]): (original: Original) => Cl
       ...byName(name),
       ...tags.flatMap(byTag),
       ...(pool === undefined ? [] : byPool(pool)),
-      ...(byVmid.get(vmid) ?? []).map(({ claim }) => claim),
+      ...(byVmid.get(vmid) ?? []).map(({ matcher }) => matcher),
     ]);
     return [...found]
       .filter(({ family }) => family.originals.clusters?.includes(clusterId) ?? true)
@@ -86,7 +88,7 @@ function createClaimFinder(claims: readonly Claim[]): (original: Original) => Cl
   };
 }
 
-function createReader({ from, pattern = '' }: FamilySpec['version']): Claim['readVersion'] {
+function createReader({ from, pattern = '' }: FamilySpec['version']): FamilyMatcher['readVersion'] {
   if (from === 'CREATED') return ({ builtAt }) => formatTimestamp(builtAt);
   const read = createVersionReader(pattern);
   if (from === 'NAME') return ({ name }) => read(name);

@@ -169,7 +169,7 @@ async function readClusters(
   const findFamily = await readChannelTags(options);
   const policies = await replicator.readPolicies(changed.map(({ id }) => id));
   const paused = await store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } });
-  // Until its first scan after a restore, a cluster's inventory is that of the backup, and may lack namesakes.
+  // Until its first scan after a restore, a cluster's inventory is that of the backup, and may lack conflicting guests.
   const restored = await store.prisma.recoveryState.findMany({
     where: { databaseId: { not: await readDatabaseId(store) } },
     select: { clusterId: true },

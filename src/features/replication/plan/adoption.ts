@@ -4,7 +4,7 @@ import { formatOriginalToken, stripReplicaSuffix } from '../../../inventory/line
 import { registeredToken, unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
 import { parseProfile, readProfile } from '../../../inventory/lineage/profile.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
-import type { Claim } from '../../../inventory/proof/rules.ts';
+import type { LineageClaim } from '../../../inventory/proof/rules.ts';
 import { releasedBaseColumns, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
 import { isOwnTag } from '../../placements/index.ts';
@@ -12,7 +12,7 @@ import type { AdoptionRequest } from '../types.ts';
 
 interface AdoptionInput extends Pick<AdoptionRequest, 'asOriginal' | 'asCopy' | 'confirm'> {
   row: TemplateRow;
-  claim: Claim;
+  claim: LineageClaim;
   /** All template rows of the cluster, including those of missing templates. */
   rows: readonly TemplateRow[];
   /** A unique token for a new replica marker. */
