@@ -26,9 +26,10 @@ import { listCurrentBlockers, type Blocker } from './blockers.ts';
 import { findYieldedNames, mustYield } from './contested-names.ts';
 import { createDueFinder } from './due-work.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
-import { computePlacement, isUpToDate, listUpdatingCopies, type NodePlacement } from './placement.ts';
+import { computePlacement, listUpdatingCopies, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
+import { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
 import { findRequirement, findSupersedingVersion, type RequiredOriginal } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
 import { groupSameNames } from './same-names.ts';
@@ -39,7 +40,6 @@ import type {
   SnapshotTemplate,
   SnapshotVersion,
 } from './snapshot.ts';
-import { canReplaceReplica, countNeededReplicas, listSurplusReplicas } from './surplus.ts';
 import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
 /** An original, a link copy or a class base template. */
@@ -88,7 +88,7 @@ export interface ClusterEvaluation extends Pick<
   readonly carriers: readonly SnapshotTemplate[];
   /** The VMIDs of the orphans whose version is retired. */
   readonly retiredOrphans: ReadonlySet<number>;
-  /** The up-to-date replicas that their nodes do not need (see `listSurplusReplicas`). */
+  /** The up-to-date replicas that their nodes do not need (see `classifyReplicas`). */
   readonly surplus: readonly SnapshotTemplate[];
   /** The outdated replicas whose nodes already have the new template. */
   readonly replaced: readonly SnapshotTemplate[];
@@ -398,16 +398,15 @@ function listUnneededReplicas(
     const replicas = group.filter((row) => getTemplateRole(row) === 'replica' && row.classId === null);
     const { node, sourceVmid } = replicas[0] ?? {};
     const original = byVmid.get(sourceVmid ?? 0);
-    if (original?.integrity !== 'VERIFIED') continue;
+    if (original === undefined) continue;
     const hasOriginal = [original.vmid, ...original.mergedWith]
       .flatMap((vmid) => byVmid.get(vmid) ?? [])
       .filter((row) => row.node === node)
       .some((row) => canReplaceReplica(toSelectable(row), toSelectable(original), policy));
-    const facts = { hasOriginal, demand: original.demand, aliasHolders };
-    const current = replicas.filter((row) => isUpToDate(row) && row.integrity === 'VERIFIED');
-    surplus.push(...listSurplusReplicas(current, facts));
-    if (current.length > 0 || countNeededReplicas(facts) === 0)
-      replaced.push(...replicas.filter((row) => !isUpToDate(row)));
+    const { integrity, demand } = original;
+    const classes = classifyReplicas(replicas, { integrity, demand, hasOriginal, aliasHolders });
+    surplus.push(...classes.surplus);
+    replaced.push(...classes.replaced);
   }
   return { surplus, replaced };
 }

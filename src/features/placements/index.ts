@@ -4,15 +4,15 @@
  * version.
  *
  * `snapshot.ts` reads the state, `evaluate.ts` applies the pure rules of this folder to it, and `current.ts` caches
- * the resulting evaluation until the state changes. The planner, the name reconciler, the removal gate, lookups on
- * shared storage, the matrix, status and metrics all use that evaluation.
+ * the resulting evaluation until the state changes. The name reconciler, the removal gate, lookups, the matrix, status
+ * and metrics use that evaluation. The planner applies the same rules to an observation.
  *
  * Rules:
  * - `requirements.ts`: a node needs one copy of each original, unless an exclusion applies. If the original's
  *   version has several aliases, the node needs one copy per alias. Under `sameName: merge`, a node needs only one
  *   of several originals that can stand in for each other (`same-names.ts`).
- * - `surplus.ts`: a replica is surplus if its node also has the original, a newer original that is merged with it,
- *   or another replica. A replica that an alias needs is never surplus.
+ * - `replica-classes.ts`: a replica is current or outdated while its node needs it. It is surplus or replaced once
+ *   the node has the original, a newer original that is merged with it, or enough other replicas.
  * - `placement.ts`: the status of a placement comes from the first of these that exists: a template observed on the
  *   node, an unfinished step, an exclusion, a blocker.
  * - `readiness.ts`: a version is ready once a required node can clone it and no copy is pending. A node or linked
@@ -159,5 +159,5 @@ export {
 export { canStandIn, groupSameNames, toCandidate } from './same-names.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
-export { canReplaceReplica, countNeededReplicas, listSurplusReplicas } from './surplus.ts';
+export { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
 export { channelName, type DisputedChannel } from './unconfirmed.ts';

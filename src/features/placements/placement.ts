@@ -1,4 +1,3 @@
-/** Decides the replication status of an original on a node. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { parseCause, type Cause, type Reason } from '../../domain/reason.ts';
@@ -15,6 +14,8 @@ import { compareStrings } from '../../lib/compare.ts';
 import type { Blocker } from './blockers.ts';
 import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
+/** Decides the replication status of an original on a node. */
+import { isUpToDate } from './replica-classes.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import { describeFailure, formatTime, type FailedAttempt } from './retries.ts';
 import type { ClusterSnapshot, SnapshotLink, SnapshotNode, SnapshotTemplate } from './snapshot.ts';
@@ -258,13 +259,6 @@ export function findObstacle({
 
 /** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
 const completeStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
-
-const differentFromOriginal: ReadonlySet<Integrity> = new Set(['OUTDATED', 'MODIFIED', 'DISK_MISSING']);
-
-/** Returns whether a replica has its original's disks and settings. */
-export function isUpToDate({ state, integrity }: PlacementGuest): boolean {
-  return state === 'PRESENT' && !differentFromOriginal.has(integrity);
-}
 
 function explain(status: PlacementStatus, reason?: Reason): StatusWithReason & Pick<Shortfall, 'cause'> {
   return { status, reasonCode: reason?.code ?? null, reason: reason?.message ?? null, cause: reason?.cause };

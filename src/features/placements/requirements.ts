@@ -6,9 +6,9 @@ import { areShared } from '../../inventory/shared-storage.ts';
 import { latestChannel, type AliasDemand } from './aliases.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { findNodeExclusion, findTemplateExclusion } from './policy/selection.ts';
+import { canReplaceReplica, countNeededReplicas } from './replica-classes.ts';
 import type { ProfiledOriginal } from './same-names.ts';
 import type { SnapshotFamily } from './snapshot.ts';
-import { canReplaceReplica, countNeededReplicas } from './surplus.ts';
 
 interface Located {
   readonly vmid: number;

@@ -13,7 +13,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { DeferredRemoval, RemovalDeferralCode, ReplicaRemoval } from './types.ts';
 
-export interface RemovalTarget {
+export interface GuestToRemove {
   vmid: number;
   /** The source VMID expected in the guest's lineage marker. */
   sourceVmid: number;
@@ -32,7 +32,7 @@ export interface PartitionedRemovals<Target> {
  *
  * @throws {ProxmoxError} If a check fails for a reason other than an unreachable node.
  */
-export async function partitionRemovals<Target extends RemovalTarget>(
+export async function partitionRemovals<Target extends GuestToRemove>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
   targets: readonly Target[],
   check = (target: Target) => checkTarget(access, target),
@@ -50,7 +50,7 @@ export async function partitionRemovals<Target extends RemovalTarget>(
  * Partitions the removals of a plan. A guest whose check fails is kept and reported, so that the rest of the
  * plan can proceed. A template that is being cloned is left to a later plan.
  */
-export function partitionPlannedRemovals<Target extends RemovalTarget & { node: string }>(
+export function partitionPlannedRemovals<Target extends GuestToRemove & { node: string }>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
   targets: readonly Target[],
 ): Promise<PartitionedRemovals<Target>> {
@@ -71,7 +71,7 @@ export function partitionPlannedRemovals<Target extends RemovalTarget & { node: 
 
 async function checkTarget(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
-  { vmid, sourceVmid, original }: RemovalTarget,
+  { vmid, sourceVmid, original }: GuestToRemove,
 ): Promise<'REMOVABLE' | 'GONE' | Reason<RemovalDeferralCode>> {
   try {
     const guest = await inspectVmid(client, vmid, signal);

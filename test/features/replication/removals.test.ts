@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { partitionPlannedRemovals, type RemovalTarget } from '../../../src/features/replication/removals.ts';
+import { partitionPlannedRemovals, type GuestToRemove } from '../../../src/features/replication/removals.ts';
 import {
   hidden,
   openStepLab,
@@ -17,7 +17,7 @@ import { drive } from '../../support/manual-clock.ts';
 
 const original = { name: 'other', generation: '', family: 'template', version: '1' };
 
-test.each<[string, string[], Change, Partial<RemovalTarget>?]>([
+test.each<[string, string[], Change, Partial<GuestToRemove>?]>([
   ['a replica', ['removed'], unchanged],
   ['a deleted guest', [], unchanged, { vmid: 101 }],
   ['an unreadable guest', ['FORBIDDEN'], hidden],

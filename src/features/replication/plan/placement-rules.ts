@@ -4,10 +4,11 @@ import { createSpaceLedger, findBlocker } from '../../../guests/index.ts';
 import { getProxmoxName, hasYieldedName } from '../../../inventory/assigned-name.ts';
 import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
 import {
+  canReplaceReplica,
+  classifyReplicas,
   describeModifiedCopy,
   findRequirement,
   findSharedStorages,
-  needsRepair,
   outdatedKept,
   permitsUpdate,
   type RequiredOriginal,
@@ -45,19 +46,17 @@ export function evaluatePlacement(
   { input, model }: PlanContext,
 ): PlacementEvaluation {
   const isOwnNode = source.node === node.name;
-  const all = model.replicas.get(formatPlacementKey(source.vmid, node.name)) ?? [];
-  const current = all.filter(
-    (replica) => isCurrentReplica(replica, source) && replica.integrity !== 'MODIFIED',
-  );
-  const present = isOwnNode ? source : current[0];
   const pair = { source, node: node.name };
+  const classes = classifyNodeReplicas(pair, { input, model });
+  const current = [...classes.current, ...classes.surplus];
+  const present = isOwnNode ? source : current[0];
   const { replicas: needed, exclusion } = findRequirement(...toRequirementInput(pair, { input, model }));
   const isComplete = current.length >= needed || exclusion !== undefined;
   const common = { sourceVmid: source.vmid, sourceName: getProxmoxName(source), node: node.name };
   if (present && isComplete) return { placement: { ...common, status: 'PRESENT', vmid: present.vmid } };
 
   const base = { ...common, ...(current.length > 0 && { isAdditional: true }) };
-  const replicas = all.filter((replica) => !current.includes(replica));
+  const replicas = [...classes.outdated, ...classes.replaced];
   const sameBuild = replicas.filter((replica) => isSameBuild(replica, source));
   const modified = sameBuild.find(({ integrity }) => integrity === 'MODIFIED');
   if (modified)
@@ -96,7 +95,7 @@ function evaluateOutdated(
 }
 
 /** Describes a template for the requirement rule, from the scan or, failing that, from the database. */
-export function toRequiredOriginal(source: PlanTemplate, input: PlanInput): RequiredOriginal {
+function toRequiredOriginal(source: PlanTemplate, input: PlanInput): RequiredOriginal {
   const { vmid, observed, row, lineage } = source;
   const disks = observed?.details.disks ?? [];
   return {
@@ -157,9 +156,27 @@ function findCopyBlocker(pair: CopyCandidate, { input, model }: PlanContext): Re
   );
 }
 
-/** Returns whether a replica needs neither a replacement nor an update. */
-export function isCurrentReplica(replica: PlanTemplate, source: PlanTemplate): boolean {
-  return isSameBuild(replica, source) && !needsRepair(replica);
+/** Applies `classifyReplicas` to the observed replicas of a template on a node. */
+export function classifyNodeReplicas({ source, node }: CopyCandidate, context: PlanContext) {
+  const { input, model } = context;
+  const replicas = (model.replicas.get(formatPlacementKey(source.vmid, node)) ?? []).map(
+    (replica) => ({ ...replica, state: isSameBuild(replica, source) ? 'PRESENT' : 'OUTDATED' }) as const,
+  );
+  return classifyReplicas(replicas, {
+    integrity: source.integrity,
+    hasOriginal: listReplacingOriginals({ source, node }, context).length > 0,
+    demand: input.aliases?.get(source.vmid),
+    aliasHolders: input.aliasHolders,
+  });
+}
+
+/** Lists the originals on a node that make the replicas of `source` unnecessary (see `canReplaceReplica`). */
+export function listReplacingOriginals({ source, node }: CopyCandidate, { input, model }: PlanContext) {
+  const merged = input.policy.sameName === 'merge' ? model.listSameNames(source) : [];
+  return [source, ...merged].filter(
+    (other) =>
+      other.node === node && canReplaceReplica(toRequiredOriginal(other, input), source, input.policy),
+  );
 }
 
 /**

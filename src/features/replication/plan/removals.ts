@@ -2,16 +2,19 @@ import type { Reason } from '../../../domain/reason.ts';
 import { describeDependentCopies } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import { canReplaceReplica, countNeededReplicas, listSurplusReplicas } from '../../placements/index.ts';
 import {
   formatPlacementKey,
   isOnline,
   type ClusterModel,
-  type ObservedPlanTemplate,
   type PlanContext,
   type PlanTemplate,
 } from './cluster-model.ts';
-import { isCurrentReplica, isRequested, toRequiredOriginal } from './placement-rules.ts';
+import {
+  classifyNodeReplicas,
+  isRequested,
+  listReplacingOriginals,
+  type CopyCandidate,
+} from './placement-rules.ts';
 import type {
   DeferralCode,
   DeferredPlannedRemoval,
@@ -86,24 +89,31 @@ function decideRemoval(
   // A link copy that needs approval is listed with its replicas, so that one approval covers the whole image.
   if (lineage.renewed && isReferencedByMarker(vmid, model))
     return lineage.mayBeNewer ? { removal: { ...removal, cause: 'REPLACED' }, when: 'LATER' } : undefined;
-  const when = isSurplus(replica, source, { input, model })
-    ? 'NOW'
-    : decideOutdatedRemoval({ ...replica, observed }, { source, input, model, planned });
-  const isUnchecked = when === 'NOW' && !hasCheckedReplacement(replica, source, { input, model });
-  return when && { removal: { ...removal, cause: 'REPLACED' }, when: isUnchecked ? 'UNCHECKED' : when };
+  const when = isBusy ? undefined : scheduleRemoval(vmid, { source, node }, { input, model, planned });
+  return when && { removal: { ...removal, cause: 'REPLACED' }, when };
 }
 
 /**
- * Returns whether the scan has found the disks of what remains without a replica: another replica on its node, or else
- * its original and the originals on its node. A template whose storage cannot be listed is VERIFIED, but unchecked.
+ * Decides when a replica that is not current is removed. The scan must have found the disks of what remains: another
+ * replica on its node, or else its original and the originals on its node. A template whose storage cannot be listed is
+ * VERIFIED, but unchecked.
  */
-function hasCheckedReplacement(replica: PlanTemplate, source: PlanTemplate, context: PlanContext): boolean {
+function scheduleRemoval(
+  vmid: number,
+  { source, node }: CopyCandidate,
+  context: PlanContext & { planned: ReadonlySet<string> },
+): RemovalDecision['when'] | undefined {
+  const { current, outdated, replaced, surplus } = classifyNodeReplicas({ source, node }, context);
+  const isAmong = (replicas: readonly PlanTemplate[]) => replicas.some((replica) => replica.vmid === vmid);
+  const mayReplace = context.input.policy.outdated === 'replace';
+  if (mayReplace && isAmong(outdated) && context.planned.has(formatPlacementKey(source.vmid, node)))
+    return 'LATER';
+  // A class decides for itself which copies of its base it needs.
+  const isSurplus = isAmong(surplus) && source.lineage.role === 'original' && source.observed;
+  if (!isSurplus && !(mayReplace && isAmong(replaced))) return undefined;
   const hasDisks = ({ observed }: PlanTemplate) => observed?.details.missingDisks?.length === 0;
-  const onNode = context.model.replicas.get(formatPlacementKey(source.vmid, replica.node)) ?? [];
-  return (
-    onNode.some((other) => other !== replica && isCurrentReplica(other, source) && hasDisks(other)) ||
-    [source, ...listReplacingOriginals(source, replica.node, context)].every(hasDisks)
-  );
+  const originals = [source, ...listReplacingOriginals({ source, node }, context)];
+  return current.some(hasDisks) || originals.every(hasDisks) ? 'NOW' : 'UNCHECKED';
 }
 
 /** Returns whether this scan has confirmed that an orphan's original is permanently gone. */
@@ -126,33 +136,6 @@ function isSourceLost(
  */
 function mustRemoveCopies(vmid: number, { retired, abandoned }: PlanInput): boolean {
   return abandoned?.get(vmid)?.isDiscarded ?? retired?.has(vmid) ?? false;
-}
-
-/** Returns whether a replica is one that its node does not need (see `listSurplusReplicas`). */
-function isSurplus(replica: PlanTemplate, source: PlanTemplate, { input, model }: PlanContext): boolean {
-  const pair = formatPlacementKey(source.vmid, replica.node);
-  const isIntact = source.lineage.role === 'original' && source.observed && source.integrity === 'VERIFIED';
-  if (!isIntact || model.running.has(pair)) return false;
-  const usable = (model.replicas.get(pair) ?? []).filter(
-    (other) => other.integrity === 'VERIFIED' && isCurrentReplica(other, source),
-  );
-  return listSurplusReplicas(usable, {
-    hasOriginal: listReplacingOriginals(source, replica.node, { input, model }).length > 0,
-    demand: input.aliases?.get(source.vmid),
-    aliasHolders: input.aliasHolders,
-  }).includes(replica);
-}
-
-/**
- * Lists the originals on a node that make replicas unnecessary (see `canReplaceReplica`): `source` itself
- * or, under `sameName: merge`, a newer original with the same name.
- */
-function listReplacingOriginals(source: PlanTemplate, node: string | null, { input, model }: PlanContext) {
-  const merged = input.policy.sameName === 'merge' ? model.listSameNames(source) : [];
-  return [source, ...merged].filter(
-    (other) =>
-      other.node === node && canReplaceReplica(toRequiredOriginal(other, input), source, input.policy),
-  );
 }
 
 /** Selects a link copy for removal if its version is retired. */
@@ -207,29 +190,6 @@ function maySourceReappear(sourceVmid: number, kind: GuestKind, { observation, r
  */
 function isReferencedByMarker(vmid: number, { replicas }: ClusterModel): boolean {
   return [...replicas.values()].flat().some(({ observed }) => observed?.details.marker?.source === vmid);
-}
-
-/**
- * Decides whether an outdated replica can be removed. Its node must have a verified replacement, and no step
- * may be in progress for the placement.
- */
-function decideOutdatedRemoval(
-  replica: ObservedPlanTemplate,
-  { source, input, model, planned }: PlanContext & { source: PlanTemplate; planned: ReadonlySet<string> },
-): RemovalDecision['when'] | undefined {
-  if (input.policy.outdated !== 'replace') return undefined;
-  const { node } = replica.observed;
-  const pair = formatPlacementKey(source.vmid, node);
-  if (isCurrentReplica(replica, source) || model.running.has(pair)) return undefined;
-  const hasReplacement = model.replicas
-    .get(pair)
-    ?.some((other) => isCurrentReplica(other, source) && other.integrity === 'VERIFIED');
-  const needed = countNeededReplicas({
-    hasOriginal: listReplacingOriginals(source, node, { input, model }).length > 0,
-    demand: input.aliases?.get(source.vmid),
-  });
-  if (hasReplacement || needed === 0) return 'NOW';
-  return planned.has(pair) ? 'LATER' : undefined;
 }
 
 /**

@@ -1,0 +1,102 @@
+/** Classifies a node's replicas of one original. The planner and the evaluation share this rule. It is pure. */
+import { isNewer } from '../../inventory/lineage/successors.ts';
+import type { AliasDemand } from './aliases.ts';
+import { isAliasName } from './names.ts';
+import type { ReplicationPolicy } from './policy/policy.ts';
+import { canStandIn, type ProfiledOriginal } from './same-names.ts';
+import type { SnapshotTemplate } from './snapshot.ts';
+
+/** `state` is PRESENT if the replica was copied from the disks that its original has now. */
+interface Replica extends Pick<SnapshotTemplate, 'vmid' | 'state' | 'integrity'> {
+  readonly assignedName?: string | null;
+}
+
+type ReplicaClass = 'current' | 'outdated' | 'replaced' | 'surplus';
+
+export interface NodeFacts {
+  /** The integrity of the replicas' original. */
+  readonly integrity: Replica['integrity'];
+  /**
+   * Whether the node has the original itself or, under `sameName: merge`, another original with the same name. Only
+   * an original that passes `canReplaceReplica` counts.
+   */
+  readonly hasOriginal: boolean;
+  readonly demand: AliasDemand | undefined;
+  /** The VMIDs of the templates that have an alias or are about to get one. */
+  readonly aliasHolders: ReadonlySet<number> | undefined;
+}
+
+/**
+ * Classifies the replicas of one original on one node. The node needs all of them unless the original is verified, and
+ * always needs a copy of the present build that someone has edited.
+ *
+ * | The replica is  | The node needs it | The node has enough without it |
+ * | --------------- | ----------------- | ------------------------------ |
+ * | Up to date      | `current`         | `surplus`                      |
+ * | Not up to date  | `outdated`        | `replaced`                     |
+ *
+ * @param replicas - Sorted by VMID.
+ */
+export function classifyReplicas<Item extends Replica>(
+  replicas: readonly Item[],
+  facts: NodeFacts,
+): Record<ReplicaClass, Item[]> {
+  const usable = replicas.filter((replica) => isUpToDate(replica) && replica.integrity === 'VERIFIED');
+  const surplus = listSurplusReplicas(usable, facts);
+  const isServed = usable.length > 0 || countNeededReplicas(facts) === 0;
+  const classes = Object.groupBy(replicas, (replica): ReplicaClass => {
+    const isEdited = replica.state === 'PRESENT' && replica.integrity === 'MODIFIED';
+    const mayGo = facts.integrity === 'VERIFIED' && !isEdited;
+    if (isUpToDate(replica)) return mayGo && surplus.includes(replica) ? 'surplus' : 'current';
+    return mayGo && isServed ? 'replaced' : 'outdated';
+  });
+  return { current: [], outdated: [], replaced: [], surplus: [], ...classes };
+}
+
+const differentFromOriginal = new Set<Replica['integrity']>(['OUTDATED', 'MODIFIED', 'DISK_MISSING']);
+
+/** Returns whether a replica has its original's disks and settings. */
+export function isUpToDate({ state, integrity }: Replica): boolean {
+  return state === 'PRESENT' && !differentFromOriginal.has(integrity);
+}
+
+/**
+ * Returns whether an original makes the replicas of `source` on its own node unnecessary. It must be able to stand in
+ * for `source`, and be either `source` itself or newer.
+ */
+export function canReplaceReplica(
+  original: ProfiledOriginal & { withdrawal?: string },
+  source: ProfiledOriginal,
+  policy: ReplicationPolicy,
+): boolean {
+  if (original.withdrawal || !canStandIn(original, source, policy)) return false;
+  return original.vmid === source.vmid || isNewer(original.profile, source.profile);
+}
+
+/**
+ * Returns how many replicas of an original a node needs. Without aliases, a node that has the original needs none,
+ * and any other node needs one. With aliases, a node needs one template per alias (see `AliasDemand`).
+ */
+export function countNeededReplicas({
+  hasOriginal,
+  demand,
+}: Pick<NodeFacts, 'hasOriginal' | 'demand'>): number {
+  const { count = 1, ownNode = 0 } = demand ?? {};
+  return hasOriginal ? ownNode : Math.max(1, count);
+}
+
+/**
+ * Lists the replicas that a node does not need. A replica that has an alias is never surplus, even if the database
+ * has lost its family. If the node needs more replicas than those, the ones with the lowest VMIDs are kept, because
+ * lookups prefer them.
+ *
+ * @param replicas - The node's intact and current replicas of one original, sorted by VMID.
+ */
+function listSurplusReplicas(replicas: readonly Replica[], facts: NodeFacts): Replica[] {
+  if (facts.demand?.keepsReplicas) return [];
+  const hasAlias = ({ vmid, assignedName }: Replica) =>
+    facts.aliasHolders?.has(vmid) || (assignedName ? isAliasName(assignedName, vmid) : false);
+  const others = replicas.filter((replica) => !hasAlias(replica));
+  const holders = replicas.length - others.length;
+  return others.slice(Math.max(0, countNeededReplicas(facts) - holders));
+}
