@@ -18,6 +18,9 @@ describe.each(['qemu', 'lxc'] as const)('%s', (type) => {
   async function replicateAndStop() {
     const cluster = await openFollowedCluster();
     await cluster.change({ do: 'add-guest', guest: buildTemplate(noble, { type, image: 'first' }) });
+    // Proxmox gives each new VM a `vmgenid`, which a restore changes.
+    const config = { vmgenid: '5d1f0c1e-2b7a-4a0c-8a57-3f6f4f0a9b02' };
+    if (type === 'qemu') await cluster.change({ do: 'set-guest', vmid: noble.vmid, config });
     await cluster.wait(3 * minute);
     const replicas = cluster.listTemplates(noble.name).filter(({ vmid }) => vmid !== noble.vmid);
     expect(replicas).toHaveLength(2);
