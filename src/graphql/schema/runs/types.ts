@@ -199,7 +199,10 @@ export const ReplicationStepRef = builder.prismaNode('ReplicationStep', {
 
 // Failures and retries.
 builder.prismaObjectFields('ReplicationStep', (t) => ({
-  attempts: t.exposeInt('attempts', { description: 'Number of times that the step has been attempted.' }),
+  attempts: t.exposeInt('attempts', {
+    description:
+      'Number of failed attempts at the current phase that led to a retry. 0 during the first attempt.',
+  }),
   notBefore: t.expose('notBefore', {
     type: 'DateTime',
     nullable: true,
