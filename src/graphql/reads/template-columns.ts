@@ -1,27 +1,48 @@
 /**
  * Finds the columns that a page of templates needs, because converting unused columns is expensive.
- * A field declares its columns, or gets the whole row.
+ * A field loads what `columnsByField` lists, or else the column with the field's name, or else the whole row.
  */
-import { assertObjectType, Kind, type FieldNode, type GraphQLResolveInfo, type SelectionNode } from 'graphql';
+import { Kind, type FieldNode, type GraphQLResolveInfo, type SelectionNode } from 'graphql';
 import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import { findClusterColumn } from '../../store/access-scope.ts';
+import type { Store } from '../../store/store.ts';
 import { rowPaths } from './pagination.ts';
 
-/** Returns the `extensions` of a field whose resolver reads only these columns of its row. */
-export function declareColumns<Row = Template>(...columns: NoInfer<keyof Row>[]): { columns: (keyof Row)[] } {
-  return { columns };
-}
+/** The fields of `Template` that read other columns than the one with their name. */
+const columnsByField: Partial<Record<string, readonly (keyof Template)[] | 'all'>> = {
+  __typename: [],
+  databaseId: ['id'],
+  name: ['proxmoxName'],
+  versionedName: ['name'],
+  role: ['isReplica', 'isClassTemplate', 'sourceClusterId'],
+  cluster: ['clusterId'],
+  clusterNode: ['clusterId', 'node'],
+  sourceCluster: ['sourceClusterId'],
+  class: ['classId'],
+  storages: ['storageNames'],
+  onSharedStorage: 'all',
+  placements: ['id'],
+};
 
 /** Returns the columns to load for a connection of templates, or undefined if a selected field needs whole rows. */
-export function selectTemplateColumns(info: GraphQLResolveInfo): Prisma.TemplateSelect | undefined {
-  const definitions = assertObjectType(info.schema.getType('Template')).getFields();
+export function selectTemplateColumns(
+  info: GraphQLResolveInfo,
+  store: Store,
+): Prisma.TemplateSelect | undefined {
   const select: Record<string, true> = {};
   for (const { name } of rowPaths.flatMap((path) => listFieldsAt(path, info))) {
-    if (name.value === '__typename') continue;
-    const columns = definitions[name.value]?.extensions['columns'];
-    if (!Array.isArray(columns)) return undefined;
-    for (const column of columns) select[String(column)] = true;
+    const columns = columnsByField[name.value] ?? listDefaultColumns(name.value, store);
+    if (columns === 'all') return undefined;
+    for (const column of columns) select[column] = true;
   }
   return select;
+}
+
+function listDefaultColumns(field: string, { tables }: Store): string[] | 'all' {
+  if (!tables.get('Template')?.columns.has(field)) return 'all';
+  // `crossClusterField` also reads the ID of the other cluster, to check the caller's access.
+  const clusterColumn = findClusterColumn('Template', field);
+  return clusterColumn === undefined ? [field] : [field, clusterColumn];
 }
 
 /** Lists the fields that are selected at a path of field names below the current field, under any alias. */

@@ -3,7 +3,6 @@ import { canAccessCluster } from '../../access/caller.ts';
 import { crossClusterColumns } from '../../store/access-scope.ts';
 import type { GraphqlContext } from '../context.ts';
 import { parseRowId } from '../ids.ts';
-import { declareColumns } from '../reads/template-columns.ts';
 
 /** The options of a Relay node type whose Prisma model has an integer primary key. */
 export const nodeOptions = {
@@ -26,7 +25,6 @@ export function crossClusterField<
   type Row = Pick<PrismaTypes[Model]['Shape'], Column>;
   return {
     nullable: true as const,
-    extensions: declareColumns<Record<string, unknown>>(column, clusterColumn),
     resolve: (row: Row, _args: object, { store: { scope } }: GraphqlContext): Row[Column] | null => {
       const clusterId: unknown = Reflect.get(row, clusterColumn);
       // Undefined means that the column was not loaded, which must not reveal the value.

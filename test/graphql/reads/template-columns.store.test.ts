@@ -93,7 +93,7 @@ const forms: ((selection: string) => string)[] = [
     `{ templates { ...Page } } fragment Page on TemplateConnection { edges { ... { node { ${selection} } } } }`,
 ];
 
-/** Selects a field that declares no columns, and so loads whole rows, without changing the answer. */
+/** Selects a field that loads whole rows, without changing the answer. */
 const wholeRows = 'changes @skip(if: true) { kind }';
 
 const selections = fc
@@ -126,7 +126,7 @@ describe.each([localAdmin, limited])('for the caller $name', (caller) => {
     );
   });
 
-  test.each(forms)('form %# loads whole rows only for a field without declared columns', async (form) => {
+  test.each(forms)('form %# loads whole rows only for a field whose columns are unknown', async (form) => {
     const statements = recordSelects();
     await run(form('id title: name role tags sourceNode'), caller);
     await run(form(`name ${wholeRows}`), caller);
@@ -141,6 +141,12 @@ describe.each([localAdmin, limited])('for the caller $name', (caller) => {
       expect(statements.map((sql) => sql.includes('os_type'))).toEqual([false, false]);
     },
   );
+});
+
+test('onSharedStorage loads whole rows, because its answer for a node needs more than its own column', async () => {
+  const statements = recordSelects();
+  await run('{ templates { nodes { onSharedStorage(node: "pve1") } } }', localAdmin);
+  expect(statements[0]).toContain('os_type');
 });
 
 test('a caller who is limited to one cluster sees sources only in that cluster', async () => {

@@ -4,7 +4,6 @@ import {
   type Placement,
   type PlacementCount,
 } from '../../../features/placements/index.ts';
-import { declareColumns } from '../../reads/template-columns.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 import { Integrity, NodeState } from '../enums.ts';
@@ -105,7 +104,6 @@ builder.prismaObjectField('Template', 'placements', (t) =>
     complexity: { field: 1, multiplier: 1 },
     description:
       'The status of an original on each node of its cluster, sorted by node name. For an orphaned replica, the list contains only the node that hosts the replica. For all other templates, the list is empty.',
-    extensions: declareColumns('id'),
     resolve: ({ id }, _args, { loaders }) => loaders.placements.load(id),
   }),
 );

@@ -30,8 +30,9 @@ builder.queryFields((t) => ({
         'Lists the templates that exist in Proxmox. To list deleted ones, filter by `state: { eq: MISSING }` or by `missingSince`.',
       resolve: async (_parent, args, context, info) => {
         const where = await translateTemplateFilter(args.where ?? {}, context);
-        const list = { where, orders: readOrder(args.orderBy ?? []), select: selectTemplateColumns(info) };
-        return resolvePage({ model: 'Template', ...list }, { args, context, info });
+        const orders = readOrder(args.orderBy ?? []);
+        const select = selectTemplateColumns(info, context.store);
+        return resolvePage({ model: 'Template', where, orders, select }, { args, context, info });
       },
     },
     { name: 'TemplateConnection', description: 'A page of templates.' },

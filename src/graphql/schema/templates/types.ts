@@ -1,6 +1,5 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { loadSharedStorageCheck } from '../../../inventory/template-lookup.ts';
-import { declareColumns } from '../../reads/template-columns.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateRole, TemplateState } from '../enums.ts';
@@ -9,61 +8,40 @@ import { forOwnClients } from '../presentation.ts';
 
 /**
  * Has no type-level `select`, which would make long lists three times slower. A resolver that returns this
- * type must therefore load whole rows, or the columns that `selectTemplateColumns` finds.
+ * type must therefore load whole rows, or the columns that `reads/template-columns.ts` finds for the selected fields.
  */
 export const TemplateRef = builder.prismaNode('Template', {
   ...nodeOptions,
-  id: { ...nodeOptions.id, extensions: declareColumns('id') },
   description: 'A Proxmox template: an original, a replica or a class base template.',
   fields: (t) => ({
-    databaseId: t.exposeInt('id', {
-      extensions: declareColumns('id'),
-      description: 'Database ID (`id` in the REST API).',
-    }),
-    name: t.exposeString('proxmoxName', {
-      extensions: declareColumns('proxmoxName'),
-      description: 'Name in Proxmox.',
-    }),
+    databaseId: t.exposeInt('id', { description: 'Database ID (`id` in the REST API).' }),
+    name: t.exposeString('proxmoxName', { description: 'Name in Proxmox.' }),
     versionedName: t.exposeString('name', {
-      extensions: declareColumns('name'),
       description:
         'The name that policies and families match, such as `debian-13-20261227.1`. Equals `name` unless the template has an alias or was renamed because it must not be cloned.',
     }),
-    vmid: t.exposeInt('vmid', { extensions: declareColumns('vmid'), description: 'VMID of the template.' }),
+    vmid: t.exposeInt('vmid', { description: 'VMID of the template.' }),
     clusterIp: t.exposeString('clusterIp', {
-      extensions: declareColumns('clusterIp'),
       nullable: true,
       description:
         'Cluster address, without the port. Null only for records imported from the legacy database.',
     }),
     clusterId: t.exposeString('clusterId', {
-      extensions: declareColumns('clusterId'),
       nullable: true,
       description:
         'ID of the cluster that hosts the template. Null if no configured cluster has the address in `clusterIp`.',
     }),
     node: t.exposeString('node', {
-      extensions: declareColumns('node'),
       nullable: true,
       description: 'Node that hosts the template. Null only for records imported from the legacy database.',
     }),
-    kind: t.expose('kind', {
-      extensions: declareColumns('kind'),
-      type: GuestKind,
-      description: 'Whether the template is a VM or a container.',
-    }),
-    state: t.expose('state', {
-      extensions: declareColumns('state'),
-      type: TemplateState,
-      description: 'Last known state of the template.',
-    }),
+    kind: t.expose('kind', { type: GuestKind, description: 'Whether the template is a VM or a container.' }),
+    state: t.expose('state', { type: TemplateState, description: 'Last known state of the template.' }),
     isReplica: t.exposeBoolean('isReplica', {
-      extensions: declareColumns('isReplica'),
       description:
         'Whether the template is a copy of an original in the same cluster. See `sourceCluster` for copies from other clusters.',
     }),
     isClassTemplate: t.exposeBoolean('isClassTemplate', {
-      extensions: declareColumns('isClassTemplate'),
       description: 'Whether the template is a class base template or a replica of one.',
     }),
     sourceVmid: t.int({
@@ -79,13 +57,8 @@ export const TemplateRef = builder.prismaNode('Template', {
       description:
         'ID of the cluster that this template was transferred from, if any. A transferred template is the source for replicas in the receiving cluster.',
     }),
-    classId: t.exposeInt('classId', {
-      extensions: declareColumns('classId'),
-      nullable: true,
-      description: 'Database ID of the associated class.',
-    }),
+    classId: t.exposeInt('classId', { nullable: true, description: 'Database ID of the associated class.' }),
     generation: t.exposeString('generation', {
-      extensions: declareColumns('generation'),
       nullable: true,
       description: `Content fingerprint, which changes when the template is rebuilt. ${forOwnClients}`,
     }),
@@ -99,29 +72,24 @@ export const TemplateRef = builder.prismaNode('Template', {
 // The history of the template's record.
 builder.prismaObjectFields('Template', (t) => ({
   imported: t.exposeBoolean('imported', {
-    extensions: declareColumns('imported'),
     description:
       'Whether the template was imported from the legacy database and has not been verified by a scan.',
   }),
   createdAt: t.expose('createdAt', {
-    extensions: declareColumns('createdAt'),
     type: 'DateTime',
     description: 'When the template was first recorded in the database.',
   }),
   updatedAt: t.expose('updatedAt', {
-    extensions: declareColumns('updatedAt'),
     type: 'DateTime',
     description: 'When the database record of the template was last updated.',
   }),
   lastVerifiedAt: t.expose('lastVerifiedAt', {
-    extensions: declareColumns('lastVerifiedAt'),
     type: 'DateTime',
     nullable: true,
     description:
       'When a scan last found the template in Proxmox. Null if no scan has found the template yet.',
   }),
   missingSince: t.expose('missingSince', {
-    extensions: declareColumns('missingSince'),
     type: 'DateTime',
     nullable: true,
     description: 'When a complete scan first failed to find the template. Null if it is not missing.',
@@ -132,20 +100,17 @@ builder.prismaObjectFields('Template', (t) => ({
   role: t.field({
     type: TemplateRole,
     description: 'What the template is.',
-    extensions: declareColumns('isReplica', 'isClassTemplate', 'sourceClusterId'),
     resolve: getTemplateRole,
   }),
   cluster: t.relation('cluster', {
     nullable: true,
     description:
       'The cluster that hosts the template. Null if the template does not belong to a configured cluster.',
-    extensions: declareColumns('clusterId'),
   }),
   clusterNode: t.prismaField({
     type: 'Node',
     nullable: true,
     description: 'The node that hosts the template. Null if the node is unknown.',
-    extensions: declareColumns('clusterId', 'node'),
     resolve: async (query, { clusterId, node: name }, _args, { loaders }) =>
       clusterId === null || name === null
         ? null
@@ -154,12 +119,10 @@ builder.prismaObjectFields('Template', (t) => ({
   sourceCluster: t.relation('sourceCluster', {
     nullable: true,
     description: 'The cluster that the template was transferred from, if any.',
-    extensions: declareColumns('sourceClusterId'),
   }),
   class: t.relation('class', {
     nullable: true,
     description: 'The class that the template belongs to, if any.',
-    extensions: declareColumns('classId'),
   }),
   source: t.prismaField({
     type: 'Template',
@@ -178,28 +141,23 @@ builder.prismaObjectFields('Template', (t) => ({
 
 builder.prismaObjectFields('Template', (t) => ({
   createdBy: t.exposeString('createdBy', {
-    extensions: declareColumns('createdBy'),
     nullable: true,
     description: 'User who created the template, as recorded by the legacy application.',
   }),
   originalTemplateId: t.exposeInt('originalTemplateId', {
-    extensions: declareColumns('originalTemplateId'),
     nullable: true,
     description: 'Database ID of the source template, as recorded by the legacy application.',
   }),
   buildId: t.exposeString('buildId', {
-    extensions: declareColumns('buildId'),
     nullable: true,
     description:
       'Identifies the disk content. An original and all of its copies have the same build ID. Null if unknown.',
   }),
   integrity: t.expose('integrity', {
-    extensions: declareColumns('integrity'),
     type: Integrity,
     description: 'Whether the template is safe to clone.',
   }),
   integrityDetail: t.exposeString('integrityDetail', {
-    extensions: declareColumns('integrityDetail'),
     nullable: true,
     description: 'The reason why the template is not verified. Null if it is verified.',
   }),
@@ -208,14 +166,12 @@ builder.prismaObjectFields('Template', (t) => ({
 // The template's disks and settings in Proxmox.
 builder.prismaObjectFields('Template', (t) => ({
   diskBytes: t.expose('diskBytes', {
-    extensions: declareColumns('diskBytes'),
     type: 'BigInt',
     nullable: true,
     description: 'Total disk size, in bytes.',
   }),
   storages: t.stringList({
     description: "Sorted names of the storages that hold the template's disks.",
-    extensions: declareColumns('storageNames'),
     resolve: ({ storageNames }) => splitList(storageNames),
   }),
   onSharedStorage: t.boolean({
@@ -232,33 +188,24 @@ builder.prismaObjectFields('Template', (t) => ({
         : template.onSharedStorage,
   }),
   linkedClones: t.exposeBoolean('linkedClones', {
-    extensions: declareColumns('linkedClones'),
     nullable: true,
     description: 'Whether the template supports linked clones. Null if unknown.',
   }),
-  cores: t.exposeInt('cores', {
-    extensions: declareColumns('cores'),
-    nullable: true,
-    description: 'Number of CPU cores.',
-  }),
+  cores: t.exposeInt('cores', { nullable: true, description: 'Number of CPU cores.' }),
   memoryBytes: t.expose('memoryBytes', {
-    extensions: declareColumns('memoryBytes'),
     type: 'BigInt',
     nullable: true,
     description: 'Configured memory, in bytes.',
   }),
   osType: t.exposeString('osType', {
-    extensions: declareColumns('osType'),
     nullable: true,
     description: 'Operating system type (`ostype` in Proxmox).',
   }),
   tags: t.stringList({
     description: 'Tags in Proxmox.',
-    extensions: declareColumns('tags'),
     resolve: ({ tags }) => splitList(tags),
   }),
   pool: t.exposeString('pool', {
-    extensions: declareColumns('pool'),
     nullable: true,
     description: 'Proxmox resource pool that contains the template.',
   }),
