@@ -1,5 +1,5 @@
 import { getAccountUser } from '../domain/account.ts';
-import { fingerprintGeneration, mayHaveChangedSinceCopy } from '../inventory/lineage/generation.ts';
+import { fingerprintGeneration, wasCopyReopened } from '../inventory/lineage/generation.ts';
 import { markDescription, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
@@ -46,13 +46,12 @@ export async function readSource(context: StepContext, step: StepRow): Promise<S
   const { address, config } = source;
   // A capture (the step that publishes a class's teacher VM) copies a regular guest, so the checks for templates do not
   // apply. The capture's own phases check the teacher VM before and after the copy.
-  if (!readCloneState(step).recipe.capture)
-    await (clonesCopy(step) ? checkCopy : checkLineageSource)(context, step, source);
-  return {
-    address,
-    config,
-    generation: step.sourceGeneration ?? fingerprintGeneration(address.kind, config),
-  };
+  if (!readCloneState(step).recipe.capture) {
+    if (clonesCopy(step)) await checkCopy(context, step, source);
+    else await checkLineageSource(context, step, source);
+  }
+  const generation = step.sourceGeneration ?? fingerprintGeneration(address.kind, config);
+  return { address, config, generation };
 }
 
 function getClonedVmid({ cloneSourceVmid, sourceVmid }: StepRow): number {
@@ -123,8 +122,7 @@ export function describeLineage(step: StepRow, generation: string, classKey?: st
     return { kind: 'link-copy', vmid: remoteVmid, source, generation, transfer, token };
   }
   const classPart = step.classId === null ? {} : { classId: step.classId, classKey };
-  const lineage = { vmid: requireVmid(step), source: step.sourceVmid, generation, token: step.token };
-  return { kind: toMarkerKind(step.kind), ...lineage, ...classPart };
+  return { kind: toMarkerKind(step.kind), vmid: requireVmid(step), source, generation, token, ...classPart };
 }
 
 /** Checks the template that the new guest's marker will name: an original, a link copy or a class base template. */
@@ -202,7 +200,7 @@ async function isUnmodified(
       passwordChangedAt: null,
     },
   });
-  if (row === null || mayHaveChangedSinceCopy(row, row)) return false;
+  if (row === null || wasCopyReopened(row)) return false;
   // The row has no fingerprints until a scan has read the copy, and someone may have edited the copy before that scan.
   // So prefer the fingerprints recorded by the step that created the copy, if the row has none or if that step belongs
   // to the same run.

@@ -11,6 +11,7 @@ import {
   fingerprintGeneration,
   isCopiedDisk,
   mayHaveChangedSinceCopy,
+  wasCopyReopened,
 } from '../../inventory/lineage/generation.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
@@ -28,6 +29,9 @@ import type { DriveUse, SourceDrive, SourceFacts } from './plan/facts.ts';
 import { findLogin } from './plan/login.ts';
 
 const mebibyte = 1024 ** 2;
+
+/** A template whose node is known. */
+type PlacedRow = TemplateRow & { node: string };
 
 export interface OriginalAddress {
   clusterId: string;
@@ -65,8 +69,11 @@ export async function findUsableOriginal(
   address: OriginalAddress,
 ): Promise<PlacedRow> {
   const row = await findOriginal(database, address);
-  const problem = await findSourceProblem(database, row);
-  if (problem === undefined) return row;
+  const isRevoked = await readRevocations(database, [row]);
+  const refusal = findCloneRefusal({ ...row, isRevoked: isRevoked(row) });
+  if (refusal === undefined) return row;
+  const detail = row.integrityDetail ?? `The template is ${refusal.toLowerCase()}`;
+  const problem = refusal === 'REVOKED' ? 'The template version was revoked' : detail;
   const message = `Template ${row.vmid} cannot be the source of a class. ${problem}. Choose another template.`;
   throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['sourceVmid'] });
 }
@@ -85,16 +92,6 @@ export async function assertSameSource(
   if (buildId === sourceBuildId || name === sourceName) return;
   const message = `The class was created from ${sourceName}, but VMID ${vmid} now belongs to another template, ${name}. Restore the template or create a new class.`;
   throw new ClassError('SOURCE_NOT_FOUND', message, { field: ['sourceVmid'] });
-}
-
-async function findSourceProblem(
-  database: Pick<Database, 'template' | 'revokedBuild'>,
-  row: TemplateRow,
-): Promise<string | undefined> {
-  const isRevoked = await readRevocations(database, [row]);
-  const refusal = findCloneRefusal({ ...row, isRevoked: isRevoked(row) });
-  if (refusal === 'REVOKED') return 'The template version was revoked';
-  return refusal && (row.integrityDetail ?? `The template is ${refusal.toLowerCase()}`);
 }
 
 /**
@@ -141,7 +138,7 @@ async function readSubstitute(
   const rows = selectCloneable(await findReplicas(database, original, generation), availability)
     .filter((row) => row.passwordChangedAt === null)
     // A template that was temporarily a regular guest may have been modified.
-    .filter((row) => !mayHaveChangedSinceCopy(original, row) && !mayHaveChangedSinceCopy(row, row));
+    .filter((row) => !mayHaveChangedSinceCopy(original, row) && !wasCopyReopened(row));
   const candidates = await Promise.all(
     rows.map(async (row) => {
       const { options, disks, description = '' } = await getGuestConfig(client, toAddress(row));
@@ -152,15 +149,8 @@ async function readSubstitute(
   const [first] = intact;
   if (first === undefined) return undefined;
   const replicas = intact.map((row) => toReplica(row, generation));
-  return {
-    ...(await describeTemplate(client, first)),
-    vmid,
-    node,
-    name,
-    generation,
-    replicas,
-    substitute: replicas[0],
-  };
+  const facts = await describeTemplate(client, first);
+  return { ...facts, vmid, node, name, generation, replicas, substitute: replicas[0] };
 }
 
 /** Reads a base template to use in place of an original that no longer exists. */
@@ -168,8 +158,6 @@ export async function readFallbackSource(client: ProxmoxClient, base: PlacedRow)
   const facts = await describeTemplate(client, base);
   return { ...facts, generation: undefined, gone: true };
 }
-
-type PlacedRow = TemplateRow & { node: string };
 
 function toAddress({ kind, node, vmid }: PlacedRow) {
   return { kind: fromRowKind(kind), node, vmid };
@@ -180,7 +168,8 @@ function toReplica({ vmid, node, storageNames }: PlacedRow, generation: string) 
 }
 
 /**
- * Reads a publication from its bases, which take the place of the original.
+ * Reads the source of a class whose teacher VM has been published. Such a class no longer clones its original, but
+ * the base templates that were copied from the teacher VM. `generation` identifies that publication.
  *
  * @throws {ClassError} `SOURCE_NOT_FOUND` if no base of the publication can be cloned.
  */
@@ -223,7 +212,7 @@ export async function describeGuest(
 ): Promise<SourceFacts & { generation: string }> {
   const { kind } = guest;
   const config = await getGuestConfig(client, guest, { withPending: row.withPending });
-  const has = await hasCloneFeature(client, guest);
+  const canLink = await hasCloneFeature(client, guest);
   const copied = config.disks.filter(isCopiedDisk);
   return {
     ...guest,
@@ -234,7 +223,7 @@ export async function describeGuest(
     staticAddresses: listStaticAddresses(config.options),
     guest: { needs: parseHostRequirements(kind, config.options), disks: config.disks },
     baseVolumes: copied.length > 0 && copied.every(({ base }) => base),
-    canLink: has,
+    canLink,
     bytes: copied.reduce((sum, { size = 0 }) => sum + size, 0),
     memory: (config.memory ?? 0) * mebibyte,
     content: {

@@ -1,4 +1,4 @@
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { hasYieldedName } from '../../inventory/assigned-name.ts';
 import {
@@ -20,10 +20,11 @@ export async function readResolutionFacts(
   request: ResolutionRequest,
 ): Promise<ResolutionFacts> {
   const { prisma } = store;
-  const named = { family: { name: request.family }, name: request.channel };
-  const channel = await prisma.familyChannel.findFirst({ where: named, select: { id: true } });
+  // `request.channel` names a channel or, if there is no such channel, a version.
+  const whereNamed = { family: { name: request.family }, name: request.channel };
+  const channel = await prisma.familyChannel.findFirst({ where: whereNamed, select: { id: true } });
   const version = await prisma.familyVersion.findFirst({
-    where: channel ? { channels: { some: channel } } : named,
+    where: channel ? { channels: { some: channel } } : whereNamed,
     select: { id: true, name: true, revokedFrom: true, revokedReason: true },
   });
   const isFamilyVisible =
@@ -58,15 +59,15 @@ async function readTemplateFacts(
   const usable = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
   // A revoked build does not hide a usable build of the same name.
   const buildId = { in: (usable.length > 0 ? usable : named).map(getBuildKey) };
-  const isSet = { revokedFrom: { not: null } };
-  const { revokedFrom = null } =
-    (await prisma.revokedBuild.findFirst({ where: { ...isSet, buildId } })) ?? {};
+  const whereRevoked = { revokedFrom: { not: null } };
+  const revocation = await prisma.revokedBuild.findFirst({ where: { ...whereRevoked, buildId } });
+  const revokedFrom = revocation?.revokedFrom ?? null;
   const version =
     revokedFrom &&
-    (await prisma.familyVersion.findFirst({ where: { ...isSet, templates: { some: { buildId } } } }));
+    (await prisma.familyVersion.findFirst({ where: { ...whereRevoked, templates: { some: { buildId } } } }));
   const revokedReason = version?.revokedReason ?? 'no reason is recorded';
-  const local = usable.filter((template) => template.node === (node ?? template.node));
-  const originals = [...new Set(local.map((item) => (item.isReplica && item.sourceVmid) || item.vmid))];
+  const local = typeof node === 'string' ? usable.filter((template) => template.node === node) : usable;
+  const originals = [...new Set(local.map(getOriginalVmid))];
   const ids = usable.map(({ id }) => id);
   // This adds all replicas of the matching originals, including those that have yielded the name.
   const instances = await findInstances(store, { id: { in: ids } }, request);
@@ -75,6 +76,11 @@ async function readTemplateFacts(
     clusterIds,
     instances: instances.filter((instance) => ids.includes(instance.id) || !hasYieldedName(instance)),
   };
+}
+
+/** Returns the VMID of a replica's original, if it is known, or else the template's own VMID. */
+function getOriginalVmid({ isReplica, sourceVmid, vmid }: Template): number {
+  return isReplica && sourceVmid ? sourceVmid : vmid;
 }
 
 /** Lists the configured clusters that match the requested node and cluster ID. */
@@ -98,9 +104,9 @@ async function findInstances(
 ): Promise<VersionInstance[]> {
   const { prisma } = store;
   // Besides originals, this matches the replicas of a promoted build whose original is gone.
-  const isMember = { ...where, ...whereListed, state: { not: 'MISSING' } } as const;
+  const whereMember = { ...where, ...whereListed, state: { not: 'MISSING' } } as const;
   const members = await prisma.template.findMany({
-    where: isMember,
+    where: whereMember,
     select: { clusterId: true, vmid: true, isReplica: true },
   });
   // Steps are read before the templates, so that a removal that finishes in between is not overlooked.
@@ -117,7 +123,7 @@ async function findInstances(
       state: 'PRESENT' as const,
     }));
   const templates = await prisma.template.findMany({
-    where: { OR: [isMember, ...replicas] },
+    where: { OR: [whereMember, ...replicas] },
     select: {
       id: true,
       vmid: true,

@@ -57,10 +57,7 @@ export async function queueReplication(engine: JobRuntime, request: ClusterReque
   return run;
 }
 
-/**
- * Merges the request into a queued run if possible, or else creates a run. Manual and automatic requests are
- * never merged with each other.
- */
+/** Merges the request into a queued run if possible, or else creates a run. */
 async function joinOrQueue(
   { clock }: JobRuntime,
   database: Database,
@@ -73,15 +70,9 @@ async function joinOrQueue(
     orderBy: { id: 'desc' },
   });
   const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
-  const scope = { vmids, nodes, places, asked: isManual, retry };
-  const planned = queued === null ? undefined : storedRequestSchema.parse(JSON.parse(queued.request));
-  const merged = planned?.asked === isManual ? mergeScopes(planned, scope) : undefined;
-  if (queued !== null && merged !== undefined) {
-    const joined = JSON.stringify({
-      ...merged,
-      asked: isManual,
-      retry: retry || planned?.retry,
-    });
+  const incoming = { vmids, nodes, places, asked: isManual, retry };
+  const merged = queued && mergeRequests(storedRequestSchema.parse(JSON.parse(queued.request)), incoming);
+  if (merged) {
     // Another server may have started or extended the run since it was read.
     const whereUnchanged = {
       id: queued.id,
@@ -91,13 +82,13 @@ async function joinOrQueue(
     };
     // A startup (BOOT) run must not postpone any work, whereas an automatic run does. If the startup request joins
     // an automatic run that was queued before the restart, that run therefore becomes a BOOT run.
-    const data = { request: joined, trigger: trigger === 'BOOT' ? trigger : queued.trigger };
+    const data = { request: JSON.stringify(merged), trigger: trigger === 'BOOT' ? trigger : queued.trigger };
     const { count } = await database.replicationRun.updateMany({ where: whereUnchanged, data });
     if (count === 1) return { ...queued, ...data };
   }
   const createdAt = new Date(clock.now());
   return database.replicationRun.create({
-    data: { clusterId, trigger, createdAt, request: JSON.stringify(scope) },
+    data: { clusterId, trigger, createdAt, request: JSON.stringify(incoming) },
   });
 }
 
@@ -131,6 +122,15 @@ export const storedRequestSchema = z.object({
  * everything.
  */
 export type RequestScope = Omit<PlanRequest, 'retry'>;
+
+type StoredRequest = RequestScope & { asked: boolean; retry: boolean };
+
+/** Returns one request that covers both, if possible. A user's request is never merged with an automatic one. */
+function mergeRequests(a: StoredRequest, b: StoredRequest): StoredRequest | undefined {
+  if (a.asked !== b.asked) return undefined;
+  const scope = mergeScopes(a, b);
+  return scope && { ...scope, asked: a.asked, retry: a.retry || b.retry };
+}
 
 /**
  * Returns the smallest scope that covers both scopes. Returns undefined if only one of them lists individual
@@ -202,23 +202,19 @@ async function readClusterNames(
   const cluster = await prisma.cluster.findUniqueOrThrow({ where: { id: clusterId } });
   const rows = (await readTemplateRows(prisma, cluster)).filter(({ state }) => state !== 'MISSING');
   const nodes = await prisma.node.findMany({ where: { clusterId }, select: { name: true } });
+  const guests = observation?.guests ?? [];
   return {
     clusterId,
     originals: new Set(rows.filter(({ isReplica }) => !isReplica).map(({ vmid }) => vmid)),
     replicas: new Map(
       rows.filter(({ isReplica }) => isReplica).map(({ vmid, sourceVmid }) => [vmid, sourceVmid]),
     ),
-    guests: listVmids(observation, false),
-    unreadable: listVmids(observation, undefined),
+    guests: new Set(guests.filter(({ template }) => template === false).map(({ vmid }) => vmid)),
+    unreadable: new Set(guests.filter(({ template }) => template === undefined).map(({ vmid }) => vmid)),
     nodes: new Set(nodes.map(({ name }) => name)),
     mayBeIncomplete:
       observation !== undefined && (!observation.reachable || observation.guestsHidden !== undefined),
   };
-}
-
-function listVmids(observation: ClusterObservation | undefined, template: boolean | undefined): Set<number> {
-  const found = observation?.guests.filter((guest) => guest.template === template) ?? [];
-  return new Set(found.map(({ vmid }) => vmid));
 }
 
 /** A VMID or node name from a request, with the input field to report if the value is unknown. */
@@ -250,7 +246,7 @@ function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestSc
   const where = clusterNames.map(({ clusterId }) => clusterId).join(' or ');
   const { vmid, node = '', field } = unknown;
   if (vmid !== undefined)
-    return new JobError('TEMPLATE_NOT_FOUND', describeVmid(vmid, { clusterNames, where }), { field }).suggest(
+    return new JobError('TEMPLATE_NOT_FOUND', describeVmid(vmid, clusterNames, where), { field }).suggest(
       'template-hub template list',
     );
   const names = [...nodes].sort();
@@ -258,10 +254,7 @@ function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestSc
   return new JobError('NODE_NOT_FOUND', message, { field });
 }
 
-function describeVmid(
-  vmid: number,
-  { clusterNames, where }: { clusterNames: readonly ClusterNames[]; where: string },
-): string {
+function describeVmid(vmid: number, clusterNames: readonly ClusterNames[], where: string): string {
   const copies = clusterNames.find(({ replicas }) => replicas.has(vmid));
   const source = copies?.replicas.get(vmid);
   if (copies)

@@ -159,3 +159,8 @@ export function mayHaveChangedSinceCopy(
   if (!source?.reopenedAt || copy === undefined) return false;
   return (copy.copiedAt ?? copy.createdAt) < source.reopenedAt;
 }
+
+/** Returns whether a copy has itself been a regular guest, or got a new disk, since it was created. */
+export function wasCopyReopened(copy: (CopyTimes & { reopenedAt: Date | null }) | undefined): boolean {
+  return mayHaveChangedSinceCopy(copy, copy);
+}

@@ -71,12 +71,8 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
         members
           .flatMap(({ mergedWith }) => mergedWith)
           .every((vmid) => members.some((member) => member.vmid === vmid));
-      return isChecked
-        ? computeReadiness(
-            members,
-            ids.flatMap((id) => byTemplate.get(id) ?? []),
-          )
-        : 'UNKNOWN';
+      const memberGaps = ids.flatMap((id) => byTemplate.get(id) ?? []);
+      return isChecked ? computeReadiness(members, memberGaps) : 'UNKNOWN';
     },
     findObstacle: createStandInCheck(evaluation),
     orphaned: new Set(gaps.flatMap(({ kind, templateId }) => (kind === 'ORPHANED' ? templateId : []))),
@@ -91,11 +87,9 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
     carried: new Set(
       evaluation.clusters
         .flatMap(({ orphans, carriers }) => [...orphans, ...carriers])
-        .flatMap((row) =>
-          getTemplateRole(row) === 'class-base' || findCloneRefusal({ ...row, isCarrier: true })
-            ? []
-            : getBuildKey(row),
-        ),
+        .filter((row) => getTemplateRole(row) !== 'class-base')
+        .filter((row) => !findCloneRefusal({ ...row, isCarrier: true }))
+        .map(getBuildKey),
     ).intersection(evaluation.built),
   };
 }
@@ -126,27 +120,8 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
   const { spec, channels } = family;
   const obstacles = findObstacles(family, input);
   const versions = listVersions(family, input, obstacles);
-  // After a database loss or restore, `latest` resumes where its alias is, whichever version is ready first.
-  const current = decisions
-    .filter(({ builds }) => builds.accepted.some((id) => coverage.formerLatest.has(id)))
-    .flatMap(({ version }) => version ?? [])
-    .concat(findChannelVersion(family, latestChannel)?.name ?? [])
-    .sort((a, b) => compareVersions(spec.version.order, a, b))
-    .at(-1);
   const orphaned = listOrphanedVersions(input);
-  // Link copies alone must not keep `latest` on a version that the source cluster has lost.
-  const isOrphaned = current !== undefined && orphaned.has(current);
-  const isCarried = versions.some(
-    (version) =>
-      version.name === current && parseVersionBuilds(version).accepted.some((id) => coverage.carried.has(id)),
-  );
-  const latest = chooseLatest({
-    family: spec,
-    versions,
-    current: isOrphaned && !isCarried ? undefined : current,
-    isCarried,
-    now,
-  });
+  const latest = computeLatest(family, input, { versions, orphaned });
   const pinned = channels.flatMap(({ name }) =>
     name === latestChannel ? [] : (findChannelVersion(family, name)?.name ?? []),
   );
@@ -157,9 +132,8 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
   const deleted = new Set(
     versions
       .filter(({ hasOriginal }) => !hasOriginal && hasRetention(spec))
-      .flatMap((item) =>
-        parseVersionBuilds(item).accepted.some((id) => orphanedBuilds?.has(id)) ? item.name : [],
-      ),
+      .filter((version) => hasBuildIn(version, orphanedBuilds))
+      .map(({ name }) => name),
   );
   const retired = findRetired({
     family: spec,
@@ -199,14 +173,38 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
   };
 }
 
+/** Returns the version that `latest` should point to. */
+function computeLatest(
+  family: StoredFamily,
+  { decisions, coverage, now }: DesiredFamilyInput,
+  { versions, orphaned }: { versions: readonly DesiredVersion[]; orphaned: ReadonlySet<string> },
+): string | undefined {
+  // After a database loss or restore, an alias may serve a newer version than the stored channel. `latest` resumes there.
+  const current = decisions
+    .filter(({ builds }) => builds.accepted.some((id) => coverage.formerLatest.has(id)))
+    .flatMap(({ version }) => version ?? [])
+    .concat(findChannelVersion(family, latestChannel)?.name ?? [])
+    .sort((a, b) => compareVersions(family.spec.version.order, a, b))
+    .at(-1);
+  const search = { family: family.spec, versions, current, now };
+  // If a cloud image has lost its original, its replicas serve `latest` until the image is built again.
+  const isCarried = versions.some((item) => item.name === current && hasBuildIn(item, coverage.carried));
+  if (isCarried) return chooseLatest({ ...search, isCarried });
+  // Link copies alone must not keep `latest` on a version that the source cluster has lost, so choose from scratch.
+  if (current !== undefined && orphaned.has(current)) return chooseLatest({ ...search, current: undefined });
+  return chooseLatest(search);
+}
+
+function hasBuildIn(version: DesiredVersion, buildIds: ReadonlySet<string | null> | undefined): boolean {
+  return parseVersionBuilds(version).accepted.some((id) => buildIds?.has(id));
+}
+
 /** Lists the versions of which only link copies are left. */
 function listOrphanedVersions({ decisions, coverage }: DesiredFamilyInput): Set<string> {
   return new Set(
     decisions
-      .filter(
-        ({ members }) =>
-          members.length > 0 && members.every(({ original }) => coverage.orphaned.has(original.id)),
-      )
+      .filter(({ members }) => members.length > 0)
+      .filter(({ members }) => members.every(({ original }) => coverage.orphaned.has(original.id)))
       .flatMap(({ version }) => version ?? []),
   );
 }
@@ -251,30 +249,30 @@ function listVersions(
   const decided = new Map(
     decisions.flatMap((item) => (item.version === undefined ? [] : [[item.version, item]])),
   );
-  const stored = new Map(family.versions.map((version) => [version.name, version]));
-  const names = [...new Set([...stored.keys(), ...[...decided.keys()].toSorted(compareStrings)])];
+  const storedByName = new Map(family.versions.map((version) => [version.name, version]));
+  const names = [...new Set([...storedByName.keys(), ...[...decided.keys()].toSorted(compareStrings)])];
   return names.map((name) => {
     const decision = decided.get(name);
     const ids = decision?.members.map(({ original }) => original.id) ?? [];
-    const before = stored.get(name);
+    const stored = storedByName.get(name);
     const readiness = obstacles.has(name) ? 'NOT_READY' : coverage.findReadiness(ids);
-    const recorded = isInFuture(Number(before?.readySince), now) ? new Date(now) : before?.readySince;
+    const recorded = isInFuture(Number(stored?.readySince), now) ? new Date(now) : stored?.readySince;
     const since = recorded ?? (readiness === 'READY' ? new Date(now) : null);
-    const builds = decision ? JSON.stringify(decision.builds) : (before?.builds ?? '{}');
-    const keys = [
+    const builds = decision ? JSON.stringify(decision.builds) : (stored?.builds ?? '{}');
+    const buildKeys = [
       ...(decision?.builds ?? parseVersionBuilds({ builds })).accepted,
       ...(decision?.members.map(({ original }) => getBuildKey(original)) ?? []),
     ];
     // A version and its builds share one revocation: the earliest that any of them has.
-    const times = [before?.revokedFrom, ...keys.map((key) => revocations.get(key)?.revokedFrom)];
+    const times = [stored?.revokedFrom, ...buildKeys.map((key) => revocations.get(key)?.revokedFrom)];
     const revokedFrom = findEarliest(times);
     return {
-      id: before?.id,
+      id: stored?.id,
       builds,
       name,
-      firstSeenAt: before?.firstSeenAt ?? new Date(now),
+      firstSeenAt: stored?.firstSeenAt ?? new Date(now),
       readySince: readiness === 'NOT_READY' ? null : since,
-      retiredAt: before?.retiredAt ?? null,
+      retiredAt: stored?.retiredAt ?? null,
       revokedFrom,
       isRevocationPending: times.some((time) => time?.getTime() !== revokedFrom?.getTime()),
       hasOriginal: ids.length > 0,
@@ -304,23 +302,19 @@ function listMemberWarnings(
     return [
       `${name} remains version ${version} because it was ${heldAs}. To create another version, clone the template`,
     ];
-  const claimed =
-    others.length === 0
-      ? []
-      : [
-          `${name} matches several families and was not assigned to ${others.join(', ')}, because family ${family} takes precedence`,
-        ];
+  const overlap = `${name} matches several families and was not assigned to ${others.join(', ')}, because family ${family} takes precedence`;
+  const warnings = others.length > 0 ? [overlap] : [];
   if (version === undefined)
-    return [...claimed, `${name} has no version because version.pattern does not match the template`];
+    return [...warnings, `${name} has no version because version.pattern does not match the template`];
   // The other obstacles are intended, or are reported for the template itself.
   if (obstacles.get(version) === 'OTHER_GUEST_TYPE')
     return [
-      ...claimed,
+      ...warnings,
       `${name} is not ready, because its guest type differs from that of the version in use. Keep VMs and containers in separate families`,
     ];
-  if (isValidVersion(order, version)) return claimed;
+  if (isValidVersion(order, version)) return warnings;
   return [
-    ...claimed,
+    ...warnings,
     `${name} has version "${version}", which is not in ${order} format. This version will never be retired or become "latest". Correct the version, version.pattern or version.order`,
   ];
 }

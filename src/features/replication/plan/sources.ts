@@ -10,7 +10,7 @@ import {
   type SourceRoute,
   type SpaceLedger,
 } from '../../../guests/index.ts';
-import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
+import { mayHaveChangedSinceCopy, wasCopyReopened } from '../../../inventory/lineage/generation.ts';
 import { listDifferences } from '../../../inventory/settings.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import { findNodeExclusion } from '../../placements/index.ts';
@@ -67,7 +67,7 @@ function listIntactReplicas(
       )
       .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
       // A template that was temporarily a regular guest may have been modified.
-      .filter(({ row }) => !mayHaveChangedSinceCopy(source.row, row) && !mayHaveChangedSinceCopy(row, row))
+      .filter(({ row }) => !mayHaveChangedSinceCopy(source.row, row) && !wasCopyReopened(row))
       .sort((a, b) => a.vmid - b.vmid)
   );
 }
