@@ -70,13 +70,12 @@ export function outdatedPlan(
   code: 'SOURCE_GONE' | 'SOURCE_CHANGED',
   change: string,
 ): StepFailure {
-  const summary = `${change} after the run was planned.`;
-  return isPlannedByServer(step)
-    ? new StepFailure('replan', { code, message: `${summary} The next run decides what to copy.` })
-    : new StepFailure('give-up', {
-        code,
-        message: `${summary} Check the template, then repeat the request.`,
-      });
+  const action = isPlannedByServer(step) ? 'replan' : 'give-up';
+  const advice =
+    action === 'replan'
+      ? 'The next run decides what to copy.'
+      : 'Check the template, then repeat the request.';
+  return new StepFailure(action, { code, message: `${change} after the run was planned. ${advice}` });
 }
 
 function isPlannedByServer({ kind }: StepRow): boolean {
@@ -164,12 +163,10 @@ async function checkCopy(context: StepContext, step: StepRow, source: PresentGue
   const { store } = context;
   const { address, config, marker } = source;
   const isCurrent = marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
-  if (!isCurrent || !isPlannedGuest(source, { isTemplate: true }))
-    throw outdatedPlan(
-      step,
-      'SOURCE_CHANGED',
-      `Copy ${address.vmid} of template ${step.sourceVmid} was replaced`,
-    );
+  if (!isCurrent || !isPlannedGuest(source, { isTemplate: true })) {
+    const change = `Copy ${address.vmid} of template ${step.sourceVmid} was replaced`;
+    throw outdatedPlan(step, 'SOURCE_CHANGED', change);
+  }
   const isIntact =
     (await hasProvenMarker(store, step.clusterId, { address, config })) &&
     (await isUnmodified(store, step, { address, config, marker })) &&
@@ -208,12 +205,11 @@ async function isUnmodified(
     where: { token: marker.token, runId: row.generation === null ? undefined : step.runId },
   });
   const known = (creator && readCloneState(creator).result) ?? row;
+  if (known.generation === null) return false;
   // Proxmox masks the cloud-init password (`vm_config` in qemu-server), so only the digest of the whole configuration
   // file reveals a change.
   const hasSamePassword = !('cipassword' in config.options) || known.configDigest === config.digest;
-  return (
-    hasSamePassword && known.generation !== null && isPlannedGuest(guest, { generation: known.generation })
-  );
+  return hasSamePassword && isPlannedGuest(guest, { generation: known.generation });
 }
 
 async function hasForeignTask(
@@ -247,10 +243,8 @@ export function includesForeignChange(
   const isOwn = ({ user }: Pick<TaskStatus, 'user'>) => getAccountUser(user) === getAccountUser(account);
   const conversions = tasks.filter(({ type }) => type.endsWith('template'));
   const own = conversions.filter(isOwn);
-  const trusted =
-    own.length > 0
-      ? own
-      : conversions.filter(({ startTime }) => startTime * 1000 <= recordedAt + clockToleranceMs);
+  const earlier = conversions.filter(({ startTime }) => startTime * 1000 <= recordedAt + clockToleranceMs);
+  const trusted = own.length > 0 ? own : earlier;
   // Tasks before the conversion created the copy, or belong to an earlier guest with this VMID.
   const since = Math.max(0, ...trusted.map(({ startTime }) => startTime));
   return tasks.some((task) => {

@@ -1,4 +1,4 @@
-import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { hasYieldedName } from '../../inventory/assigned-name.ts';
 import {
@@ -8,7 +8,7 @@ import {
   readRevocations,
 } from '../../inventory/cloneable.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
-import { findTemplatesByName } from '../../inventory/template-lookup.ts';
+import { findTemplatesByName, type ServableTemplate } from '../../inventory/template-lookup.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -31,17 +31,15 @@ export async function readResolutionFacts(
     version !== null || (await prisma.family.count({ where: { name: request.family } })) > 0;
   const clusterIds = await findClusterIds(prisma, request);
   if (!isFamilyVisible && request.channel === 'latest') return readTemplateFacts(store, request, clusterIds);
+  if (!isFamilyVisible) return { pointer: undefined, clusterIds, instances: [] };
   const pointer = {
     isChannel: channel !== null,
     version: version?.name ?? null,
     revokedFrom: version?.revokedFrom ?? null,
     revokedReason: version?.revokedReason ?? null,
   };
-  return {
-    pointer: isFamilyVisible ? pointer : undefined,
-    clusterIds,
-    instances: version ? await findInstances(store, { versionId: version.id }, request) : [],
-  };
+  const instances = version ? await findInstances(store, { versionId: version.id }, request) : [];
+  return { pointer, clusterIds, instances };
 }
 
 /** Reads the data for a request that names a template instead of a family. */
@@ -79,7 +77,7 @@ async function readTemplateFacts(
 }
 
 /** Returns the VMID of a replica's original, if it is known, or else the template's own VMID. */
-function getOriginalVmid({ isReplica, sourceVmid, vmid }: Template): number {
+function getOriginalVmid({ isReplica, sourceVmid, vmid }: ServableTemplate): number {
   return isReplica && sourceVmid ? sourceVmid : vmid;
 }
 
@@ -114,16 +112,12 @@ async function findInstances(
     where: { clusterId: { in: members.flatMap(({ clusterId }) => clusterId ?? []) }, phase: 'REMOVING' },
     select: { clusterId: true, vmid: true },
   });
-  const replicas = members
+  const wherePresentReplica = { ...whereReplica, state: 'PRESENT' } as const;
+  const whereReplicas = members
     .filter(({ isReplica }) => !isReplica)
-    .map(({ clusterId, vmid }) => ({
-      clusterId,
-      sourceVmid: vmid,
-      ...whereReplica,
-      state: 'PRESENT' as const,
-    }));
+    .map(({ clusterId, vmid }) => ({ ...wherePresentReplica, clusterId, sourceVmid: vmid }));
   const templates = await prisma.template.findMany({
-    where: { OR: [whereMember, ...replicas] },
+    where: { OR: [whereMember, ...whereReplicas] },
     select: {
       id: true,
       vmid: true,

@@ -255,10 +255,10 @@ function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestSc
 }
 
 function describeVmid(vmid: number, clusterNames: readonly ClusterNames[], where: string): string {
-  const copies = clusterNames.find(({ replicas }) => replicas.has(vmid));
-  const source = copies?.replicas.get(vmid);
-  if (copies)
-    return `Template ${vmid} in ${copies.clusterId} is a replica${source ? ` of ${source}; request the original instead` : ''}`;
+  const owner = clusterNames.find(({ replicas }) => replicas.has(vmid));
+  const source = owner?.replicas.get(vmid);
+  if (owner)
+    return `Template ${vmid} in ${owner.clusterId} is a replica${source ? ` of ${source}; request the original instead` : ''}`;
   const guest = clusterNames.find(({ guests }) => guests.has(vmid));
   if (guest) return `Guest ${vmid} in ${guest.clusterId} is not a template`;
   return `Template ${vmid} does not exist in ${where}.`;

@@ -126,9 +126,7 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
     name === latestChannel ? [] : (findChannelVersion(family, name)?.name ?? []),
   );
   const pointedTo = new Set([...pinned, ...(latest === undefined ? [] : [latest])]);
-  const served = versions.flatMap(({ id, name }) =>
-    id !== undefined && coverage.served.has(id) ? name : [],
-  );
+  const served = versions.filter(({ id }) => id !== undefined && coverage.served.has(id));
   const deleted = new Set(
     versions
       .filter(({ hasOriginal }) => !hasOriginal && hasRetention(spec))
@@ -138,14 +136,14 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
   const retired = findRetired({
     family: spec,
     versions,
-    pointedTo: new Set([...pointedTo, ...served]),
+    pointedTo: new Set([...pointedTo, ...served.map(({ name }) => name)]),
     orphaned,
     obstacles,
     deleted,
     now,
   });
   const members = decisions.flatMap((decision) => decision.members);
-  const claimed = new Set(decisions.map(({ version }) => version));
+  const needed = new Set([...decisions.map(({ version }) => version), ...deleted, ...pointedTo]);
   return {
     family,
     latest,
@@ -155,20 +153,15 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
         return { ...version, retiredAt };
       })
       // Keep revoked versions, because their originals may reappear.
-      .filter(
-        ({ name, revokedFrom }) =>
-          claimed.has(name) || deleted.has(name) || revokedFrom !== null || pointedTo.has(name),
-      ),
+      .filter(({ name, revokedFrom }) => needed.has(name) || revokedFrom !== null),
     warnings: [
       ...warn('pattern', describeInvalidPattern(spec)),
       ...decisions.flatMap(({ version, conflicts }) => warn(`version/${version}`, conflicts)),
       ...warn('order', listRetirementWarnings({ family: spec, versions, now }, members, retired)),
-      ...members.flatMap((member) =>
-        warn(
-          `${member.original.clusterId}/${member.original.vmid}`,
-          listMemberWarnings(member, spec, obstacles),
-        ),
-      ),
+      ...members.flatMap((member) => {
+        const { clusterId, vmid } = member.original;
+        return warn(`${clusterId}/${vmid}`, listMemberWarnings(member, spec, obstacles));
+      }),
     ].slice(0, maxWarnings),
   };
 }
@@ -246,11 +239,10 @@ function listVersions(
   { decisions, coverage, revocations, now }: DesiredFamilyInput,
   obstacles: ReadonlyMap<string, StandInObstacle>,
 ): DesiredVersion[] {
-  const decided = new Map(
-    decisions.flatMap((item) => (item.version === undefined ? [] : [[item.version, item]])),
-  );
+  const decided = new Map(decisions.map((decision) => [decision.version, decision]));
+  const claimed = decisions.flatMap(({ version }) => version ?? []).sort(compareStrings);
   const storedByName = new Map(family.versions.map((version) => [version.name, version]));
-  const names = [...new Set([...storedByName.keys(), ...[...decided.keys()].toSorted(compareStrings)])];
+  const names = [...new Set([...storedByName.keys(), ...claimed])];
   return names.map((name) => {
     const decision = decided.get(name);
     const ids = decision?.members.map(({ original }) => original.id) ?? [];
@@ -308,13 +300,12 @@ function listMemberWarnings(
     return [...warnings, `${name} has no version because version.pattern does not match the template`];
   // The other obstacles are intended, or are reported for the template itself.
   if (obstacles.get(version) === 'OTHER_GUEST_TYPE')
-    return [
-      ...warnings,
+    warnings.push(
       `${name} is not ready, because its guest type differs from that of the version in use. Keep VMs and containers in separate families`,
-    ];
-  if (isValidVersion(order, version)) return warnings;
-  return [
-    ...warnings,
-    `${name} has version "${version}", which is not in ${order} format. This version will never be retired or become "latest". Correct the version, version.pattern or version.order`,
-  ];
+    );
+  else if (!isValidVersion(order, version))
+    warnings.push(
+      `${name} has version "${version}", which is not in ${order} format. This version will never be retired or become "latest". Correct the version, version.pattern or version.order`,
+    );
+  return warnings;
 }

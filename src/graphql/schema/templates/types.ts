@@ -75,6 +75,14 @@ builder.prismaObjectFields('Template', (t) => ({
     description:
       'Whether the template was imported from the legacy database and has not been verified by a scan.',
   }),
+  createdBy: t.exposeString('createdBy', {
+    nullable: true,
+    description: 'User who created the template, as recorded by the legacy application.',
+  }),
+  originalTemplateId: t.exposeInt('originalTemplateId', {
+    nullable: true,
+    description: 'Database ID of the source template, as recorded by the legacy application.',
+  }),
   createdAt: t.expose('createdAt', {
     type: 'DateTime',
     description: 'When the template was first recorded in the database.',
@@ -139,15 +147,8 @@ builder.prismaObjectFields('Template', (t) => ({
   }),
 }));
 
+// The template's disks and settings in Proxmox.
 builder.prismaObjectFields('Template', (t) => ({
-  createdBy: t.exposeString('createdBy', {
-    nullable: true,
-    description: 'User who created the template, as recorded by the legacy application.',
-  }),
-  originalTemplateId: t.exposeInt('originalTemplateId', {
-    nullable: true,
-    description: 'Database ID of the source template, as recorded by the legacy application.',
-  }),
   buildId: t.exposeString('buildId', {
     nullable: true,
     description:
@@ -161,10 +162,6 @@ builder.prismaObjectFields('Template', (t) => ({
     nullable: true,
     description: 'The reason why the template is not verified. Null if it is verified.',
   }),
-}));
-
-// The template's disks and settings in Proxmox.
-builder.prismaObjectFields('Template', (t) => ({
   diskBytes: t.expose('diskBytes', {
     type: 'BigInt',
     nullable: true,
