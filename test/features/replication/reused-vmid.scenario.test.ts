@@ -38,7 +38,12 @@ async function rebuild(
   name: string,
   { vmid = 100, cluster = 'lab', description = '' } = {},
 ) {
-  const config = { name, description, meta: `ctime=${Math.floor(lab.clock.now() / 1000)}` };
+  const now = Math.floor(lab.clock.now() / 1000);
+  const { guests = [] } = lab.simulator.state().clusters.find(({ id }) => id === cluster) ?? {};
+  const node = guests.find((guest) => guest.vmid === vmid)?.node ?? '';
+  const task = { node, type: 'qmtemplate', id: String(vmid), startTime: now, endTime: now, exitStatus: 'OK' };
+  await lab.drive(lab.simulator.control({ do: 'add-task', cluster, task }));
+  const config = { name, description, meta: `ctime=${now}` };
   await lab.drive(lab.simulator.control({ do: 'set-guest', cluster, vmid, config }));
 }
 

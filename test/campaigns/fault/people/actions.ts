@@ -118,6 +118,7 @@ const proxmoxActions = {
   /** Restores the backup of a copy under a trusted VMID, with a new UUID as `qmrestore --unique` writes it. */
   'restore-copy': choose(listCopies, async (session, guest) => {
     const vmid = session.findFreeVmid(guest.clusterId, firstVmids.administrator);
+    session.model.foreign.add(await session.add({ ...guest, vmid, config: inheritConfig(guest) }));
     const time = Math.floor(session.clock.now() / 1000);
     const task = {
       node: guest.node,
@@ -128,7 +129,6 @@ const proxmoxActions = {
       exitStatus: 'OK',
     };
     await session.change(guest.clusterId, { do: 'add-task', task });
-    session.model.foreign.add(await session.add({ ...guest, vmid, config: inheritConfig(guest) }));
   }),
   /** Clones a replica, link copy or class base, changes the disk's content, and converts the clone. */
   'customize-clone': choose(
