@@ -44,7 +44,9 @@ const everydayGuests = Object.entries(vmids).map(([name, vmid]) => ({
 }));
 // The other originals are on shared storage, so that the benchmark need not wait for their replicas.
 const manyOriginals = Array.from({ length: originalCount }, (_, index) => 200 + index).map((vmid) =>
-  vmid === rebuiltVmid ? buildTemplate(vmid, 'rebuilt', 'local-lvm') : buildTemplate(vmid, `other-${vmid}`, 'nas'),
+  vmid === rebuiltVmid
+    ? buildTemplate(vmid, 'rebuilt', 'local-lvm')
+    : buildTemplate(vmid, `other-${vmid}`, 'nas'),
 );
 
 const { idleCalls, figures } = await withCluster(everydayGuests, async (proxmox) => {
@@ -57,7 +59,10 @@ const rebuilt = await withCluster(manyOriginals, measureRebuild);
 process.stdout.write(`REACTION ${figures.join(' ')} ${rebuilt} idle_calls=${idleCalls}\n`);
 
 /** Calls `use` with an administrator's client for a new cluster that a server follows. */
-async function withCluster<Result>(guests: object[], use: (proxmox: Got) => Promise<Result>): Promise<Result> {
+async function withCluster<Result>(
+  guests: object[],
+  use: (proxmox: Got) => Promise<Result>,
+): Promise<Result> {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-reaction-'));
   const programs: Program[] = [];
   try {
@@ -91,7 +96,10 @@ function buildCluster(guests: object[]): object {
     id: 'lab',
     name: 'lab',
     nodes: nodes.map((name) => ({ name })),
-    storages: [{ id: 'local-lvm', type: 'lvmthin' }, { id: 'nas', type: 'nfs', shared: true }],
+    storages: [
+      { id: 'local-lvm', type: 'lvmthin' },
+      { id: 'nas', type: 'nfs', shared: true },
+    ],
     users: [hub, admin].map(({ user }) => ({ id: user })),
     acl: [hub, admin].map(({ user }) => ({ path: '/', id: user, role: 'Administrator' })),
     tokens: [hub, admin],
@@ -175,7 +183,11 @@ async function listTemplates(proxmox: Got, name: string): Promise<z.output<typeo
 }
 
 /** Returns whether each node has exactly one template of this name with these settings. */
-async function isEverywhere(proxmox: Got, name: string, settings: Record<string, string> = {}): Promise<boolean> {
+async function isEverywhere(
+  proxmox: Got,
+  name: string,
+  settings: Record<string, string> = {},
+): Promise<boolean> {
   const holders = (await listTemplates(proxmox, name))
     .filter(({ config }) => Object.entries(settings).every(([key, value]) => config[key] === value))
     .map(({ node }) => node);

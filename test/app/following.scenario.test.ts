@@ -228,10 +228,10 @@ test('users who create a VM every 20 seconds cause no extra scan', async () => {
   expect(cluster.countScans() - before).toBe(2);
 });
 
-test('an idle server sends two requests every 15 seconds, and none without a scan timer', async () => {
+test('an idle server sends three requests every 15 seconds, and none without a scan timer', async () => {
   const watching = await openFollowedCluster();
   await watching.wait(minute);
-  expect(watching.requests).toHaveLength(8);
+  expect(watching.requests).toHaveLength(12);
   const idle = await openFollowedCluster({ environment: { SCAN_INTERVAL: '0' } });
   await idle.wait(10 * minute);
   expect(idle.requests).toEqual([]);

@@ -24,6 +24,11 @@ export interface ScanSummary {
   gone: number[];
   /** The originals that the scan could read, with the digests of their configurations. */
   originals: (Pick<GuestResource, 'kind' | 'node' | 'vmid'> & { digest: string })[];
+  /**
+   * The VMIDs of all templates that are not known to be copies. Unlike `originals`, this includes a template that the
+   * scan met in the middle of its rebuild, while the list still showed the old one.
+   */
+  possibleOriginals: number[];
 }
 
 /** Per-cluster state kept between scans, so that only new or changed guests are read. */
@@ -36,6 +41,8 @@ export interface TemplateCache {
    * a change has been detected since.
    */
   lastScan?: ScanSummary;
+  /** The UPIDs of the tasks that `detectChange` has handled, for as long as the cluster lists them. */
+  seenTasks: ReadonlySet<string>;
   /** The number of scans in progress. While it is above 0, neither the timer nor change detection starts a scan. */
   activeScans: number;
   listings: VolumeListings;
@@ -62,6 +69,7 @@ export interface TemplateCache {
 export function createTemplateCache(): TemplateCache {
   return {
     guests: new GuestCache(),
+    seenTasks: new Set(),
     activeScans: 0,
     listings: new VolumeListings(),
     contradictions: new Set(),

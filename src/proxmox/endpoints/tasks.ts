@@ -96,6 +96,14 @@ export function listNodeTasks(
   return client.call(get(path, listOf(row), { parameters, ...options }));
 }
 
+/**
+ * Lists the running tasks of all nodes, and the latest finished ones, up to about 25 per node. Without Sys.Audit on `/`,
+ * a user gets only their own tasks, and a token gets none (`tasks` in pve-manager's `PVE/API2/Cluster.pm`).
+ */
+export function listClusterTasks(client: ProxmoxClient, options?: CallOptions): Promise<TaskStatus[]> {
+  return client.call(get('/cluster/tasks', listOf(row), options));
+}
+
 /** Fetches a task's status. Fails with `TASK_NOT_FOUND` if its log was deleted or does not exist yet. */
 export async function getTaskStatus(
   client: ProxmoxClient,

@@ -39,6 +39,8 @@ interface Options {
   readonly link?: object;
   /** The nodes of cluster `edge` besides edge1. */
   readonly edgeNodes?: readonly string[];
+  /** Uses the default heartbeat, which makes a test slower. */
+  readonly hasHeartbeat?: boolean;
 }
 
 type Change = readonly ControlStepInput[] | (() => Promise<void>);
@@ -51,6 +53,7 @@ export async function openFollowedCluster({
   families,
   link,
   edgeNodes = [],
+  hasHeartbeat = false,
 }: Options = {}) {
   const clock = new ManualClock();
   const random = createRandom(1);
@@ -96,7 +99,7 @@ export async function openFollowedCluster({
     random,
     locations,
     environment,
-    ...slowPolls,
+    ...(hasHeartbeat ? {} : slowPolls),
     buildClustersFile: () => ({
       clusters: [{ ...configureCluster('lab'), replication }, ...(link ? [configureCluster('edge')] : [])],
       families,
@@ -125,6 +128,8 @@ export async function openFollowedCluster({
   const cluster = {
     clock,
     installation,
+    /** A client with the same token as the server. */
+    client,
     /** Every request of the server. Tests may empty the list. */
     requests,
     query,

@@ -43,7 +43,7 @@ test('only the assigned server watches, until the other takes over', async () =>
   const [assigned, other] = isFirst ? servers : servers.toReversed();
   for (const { takePaths } of servers) takePaths();
   await lab.wait(minute);
-  expect([assigned?.takePaths().length, other?.takePaths().length]).toEqual([8, 0]);
+  expect([assigned?.takePaths().length, other?.takePaths().length]).toEqual([12, 0]);
 
   assigned?.lifetime.kill();
   await lab.simulator.control({ do: 'remove-guest', vmid: 9000, task: true });
@@ -64,6 +64,8 @@ test('the watch reads the originals in turn, and neither stores nor logs anythin
   expect(takePaths().toSorted()).toEqual([
     '/cluster/resources',
     '/cluster/resources',
+    '/cluster/tasks',
+    '/cluster/tasks',
     '/nodes/pve1/qemu/9000/config',
     '/nodes/pve1/qemu/9001/config',
   ]);
