@@ -88,8 +88,8 @@ const clusterErrorCodes: readonly ProxmoxErrorCode[] = [
 ];
 
 /**
- * Updates a template's tags or records the failure. After a concurrent modification, recomputes the plan and
- * retries once.
+ * Updates a template's tags or records the failure. After a concurrent modification or a lost response, recomputes the
+ * plan and retries once. That is safe because each attempt reads the configuration and writes only what differs.
  *
  * @returns False after a cluster-wide error, which would make the remaining updates fail too.
  */
@@ -107,7 +107,7 @@ async function syncGuestTags(
   }
   try {
     await applyTags(context, drifted).catch(async (error: unknown) => {
-      if (!isProxmoxError(error, 'DIGEST_MISMATCH')) throw error;
+      if (!isProxmoxError(error, 'DIGEST_MISMATCH', 'OUTCOME_UNKNOWN')) throw error;
       const updated = await replan();
       if (updated) await applyTags(context, updated);
     });
