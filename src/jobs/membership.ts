@@ -164,9 +164,24 @@ export async function readConfiguredNames(database: Pick<Database, 'server'>, no
   };
 }
 
-async function readLiveServers({ server }: Pick<Database, 'server'>, now: number) {
+/** How long after its heartbeat has expired a server may only be overloaded or restarting. */
+const lateServerMs = 5 * 60_000;
+
+/**
+ * Lists the servers from which work can be expected at `now` (epoch milliseconds), with the clusters in their
+ * configuration. Unlike `readServers`, this includes a server whose heartbeat is late, unless its process is known to
+ * have ended. A late heartbeat must let another server take over at once, but does not mean that work is abandoned.
+ */
+export function readExpectedServers(
+  database: Pick<Database, 'server'>,
+  now: number,
+): Promise<{ clusterIds: string[]; startedAt: Date }[]> {
+  return readLiveServers(database, now, lateServerMs);
+}
+
+async function readLiveServers({ server }: Pick<Database, 'server'>, now: number, graceMs = 0) {
   const rows = await server.findMany({
-    where: { expiresAt: { gt: new Date(now), lt: new Date(now + maxLeaseMs) } },
+    where: { expiresAt: { gt: new Date(now - graceMs), lt: new Date(now + maxLeaseMs) } },
     orderBy: [{ startedAt: 'asc' }, { owner: 'asc' }],
   });
   return rows

@@ -124,6 +124,8 @@ function describeInventory({ clusters, problems }: HeadlineFacts): Headline {
     offline.length > 0 && `${formatNodes(offline)} ${offline.length === 1 ? 'is' : 'are'} off`,
     unknown.length > 0 && `the state of ${formatNodes(unknown)} is unknown`,
     describeUncloneable(originals),
+    problems.some(({ code, severity }) => code === 'NEVER_SCANNED' && severity === 'INFO') &&
+      'a first scan is under way',
     problems.some(({ code }) => code === 'TRANSFER_SCHEDULED') && 'a transfer waits for a later run',
     problems.some(({ code }) => staleDataCodes.has(code)) && 'this may be out of date',
   ].filter((clause) => typeof clause === 'string');

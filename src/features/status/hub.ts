@@ -2,7 +2,7 @@
 import prettyMs from 'pretty-ms';
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import { readServers } from '../../jobs/index.ts';
+import { readExpectedServers, readServers } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
 import { goneStatus } from '../../webhooks/delivery.ts';
 import { listLastFailures } from '../../webhooks/failures.ts';
@@ -38,6 +38,43 @@ export function isScanOverdue(
   if (lastScanAt === null || scanIntervalSeconds === 0) return false;
   const limitMs = maxMissedScans * (scanIntervalSeconds ?? defaultIntervalSeconds) * 1000;
   return now - Math.max(lastScanAt.getTime(), Number(lastErrorAt)) > Math.max(limitMs, minOverdueMs);
+}
+
+/**
+ * Returns whether a cluster that has never been scanned only needs time: a server has started with it recently, and
+ * its timer or a run will scan it.
+ *
+ * @param servers - See `readExpectedServers`.
+ */
+export function isFirstScanUnderWay(
+  cluster: Pick<Cluster, 'id' | 'scanIntervalSeconds'> & { readonly isReplicating: boolean },
+  servers: readonly { clusterIds: readonly string[]; startedAt: Date }[],
+  now: number,
+): boolean {
+  if (!cluster.scanIntervalSeconds && !cluster.isReplicating) return false;
+  return servers.some(
+    ({ clusterIds, startedAt }) =>
+      clusterIds.includes(cluster.id) && now - startedAt.getTime() <= minOverdueMs,
+  );
+}
+
+/** Returns the IDs of the `unscanned` clusters whose first scan is under way. */
+export async function readFirstScans(
+  store: Store,
+  unscanned: readonly Cluster[],
+  now: number,
+): Promise<Set<string>> {
+  if (unscanned.length === 0) return new Set();
+  const servers = await readExpectedServers((store.unscoped ?? store).prisma, now);
+  const runs = await store.prisma.replicationRun.findMany({
+    where: { kind: 'REPLICATION', status: { in: ['QUEUED', 'RUNNING'] } },
+    select: { clusterId: true },
+  });
+  const replicating = new Set(runs.map(({ clusterId }) => clusterId));
+  const underWay = unscanned.filter((cluster) =>
+    isFirstScanUnderWay({ ...cluster, isReplicating: replicating.has(cluster.id) }, servers, now),
+  );
+  return new Set(underWay.map(({ id }) => id));
 }
 
 const formatAge = (ms: number) => prettyMs(ms, { compact: true, verbose: true });

@@ -10,6 +10,7 @@ import { findNodeExclusion, readEvaluation, type ReplicationPolicy } from '../pl
 import { readPendingApprovals } from './approvals.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
+import { readFirstScans } from './hub.ts';
 import { describeInUse, isInUse } from './in-use.ts';
 import { listCopyProblems } from './placements.ts';
 import { addSentence, formatGuest, type ProblemSource, type Topic } from './problem.ts';
@@ -23,8 +24,28 @@ const readClusterProblems: ProblemSource = async (store, clusterIds, clock) => {
     where: { id: { in: clusterIds } },
     include: { nodes: true },
   });
-  return clusters.flatMap((cluster) => describeAvailability(cluster, policies.get(cluster.id)));
+  const unscanned = clusters.filter(({ status }) => status === 'NEVER_SCANNED');
+  const firstScans = await readFirstScans(store, unscanned, clock.now());
+  return clusters.flatMap((cluster) =>
+    firstScans.has(cluster.id)
+      ? describeFirstScan(cluster.id)
+      : describeAvailability(cluster, policies.get(cluster.id)),
+  );
 };
+
+function describeFirstScan(clusterId: string): Problem {
+  return createProblem(
+    { clusterId },
+    {
+      kind: 'PENDING',
+      severity: 'INFO',
+      code: 'NEVER_SCANNED',
+      subject: 'cluster',
+      title: 'First scan under way',
+      message: `The templates of cluster ${clusterId} appear when its first scan has finished`,
+    },
+  );
+}
 
 function describeAvailability(cluster: Cluster & { nodes: Node[] }, policy?: ReplicationPolicy): Problem[] {
   const { id: clusterId, status, lastErrorMessage } = cluster;

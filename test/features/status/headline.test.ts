@@ -49,6 +49,11 @@ test('the worst open problem comes before a copy in progress', () => {
   expect(compute(copying, { problems, runs: [run] })).toEqual({ state: 'WARNING', text: 'Open (pve2)' });
 });
 
+test('the inventory is incomplete during the first scan of another cluster', () => {
+  const problems = [problem({ clusterId: 'edge', code: 'NEVER_SCANNED', severity: 'INFO' })];
+  expect(compute({ templates: synced }, { problems }).state).toBe('INFO');
+});
+
 test('a problem names its cluster if there are several', () => {
   const { cluster } = evaluate({ templates: synced });
   const problems = [problem({ nodes: ['a', 'b', 'c', 'd'] })];
