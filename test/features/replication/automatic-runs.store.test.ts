@@ -6,7 +6,8 @@ import { ManualClock } from '../../support/manual-clock.ts';
 
 test.each([
   ['stays planned while its server lives', 10_000, 'IMMINENT'],
-  ['is not planned once its server is gone', -10_000, undefined],
+  ['stays planned while its server is late', -290_000, 'IMMINENT'],
+  ['is not planned once its server is gone', -310_000, undefined],
 ])('new work %s', async (_case, leaseLeftMs, expected) => {
   const { store, remove } = await openTemporaryStore();
   onTestFinished(remove);

@@ -117,6 +117,22 @@ export class Installation {
     this.#lifetime.kill();
   }
 
+  /** Freezes the server for `ms` simulated milliseconds, as an overloaded host does. Works once per start. */
+  stall(ms: number): void {
+    this.#lifetime.suspend({ clock: this.#options.clock, ms });
+  }
+
+  /** Calls `use` in a second process that shares the database but is no server, like a command. */
+  async runCommand(use: (command: Server) => Promise<unknown>): Promise<void> {
+    const lifetime = new ServerLifetime();
+    const store = lifetime.watchStore((this.#store ??= await this.#openDatabase()));
+    const run = async () => {
+      const command = await this.#createProcess(store, lifetime);
+      await use(command).finally(() => command.clusters.stop());
+    };
+    await driveUntil(this.#options.clock, [this.#lifetime, lifetime], { promise: run(), over: () => false });
+  }
+
   /** Lets the server work for `ms` simulated milliseconds. */
   async wait(ms: number): Promise<void> {
     await this.#drive(this.#options.clock.sleep(ms));
@@ -221,8 +237,14 @@ export class Installation {
   }
 
   async #boot(store: Store): Promise<void> {
-    const lifetime = this.#lifetime;
-    const { proxmox, random, environment, locations, wrapClock, observe } = this.#options;
+    this.#server = await this.#createProcess(store, this.#lifetime);
+    const { clusters } = this.#server;
+    this.#options.observe?.(clusters);
+    await clusters.start();
+  }
+
+  async #createProcess(store: Store, lifetime: ServerLifetime): Promise<Server> {
+    const { proxmox, random, environment, locations, wrapClock } = this.#options;
     const { download, leaseMs, databasePollMs, tracksProblems } = this.#options;
     const clock = lifetime.watchClock(wrapClock?.(this.#options.clock) ?? this.#options.clock);
     const folder = this.#folder;
@@ -259,13 +281,11 @@ export class Installation {
       ...clusters,
       families: createFamilyService(dependencies, () => clusters.reconcileFamilies()),
     };
-    this.#server = {
+    return {
       lifetime,
       clusters,
       context: { store, services, clock, server: createServerState(dependencies) },
     };
-    observe?.(clusters);
-    await clusters.start();
   }
 
   /** A finished run can queue another run in the link's target, and tags are written in the background. */

@@ -264,6 +264,13 @@ test.each<[string, Partial<TrackedWork>, Partial<StartConditions>, number]>([
 });
 
 describe('the agenda', () => {
+  test("plans work that waits for another cluster's first scan", () => {
+    const tracked = trackWork([], [copy], 0);
+    const conditions = { ...idle, hasUnscannedCluster: true, now: 90_000 };
+    const { dueWork } = buildAgenda(tracked, decideRunStart(tracked, conditions), conditions);
+    expect(dueWork).toEqual([{ ...copy.target, startsAt: 60_000 }]);
+  });
+
   test.each<[string, Partial<StartConditions>, string | undefined]>([
     ['by default', {}, 'IMMINENT'],
     ['with a schedule', atFivePast, 'DEFERRED'],
