@@ -33,6 +33,11 @@ const actions = new Map<string, 'build' | 'restore' | 'destroy' | 'migrate'>([
   ['vzmigrate', 'migrate'],
 ]);
 
+/** Returns whether tasks of this type create, convert, restore or destroy a guest. */
+export function isLifecycleChange(type: string): boolean {
+  return actions.has(type) && actions.get(type) !== 'migrate';
+}
+
 /**
  * Decides a template's history by the last creation, conversion or restore since its VMID was destroyed. The history is
  * unknown if there is none, or if tasks are missing: a node is offline, or the tasks do not lead to the guest's node.

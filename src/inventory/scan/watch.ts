@@ -3,12 +3,12 @@ import { digest } from '../../lib/digest.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listTemplateResources, type ClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { listClusterTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
-import { getTaskOutcome } from '../../proxmox/error-classification.ts';
+import { hasSucceeded, listClusterTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import { isIncompleteName } from '../lineage/incomplete-name.ts';
 import type { ClusterObservation } from '../observation.ts';
+import { isLifecycleChange } from '../proof/lifecycle.ts';
 import { fingerprintRow, type ScanSummary, type TemplateCache } from './cache.ts';
 
 /**
@@ -72,12 +72,10 @@ export function selectRebuildTasks(
   tasks: readonly Pick<TaskStatus, 'upid' | 'exitStatus'>[],
   account: string | undefined,
 ): RebuildTask[] {
-  return tasks.flatMap(({ upid, exitStatus = '' }) => {
+  return tasks.filter(hasSucceeded).flatMap(({ upid }) => {
     // Only the UPID always includes the token ID.
     const { type, id, user } = parseUpid(upid);
-    const outcome = getTaskOutcome(exitStatus);
-    const isSuccessful = outcome === 'ok' || outcome === 'warnings';
-    if (!isSuccessful || !/^(?:qm|vz)(?:create|template|restore|destroy)$/.test(type)) return [];
+    if (!isLifecycleChange(type)) return [];
     return { upid, vmid: Number(id), isOwn: user.toLowerCase() === account?.toLowerCase() };
   });
 }

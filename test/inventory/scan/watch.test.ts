@@ -59,6 +59,7 @@ test.each([
   ['qmdestroy', 'base volume is still in use by linked cloned', false],
   ['qmclone', 'OK', false],
   ['vzclone', 'OK', false],
+  ['qmigrate', 'OK', false],
   ['vzdump', 'OK', false],
 ])('a %s task with the result %s can be part of a rebuild: %s', (type, exitStatus, isSelected) => {
   expect(select(type, 'root@pam', exitStatus).map(({ vmid }) => vmid)).toEqual(isSelected ? [9000] : []);
