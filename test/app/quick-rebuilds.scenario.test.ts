@@ -78,7 +78,7 @@ test('a clone of an original, its deletion and our own task on an original start
   await cluster.change({ do: 'remove-guest', vmid: 500, task: true });
   const now = Math.floor(cluster.clock.now() / second);
   const task = { node: 'pve1', type: 'qmtemplate', id: String(original.vmid), user: 'hub@pve!hub' };
-  await cluster.change({ do: 'add-task', task: { ...task, startTime: now, endTime: now, status: 'OK' } });
+  await cluster.change({ do: 'add-task', task: { ...task, startTime: now, endTime: now, exitStatus: 'OK' } });
   await cluster.wait(40 * second);
   expect(cluster.countScans()).toBe(before);
 });

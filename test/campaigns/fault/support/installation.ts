@@ -128,7 +128,11 @@ export class Installation {
     const store = lifetime.watchStore((this.#store ??= await this.#openDatabase()));
     const run = async () => {
       const command = await this.#createProcess(store, lifetime);
-      await use(command).finally(() => command.clusters.stop());
+      try {
+        await use(command);
+      } finally {
+        await command.clusters.stop();
+      }
     };
     await driveUntil(this.#options.clock, [this.#lifetime, lifetime], { promise: run(), over: () => false });
   }
