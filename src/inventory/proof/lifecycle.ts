@@ -70,21 +70,24 @@ function listEvents(tasks: readonly Task[]) {
 }
 
 /**
- * Reads the tasks of a template's node and, unless the guest arose there and has not left since, those of all other
- * nodes. Returns undefined if a request fails.
+ * Reads a template's tasks from all online nodes, because an earlier guest with its VMID may have left without a task.
+ * The other nodes need not answer if the guest arose on its node and has not left it. Returns undefined if a needed
+ * request fails.
  */
 export async function readLifecycle(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
   { vmid, node }: Pick<ObservedTemplate, 'vmid' | 'node'>,
   observation: ClusterObservation,
 ): Promise<Lifecycle | undefined> {
-  const listTasks = (name: string) => listNodeTasks(client, name, { source: 'all', vmid, signal });
-  const own = await ignoreProxmoxError(listTasks(node));
+  const listTasks = (name: string) =>
+    ignoreProxmoxError(listNodeTasks(client, name, { source: 'all', vmid, signal }));
+  const own = await listTasks(node);
   if (own === undefined) return undefined;
   const [last] = listEvents(own);
-  if (last?.action === 'build' || last?.action === 'restore') return { node, tasks: own, isComplete: true };
+  const hasStayed = last?.action === 'build' || last?.action === 'restore';
   const online = listOnlineNodes(observation);
-  const others = await ignoreProxmoxError(Promise.all(online.filter((name) => name !== node).map(listTasks)));
-  const isComplete = online.length === observation.nodes.length;
-  return others && { node, tasks: [...own, ...others.flat()], isComplete };
+  const others = await Promise.all(online.filter((name) => name !== node).map(listTasks));
+  if (!hasStayed && others.includes(undefined)) return undefined;
+  const tasks = [...own, ...others.flatMap((list) => list ?? [])];
+  return { node, tasks, isComplete: hasStayed || online.length === observation.nodes.length };
 }
