@@ -81,6 +81,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
   }),
   /** Makes matching tasks hang after `afterMs`, or at their end if that comes first, until they are stopped. */
   z.object({ kind: z.literal('task-hangs'), ...tasks, afterMs: z.int().default(1000) }),
+  /** Fails the requests for matching tasks with `got no worker upid`. The locks that a request has set remain. */
+  z.object({ kind: z.literal('fork-fails'), ...tasks }),
   /** Kills matching tasks after `afterMs`, leaving their guests locked. */
   z.object({ kind: z.literal('worker-killed'), ...tasks, afterMs: z.int().default(1000) }),
   /** Makes a migration fail before (`early`) or after (`late`) the guest moves to the target node. */

@@ -9,6 +9,7 @@ import { requireBridges, requirePrivilege } from '../guests/privileges.ts';
 import { requireUsable } from '../storage/access.ts';
 import { allocateVolume } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import { convertToBase } from '../storage/volumes.ts';
 import { formatSize } from '../world/schema.ts';
 import { type ApiCall, forkWorker } from './call.ts';
 
@@ -21,11 +22,12 @@ interface Creation {
   readonly options: ReadonlyMap<string, string>;
 }
 
-const creationParameters = new Set(['node', 'vmid', 'ostemplate', 'rootfs']);
+const creationParameters = new Set(['node', 'vmid', 'ostemplate', 'rootfs', 'restore', 'storage']);
 
 /**
- * Handles `POST /nodes/{node}/lxc` for a container with a new root file system and no further mount points. It follows
- * `create_vm` in pve-container's `API2/LXC.pm`. No recording covers it.
+ * Handles `POST /nodes/{node}/lxc` for a container with a new root file system and no further mount points, which may
+ * be a backup that is restored under a free VMID. It follows `create_vm` in pve-container's `API2/LXC.pm`.
+ * No recording covers it.
  */
 export function createContainer(call: ApiCall): Promise<string> {
   const { cluster, identity, node, parameters } = call;
@@ -39,29 +41,52 @@ export function createContainer(call: ApiCall): Promise<string> {
   if (!cluster.permissions.has(identity, `/vms/${vmid}`, 'VM.Allocate')) throw permissionError();
   const options = new Map(parameters.entries().filter(([key]) => !creationParameters.has(key)));
   requireBridges(cluster, identity, options);
-  const creation = { ...readRootFileSystem(call), archive: parameters.require('ostemplate'), options };
+  const isRestore = parameters.flag('restore') === true;
+  const archive = parameters.require('ostemplate');
+  const creation = isRestore
+    ? readRestore(call, { archive, options })
+    : { ...readRootFileSystem(call), archive, options };
+  checkStorage(call, creation.storage);
   const guest = createGuest({ vmid, type: 'lxc', node }, [['lock', 'create']]);
   cluster.guests.add(guest);
-  return forkWorker(call, { type: 'vzcreate', id: vmid }, async (work) => {
+  return forkWorker(call, { type: isRestore ? 'vzrestore' : 'vzcreate', id: vmid }, async (work) => {
     try {
       await extractArchive(work, guest, creation);
     } catch (error) {
       if (error instanceof WorkerKilled) throw error;
       removeGuest(cluster, guest);
-      throw serverError(`unable to create CT ${vmid} - ${describeError(error)}`);
+      throw serverError(`unable to ${isRestore ? 'restore' : 'create'} CT ${vmid} - ${describeError(error)}`);
     }
   });
 }
 
-/** Parses and checks `rootfs`, which has the form `<storage>:<GiB>`. */
-function readRootFileSystem({ cluster, identity, node, parameters }: ApiCall) {
-  const id = parseVolumeId(parseDrive('rootfs', parameters.require('rootfs')).volume);
+/** Parses `rootfs`, which has the form `<storage>:<GiB>`. */
+function readRootFileSystem({ parameters }: ApiCall) {
+  const id = parseVolumeId(parseDrive('rootfs', parameters.text('rootfs') ?? '').volume);
   const gibibytes = Number(id?.name);
   if (!id || !(gibibytes > 0)) throw parameterError({ rootfs: 'the simulator needs <storage>:<GiB>' });
-  if (!requireUsable(cluster, id.storage, node).content.includes('rootdir'))
-    throw parameterError({ storage: `storage '${id.storage}' does not support container directories` });
-  requirePrivilege(cluster, identity, `/storage/${id.storage}`, 'Datastore.AllocateSpace');
   return { storage: id.storage, size: Math.floor(gibibytes * 1024) * 1024 ** 2 };
+}
+
+/** The request's options take precedence over those in the backup. */
+function readRestore(
+  { cluster, node, parameters }: ApiCall,
+  { archive, options }: Pick<Creation, 'archive' | 'options'>,
+): Creation {
+  const backup = cluster.volumes.findById(archive, node)?.backup;
+  if (!backup) throw serverError(`volume '${archive}' does not exist`);
+  return {
+    archive,
+    storage: parameters.text('storage') ?? 'local',
+    size: backup.rootSize,
+    options: new Map([...Object.entries(backup.config), ...options]),
+  };
+}
+
+function checkStorage({ cluster, identity, node }: ApiCall, storage: string): void {
+  if (!requireUsable(cluster, storage, node).content.includes('rootdir'))
+    throw parameterError({ storage: `storage '${storage}' does not support container directories` });
+  requirePrivilege(cluster, identity, `/storage/${storage}`, 'Datastore.AllocateSpace');
 }
 
 async function extractArchive(call: StorageCall, guest: Guest, creation: Creation): Promise<void> {
@@ -77,6 +102,7 @@ async function extractArchive(call: StorageCall, guest: Guest, creation: Creatio
   const config = new Map(Object.entries(defaults));
   for (const [key, value] of options)
     config.set(key, /^net\d+$/.test(key) ? renewMac(cluster, 'lxc', value, true) : value);
-  config.set('rootfs', `${describeVolume(volume)},size=${formatSize(size)}`);
+  const root = archive.backup?.config['template'] === '1' ? await convertToBase(call, volume) : volume;
+  config.set('rootfs', `${describeVolume(root)},size=${formatSize(size)}`);
   cluster.guests.replaceConfig(guest, config);
 }

@@ -23,6 +23,7 @@ import {
 } from './call.ts';
 import { listContainerInterfaces } from './guest-interfaces.ts';
 import { describeCurrent, describeLiveGuest, getGuestConfig, listGuests } from './guest-views.ts';
+import { backUpContainer } from './lxc-backup.ts';
 import { createContainer } from './lxc-create.ts';
 import { forkMigration, readStorageMap } from './migration.ts';
 import { powerHandlers } from './power.ts';
@@ -36,6 +37,7 @@ export function createLxcHandlers(options: Endpoint['parameters']): Handlers {
     'GET /nodes/{node}/lxc': (call) =>
       listGuests(call, 'lxc').map((guest) => describeLiveGuest(call.cluster, guest)),
     'POST /nodes/{node}/lxc': createContainer,
+    'POST /nodes/{node}/vzdump': backUpContainer,
     [`GET ${base}/config`]: (call) => getGuestConfig(call, requireCallGuest(call, 'lxc'), options),
     [`PUT ${base}/config`]: update,
     [`GET ${base}/status/current`]: (call) => describeCurrent(call.cluster, requireCallGuest(call, 'lxc')),

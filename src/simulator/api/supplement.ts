@@ -50,6 +50,18 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listHa(),
     ...listNetworks(),
     define('GET /cluster/backup', needs('/', 'Sys.Audit')),
+    define(
+      'POST /nodes/{node}/vzdump',
+      all,
+      {
+        node,
+        vmid: vmid('body'),
+        storage: { ...requiredText, format: 'pve-storage-id' },
+        remove: flag,
+        'notes-template': text,
+      },
+      proxied,
+    ),
     define('POST /storage', needs('/storage', 'Datastore.Allocate'), {
       storage: { ...requiredText, format: 'pve-storage-id' },
       type: { ...requiredText, enum: ['dir'] },
@@ -189,7 +201,15 @@ function createVm(bundled: readonly SchemaEndpoint[]): object {
 function createContainer(bundled: readonly SchemaEndpoint[]): object {
   const config = bundled.find((endpoint) => endpoint.id === 'PUT /nodes/{node}/lxc/{vmid}/config');
   const { delete: _delete, revert: _revert, digest: _digest, ...options } = config?.parameters ?? {};
-  const parameters = { ...options, node, vmid: vmid('body'), ostemplate: requiredText, rootfs: requiredText };
+  const parameters = {
+    ...options,
+    node,
+    vmid: vmid('body'),
+    ostemplate: requiredText,
+    rootfs: text,
+    restore: flag,
+    storage: { ...text, format: 'pve-storage-id' },
+  };
   return define('POST /nodes/{node}/lxc', all, parameters, proxied);
 }
 

@@ -24,6 +24,7 @@ export async function startTask(cluster: Cluster, request: TaskRequest): Promise
   await clock.sleep(forkTime);
   const matches = (fault: { type: string; vmid?: number | undefined }): boolean =>
     fault.type === request.type && (fault.vmid === undefined || String(fault.vmid) === request.id);
+  if (faults.trigger('fork-fails', matches)) throw serverError('got no worker upid - start worker failed');
   const trigger = (when: string) =>
     faults.trigger('task-fails', (fault) => fault.when === when && matches(fault));
   const failure = trigger('start') ?? trigger('midway') ?? trigger('end');

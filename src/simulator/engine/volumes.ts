@@ -23,6 +23,7 @@ export interface Volume {
   isDamaged?: boolean;
   system?: WorldVolume['system'];
   readonly file?: WorldVolume['file'];
+  readonly backup?: WorldVolume['backup'];
   /** The name of the base volume, if this is a linked clone. */
   readonly parent?: string;
   /** The time at which the volume was created, in epoch seconds. */

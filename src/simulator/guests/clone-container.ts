@@ -26,11 +26,13 @@ export interface StartedClone {
   readonly source: Guest;
   readonly copy: Guest;
   readonly full: boolean;
+  /** The copy's final configuration, whose drives still name the source's volumes. */
+  readonly config: Map<string, string>;
 }
 
 /**
- * Validates a clone request, locks the source container and creates an empty, locked target container. The
- * checks run in the same order as in Proxmox.
+ * Validates a clone request, locks the source container and creates a locked target container, which has its
+ * options and notes but no volumes yet. The checks run in the same order as in Proxmox.
  */
 export function beginContainerClone(cluster: Cluster, request: ContainerClone): StartedClone {
   const { node, newid, target, pool, snapname } = request;
@@ -55,9 +57,13 @@ export function beginContainerClone(cluster: Cluster, request: ContainerClone): 
   checkVolumes(cluster, request, { config: readState(source, snapname), full });
   requireBridges(cluster, request.identity, source.config);
   cluster.guests.setLock(source, 'disk');
-  const copy = createGuest({ vmid: newid, type: 'lxc', node }, [['lock', 'create']]);
+  const config = composeConfig(source, request);
+  renewIdentity(cluster, 'lxc', config);
+  const drives = new Set(listDrives(config).map(({ key }) => key));
+  const options = [...config].filter(([key]) => !drives.has(key));
+  const copy = createGuest({ vmid: newid, type: 'lxc', node }, [...options, ['lock', 'create']]);
   cluster.guests.add(copy);
-  return { source, copy, full };
+  return { source, copy, full, config };
 }
 
 function checkVolumes(
@@ -88,15 +94,13 @@ function checkVolumes(
 export async function cloneContainer(
   call: StorageCall,
   request: ContainerClone,
-  { source, copy, full }: StartedClone,
+  { source, copy, full, config }: StartedClone,
 ): Promise<void> {
   const { cluster } = call;
   const created: Volume[] = [];
   if (cluster.behaviour.logsCloneIds)
     call.worker.log(`creating a clone of container ${source.vmid} with ID ${request.newid}`);
   try {
-    const config = composeConfig(source, request);
-    renewIdentity(cluster, 'lxc', config);
     for (const drive of listDrives(config)) {
       const volume = await cloneVolume(call, { drive, full, request, created });
       config.set(drive.key, formatDrive(changeDrive(drive, describeVolume(volume))));

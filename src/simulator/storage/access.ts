@@ -73,6 +73,7 @@ function addUpSpace(
 }
 
 const contentFolders: Readonly<Record<string, string>> = {
+  backup: 'dump',
   import: 'import',
   iso: 'template/iso',
   vztmpl: 'template/cache',

@@ -192,6 +192,10 @@ export const volumeSchema = z.object({
       seed: z.enum(['powers-off', 'needs-agent', 'keeps-running']).optional(),
     })
     .optional(),
+  /** What a container's backup holds besides its data. */
+  backup: z
+    .object({ config: z.record(z.string(), z.string()), rootSize: bytesSchema, notes: z.string().optional() })
+    .optional(),
   /** The name of the base volume, if this is a linked clone. */
   parent: z.string().optional(),
   createdAt: z.int().default(0),
