@@ -10,7 +10,7 @@ import { getGuestStatus } from '../proxmox/endpoints/guests.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { hasOwnBase } from '../proxmox/guests/disks.ts';
 import { describeLineage } from './clone-source.ts';
-import { getOwnGuestLookup } from './expected-address.ts';
+import { getOwnGuestLookup, getSourceLookup } from './expected-address.ts';
 import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
 import { hasStaleLock } from './locks.ts';
 import { readClassKey } from './marked-class.ts';
@@ -125,9 +125,9 @@ export function hasFingerprint(
 }
 
 /**
- * Returns whether the guest is the placeholder that Proxmox creates when a clone starts. Container
- * placeholders have no special description (`clone_vm` in pve-container), so they are recognized by their lock and
- * missing disks.
+ * Returns whether the guest is the placeholder that Proxmox creates when a clone starts. A container's
+ * placeholder has no description until the request has written its options (`clone_vm` in pve-container), so it is
+ * recognized by its lock and missing disks.
  */
 function isCloneStub({ stub, config, marker }: PresentGuest): boolean {
   const beingCloned = config.lock === 'clone' || config.lock === 'create' || config.lock === 'disk';
@@ -269,7 +269,26 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   // tasks of the guest's own VMID, because a resumed step may be in a later phase than the one that started the task.
   const { node, vmid } = inspection.address;
   const tasks = stub ? holders : { nodes: [...new Set([node, ...holders.nodes])], vmid };
-  throw toStaleLockFailure({ ...inspection, stub }, volumes, await describeLastFailure(context, tasks));
+  const source = holders.types?.includes('vzclone')
+    ? await findLockedSource(context, step, inspection)
+    : undefined;
+  const taskFailure = await describeLastFailure(context, tasks);
+  throw toStaleLockFailure({ ...inspection, stub }, { volumes, taskFailure, source });
+}
+
+/**
+ * Returns the source of an unfinished container clone if it has a stale lock too. Proxmox locks both containers before
+ * it starts the task, and only that task unlocks them (`clone_vm` in pve-container).
+ */
+async function findLockedSource(
+  context: StepContext,
+  step: StepRow,
+  { address, config }: PresentGuest,
+): Promise<PresentGuest | undefined> {
+  if (address.kind !== 'lxc' || config.lock !== 'create') return undefined;
+  const source = await inspectVmid(context.client, getSourceLookup(step), context.signal);
+  if (source.state !== 'present' || source.address.node !== address.node) return undefined;
+  return source.config.lock === 'disk' && (await hasStaleLock(context, source)) ? source : undefined;
 }
 
 /**
@@ -288,8 +307,11 @@ export function formatUnlockCommand({ kind, vmid }: Pick<GuestAddress, 'kind' | 
  */
 function toStaleLockFailure(
   { address, config, stub }: PresentGuest,
-  volumes: readonly UnreferencedVolume[],
-  taskFailure: string | undefined,
+  {
+    volumes,
+    taskFailure,
+    source,
+  }: { volumes: readonly UnreferencedVolume[]; taskFailure?: string; source?: PresentGuest },
 ): StepFailure {
   const { vmid, node, kind } = address;
   const tool = kind === 'qemu' ? 'qm' : 'pct';
@@ -297,9 +319,14 @@ function toStaleLockFailure(
     `${tool} destroy ${vmid}`,
     ...volumes.map(({ volume }) => `pvesm free ${quoteShell(volume)}`),
   ];
-  const command = [formatUnlockCommand(address, config.lock), ...(stub ? removal : [])].join(' && ');
+  const command = [
+    formatUnlockCommand(address, config.lock),
+    ...(source ? [formatUnlockCommand(source.address, source.config.lock)] : []),
+    ...(stub ? removal : []),
+  ].join(' && ');
   const message =
     `Guest ${vmid} on ${node} has a stale "${config.lock ?? ''}" lock from a task that is no longer running. ` +
+    (source ? `Its source ${source.address.vmid} is still locked, too. ` : '') +
     (taskFailure === undefined ? '' : `${taskFailure.replace(/\.$/, '')}. `) +
     `Run "${command}" as root on ${node}; the next run will then continue automatically.`;
   return new StepFailure('leave', { code: 'STALE_LOCK', message, cause: { type: 'lock', vmid } });

@@ -1,4 +1,4 @@
-/** Tests runs that meet a backup job for all guests, whose task has no VMID. */
+/** Tests runs that meet stale locks, or a backup job for all guests, whose task has no VMID. */
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { listProblems } from '../../src/features/status/index.ts';
 import { findDependentBlocker } from '../../src/guests/index.ts';
@@ -48,6 +48,37 @@ test('the lock of a killed backup is stale', async () => {
   await lab.simulator.control({ do: 'kill-worker', upid });
   await finish();
   expect(await readSteps(lab)).toMatchObject([{ phase: 'FAILED', errorCode: 'STALE_LOCK' }]);
+});
+
+test('a container clone that fails to start names both of its locks at once', async () => {
+  const lab = await open();
+  const { simulator } = lab;
+  await simulator.control({ do: 'set-storage', storage: { id: 'thin', type: 'lvmthin' } });
+  const disks = [{ key: 'rootfs', storage: 'thin', size: '1G' }];
+  await simulator.control({
+    do: 'add-guest',
+    guest: { vmid: 9100, node: 'pve1', type: 'lxc', name: 'alpine', template: true, disks },
+  });
+  await simulator.control({ do: 'broadcast' });
+  await simulator.control({ do: 'fault-on', fault: { kind: 'fork-fails', type: 'vzclone', times: 1 } });
+  const server = lab.boot();
+  await lab.settle(server);
+  const failed = (await readSteps(lab)).find(({ errorCode }) => errorCode === 'STALE_LOCK');
+  const unlocks = [...(failed?.errorMessage ?? '').matchAll(/'lock: (\w+)' && pct unlock (\d+)/g)];
+  expect(unlocks.map(([, lock, vmid]) => [lock, Number(vmid)])).toEqual([
+    ['create', failed?.vmid],
+    ['disk', 9100],
+  ]);
+
+  for (const [, , vmid] of unlocks)
+    await simulator.control({ do: 'set-guest', vmid: Number(vmid), config: { lock: null } });
+  await simulator.control({ do: 'broadcast' });
+  await lab.drive(server.replicator.request({ clusterId, trigger: 'COMMAND' }));
+  await lab.drive(server.jobs.settled());
+  expect(simulator.state().clusters[0]?.guests.filter(({ type }) => type === 'lxc')).toMatchObject([
+    { vmid: 9100 },
+    { node: 'pve2', template: true },
+  ]);
 });
 
 test('a removal waits for a backup', async () => {
