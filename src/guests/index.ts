@@ -62,6 +62,7 @@ export {
   readReservedVmids,
 } from './phases/allocate.ts';
 export { clonePhase } from './phases/clone.ts';
+export { planBootIsos } from './boot-isos.ts';
 export { configurePhase } from './phases/configure.ts';
 export { convertPhase, requireConverted } from './phases/convert.ts';
 export {
@@ -152,6 +153,7 @@ export {
   readCloneState,
   readFailureCode,
   requireVmid,
+  type BootIso,
   type CloneOptionsInput,
   type CloneState,
   type LeftoverVolume,

@@ -47,6 +47,16 @@ const sourceRouteSchema = z.object({
 
 export type SourceRoute = z.output<typeof sourceRouteSchema>;
 
+/** An ISO image for a CD drive. `size` is in bytes. */
+const bootIsoSchema = z.object({
+  drive: z.string(),
+  storage: z.string(),
+  volume: z.string(),
+  size: z.number(),
+});
+
+export type BootIso = z.output<typeof bootIsoSchema>;
+
 /**
  * Options for cloning a guest and then optionally configuring, migrating, converting and starting it. Stored
  * under `recipe` in the step's `parameters` JSON, so that any server can resume the step.
@@ -63,6 +73,8 @@ export const cloneOptionsSchema = z.object({
   bandwidthLimit: z.int().positive().optional(),
   /** CD drives to eject before the migration. */
   detach: z.array(z.string()).default([]),
+  /** The ISO images to insert once the guest is on its target node. */
+  insert: z.array(bootIsoSchema).optional(),
   /** Configuration options to set on the clone before it is migrated. An empty value removes the option. */
   set: z.record(z.string(), z.string()).default({}),
   remove: z.array(z.string()).default([]),
@@ -263,10 +275,12 @@ export function formatInitialState(recipe: CloneOptions | UpdateOptions): string
 /** Returns the next phase of a clone step, skipping phases that the clone options make unnecessary. */
 export function nextPhase(
   after: 'MIGRATING' | 'CONVERTING',
-  { convert, snapshot, start }: Pick<CloneOptions, 'convert' | 'snapshot' | 'start'>,
+  { convert, snapshot, start, insert }: Pick<CloneOptions, 'convert' | 'snapshot' | 'start' | 'insert'>,
 ): StepPhase {
   if (after === 'MIGRATING' && convert) return 'CONVERTING';
-  return snapshot !== undefined || start ? 'STARTING' : 'REGISTERING';
+  // A template gets its ISO images before its conversion.
+  const needsIsos = insert !== undefined && !convert;
+  return snapshot !== undefined || start || needsIsos ? 'STARTING' : 'REGISTERING';
 }
 
 /** Returns the step's VMID. @throws {StepFailure} `INTERNAL` if the step has not claimed one. */

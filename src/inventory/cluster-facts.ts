@@ -3,7 +3,11 @@ import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getPermissions, readPrivileges, type Permissions } from '../proxmox/endpoints/access.ts';
 import { listMappings, listNodesInMaintenance } from '../proxmox/endpoints/cluster.ts';
 import { getVersion, listBridges, listCpuFlags, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
-import { listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
+import {
+  listStorageContent,
+  listStorageDefinitions,
+  type StorageVolume,
+} from '../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
 import { readGuestAccess, type AccessReading } from '../proxmox/guest-access.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
@@ -20,6 +24,8 @@ export interface ClusterFacts {
   bridges: ReadonlyMap<string, ReadonlySet<string>>;
   /** The volume IDs of the snippet files on each storage, keyed by `node/storage`. */
   files: ReadonlyMap<string, ReadonlySet<string>>;
+  /** The ISO images on each storage from which a guest boots, keyed by `node/storage`. */
+  isos: ReadonlyMap<string, readonly StorageVolume[]>;
   /** The supported QEMU machine versions by node. */
   machines: ReadonlyMap<string, ReadonlySet<string>>;
   /** The CPU flags by node. */
@@ -45,12 +51,13 @@ export interface ClusterFacts {
 /** The host resources and disks that a guest's configuration references. */
 export interface GuestRequirements {
   needs: HostRequirements;
-  disks: readonly Pick<Disk, 'drive' | 'storage' | 'volume' | 'cdrom' | 'hostDrive'>[];
+  disks: readonly Pick<Disk, 'drive' | 'storage' | 'volume' | 'cdrom' | 'hostDrive' | 'size'>[];
 }
 
 export const unknownFacts: ClusterFacts = {
   bridges: new Map(),
   files: new Map(),
+  isos: new Map(),
   machines: new Map(),
   cpuFlags: new Map(),
   missingStorages: new Set(),
@@ -65,6 +72,8 @@ export interface FactsRequest {
   guests: readonly GuestRequirements[];
   /** Names of the nodes that the guests will be copied from or to. */
   nodes: readonly string[];
+  /** Further nodes that hold the guests. Only their ISO images are listed. */
+  sourceNodes?: readonly string[];
   storages: readonly ObservedStorage[];
   signal?: AbortSignal;
 }
@@ -95,10 +104,12 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   const machines = await queryNodes(({ machine }) => machine, listMachineVersions);
   const cpuFlags = await queryNodes(({ cpu }) => cpu?.flags.length, listCpuFlags);
   const release = needsVersion ? await ignoreProxmoxError(getVersion(client, { signal })) : undefined;
+  const isos = await readIsos(request);
   signal?.throwIfAborted();
   return {
     bridges,
     files,
+    isos,
     machines,
     cpuFlags,
     version: release?.version,
@@ -133,6 +144,29 @@ async function listFiles(client: ProxmoxClient, key: string, signal?: AbortSigna
   const location = { node: key.slice(0, slash), storage: key.slice(slash + 1) };
   const volumes = await listStorageContent(client, location, { content: 'snippets', signal });
   return volumes.map(({ volume }) => volume);
+}
+
+async function readIsos(request: FactsRequest): Promise<ClusterFacts['isos']> {
+  const { client, guests, nodes, sourceNodes = [], storages, signal } = request;
+  const names = new Set(guests.flatMap(listBootIsos).map(({ storage }) => storage));
+  const asked = new Set([...nodes, ...sourceNodes]);
+  const listings = storages
+    .filter(({ node, name, active }) => active && names.has(name) && asked.has(node))
+    .map(async ({ node, name: storage }) => {
+      const volumes = await ignoreProxmoxError(
+        listStorageContent(client, { node, storage }, { content: 'iso', signal }),
+      );
+      return volumes ? [[`${node}/${storage}`, volumes] as const] : [];
+    });
+  return new Map((await Promise.all(listings)).flat());
+}
+
+/** Lists the ISO images in a guest's boot order. `size` is what the configuration says, in bytes. */
+export function listBootIsos({ needs: { bootCds = [] }, disks }: GuestRequirements) {
+  return bootCds.flatMap(({ drive, isFirst }) => {
+    const { storage, volume, size } = disks.find((disk) => disk.drive === drive) ?? {};
+    return storage === undefined || volume === undefined ? [] : { drive, isFirst, storage, volume, size };
+  });
 }
 
 /** Returns those of the named storages that certainly do not exist. */

@@ -207,7 +207,7 @@ describe('the response parser', () => {
       okResponse([{ volid: 'l:base-1-disk-0', vmid: '100', size: '1024', format: 'raw', parent: null }]),
     );
     expect(await listStorageContent(content.client, { node: 'a', storage: 'l' })).toEqual([
-      { volume: 'l:base-1-disk-0', vmid: 100 },
+      { volume: 'l:base-1-disk-0', vmid: 100, size: 1024 },
     ]);
   });
 

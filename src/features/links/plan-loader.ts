@@ -158,10 +158,14 @@ async function readFacts(
   { target, options: { observation, signal } }: PlanInputQuery,
 ): Promise<{ source: ClusterFacts; target: ClusterFacts }> {
   const guests = observation.templates.flatMap(({ details }) => details ?? []);
-  const read = ({ clusterId, storages }: ClusterObservation, nodes: readonly string[]) =>
-    readClusterFacts({ client: getClient(context, clusterId), guests, nodes, storages, signal });
+  const read = (
+    { clusterId, storages }: ClusterObservation,
+    nodes: readonly string[],
+    sourceNodes?: readonly string[],
+  ) =>
+    readClusterFacts({ client: getClient(context, clusterId), guests, nodes, sourceNodes, storages, signal });
   const client = getClient(context, observation.clusterId);
-  const source = await read(observation, []);
+  const source = await read(observation, [], listOnlineNodes(observation));
   const needsPool = lacksGuestPrivilege(source, requiredTo.createGuests, {});
   return {
     source: needsPool ? await addGuestAccess(client, source, signal) : source,

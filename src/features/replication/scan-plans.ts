@@ -134,7 +134,15 @@ export async function addCopyFacts(
   );
   const nodes = [...new Set(work.map(({ targetNode }) => targetNode))];
   const { client } = cluster;
-  const facts = await readClusterFacts({ client, guests, nodes, storages: observation.storages, signal });
+  const sourceNodes = observation.templates.flatMap(({ vmid, node }) => (vmids.has(vmid) ? node : []));
+  const facts = await readClusterFacts({
+    client,
+    guests,
+    nodes,
+    sourceNodes,
+    storages: observation.storages,
+    signal,
+  });
   const { listings } = cluster.cache;
   const sized = await readSizes(client, observation, { vmids: [...vmids], listings, signal });
   return {

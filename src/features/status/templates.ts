@@ -14,6 +14,7 @@ import {
   type Evaluation,
 } from '../placements/index.ts';
 import { findRepairExclusion } from '../replication/index.ts';
+import { readEmptyBootDrives } from './boot-isos.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { readClassBaseReplicas } from './class-base-replicas.ts';
 import { listContestedNames } from './contested-names.ts';
@@ -307,5 +308,6 @@ export const templateTopic: Topic = {
     readLostOriginals,
     readDivergedOriginals,
     readClassBaseReplicas,
+    readEmptyBootDrives,
   ],
 };

@@ -11,6 +11,7 @@ import { convertToTemplate } from '../../proxmox/endpoints/guest-tasks.ts';
 import { listStorageDefinitions } from '../../proxmox/endpoints/storages.ts';
 import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
+import { insertBootIsos } from '../boot-isos.ts';
 import { withResult } from '../clone-source.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
@@ -144,7 +145,7 @@ async function findLastConversion(
 
 async function startConversion(context: StepContext, step: StepRow, guest: PresentGuest): Promise<StepRow> {
   const { client, journal, signal } = context;
-  await bindMarker(context, step, guest);
+  await bindMarker(context, step, await insertBootIsos(context, step, guest));
   try {
     const upid = await convertToTemplate(client, guest.address, { signal });
     return await journal.writeStep(step, { upid: upid ?? (await findConversionUpid(context, step, guest)) });

@@ -167,6 +167,8 @@ async function saveTemplate(
     assignedName: null,
     generation: null,
     history: null,
+    bootCdDrive: null,
+    bootIso: null,
     sourceProfile: null,
     mayBeNewer: false,
     versionId: null,

@@ -4,6 +4,7 @@ import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { isHaRequest, parseUpid } from '../../proxmox/tasks/upid.ts';
+import { insertBootIsos } from '../boot-isos.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, readCloneState } from '../step-state.ts';
@@ -11,15 +12,16 @@ import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 
 const startTypes = ['qmsnapshot', 'vzsnapshot', 'qmstart', 'vzstart'];
 
-/** Handles the STARTING phase: takes a snapshot and starts the guest, each only if requested. */
+/** Handles the STARTING phase: inserts ISO images, takes a snapshot and starts the guest, each only if requested. */
 export async function startPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const { recipe } = readCloneState(step);
   const { journal, signal, client } = context;
-  if (recipe.snapshot === undefined && !recipe.start)
+  if (recipe.snapshot === undefined && !recipe.start && recipe.insert === undefined)
     return journal.writeStep(step, { phase: 'REGISTERING' });
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
   const guest = await findOwnGuest(context, step, startTypes);
   if (guest === undefined) return step;
+  if (result === undefined) await insertBootIsos(context, step, guest);
   const { address, config } = guest;
   if (recipe.snapshot !== undefined && config.parent !== recipe.snapshot) {
     if (result !== undefined)

@@ -2,6 +2,8 @@ import type { Reason } from '../../domain/reason.ts';
 import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { TemplateDetails } from '../../inventory/observation.ts';
+import { planBootIsos, type IsoLocation } from '../boot-isos.ts';
+import type { BootIso } from '../step-state.ts';
 import { getFileAvailability, type TargetCluster } from './blockers.ts';
 import { checkNode } from './check.ts';
 import type { StorageMap } from './storage.ts';
@@ -10,6 +12,8 @@ import type { StorageMap } from './storage.ts';
 export interface CopyPreparation {
   /** The CD drives to eject because the target node cannot access their ISO images. */
   detach: string[];
+  /** The ejected images that the target node has too (see `planBootIsos`). */
+  insert?: BootIso[];
   /**
    * Options to remove: `protection` (would block a rollback), `onboot` (would start the incomplete copy when
    * its node boots), and `hookscript` if the target cannot use the script and the account is root@pam.
@@ -21,6 +25,8 @@ interface PreparationInput extends TargetCluster {
   /** How warnings name the template, such as `debian-12 (9000)`. */
   template: string;
   guest: Pick<TemplateDetails, 'disks' | 'needs' | 'protection' | 'onboot'>;
+  /** Where that guest is. */
+  origin: IsoLocation;
   /** The target node. */
   node: string;
   /** Whether the copy is migrated, and whether it leaves its cluster. */
@@ -47,6 +53,8 @@ export function planPreparation(input: PreparationInput): {
   const detached = guest.disks.filter(({ cdrom, storage, hostDrive }) =>
     storage === undefined ? hostDrive && migration !== 'none' : cdrom && !isShared(storage),
   );
+  const detach = detached.map(({ drive }) => drive);
+  const { insert, warnings: isoWarnings } = planBootIsos({ ...input, detach });
   const scriptWarnings = listScriptWarnings(input);
   const remove = [
     guest.protection && 'protection',
@@ -54,12 +62,15 @@ export function planPreparation(input: PreparationInput): {
     scriptWarnings.length > 0 && 'hookscript',
   ].filter((key) => key !== false);
   return {
-    prepare: { detach: detached.map(({ drive }) => drive), remove },
+    prepare: { detach, insert, remove },
     warnings: [
-      ...detached.map(({ drive, volume }): Reason => ({
-        code: 'ISO_EJECTED',
-        message: `CD drive ${drive} of the copy will be empty: ${volume ?? 'the host drive'} of ${template} cannot be moved to node ${node}`,
-      })),
+      ...isoWarnings,
+      ...detached
+        .filter(({ hostDrive }) => hostDrive)
+        .map(({ drive }): Reason => ({
+          code: 'ISO_EJECTED',
+          message: `CD drive ${drive} of the copy will be empty: the host drive of ${template} cannot be moved to node ${node}`,
+        })),
       ...scriptWarnings,
       ...listHostWarnings(input, remove),
       ...listDiskWarnings(input),

@@ -125,6 +125,7 @@ function toLineageColumns(
 
 function toDetailColumns(details: TemplateDetails): Partial<ScannedColumns> {
   const { generation, digest, diskBytes, linkedClones, cores, memoryBytes, osType, builtAt } = details;
+  const bootCdDrive = details.needs.bootCds?.find(({ isFirst }) => isFirst)?.drive ?? null;
   return {
     generation,
     ...(details.diskCreatedAt !== undefined && { diskCreatedAt: new Date(details.diskCreatedAt) }),
@@ -138,6 +139,8 @@ function toDetailColumns(details: TemplateDetails): Partial<ScannedColumns> {
     cores: cores ?? null,
     memoryBytes: memoryBytes === undefined ? null : BigInt(memoryBytes),
     osType: osType ?? null,
+    bootCdDrive,
+    bootIso: details.disks.find(({ drive }) => drive === bootCdDrive)?.volume ?? null,
     builtAt: builtAt === undefined ? null : new Date(builtAt),
   };
 }

@@ -46,6 +46,10 @@ export interface StorageVolume {
   ctime?: number;
   /** Bytes of data. Only file storage reports it. */
   used?: number;
+  /** In bytes. */
+  size?: number;
+  /** The first line of a backup's notes. */
+  notes?: string;
 }
 
 const definition = z
@@ -75,6 +79,8 @@ const volume = z
     vmid: maybe(integer),
     ctime: maybe(integer),
     used: maybe(number),
+    size: maybe(number),
+    notes: maybe(text),
   })
   .transform(({ volid, ...rest }): StorageVolume => ({ volume: volid, ...rest }));
 

@@ -1,5 +1,6 @@
 import { compareStrings } from '../../lib/compare.ts';
 import type { GuestKind } from './address.ts';
+import { parseDisks } from './disks.ts';
 
 /** A host device passed through to a guest. */
 export interface HostDevice {
@@ -39,6 +40,8 @@ export interface HostRequirements {
   cpu?: { type: string; flags: string[] };
   /** The number of a VM's CPUs, including unplugged ones. Omitted if every node has enough. */
   cpus?: number;
+  /** The CD drives in a VM's boot order, and whether each comes before all other devices. Omitted if there are none. */
+  bootCds?: { drive: string; isFirst: boolean }[];
 }
 
 /** Extracts the host requirements from a guest configuration, sorted by option key. */
@@ -55,7 +58,32 @@ export function parseHostRequirements(
     machine: readMachine(options['machine']),
     cpu: readCpu(options),
     cpus: kind === 'qemu' && cpus > 1 ? cpus : undefined,
+    bootCds: readBootCds(options),
   };
+}
+
+function readBootCds(options: Readonly<Record<string, string>>): HostRequirements['bootCds'] {
+  const cds = parseDisks(options).flatMap(({ drive, cdrom }) => (cdrom ? drive : []));
+  const bootCds = listBootDevices(options, cds)
+    .filter((device) => device in options)
+    .flatMap((drive, index) => (cds.includes(drive) ? { drive, isFirst: index === 0 } : []));
+  return bootCds.length > 0 ? bootCds : undefined;
+}
+
+/**
+ * Lists the devices that a VM tries to boot from. In the legacy form, `c` stands for the `bootdisk`, `d` for all CD
+ * drives and `n` for all network devices (`device_bootorder` in qemu-server).
+ */
+function listBootDevices(options: Readonly<Record<string, string>>, cds: readonly string[]): string[] {
+  const boot = parseProperties(options['boot'] ?? '', 'legacy');
+  const order = boot.get('order');
+  if (order !== undefined) return order.split(';');
+  const devices: Record<string, readonly string[] | string | undefined> = {
+    c: options['bootdisk'],
+    d: cds,
+    n: Object.keys(options).filter((key) => /^net\d+$/.test(key)),
+  };
+  return (boot.get('legacy') ?? 'cdn').split('').flatMap((letter) => devices[letter] ?? []);
 }
 
 /** The levels are those of the x86-64 psABI. Proxmox includes AES from v3 on. */

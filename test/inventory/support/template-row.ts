@@ -52,6 +52,8 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     cores: null,
     memoryBytes: null,
     osType: null,
+    bootCdDrive: null,
+    bootIso: null,
     assignedName: null,
     proxmoxName: overrides.assignedName ?? overrides.name ?? 't100',
     createdAt: at,

@@ -104,12 +104,15 @@ function toCloneOptions(
   const { pool, vmidFirst: first, vmidLast: last } = classRow;
   // Provisioning tools select templates by tag, so a class's owner must not be able to tag a base.
   const tags = role === 'BASE' ? '' : splitList(classRow.tags).join(';');
+  // Proxmox clones a base to other nodes only if it has no local ISO image, so its students get theirs one by one.
+  const isSharedBase = role === 'BASE' && plan.storages.every(({ shared }) => shared);
   return {
     full,
     cloneTarget: transfer === 'TARGET',
     cloneStorage: full && !guest.viaLink ? storage : undefined,
     pool: pool ?? undefined,
     detach: full ? plan.detach : [],
+    insert: isSharedBase ? undefined : plan.insert?.[guest.node],
     set: tags === '' && role !== 'BASE' ? {} : { tags },
     remove: notInherited,
     convert: role === 'BASE',

@@ -7,7 +7,12 @@ import { findLoginWarning } from './login.ts';
 import { formatTeacherName, formatUniqueName } from './names.ts';
 import { checkClassNode, findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
-import { checkSpace, computeStorageCapabilities, type StorageCapabilities } from './storage.ts';
+import {
+  checkSpace,
+  computeStorageCapabilities,
+  planClassIsos,
+  type StorageCapabilities,
+} from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
 import { countFree, findFree } from './vmid-range.ts';
 
@@ -95,10 +100,15 @@ function assignVmids(facts: ClassFacts, guests: readonly PlannedGuest[]): Planne
 
 /** Returns the properties shared by all clones in a plan. */
 export function describeCopies(
-  { source }: ClassFacts,
-  { detach, storages }: StorageCapabilities,
-): Pick<GuestPlan, 'guestKind' | 'content' | 'detach' | 'storages'> {
-  return { guestKind: source.kind, content: source.content, detach, storages };
+  facts: ClassFacts,
+  capabilities: StorageCapabilities,
+): Pick<GuestPlan, 'guestKind' | 'content' | 'detach' | 'insert' | 'storages'> {
+  const { source, nodes } = facts;
+  const { detach, storages } = capabilities;
+  const insert = Object.fromEntries(
+    nodes.map(({ name }) => [name, planClassIsos(facts, capabilities, name).insert]),
+  );
+  return { guestKind: source.kind, content: source.content, detach, insert, storages };
 }
 
 /**
@@ -241,6 +251,7 @@ export function listWarnings(
     ...listDiskWarnings(facts),
     ...listAddressWarnings(facts, create),
     ...listNodeWarnings(facts, create),
+    ...listIsoWarnings(facts, create, capabilities),
     ...listPrivilegeWarnings(facts, create),
     ...listMemoryWarnings(overcommitted),
     ...listSnapshotWarnings(facts, capabilities),
@@ -277,6 +288,16 @@ function listNodeWarnings(facts: ClassFacts, create: readonly PlannedGuest[]): s
           ({ message }) => `${message}: no VMs are placed on this node.`,
         );
   });
+}
+
+export function listIsoWarnings(
+  facts: ClassFacts,
+  create: readonly PlannedGuest[],
+  capabilities: StorageCapabilities,
+): string[] {
+  return [...new Set(create.map(({ node }) => node))]
+    .flatMap((node) => planClassIsos(facts, capabilities, node).warnings)
+    .map(({ message }) => `${message}.`);
 }
 
 function listPrivilegeWarnings({ spec, cluster }: ClassFacts, create: readonly PlannedGuest[]): string[] {

@@ -6,6 +6,7 @@ import {
   decideFullClones,
   describeCopies,
   listAddressWarnings,
+  listIsoWarnings,
   planStudent,
   planTeacher,
   assertCloneable,
@@ -74,6 +75,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     create,
     ...planRemovals(guests),
     warnings: [
+      ...listIsoWarnings(facts, create, capabilities),
       ...listMoveWarnings(old, targetNodes),
       ...listAddressWarnings(facts, create),
       ...checkSpace(facts, create),

@@ -1,4 +1,4 @@
-import { createSpaceLedger, listSpaceUses } from '../../../guests/index.ts';
+import { createSpaceLedger, createStorageMap, listSpaceUses, planBootIsos } from '../../../guests/index.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import { getLinkedCloneSupport } from '../../../proxmox/storage-types.ts';
 import { ClassError } from '../errors.ts';
@@ -58,6 +58,23 @@ export function computeStorageCapabilities(
       .filter(({ use, storage }) => use === 'CD' && !(isShared(storage) && isOnEveryNode(storage)))
       .map(({ drive }) => drive),
   };
+}
+
+/** Decides which ejected ISO images the guests on a node get back. */
+export function planClassIsos(
+  { source, nodes, cluster: facts }: ClassFacts,
+  { detach }: StorageCapabilities,
+  node: string,
+): ReturnType<typeof planBootIsos> {
+  return planBootIsos({
+    template: `${source.name} (${source.vmid})`,
+    guest: source.guest,
+    origin: { node: (source.substitute ?? source).node, facts },
+    detach,
+    node,
+    facts,
+    storages: createStorageMap(listNodeStorages(nodes)),
+  });
 }
 
 export function listNodeStorages(nodes: readonly NodeFacts[]): ObservedStorage[] {

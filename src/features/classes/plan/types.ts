@@ -1,4 +1,4 @@
-import type { DeletionBlockerCode, InheritedContent } from '../../../guests/index.ts';
+import type { DeletionBlockerCode, BootIso, InheritedContent } from '../../../guests/index.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 
 export type GuestRole = 'TEACHER' | 'BASE' | 'STUDENT';
@@ -120,6 +120,8 @@ export interface GuestPlan {
   guestKind: GuestKind;
   /** CD drives whose ISO image must be ejected in each clone because the image is on local storage. */
   detach: string[];
+  /** The ejected images that guests get back, by node. */
+  insert?: Record<string, BootIso[] | undefined>;
   /** The original's configuration, which any other source must match. */
   content?: InheritedContent;
   /** Storages used by the class's guests. */

@@ -123,6 +123,7 @@ function prepareForNode(
     ...cluster,
     template: formatTemplate(observed),
     guest,
+    origin: { node: observed.node, facts: source.facts },
     node,
     migration: 'remote',
   });

@@ -56,6 +56,7 @@ export function toReplicaStepSpec(
       migrateStorage: migrate?.targetStorage,
       bandwidthLimit,
       detach: prepare.detach,
+      insert: prepare.insert,
       remove: prepare.remove,
       set: step.tags && { tags: step.tags.join(';') },
       vmids: policy.vmidRange,

@@ -34,7 +34,9 @@ export function computeBasis({
   const { storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit } = policy;
   const nodeStorages = [cloneSourceNode, targetNode].flatMap((node) => storages.all(node));
   const used = nodeStorages.filter((storage) => step.storages.includes(getStorageKey(storage)));
-  const { method, clone, migrate, prepare, cloneSourceVmid, storages: storageKeys } = step;
+  const { method, clone, migrate, cloneSourceVmid, storages: storageKeys } = step;
+  // Inserting an ISO never fails a copy, so it is no reason to try one again.
+  const prepare = { detach: step.prepare.detach, remove: step.prepare.remove };
   return {
     template: digest([source, copy].map(({ observed }) => digestTemplate(observed.details))),
     policy: digest([storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit]),

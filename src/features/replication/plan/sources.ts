@@ -174,5 +174,6 @@ function predictLayout({ step, layout }: StepDraft, { model }: PlanContext): Cop
     const format = clone.format ?? (keepsFormat ? disk.format : 'raw');
     return { ...disk, storage, format, base: !disk.cloudinit };
   });
-  return { ...layout, node, disks, cds: layout.cds.filter(({ drive }) => !prepare.detach.includes(drive)) };
+  const kept = layout.cds.filter(({ drive }) => !prepare.detach.includes(drive));
+  return { ...layout, node, disks, cds: [...kept, ...(prepare.insert ?? [])] };
 }

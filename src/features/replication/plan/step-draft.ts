@@ -180,13 +180,15 @@ function estimateCopy(route: CopyRoute, { node, disks }: CopySource, { storages 
 }
 
 function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRoute) {
+  const { facts = unknownFacts } = model;
   return planPreparation({
     template: formatTemplate(reference),
     guest: reference.observed.details,
+    origin: { node: reference.observed.node, facts },
     node: target,
     migration: route.migrate ? 'local' : 'none',
     nodes: model.nodes,
-    facts: model.facts ?? unknownFacts,
+    facts,
     storages: model.storages,
   });
 }

@@ -76,8 +76,11 @@ function buildCluster(cluster: ClusterShape, subnet: string): ClusterInput {
 function buildTemplate({ vmid, node, name, storage, image, localDrive }: ExistingTemplate): GuestInput {
   const disks: GuestInput['disks'] = [{ key: 'scsi0', storage, size: '1G', image }];
   const config: GuestInput['config'] = { tags: name };
-  if (localDrive?.kind === 'iso') config['ide2'] = `${localDrive.storage}:${installer},media=cdrom`;
-  else if (localDrive) disks.push({ key: 'ide2', storage: localDrive.storage, size: '4M', cloudinit: true });
+  if (localDrive?.kind === 'iso') {
+    config['ide2'] = `${localDrive.storage}:${installer},media=cdrom`;
+    config['boot'] = 'order=scsi0;ide2';
+  } else if (localDrive)
+    disks.push({ key: 'ide2', storage: localDrive.storage, size: '4M', cloudinit: true });
   return { vmid, node, name, template: true, config, disks };
 }
 

@@ -82,6 +82,7 @@ const optionalEntry = <Value>(key: string, value: Value) =>
 
 const facts: fc.Arbitrary<ClusterFacts> = fc
   .record({
+    isos: fc.constant(new Map()),
     bridges: fc.oneof(
       optionalEntry('pve1', new Set(['vmbr0'])),
       optionalEntry('pve2', new Set(['vmbr0', 'vmbr1'])),
