@@ -5,10 +5,12 @@ import {
   expectCopy,
   expectLookups,
   expectNoSubstitute,
+  expectRemoved,
   expectSurvival,
   followWarnings,
   listHolders,
   settle,
+  withSlack,
   type Decision,
 } from './support/aftermath.ts';
 import type { Lab, Simulation } from './support/lab.ts';
@@ -70,7 +72,7 @@ async function watchHolders(lab: Lab, { label }: Template): Promise<() => Promis
 /** Publishes a template, backs it up, and replaces it with a good one. */
 async function backUpAndRebuild(admin: Administrator, chooseVmid: ChooseVmid) {
   const old = await publish(admin, { name });
-  const backup = simulate(admin.lab).backUp(old);
+  const backup = await admin.backUp(old);
   await admin.delete(old);
   const good = await publish(admin, { name, vmid: chooseVmid(old) });
   await admin.waitUntil(async () =>
@@ -83,7 +85,7 @@ function tenantAndRebuild(moment: 'before' | 'while'): Accident {
   return {
     title: `another pool gets our name ${moment} ours is rebuilt`,
     hasContainer: true,
-    needsSimulatorFor: 'pools',
+    needsSimulatorFor: moment === 'before' ? 'a simulated hour' : undefined,
     async run(admin, chooseVmid) {
       const { lab } = admin;
       const makeTheirs = () => admin.make({ ...theirs, node: lab.nodes[1] });
@@ -106,7 +108,7 @@ function tenantAndRebuild(moment: 'before' | 'while'): Accident {
       await expectLookups(lab, rebuilt);
       ok(other);
       await expectLookups(lab, other);
-      deepEqual(await listHolders(lab, good.label), [], 'Our rebuild must replace our copies');
+      await expectRemoved(lab, good, 'Our rebuild must replace our copies');
     },
   };
 }
@@ -116,7 +118,7 @@ const tenantBeforeDeletion: Workflow = {
   hasContainer: true,
   hasTwoNodes: true,
   namePattern: '<name>-replica',
-  needsSimulatorFor: 'pools',
+  needsSimulatorFor: 'two simulated hours',
   async run(admin) {
     const { lab } = admin;
     const good = await publish(admin, ours);
@@ -133,7 +135,7 @@ const tenantBeforeDeletion: Workflow = {
 const tenantAfterDeletion: Accident = {
   title: 'another pool gets our name while ours is deleted',
   hasContainer: true,
-  needsSimulatorFor: 'pools',
+  needsSimulatorFor: 'a policy that selects an adopted replica',
   async run(admin, chooseVmid) {
     const { lab } = admin;
     const good = await publish(admin, ours);
@@ -210,7 +212,8 @@ function backupOfLostOriginal(decision: Decision): Accident {
   return {
     title: `an older backup replaces a lost original, and we ${decision} the newer image`,
     hasContainer: true,
-    needsSimulatorFor: 'a backup',
+    hasBackup: true,
+    needsSimulatorFor: decision === 'adopt' ? 'a policy that selects an adopted replica' : undefined,
     async run(admin, chooseVmid) {
       const { lab } = admin;
       const { old, backup, good } = await backUpAndRebuild(admin, ({ vmid }) => vmid);
@@ -219,11 +222,14 @@ function backupOfLostOriginal(decision: Decision): Accident {
       await backup.restore({ node: good.node, vmid: chooseVmid(good) });
       await expectSurvival(lab, good);
       await expectLookups(lab, old, old.name);
-      for (const copy of await listHolders(lab, good.label))
-        ok(!regularNames.has(copy.name), `${copy.vmid} on ${copy.node} is still named ${copy.name}`);
+      await withSlack(lab, async () => {
+        await expectCopy(lab, good);
+        for (const copy of await listHolders(lab, good.label))
+          ok(!regularNames.has(copy.name), `${copy.vmid} on ${copy.node} is still named ${copy.name}`);
+      });
       await followWarnings(admin, decision);
       if (decision === 'adopt') await expectCopy(lab, good);
-      else deepEqual(await listHolders(lab, good.label), [], 'The approved removal must happen');
+      else await expectRemoved(lab, good, 'The approved removal must happen');
       await expectLookups(lab, decision === 'adopt' ? good : old, good.name);
     },
   };
@@ -232,7 +238,7 @@ function backupOfLostOriginal(decision: Decision): Accident {
 const backupBesideReplica: Accident = {
   title: 'an older backup is restored beside the replica of a rebuild',
   hasContainer: true,
-  needsSimulatorFor: 'a backup',
+  needsSimulatorFor: 'a backup that another node can read',
   async run(admin, chooseVmid) {
     const { lab } = admin;
     const { backup, good } = await backUpAndRebuild(admin, chooseVmid);

@@ -6,6 +6,7 @@ import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-res
 import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
 import { getVersion, listBridges } from '../../../src/proxmox/endpoints/nodes.ts';
 import { requiredTo } from '../../../src/proxmox/privileges.ts';
+import { isFileStorage } from '../../../src/proxmox/storage-types.ts';
 
 export interface TestCluster {
   /** An administrator's client. */
@@ -19,6 +20,8 @@ export interface TestCluster {
   readonly bridge: string;
   /** A storage on the first node for container archives. Undefined if the test cannot create containers. */
   readonly archiveStorage: string | undefined;
+  /** A file storage on the first node for backups, if there is one. */
+  readonly backupStorage: string | undefined;
 }
 
 /** @throws {HubError} `UNSUITABLE_CLUSTER`, or a `ProxmoxError`. */
@@ -43,6 +46,13 @@ export async function inspectCluster(client: ProxmoxClient, storage: string): Pr
     );
   const nodes = [first, second, third] as const;
   const archives = available.find(({ node, content }) => node === first && content.includes('vztmpl'));
+  // Sorted, so that a later cleanup chooses the same one.
+  const [backupStorage] = available
+    .filter(
+      ({ node, type = '', content }) => node === first && isFileStorage(type) && content.includes('backup'),
+    )
+    .map((row) => row.storage)
+    .sort();
   return {
     client,
     version,
@@ -51,6 +61,7 @@ export async function inspectCluster(client: ProxmoxClient, storage: string): Pr
     storage,
     bridge: await findCommonBridge(client, nodes),
     archiveStorage: allows(first, 'rootdir') ? archives?.storage : undefined,
+    backupStorage,
   };
 }
 

@@ -51,13 +51,14 @@ async function openCluster() {
     start: (args: readonly string[], changes = {}) => start(args, { ...settings, ...changes }),
     /** Returns everything that a run must leave as it was. */
     describe: () =>
-      simulator.snapshot().clusters.map(({ guests, volumes, users, tokens, roles, acl }) => ({
+      simulator.snapshot().clusters.map(({ guests, volumes, users, tokens, roles, acl, pools }) => ({
         guests,
         volumes,
         users,
         tokens,
         roles,
         acl,
+        pools,
       })),
     /** Waits until a guest of the test has a name, and returns its VMID. */
     waitForGuest: async (pattern: RegExp) => {
@@ -175,5 +176,46 @@ test("cleans up after a run that was killed, and keeps someone else's guest in t
     expect.objectContaining({ vmid: guest.vmid }),
   );
   await cluster.simulator.control({ do: 'remove-guest', vmid: guest.vmid });
+  expect(cluster.describe()).toEqual(before);
+});
+
+test('removes stale locks, pools and backups, and names all locks if it has no shell', async () => {
+  const cluster = await openCluster();
+  const { simulator } = cluster;
+  const addBackup = (notes: string) =>
+    simulator.control({
+      do: 'add-volume',
+      volume: {
+        storage: 'local',
+        node: 'pve1',
+        name: `backup/${notes}.tar`,
+        vmid: 70000,
+        format: 'tar',
+        content: 'backup',
+        size: 1,
+        backup: { config: {}, rootSize: 1, notes },
+      },
+    });
+  await addBackup('someone-else');
+  const before = cluster.describe();
+  const run = cluster.start(['--only', 'while ours is rebuilt, with a new VMID (lxc']);
+  await expect
+    .poll(() => simulator.state().clusters[0]?.guests.find(({ vmid }) => vmid === 70000)?.template)
+    .toBe(true);
+  run.child.kill('SIGKILL');
+  await run.result;
+  expect(cluster.describe()[0]?.pools).toHaveLength(1);
+  await addBackup('hubtest-1-noble');
+  await simulator.control({ do: 'set-guest', vmid: 70000, config: { lock: 'disk' } });
+  await simulator.control({
+    do: 'add-guest',
+    guest: { vmid: 70001, node: 'pve1', type: 'lxc', config: { lock: 'create' } },
+  });
+
+  expect(await cluster.start(['--cleanup'], { PROXMOX_TEST_SHELL: 'none' }).result).toMatchObject({
+    code: 1,
+    output: expect.stringMatching(/pct unlock 70001[^]*pct unlock 70000/),
+  });
+  expect(await cluster.start(['--cleanup']).result).toMatchObject({ code: 0 });
   expect(cluster.describe()).toEqual(before);
 });

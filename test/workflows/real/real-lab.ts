@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Clock } from '../../../src/lib/clock.ts';
 import { formatEndpoint } from '../../../src/lib/endpoint.ts';
 import { clusterId, vmidsPerWorkflow, type Lab, type Labels, type LabSettings } from '../support/lab.ts';
+import { formatPoolPrefix } from './cleanup.ts';
 import type { TestCluster } from './cluster.ts';
 import { ServerProcess } from './server-process.ts';
 import type { Settings } from './settings.ts';
@@ -89,7 +90,9 @@ export async function openRealLab(
     bridge: cluster.bridge,
     firstVmid: range.first,
     namePrefix,
+    poolPrefix: formatPoolPrefix(range),
     containerArchive: site.containerArchive,
+    backupStorage: cluster.backupStorage,
     slackMs,
     isOwnGuest: ({ vmid }) => isInRange(range, vmid),
     isOwnProblem: ({ vmid, message }) => isInRange(range, vmid) || message.includes(namePrefix),

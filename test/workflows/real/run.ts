@@ -5,15 +5,15 @@ import { join } from 'node:path';
 import prettyMilliseconds from 'pretty-ms';
 import { sleepUnlessAborted, type Clock } from '../../../src/lib/clock.ts';
 import { describeError, HubError } from '../../../src/lib/hub-error.ts';
-import type { TaskContext } from '../support/tasks.ts';
 import { runWorkflow } from '../support/workflow.ts';
-import { listContents, removeContents } from './cleanup.ts';
+import { listContents, removeContents, type CleanupContext } from './cleanup.ts';
 import type { TestCluster } from './cluster.ts';
 import { Fixtures, listUsedRanges, revokeToken, testName } from './fixtures.ts';
 import { chooseLabelMethod } from './labels.ts';
 import { openRealLab, type LabPlace, type Site } from './real-lab.ts';
 import { selectCases, type TestCase } from './selection.ts';
 import type { Settings } from './settings.ts';
+import { unlockGuest } from './unlock.ts';
 import { formatRange, splitRange, type VmidRange } from './vmids.ts';
 
 export interface RunOptions {
@@ -32,14 +32,19 @@ const startGapMs = 5000;
 
 export class TestRun {
   readonly #options: RunOptions;
-  readonly #tasks: TaskContext;
+  readonly #tasks: CleanupContext;
   readonly #fixtures: Fixtures;
   #passed = 0;
 
   constructor(options: RunOptions) {
     const { cluster, settings, clock } = options;
     this.#options = options;
-    this.#tasks = { client: cluster.client, now: () => clock.now(), sleep: (ms) => clock.sleep(ms) };
+    this.#tasks = {
+      client: cluster.client,
+      now: () => clock.now(),
+      sleep: (ms) => clock.sleep(ms),
+      unlock: (guest) => unlockGuest(cluster, settings, guest),
+    };
     this.#fixtures = new Fixtures(cluster, settings.range, this.#tasks);
   }
 
@@ -52,7 +57,11 @@ export class TestRun {
   async run(only?: string): Promise<boolean> {
     const { settings, cluster, clock, signal, print } = this.#options;
     const containerArchive = this.#fixtures.archive;
-    const { cases, omissions } = selectCases({ only, hasContainers: containerArchive !== undefined });
+    const { cases, omissions } = selectCases({
+      only,
+      hasContainers: containerArchive !== undefined,
+      hasBackups: cluster.backupStorage !== undefined,
+    });
     if (cases.length === 0)
       throw new HubError(
         'NO_WORKFLOW',
@@ -117,6 +126,10 @@ export class TestRun {
       'The test creates, and removes again:',
       `  guests named ${testName}-*, with the VMIDs ${formatRange(settings.range)}, which are never started`,
       `  their disks of 32 MiB on ${cluster.storage}`,
+      `  pools named ${testName}-*`,
+      ...(cluster.backupStorage === undefined
+        ? []
+        : [`  backups of its containers on ${cluster.backupStorage}`]),
       `  the user ${user}, with a token`,
       `  the role ${role}, which that user gets on /`,
       ...(archive === undefined ? [] : [`  the empty archive ${archive} on ${cluster.nodes[0]}`]),

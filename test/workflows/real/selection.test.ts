@@ -2,13 +2,22 @@ import { expect, test } from 'vitest';
 import { selectCases } from './selection.ts';
 
 test('a workflow that needs the simulator is named instead of run', () => {
-  const { cases, omissions } = selectCases({ only: 'Bulk Migrate', hasContainers: true });
+  const { cases, omissions } = selectCases({ only: 'Bulk Migrate', hasContainers: true, hasBackups: true });
   expect(cases).toEqual([]);
   expect(omissions).toEqual([expect.stringContaining('Bulk Migrate')]);
 });
 
 test('a cluster without storage for containers runs the VMs, and says that the containers are missing', () => {
-  const { cases, omissions } = selectCases({ only: 'at startup', hasContainers: false });
+  const { cases, omissions } = selectCases({ only: 'at startup', hasContainers: false, hasBackups: true });
   expect(cases.map(({ variant }) => variant.kind)).toEqual(['qemu', 'qemu']);
   expect(omissions).toEqual([expect.stringContaining('containers')]);
+});
+
+test.each([
+  ['another pool', false, ['qemu', 'lxc', 'qemu', 'lxc']],
+  ['an older backup', true, ['lxc', 'lxc']],
+  ['an older backup', false, []],
+])('the accidents with %s, if a storage for backups is %s, run with %o', (only, hasBackups, kinds) => {
+  const { cases } = selectCases({ only, hasContainers: true, hasBackups });
+  expect(cases.map(({ variant }) => variant.kind)).toEqual(kinds);
 });

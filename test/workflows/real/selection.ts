@@ -28,7 +28,15 @@ const workflows = [
  * @param options.only - Text that a title must contain.
  * @returns The cases to run, and a line for each thing that cannot be tested here.
  */
-export function selectCases({ only = '', hasContainers }: { only?: string; hasContainers: boolean }) {
+export function selectCases({
+  only = '',
+  hasContainers,
+  hasBackups,
+}: {
+  only?: string;
+  hasContainers: boolean;
+  hasBackups: boolean;
+}) {
   const matching = workflows
     .flatMap((workflow) => listVariants(workflow).map((variant) => ({ workflow, variant })))
     .map(({ workflow, variant }): TestCase => {
@@ -38,6 +46,9 @@ export function selectCases({ only = '', hasContainers }: { only?: string; hasCo
     .filter(({ title }) => title.includes(only));
   const explainOmission = ({ workflow, variant }: TestCase) => {
     if (workflow.needsSimulatorFor) return `${workflow.title}: needs ${workflow.needsSimulatorFor}`;
+    if (workflow.hasBackup && variant.kind === 'qemu') return 'all backups of VMs: need to start QEMU';
+    if (workflow.hasBackup && !hasBackups)
+      return 'all backups of containers: need "backup" on a file storage';
     if (variant.kind === 'qemu' || hasContainers) return undefined;
     return 'all containers: need "rootdir" on the storage, and "vztmpl" on any storage';
   };

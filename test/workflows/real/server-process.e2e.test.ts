@@ -37,3 +37,16 @@ test('reports the exit code and the last words of a server that crashes during a
 test('reports why a server does not start', async () => {
   await expect(createServer({ LOG_LEVEL: 'loud' }).start()).rejects.toThrow(/code \d[^]*LOG_LEVEL/);
 });
+
+test('repeats a query once, but no mutation, and names the cause of a failure', async () => {
+  const reset = `
+    import { subscribe } from 'node:diagnostics_channel';
+    let requests = 0;
+    subscribe('http.server.request.start', ({ socket }) => {
+      if (requests++ % 2 === 0) socket.resetAndDestroy();
+    });`;
+  const server = createServer({ NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(reset)}` });
+  await server.start();
+  expect(await server.query('{ result: __typename }', z.string())).toBe('Query');
+  await expect(server.query('mutation { result: __typename }', z.string())).rejects.toThrow(/ECONNRESET/);
+});

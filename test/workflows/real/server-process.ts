@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
-import { HubError } from '../../../src/lib/hub-error.ts';
+import { describeError, HubError } from '../../../src/lib/hub-error.ts';
 import { confirmCommand } from '../../campaigns/fault/support/printed-commands.ts';
 import type { Outcome } from '../../cli/support.ts';
 
@@ -94,7 +94,10 @@ export class ServerProcess {
 
   /** Executes a GraphQL operation whose only field has the alias `result`. */
   async query<Result>(source: string, shape: z.ZodType<Result>): Promise<Result> {
-    const { data, errors } = responseSchema.parse(await this.#send('/graphql', { query: source }));
+    const isRepeatable = !/^\s*mutation\b/.test(source);
+    const { data, errors } = responseSchema.parse(
+      await this.#send('/graphql', { body: { query: source }, isRepeatable }),
+    );
     if (errors !== undefined) throw new Error(`${source} failed: ${JSON.stringify(errors)}`);
     return shape.parse(data?.result);
   }
@@ -105,25 +108,42 @@ export class ServerProcess {
   }
 
   async get<Result>(path: string, shape: z.ZodType<Result>): Promise<Result> {
-    return shape.parse(await this.#send(path));
+    return shape.parse(await this.#send(path, { isRepeatable: true }));
   }
 
-  async #send(path: string, body?: object): Promise<unknown> {
-    const fail = async (cause: unknown): Promise<never> => {
-      const report = await Promise.race([this.#exitReport, delay(exitGraceMs, undefined, { ref: false })]);
-      throw new HubError('SERVER_FAILED', report ?? `The server runs, but does not answer ${path}.`, {
-        cause,
+  /** A repeatable request gets a second attempt, because the server may have closed an idle connection just then. */
+  async #send(
+    path: string,
+    { body, isRepeatable }: { body?: object; isRepeatable: boolean },
+  ): Promise<unknown> {
+    const { response, text } = await this.#exchange(path, body)
+      .catch((error: unknown) => {
+        if (!isRepeatable) throw error;
+        return this.#exchange(path, body);
+      })
+      .catch(async (cause: unknown) => {
+        const report = await Promise.race([this.#exitReport, delay(exitGraceMs, undefined, { ref: false })]);
+        const message = report ?? `The server runs, but does not answer ${path}: ${describeCauses(cause)}`;
+        throw new HubError('SERVER_FAILED', message, { cause });
       });
-    };
+    if (!response.ok) throw new Error(`${path} failed with ${response.status}: ${text}`);
+    return JSON.parse(text);
+  }
+
+  async #exchange(path: string, body: object | undefined): Promise<{ response: Response; text: string }> {
     const response = await fetch(new URL(path, this.#url), {
       headers: { authorization: `Bearer ${this.#apiToken}`, 'content-type': 'application/json' },
       signal: AbortSignal.timeout(requestLimitMs),
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
-    }).catch(fail);
-    const text = await response.text().catch(fail);
-    if (!response.ok) throw new Error(`${path} failed with ${response.status}: ${text}`);
-    return JSON.parse(text);
+    });
+    return { response, text: await response.text() };
   }
+}
+
+/** `fetch` says only "fetch failed", and keeps the reason in its cause. */
+function describeCauses(error: unknown): string {
+  const cause = error instanceof Error ? error.cause : undefined;
+  return describeError(error) + (cause === undefined ? '' : `: ${describeCauses(cause)}`);
 }
 
 function describeExit({ exitCode, signalCode }: ChildProcess, log: readonly string[]): string {

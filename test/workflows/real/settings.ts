@@ -35,8 +35,9 @@ Set these environment variables:
   PROXMOX_TEST_VMIDS        an unused range, such as 70000-70199. Each ${vmidsPerLab}
                             VMIDs let one more workflow run at a time.
   PROXMOX_TEST_SHELL        optional: a command that runs its last argument as
-                            root on {node} or {address}, to label the disks;
-                            "none"; or "simulator". The default is:
+                            root on {node} or {address}, to label disks and
+                            remove stale locks; "none"; or "simulator".
+                            The default is:
                   ${defaultShell}
 
 See docs/development/testing.md.`;

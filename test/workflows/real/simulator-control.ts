@@ -1,4 +1,4 @@
-/** Reaches the control interface of `template-hub simulator`, which only the disk labels may use. */
+/** Reaches the control interface of `template-hub simulator`, which stands in for a shell on the nodes. */
 import { z } from 'zod';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { HubError } from '../../../src/lib/hub-error.ts';

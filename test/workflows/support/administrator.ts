@@ -1,5 +1,6 @@
 /** What people do to templates, through Proxmox's API. */
 import { z } from 'zod';
+import { addPoolMember, listPools } from '../../../src/proxmox/endpoints/access.ts';
 import { updateGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
 import {
   cloneGuest,
@@ -12,9 +13,10 @@ import { listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
 import type { GuestAddress, GuestKind } from '../../../src/proxmox/guests/address.ts';
 import { buildPath } from '../../../src/proxmox/http/call.ts';
 import { upidSchema } from '../../../src/proxmox/tasks/upid.ts';
+import { backUpContainer } from './container-backup.ts';
 import { listOwnGuests, type Guest } from './diagnosis.ts';
 import type { HeadlineWatch } from './headline-watch.ts';
-import type { Lab } from './lab.ts';
+import type { Backup, Lab } from './lab.ts';
 import { Observer, type Outcome, type Template } from './observer.ts';
 import { retryWhileLocked, runTask, type TaskContext } from './tasks.ts';
 
@@ -35,7 +37,7 @@ interface NewTemplate {
   readonly installMs?: number;
   /** What else happens before its conversion. */
   readonly whileInstalling?: () => Promise<void>;
-  /** The pool is created if it does not exist. */
+  /** The pool's name without the lab's prefix. It is created if it does not exist. */
   readonly pool?: string;
   /** Where a guest that is made from scratch has its disk. Defaults to the lab's storage. */
   readonly storage?: string;
@@ -90,7 +92,7 @@ export class Administrator {
     await this.#run(() =>
       from ? cloneGuest(client, from, { newid: vmid, name, full: true }) : this.#create(guest, name, storage),
     );
-    if (pool !== undefined) await this.#addToPool(guest, pool);
+    if (pool !== undefined) await this.#addToPool(guest, this.lab.poolPrefix + pool);
     if (tags !== undefined) await this.edit(guest, { tags });
     await this.lab.writeLabel(guest, label);
     if (installMs > 0) await this.work(installMs);
@@ -119,6 +121,11 @@ export class Administrator {
     const label = await this.lab.readLabel(clone);
     await this.#run(() => deleteGuest(client, clone));
     return label;
+  }
+
+  /** On a real cluster, only a container can be backed up. */
+  async backUp(template: Template): Promise<Backup> {
+    return this.lab.simulation?.backUp(template) ?? backUpContainer(this.#tasks, template, this.lab);
   }
 
   async delete(template: GuestAddress): Promise<void> {
@@ -217,15 +224,14 @@ export class Administrator {
 
   async #addToPool({ vmid }: GuestAddress, poolid: string): Promise<void> {
     const { client } = this.lab;
-    const path = buildPath('pools');
-    const pools = await client.call({
-      method: 'GET',
-      path,
-      schema: z.array(z.object({ poolid: z.string() })),
-    });
-    if (!pools.some((pool) => pool.poolid === poolid))
-      await client.call({ method: 'POST', path, parameters: { poolid }, schema: z.unknown() });
-    await client.call({ method: 'PUT', path, parameters: { poolid, vms: vmid }, schema: z.unknown() });
+    if (!(await listPools(client)).includes(poolid))
+      await client.call({
+        method: 'POST',
+        path: buildPath('pools'),
+        parameters: { poolid },
+        schema: z.unknown(),
+      });
+    await addPoolMember(client, { poolId: poolid, vmid });
   }
 
   /** Starts creating a guest with a blank disk, and returns the UPID. */

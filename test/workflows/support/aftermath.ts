@@ -1,5 +1,5 @@
 /** Checks what users have after an accident. It knows which image people meant to keep, and none of Template Hub's rules. */
-import { equal, ok } from 'node:assert/strict';
+import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
 import { HubError } from '../../../src/lib/hub-error.ts';
 import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
@@ -53,6 +53,24 @@ export async function settle(lab: Lab): Promise<void> {
   await lab.sleep(minuteMs);
 }
 
+/** Repeats a failing check for as long as a real cluster may lag behind the simulator, where it runs only once. */
+export async function withSlack(lab: Lab, check: () => Promise<void>): Promise<void> {
+  const deadline = lab.now() + lab.slackMs;
+  for (;;) {
+    try {
+      return await check();
+    } catch (error) {
+      if (lab.now() >= deadline) throw error;
+      await lab.sleep(minuteMs / 2);
+    }
+  }
+}
+
+/** Checks that no template has an image any more. */
+export function expectRemoved(lab: Lab, { label }: Template, message: string): Promise<void> {
+  return withSlack(lab, async () => deepEqual(await listHolders(lab, label), [], message));
+}
+
 /** Throws an error with the code `imageLost` unless each cluster has a copy of the image. */
 export async function expectCopy(lab: Lab, good: Template): Promise<void> {
   for (const cluster of listClusters(lab))
@@ -74,12 +92,14 @@ export async function expectSurvival(
   // The warning about a deleted original may take two hours.
   if (lab.simulation && (await listProblems(lab)).some(({ code }) => code === 'ORIGINAL_MISSING'))
     await settle(lab);
-  await expectCopy(lab, good);
   const pattern = new RegExp(`\\b${mention}\\b`);
-  ok(
-    (await listWarnings(lab)).some(({ message }) => pattern.test(message)),
-    `No warning names ${mention}`,
-  );
+  await withSlack(lab, async () => {
+    await expectCopy(lab, good);
+    ok(
+      (await listWarnings(lab)).some(({ message }) => pattern.test(message)),
+      `No warning names ${mention}`,
+    );
+  });
 }
 
 /** Returns the label of the template that a lookup returns on a node, or undefined if it returns none there. */

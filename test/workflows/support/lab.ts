@@ -60,8 +60,12 @@ export interface Lab extends Labels {
   readonly firstVmid: number;
   /** The start of each guest's name, which keeps workflows apart that share a cluster. */
   readonly namePrefix: string;
+  /** The same for pools. */
+  readonly poolPrefix: string;
   /** The volume ID of an archive on the first node, from which containers are created. */
   readonly containerArchive?: string;
+  /** A storage on the first node for the backups of containers. The simulation needs none. */
+  readonly backupStorage?: string;
   /** How much longer than in the simulator a workflow waits for a condition, in milliseconds. */
   readonly slackMs: number;
   /** The cluster to which a link sends the templates, if the workflow asks for one. */

@@ -164,6 +164,7 @@ export function accessSimulator(
     storage,
     bridge: 'vmbr0',
     namePrefix: '',
+    poolPrefix: '',
     slackMs: 0,
     query: (source, shape) => installation.query(source, {}, shape),
     get: (path, shape) => installation.get(path, shape),

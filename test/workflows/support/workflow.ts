@@ -13,6 +13,8 @@ export interface Workflow extends LabSettings, Expectations {
   readonly namePattern?: Variant['namePattern'];
   /** What it needs that a test cannot have on a real cluster, such as `a power cut`. */
   readonly needsSimulatorFor?: string;
+  /** Whether it makes a backup, which on a real cluster it does only with a container. */
+  readonly hasBackup?: boolean;
   /** Whether it must cause warnings, so that the headline is not watched. */
   readonly isAccident?: boolean;
   /** Whether each installation and test takes 45 minutes. */
