@@ -89,9 +89,8 @@ export class Administrator {
     const name = namePrefix + chosen.name;
     const label = this.#observer.createLabel();
     const guest = { kind: this.#kind, node: from?.node ?? chosen.node ?? nodes[0], vmid };
-    await this.#run(() =>
-      from ? cloneGuest(client, from, { newid: vmid, name, full: true }) : this.#create(guest, name, storage),
-    );
+    if (from) await this.#run(() => cloneGuest(client, from, { newid: vmid, name, full: true }));
+    else await this.#create(guest, name, storage);
     if (pool !== undefined) await this.#addToPool(guest, this.lab.poolPrefix + pool);
     if (tags !== undefined) await this.edit(guest, { tags });
     await this.lab.writeLabel(guest, label);
@@ -234,8 +233,17 @@ export class Administrator {
     await addPoolMember(client, { poolId: poolid, vmid });
   }
 
+  /** On a real cluster, only the first node has the archive, so a container is created there and then moved. */
+  async #create(guest: GuestAddress, name: string, storage: string | undefined): Promise<void> {
+    const { client, nodes, simulation } = this.lab;
+    const created = guest.kind === 'lxc' && !simulation ? { ...guest, node: nodes[0] } : guest;
+    await this.#run(() => this.#startCreation(created, name, storage));
+    if (created.node !== guest.node)
+      await this.#run(() => migrateGuest(client, created, { target: guest.node }));
+  }
+
   /** Starts creating a guest with a blank disk, and returns the UPID. */
-  #create(guest: GuestAddress, name: string, storage = this.lab.storage): Promise<string> {
+  #startCreation(guest: GuestAddress, name: string, storage = this.lab.storage): Promise<string> {
     const { client, bridge, containerArchive } = this.lab;
     const disk = `${storage}:${diskGib}`;
     if (guest.kind === 'qemu')
