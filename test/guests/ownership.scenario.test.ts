@@ -54,7 +54,10 @@ function find(lab: TestEnvironment, vmid: number) {
   return lab.simulator.state().clusters[0]?.guests.find((guest) => guest.vmid === vmid);
 }
 
-const rebuilt = { smbios1: 'uuid=00000000-0000-4000-8000-00000000beef' };
+const rebuilt = {
+  smbios1: 'uuid=00000000-0000-4000-8000-00000000beef',
+  meta: 'creation-qemu=9.0.2,ctime=1720000001',
+};
 
 // These tests simulate half an hour of polling.
 describe('a replica whose removal waits for quiet hours to end', () => {

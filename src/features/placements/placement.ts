@@ -1,3 +1,5 @@
+/** Decides the replication status of an original on a node. */
+
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { parseCause, type Cause, type Reason } from '../../domain/reason.ts';
@@ -14,7 +16,6 @@ import { compareStrings } from '../../lib/compare.ts';
 import type { Blocker } from './blockers.ts';
 import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
-/** Decides the replication status of an original on a node. */
 import { isUpToDate } from './replica-classes.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import { describeFailure, formatTime, type FailedAttempt } from './retries.ts';

@@ -1,9 +1,10 @@
-import { isPublished } from '../lineage/publication.ts';
-import type { LineageProof } from '../observation.ts';
 /**
  * Distinguishes a user's clone from a restored backup. Both have the notes of another guest, and with them its lineage
  * marker. A clone is an ordinary original, whichever copy it was cloned from. A backup stays unverified.
  */
+
+import { isPublished } from '../lineage/publication.ts';
+import type { LineageProof } from '../observation.ts';
 import { endsWithRestore, readLifecycle } from './lifecycle.ts';
 import type { LineageClaim, EvidenceRow } from './rules.ts';
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { recordConfiguredLinks } from '../../../src/features/links/repository.ts';
+import { logConversion } from '../../support/conversion-task.ts';
 import { listGuests, northToSouth, openSites, pick } from './support/two-sites.ts';
 
 test('a rebuilt original template replaces its old copies on the linked cluster', async () => {
@@ -33,6 +34,7 @@ test('a rebuilt original template replaces its old copies on the linked cluster'
         config: { smbios1: `uuid=${uuid}` },
       }),
     );
+    await open.simulator.control(logConversion(open.clock, { cluster: 'north', vmid: 9000, node: 'north1' }));
     await open.drive(open.clock.sleep(15 * 60_000));
     await pass();
     await pass();

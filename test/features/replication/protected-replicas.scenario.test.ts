@@ -1,5 +1,6 @@
 /** Tests that protected replicas are reported and left unchanged. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { logConversion } from '../../support/conversion-task.ts';
 import { openCliEnvironment, type CliEnvironment } from '../../support/environment/cli-environment.ts';
 
 let scenario: CliEnvironment;
@@ -23,6 +24,8 @@ function destroyed(): number {
 
 async function outdate(): Promise<void> {
   await scenario.control({ do: 'resize-disk', vmid: 9000, disk: 'scsi0', size: '3G' });
+  // The template has no UUID, so it looks like a new guest now.
+  await scenario.control(logConversion(scenario.clock, { vmid: 9000, node: 'pve1' }));
 }
 
 describe('an outdated replica', () => {

@@ -3,6 +3,7 @@ import { readResolutionFacts } from '../../../src/features/families/resolution-q
 import { createFamilyService } from '../../../src/features/families/service.ts';
 import { recordConfiguredLinks } from '../../../src/features/links/repository.ts';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
+import { logConversion } from '../../support/conversion-task.ts';
 import { createTestEnvironment, type TestEnvironment } from '../../support/environment/environment.ts';
 import { listGuests, northToSouth, openSites, pick } from '../links/support/two-sites.ts';
 import { buildTemplate, buildWorld } from './support/small-world.ts';
@@ -41,8 +42,7 @@ async function rebuild(
   const now = Math.floor(lab.clock.now() / 1000);
   const { guests = [] } = lab.simulator.state().clusters.find(({ id }) => id === cluster) ?? {};
   const node = guests.find((guest) => guest.vmid === vmid)?.node ?? '';
-  const task = { node, type: 'qmtemplate', id: String(vmid), startTime: now, endTime: now, exitStatus: 'OK' };
-  await lab.drive(lab.simulator.control({ do: 'add-task', cluster, task }));
+  await lab.simulator.control(logConversion(lab.clock, { cluster, vmid, node }));
   const config = { name, description, meta: `ctime=${now}` };
   await lab.drive(lab.simulator.control({ do: 'set-guest', cluster, vmid, config }));
 }
