@@ -42,12 +42,13 @@ export function getProxmoxName(template: { name: string; assignedName?: string |
   return template.assignedName ?? template.name;
 }
 
-/** The pattern for the regular name of a replica that yields to a namesake (see `placements/contested-names.ts`). */
+/** The pattern for the regular name of a replica that yields to a namesake (see `placements/shared-names.ts`). */
 export const namesakePattern = 'namesake-<vmid>-<name>';
 
-/** Returns whether a replica has yielded to a namesake, so that its original's name and tags must not select it. */
-export function hasYieldedName({ name }: Pick<Template, 'name'>): boolean {
-  return /^namesake-\d+-/.test(name);
+/** Returns whether a copy's name is what `namesakePattern` makes of `name`, which may have been truncated. */
+export function hasYieldedName(copyName: string, name: string): boolean {
+  const rest = /^namesake-\d+-(.+)/.exec(copyName)?.[1];
+  return rest !== undefined && name.startsWith(rest);
 }
 
 /** Names a template in a message, such as `debian-12 (9000)`. */

@@ -192,3 +192,11 @@ export function findLinkedSuccessor(
     }));
   return findRebuild(original, candidates, findFamily)?.row;
 }
+
+/** Returns a link copy's `orphanedAt`: since when the source cluster has had neither its original nor a rebuild. */
+export function findLinkedLoss(copy: DescribedLinkCopy, originals: LinkedOriginals | undefined): Date | null {
+  const row = originals?.get(`${copy.origin.clusterId} row ${copy.origin.vmid}`);
+  if (!row || findLinkedState(copy, originals)) return null;
+  // If the row is not missing, an unrelated template has taken the VMID.
+  return row.missingSince ?? row.discoveredAt;
+}

@@ -79,7 +79,7 @@ export async function findTemplatesByName(
     originals.length > 0 ? { ...match, NOT: wherePublished } : match,
   );
   const found = await findServable(prisma, { ...inCluster, OR: [...named, ...replicas] });
-  return found.filter((row) => [row.name, row.proxmoxName].includes(name) || !hasYieldedName(row));
+  return found.filter((row) => !row.isReplica || !hasYieldedName(row.proxmoxName, name));
 }
 
 /** The locations of an original and its replicas. */

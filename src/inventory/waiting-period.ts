@@ -13,10 +13,13 @@ type Replica = Pick<TemplateRow, 'state' | 'orphanedAt'>;
 
 /** Returns whether a replica lost its original less than two hours before `now`, which is in epoch milliseconds. */
 export function isInWaitingPeriod({ state, orphanedAt }: Replica, now: number): boolean {
+  return state === 'ORPHANED' && orphanedAt !== null && isWaitingSince(orphanedAt, now);
+}
+
+/** Returns whether a waiting period that began at `start` still lasts at `now`, in epoch milliseconds. */
+export function isWaitingSince(start: Date | number, now: number): boolean {
   // A start far in the future was recorded by a wrong clock, and must not prolong the wait.
-  return (
-    state === 'ORPHANED' && orphanedAt !== null && Math.abs(now - orphanedAt.getTime()) < waitingPeriodMs
-  );
+  return Math.abs(now - Number(start)) < waitingPeriodMs;
 }
 
 interface ScannedReplica {

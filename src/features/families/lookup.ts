@@ -51,9 +51,9 @@ export async function lookUpTemplate(
   asked: ResolutionRequest,
   now: number,
 ): Promise<Resolution> {
-  const named = await readResolutionFacts(store, asked);
+  const named = await readResolutionFacts(store, asked, now);
   const request = await followAlias({ store, now }, asked, named.clusterIds);
-  const found = request === asked ? named : await readResolutionFacts(store, request);
+  const found = request === asked ? named : await readResolutionFacts(store, request, now);
   const facts = await omitPassedOver({ store, now }, request, found);
   const resolution = resolveTemplate(request, facts, now);
   const { reasonCode, reason } = resolution;

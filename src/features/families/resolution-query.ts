@@ -1,6 +1,5 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
-import { hasYieldedName } from '../../inventory/assigned-name.ts';
 import {
   availabilityColumns,
   findCloneObstacle,
@@ -12,12 +11,14 @@ import { findTemplatesByName, type ServableTemplate } from '../../inventory/temp
 import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
+import { listPassedOver, readClusterEvaluation } from '../placements/index.ts';
 import type { ResolutionFacts, ResolutionRequest, VersionInstance } from './plan/resolution.ts';
 
 /** Reads the data needed to resolve a channel to a template, within the caller's access scope. */
 export async function readResolutionFacts(
   store: Store,
   request: ResolutionRequest,
+  now: number,
 ): Promise<ResolutionFacts> {
   const { prisma } = store;
   // `request.channel` names a channel or, if there is no such channel, a version.
@@ -30,7 +31,8 @@ export async function readResolutionFacts(
   const isFamilyVisible =
     version !== null || (await prisma.family.count({ where: { name: request.family } })) > 0;
   const clusterIds = await findClusterIds(prisma, request);
-  if (!isFamilyVisible && request.channel === 'latest') return readTemplateFacts(store, request, clusterIds);
+  if (!isFamilyVisible && request.channel === 'latest')
+    return readTemplateFacts({ store, now }, request, clusterIds);
   if (!isFamilyVisible) return { pointer: undefined, clusterIds, instances: [] };
   const pointer = {
     isChannel: channel !== null,
@@ -44,7 +46,7 @@ export async function readResolutionFacts(
 
 /** Reads the data for a request that names a template instead of a family. */
 async function readTemplateFacts(
-  store: Store,
+  { store, now }: { store: Store; now: number },
   request: ResolutionRequest,
   clusterIds: readonly string[],
 ): Promise<ResolutionFacts> {
@@ -54,7 +56,12 @@ async function readTemplateFacts(
     where: { ...whereListed, name, state: { not: 'MISSING' } },
   });
   if (named.length === 0) return { pointer: undefined, clusterIds, instances: [] };
-  const usable = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
+  // Teachers get no evaluation. The templates are limited to the caller's scope.
+  const context = { store: store.unscoped ?? store, clock: { now: () => now } };
+  const cluster = await readClusterEvaluation(context, clusterIds[0] ?? '');
+  const passedOver = cluster ? listPassedOver(cluster, name, node) : [];
+  const matches = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
+  const usable = matches.filter(({ id }) => !passedOver.includes(id));
   // A revoked build does not hide a usable build of the same name.
   const buildId = { in: (usable.length > 0 ? usable : named).map(getBuildKey) };
   const whereRevoked = { revokedFrom: { not: null } };
@@ -72,7 +79,7 @@ async function readTemplateFacts(
   return {
     pointer: { isChannel: false, version: null, revokedFrom, revokedReason, originals },
     clusterIds,
-    instances: instances.filter((instance) => ids.includes(instance.id) || !hasYieldedName(instance)),
+    instances: instances.filter((instance) => ids.includes(instance.id)),
   };
 }
 

@@ -128,6 +128,7 @@ async function loadPlanInput(
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
     failures,
+    standings: unwanted.standings,
     retired: unwanted.retired,
     revoked: unwanted.revoked,
     request,

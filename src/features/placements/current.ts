@@ -102,14 +102,18 @@ async function refresh(
   // Every scan writes its cluster's row, so `Cluster` entries must not invalidate the cache. A change to a column
   // that affects the evaluation also produces a `Placements` entry, which does invalidate it.
   const changed = entries?.filter(({ kind }) => kind !== 'Cluster' && kind !== 'TemplateChange');
-  if (cached && changed?.length === 0 && now < cached.changesAt) return { ...cached, cursor };
+  const isExpired = ({ changesAt = Infinity }: Pick<ClusterEvaluation, 'changesAt'>) => now >= changesAt;
+  if (cached && changed?.length === 0 && ![cached, ...cached.evaluation.clusters].some(isExpired))
+    return { ...cached, cursor };
   const databaseId = await readDatabaseId(store);
   const shared = await readCatalog(prisma, now, databaseId);
   const isSameCatalog =
     shared.revision === cached?.revision && isDeepStrictEqual(shared.catalog, cached.catalog);
   const changedIds = new Set(changed?.map(({ clusterId }) => clusterId));
   const valid =
-    isSameCatalog && changed ? cached.evaluation.clusters.filter(({ id }) => !changedIds.has(id)) : [];
+    isSameCatalog && changed
+      ? cached.evaluation.clusters.filter((cluster) => !changedIds.has(cluster.id) && !isExpired(cluster))
+      : [];
   const clusters = new Map(valid.map((cluster) => [cluster.id, cluster]));
   const ids = (await prisma.cluster.findMany({ where: { removed: false }, select: { id: true } })).map(
     ({ id }) => id,
@@ -117,7 +121,7 @@ async function refresh(
   const evaluate = async (staleIds: readonly string[], links: Evaluation['links']): Promise<Evaluation> => {
     const catalog = { ...shared.catalog, links };
     for (const batch of chunk(staleIds, clustersPerSnapshot))
-      for (const snapshot of await readClusterSnapshots(prisma, batch, databaseId))
+      for (const snapshot of await readClusterSnapshots(prisma, batch, databaseId, now))
         clusters.set(snapshot.id, evaluateCluster(snapshot, catalog));
     return { ...catalog, clusters: [...clusters.values()].sort((a, b) => compareStrings(a.id, b.id)) };
   };

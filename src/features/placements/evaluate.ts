@@ -23,7 +23,6 @@ import {
 } from './alias-rules.ts';
 import { expandAlias, latestChannel, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
-import { findYieldedNames, mustYield } from './contested-names.ts';
 import { createDueFinder } from './due-work.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
 import { computePlacement, listUpdatingCopies, type NodePlacement } from './placement.ts';
@@ -32,7 +31,8 @@ import { findUnknownPolicyNames } from './policy/validation.ts';
 import { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
 import { findRequirement, findSupersedingVersion, type RequiredOriginal } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
-import { groupSameNames } from './same-names.ts';
+import { groupSameNames, listOwnStandIns } from './same-names.ts';
+import { decideSharedNames, findYields, type SharedName } from './shared-names.ts';
 import type {
   Catalog,
   ClusterSnapshot,
@@ -47,6 +47,7 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly profile: TemplateProfile;
   readonly isRevoked: boolean;
   readonly withdrawal: RequiredOriginal['withdrawal'];
+  readonly standing?: RequiredOriginal['standing'];
   /** The cloud image family that builds it in this cluster, if any. */
   readonly builtBy: string | undefined;
   /**
@@ -67,7 +68,15 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
 
 export interface ClusterEvaluation extends Pick<
   ClusterSnapshot,
-  'id' | 'policy' | 'isAvailable' | 'nodes' | 'isReplicating' | 'isPaused' | 'newWork' | 'dueWork'
+  | 'id'
+  | 'policy'
+  | 'isAvailable'
+  | 'nodes'
+  | 'isReplicating'
+  | 'isPaused'
+  | 'newWork'
+  | 'dueWork'
+  | 'changesAt'
 > {
   /** The IDs of the outdated replicas and link copies whose update or replacement is running or about to start. */
   readonly updating: ReadonlySet<number>;
@@ -97,7 +106,8 @@ export interface ClusterEvaluation extends Pick<
    * and should keep it.
    */
   readonly names: ReadonlyMap<number, DesiredName>;
-  /** The nodes on which an original's replicas yield their name, by its VMID (see `contested-names.ts`). */
+  readonly sharedNames: readonly SharedName[];
+  /** The nodes on which an original's replicas yield their name, by its VMID (see `mustYield`). */
   readonly yieldedNames: ReadonlyMap<number, readonly string[]>;
   readonly aliases: readonly ClusterAlias[];
   /** The template names that `aliases` expand to on any node. */
@@ -160,14 +170,19 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
       return build && findCreator(row, catalog.built) === 'hub' ? [[row.vmid, build]] : [];
     }),
   );
-  const originals = evaluateOriginals(cluster, catalog, { abandoned, aliases, blockers, replicas });
+  const described = describeOriginals(cluster, catalog, { abandoned, aliases });
+  const sharedNames = decideSharedNames(
+    cluster,
+    described.map(({ row }) => row),
+  );
+  const originals = evaluateOriginals(cluster, described, { sharedNames, blockers, replicas });
   const used = new Set([
     ...usedAliases,
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
   ]);
   const updating = listUpdatingCopies(cluster, originals, catalog.links);
-  const yieldedNames = findYieldedNames(cluster, originals);
-  const names = evaluateNames(cluster, catalog, { aliases, originals, updating, yieldedNames });
+  const yields = findYields(sharedNames, originals);
+  const names = evaluateNames(cluster, catalog, { aliases, originals, updating, ...yields });
   const orphans = templates.filter(({ state }) => state === 'ORPHANED');
   const storageNames = [
     ...new Set(cluster.storages.flatMap(({ name, enabled }) => (enabled ? name : []))),
@@ -192,7 +207,9 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...listUnneededReplicas([...replicas.values()], originals, { ...names, policy }),
     aliases,
     ...names,
-    yieldedNames,
+    sharedNames,
+    yieldedNames: yields.yieldedNames,
+    changesAt: cluster.changesAt ?? Infinity,
     newUsedAliases: used.size > usedAliases.length ? [...used].sort() : undefined,
     unconfirmed,
     formerLatest: disputed.flatMap(({ channel, claims }) =>
@@ -264,31 +281,18 @@ function createRequirementContext(
     isOnline: (node: string | null) => nodes.some(({ name, state }) => name === node && state === 'ONLINE'),
     hasReplica: (vmid: number, node: string) =>
       replicas.has(`${vmid} ${node} false`) || running.has(`${vmid} ${node}`),
-    hasYielded: (vmid: number, node: string) =>
-      replicas.get(`${vmid} ${node} false`)?.some(hasYieldedName) ?? false,
   };
 }
 
-function evaluateOriginals(
+/** Adds to each original what follows from its family. */
+function describeOriginals(
   cluster: ClusterSnapshot,
   { families, built, revoked }: Catalog,
-  facts: {
-    abandoned: ClusterEvaluation['abandoned'];
-    aliases: readonly ClusterAlias[];
-    blockers: readonly Blocker[];
-    replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>;
-  },
-): EvaluatedOriginal[] {
-  const { policy, nodes, templates, steps, failures } = cluster;
-  const rows = templates.filter(({ isReplica }) => !isReplica);
+  facts: Pick<ClusterEvaluation, 'abandoned' | 'aliases'>,
+) {
   const releases = indexReleases(families);
-  const stepMap = Map.groupBy(steps, ({ sourceVmid }) => sourceVmid);
-  const failureMap = Map.groupBy(failures, ({ sourceVmid }) => sourceVmid);
-  const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
-  const blockerMap = new Map(copyBlockers.map((item) => [`${item.templateId} ${item.node}`, item]));
-  const findDue = cluster.isAvailable ? createDueFinder(cluster) : undefined;
-  const context = createRequirementContext(cluster, facts.replicas);
-  const described = rows.map((stored) => {
+  const rows = cluster.templates.filter(({ isReplica }) => !isReplica);
+  return rows.map((stored) => {
     const release = releases.get(stored.versionId ?? 0);
     const profile = cluster.profiles?.get(stored.id) ?? readProfile(stored);
     const row = { ...stored, profile, isRevoked: revoked.has(getBuildKey(stored)) };
@@ -296,22 +300,49 @@ function evaluateOriginals(
     const withdrawal = isRetired ? ('RETIRED' as const) : row.isRevoked ? ('REVOKED' as const) : undefined;
     const mayRename = findCreator(row, built) === 'hub';
     const demand = release && findAliasDemand(release, { aliases: facts.aliases, mayRename });
+    return { row: { ...row, withdrawal, demand }, release };
+  });
+}
+
+function evaluateOriginals(
+  cluster: ClusterSnapshot,
+  rows: ReturnType<typeof describeOriginals>,
+  facts: Pick<ClusterEvaluation, 'sharedNames' | 'blockers'> & {
+    replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>;
+  },
+): EvaluatedOriginal[] {
+  const { policy, nodes, steps, failures } = cluster;
+  const stepMap = Map.groupBy(steps, ({ sourceVmid }) => sourceVmid);
+  const failureMap = Map.groupBy(failures, ({ sourceVmid }) => sourceVmid);
+  const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
+  const blockerMap = new Map(copyBlockers.map((item) => [`${item.templateId} ${item.node}`, item]));
+  const findDue = cluster.isAvailable ? createDueFinder(cluster) : undefined;
+  const context = createRequirementContext(cluster, facts.replicas);
+  const standings = new Map(
+    facts.sharedNames.flatMap(({ namesakes }) => namesakes).map(({ row, standing }) => [row?.id, standing]),
+  );
+  const described = rows.map(({ row, release }) => {
     const original: RequiredOriginal = {
       ...toSelectable(row),
       isClassBase: getTemplateRole(row) === 'class-base',
       storages: readCloneStorages(row),
-      withdrawal,
-      demand,
+      standing: standings.get(row.id),
     };
     return { row, release, original };
   });
-  const listSameNames = groupSameNames(
-    described.flatMap(({ original }) => (original.isClassBase ? [] : original)),
-    policy,
-  );
+  const all = described.flatMap(({ original }) => (original.isClassBase ? [] : original));
+  const listSameNames = groupSameNames(all, policy);
   return described.map(({ row, release, original }) => {
     const sameNames = listSameNames(original);
-    const ownContext = { ...context, sameNames };
+    const hasYielded = (vmid: number, node: string) =>
+      facts.replicas.get(`${vmid} ${node} false`)?.some(({ name }) => hasYieldedName(name, row.name)) ??
+      false;
+    const ownContext = {
+      ...context,
+      sameNames,
+      hasYielded,
+      ownStandIns: listOwnStandIns(original, all, policy),
+    };
     // Ignore the failures of an earlier template that had the same VMID. Such a template had another generation.
     const isOwn = ({ sourceGeneration }: Pick<FailedAttempt, 'sourceGeneration'>) =>
       (sourceGeneration ?? row.generation) === row.generation;
@@ -338,8 +369,7 @@ function evaluateOriginals(
       ...row,
       builtBy: release?.family.buildCluster === row.clusterId ? release.family.name : undefined,
       supersededBy: release && findSupersedingVersion(release.version.id, release.family),
-      withdrawal: original.withdrawal,
-      demand: original.demand,
+      standing: original.standing,
       mergedWith: policy.sameName === 'merge' ? sameNames.map(({ vmid }) => vmid) : [],
       placements,
       failures: ownFailures,
@@ -403,8 +433,16 @@ function listUnneededReplicas(
       .flatMap((vmid) => byVmid.get(vmid) ?? [])
       .filter((row) => row.node === node)
       .some((row) => canReplaceReplica(toSelectable(row), toSelectable(original), policy));
-    const { integrity, demand } = original;
-    const classes = classifyReplicas(replicas, { integrity, demand, hasOriginal, aliasHolders });
+    const { integrity, demand, standing, placements, mergedWith } = original;
+    const servedBy = placements.find((placement) => placement.node === node)?.servedBy;
+    const isServedByCopy = standing === 'CURRENT' && mergedWith.some((vmid) => vmid === servedBy);
+    const classes = classifyReplicas(replicas, {
+      integrity,
+      demand,
+      hasOriginal,
+      isServedByCopy,
+      aliasHolders,
+    });
     surplus.push(...classes.surplus);
     replaced.push(...classes.replaced);
   }
@@ -414,9 +452,9 @@ function listUnneededReplicas(
 function evaluateNames(
   { policy, nodes, templates, recorded, isReplicating }: ClusterSnapshot,
   { built, revoked }: Catalog,
-  facts: Pick<ClusterEvaluation, 'aliases' | 'originals' | 'updating' | 'yieldedNames'>,
+  facts: Pick<ClusterEvaluation, 'aliases' | 'originals' | 'updating'> & ReturnType<typeof findYields>,
 ): Pick<ClusterEvaluation, 'names' | 'reservedNames' | 'aliasHolders' | 'aliasPlacements'> {
-  const { aliases, originals, updating, yieldedNames } = facts;
+  const { aliases, originals, updating, yieldedNames, yielding } = facts;
   const expand = (some: readonly ClusterAlias[]) =>
     new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
   const reserved = expand(aliases);
@@ -426,7 +464,8 @@ function evaluateNames(
     if (node === null || row.generation === null || hasUnknownOrigin(row)) return [];
     const source = inheritsVersion(row) ? sources.get(row.sourceVmid ?? 0) : undefined;
     const versionId = (source ?? row).versionId;
-    const pattern = source && mustYield(row, source, yieldedNames) ? namesakePattern : policy.namePattern;
+    const pattern =
+      source && yieldedNames.get(source.vmid)?.includes(node) ? namesakePattern : policy.namePattern;
     const guest: NamedGuest = {
       ...row,
       node,
@@ -434,6 +473,8 @@ function evaluateNames(
       policyName: source && avoidAliases(pattern, { ...source, node }, reserved),
       isRevoked: revoked.has(getBuildKey(source ?? row)),
       aliases: listVersionAliases(aliases, versionId),
+      mustYield: yielding.has(row.id),
+      hasSharedName: source?.standing !== undefined,
       isUpdating: updating.has(row.id),
       isRecorded: recorded.has(`${row.vmid} ${row.generation}`),
     };

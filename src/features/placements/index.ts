@@ -8,6 +8,8 @@
  * and metrics use that evaluation. The planner applies the same rules to an observation.
  *
  * Rules:
+ * - `current-original.ts`: of several originals with one name, one is current. `shared-names.ts` gives its replicas the
+ *   name, and calls the others' `namesake-<vmid>-<name>`.
  * - `requirements.ts`: a node needs one copy of each original, unless an exclusion applies. If the original's
  *   version has several aliases, the node needs one copy per alias. Under `sameName: merge`, a node needs only one
  *   of several originals that can stand in for each other (`same-names.ts`).
@@ -62,7 +64,7 @@ export {
   type Evaluation,
 } from './evaluate.ts';
 export { findFailedSuccessor } from './failed-successors.ts';
-export { findDistribution } from './lookups.ts';
+export { findDistribution, listPassedOver } from './lookups.ts';
 export { avoidAliases, isAliasName, listLostNames, toProxmoxName, type DesiredName } from './names.ts';
 export {
   findAliasConflict,
@@ -132,6 +134,7 @@ export {
 export {
   describeModifiedCopy,
   describeSameName,
+  findDisplacement,
   findIntegrityExclusion,
   findRequirement,
   findSharedStorages,
@@ -156,8 +159,10 @@ export {
   type PlanBasis,
   type RetryDecision,
 } from './retries.ts';
-export { canStandIn, groupSameNames, toCandidate } from './same-names.ts';
+export { canStandIn, groupSameNames, listOwnStandIns, toCandidate } from './same-names.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
 export { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
 export { channelName, type DisputedChannel } from './unconfirmed.ts';
+export { isAvailable, type Standing } from './current-original.ts';
+export type { RecordedNamesake, SharedName } from './shared-names.ts';

@@ -1,4 +1,4 @@
-/** The lookups by VMID, which the REST API, GraphQL and the CLI share. */
+/** The lookups by VMID and by name, which the REST API, GraphQL and the CLI share. */
 import {
   findInstances,
   findServable,
@@ -36,10 +36,42 @@ function listSubstituteIds(
   { originals }: ClusterEvaluation,
   { original, instances }: Distribution,
 ): number[] {
-  const { placements = [] } = originals.find(({ id }) => id === original.id) ?? {};
+  const { placements = [], mergedWith = [] } = originals.find(({ id }) => id === original.id) ?? {};
   return placements.flatMap(({ node, servedBy }) => {
-    if (servedBy === undefined || instances.some((instance) => instance.node === node)) return [];
+    // A displaced original may serve its node too, but it holds another image.
+    if (!mergedWith.some((vmid) => vmid === servedBy) || instances.some((instance) => instance.node === node))
+      return [];
     const namesake = originals.find(({ vmid }) => vmid === servedBy);
     return namesake?.placements.find((placement) => placement.node === node)?.templateId ?? [];
   });
+}
+
+/**
+ * Lists the IDs of the originals and replicas that a lookup by name passes over. A node uses the current
+ * original, or else its own stand-in, or else the displaced image until the current one has arrived.
+ *
+ * @param node - Without it, only the current original counts.
+ */
+export function listPassedOver(
+  { originals, sharedNames }: ClusterEvaluation,
+  name: string,
+  node: string | null | undefined,
+): number[] {
+  return sharedNames
+    .filter((shared) => shared.name === name)
+    .flatMap(({ namesakes }) => {
+      const rows = originals.filter(({ id }) => namesakes.some(({ row }) => row?.id === id));
+      const current = rows.flatMap(({ standing, placements }) =>
+        standing === 'CURRENT' ? placements.filter((item) => item.node === node) : [],
+      );
+      const isOwnStandIn = (vmid: number | undefined) =>
+        current.some(({ servedBy }) => servedBy && servedBy === vmid);
+      const displaced = namesakes.filter(({ standing }) => standing === 'DISPLACED');
+      const ownStandIn = displaced.find(({ row }) => isOwnStandIn(row?.vmid));
+      const isServed = !node || ownStandIn !== undefined || current.some(({ isUsable }) => isUsable);
+      return [
+        ...namesakes.filter(({ standing }) => standing === 'OTHER_POOL'),
+        ...displaced.filter((item) => isServed && item !== ownStandIn),
+      ].flatMap(({ row, replicas }) => [row, ...replicas].flatMap((template) => template?.id ?? []));
+    });
 }

@@ -34,6 +34,10 @@ export interface NamedGuest extends Pick<
   readonly aliases: readonly string[];
   /** Whether the template is outdated, and its update or replacement is running or about to start. */
   readonly isUpdating?: boolean;
+  /** Whether an orphan or link copy must leave its name to a namesake. A replica does that by its `policyName`. */
+  readonly mustYield?: boolean;
+  /** Whether `shared-names.ts` has decided its `policyName`, which includes when it changes. */
+  readonly hasSharedName?: boolean;
   /** Whether this database has set the template's name or tags. */
   readonly isRecorded: boolean;
 }
@@ -133,6 +137,7 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
  * |            | Integrity MODIFIED                        | Someone added memory to it     | `modified` |
  * |            | Integrity OUTDATED                        | Its original got more memory   | `outdated` |
  * |            | An OUTDATED replica that is no carrier    | Its original was rebuilt       | `outdated` |
+ * | Displaced  | `mustYield`                               | Its original was a bad build   | `namesake` |
  * | Old orphan | `hasLostName`                             | Its rebuild was deleted too    | `outdated` |
  * | Current    | The state is not OUTDATED                 | Its original is unchanged      | none       |
  * | In channel | A carrier with `aliases`                  | `stable` points to its version | none       |
@@ -147,6 +152,7 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   if (refusal === 'REVOKED') return 'revoked'; // Revoked
   if (guest.creator === 'legacy' && guest.assignedName === null && !hasAliases) return undefined; // Legacy
   if (refusal) return refusalLabels[refusal]; // Refused
+  if (guest.mustYield) return 'namesake'; // Displaced
   if (guest.state === 'ORPHANED' && !hasAliases && hasLostName(guest, onNode)) return 'outdated'; // Old orphan
   if (guest.state !== 'OUTDATED') return undefined; // Current
   if (isCarrier && hasAliases) return undefined; // In channel
@@ -230,6 +236,7 @@ function listNodeAliases({ creator, aliases, node }: NamedGuest): string[] {
  * | ----------- | ------------------------------------------- | ----------------------------- | ---------- |
  * | Unsafe      | Revoked, or any reason except `outdated`    | `deb` has lost its disk       | rename     |
  * | Disposable  | Its current name is `disposable`            | `damaged-900-deb-1`, repaired | rename     |
+ * | Shared name | `hasSharedName`, and not withdrawn          | Its original is current again | rename     |
  * | Promoted    | From a regular name to an alias             | `deb-1` becomes `deb`         | rename     |
  * | Handed over | Its successor already has the name          | 900 and 901 are both `deb`    | rename     |
  * | Swap        | The chain of successors leads back to it    | `deb` and `deb-qa` swap       | rename     |
@@ -244,6 +251,7 @@ function decideTiming(plan: NamePlan, onNode: readonly NamePlan[], context: Timi
   if (guest.isRevoked || (reason !== undefined && reason !== 'outdated')) return 'rename'; // Unsafe
   const kind = classifyCurrentName(guest, context);
   if (kind === 'disposable') return 'rename'; // Disposable
+  if (kind === 'regular' && guest.hasSharedName && !reason) return 'rename'; // Shared name
   if (kind === 'regular' && wanted.role === 'alias') return 'rename'; // Promoted
   const successor = findSuccessor(plan, onNode);
   if (successor && hasWantedName(successor)) return 'rename'; // Handed over
@@ -366,7 +374,7 @@ export function avoidAliases(
  * that VMID: `deb-1-copy-900`, and `deb-1-revoked-900` from release 0.7.0 and earlier.
  */
 export function isAliasName(assigned: string, vmid: number): boolean {
-  const isWithdrawn = Object.values(refusalLabels).some((reason) =>
+  const isWithdrawn = [...Object.values(refusalLabels), 'namesake'].some((reason) =>
     assigned.startsWith(`${reason}-${vmid}-`),
   );
   return !isWithdrawn && !assigned.endsWith(`-${vmid}`);

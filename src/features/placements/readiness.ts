@@ -132,7 +132,9 @@ export function listLinkGaps(
         ({ vmid, mergedWith }) => attempted.has(vmid) || !mergedWith.some((other) => attempted.has(other)),
       )
       .filter((row) => isWanted(row) && getTemplateRole(row) === 'original' && row.withdrawal !== 'RETIRED')
-      .filter((row) => !transferred.has(row.buildId) && isSelected(link, row));
+      .filter(
+        (row) => !transferred.has(row.buildId) && row.standing !== 'DISPLACED' && isSelected(link, row),
+      );
     const versions = new Set(sources.map(({ versionId }) => versionId));
     const sourceFamilies = new Set(sources.flatMap(({ versionId }) => familyIds.get(versionId) ?? []));
     const orphaned = targets

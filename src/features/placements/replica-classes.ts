@@ -21,6 +21,8 @@ export interface NodeFacts {
    * an original that passes `canReplaceReplica` counts.
    */
   readonly hasOriginal: boolean;
+  /** Whether the original is current, and a copy of it made by hand serves the node. */
+  readonly isServedByCopy?: boolean;
   readonly demand: AliasDemand | undefined;
   /** The VMIDs of the templates that have an alias or are about to get one. */
   readonly aliasHolders: ReadonlySet<number> | undefined;
@@ -43,7 +45,7 @@ export function classifyReplicas<Item extends Replica>(
 ): Record<ReplicaClass, Item[]> {
   const usable = replicas.filter((replica) => isUpToDate(replica) && replica.integrity === 'VERIFIED');
   const surplus = listSurplusReplicas(usable, facts);
-  const isServed = usable.length > 0 || countNeededReplicas(facts) === 0;
+  const isServed = usable.length > 0 || facts.isServedByCopy || countNeededReplicas(facts) === 0;
   const classes = Object.groupBy(replicas, (replica): ReplicaClass => {
     const isEdited = replica.state === 'PRESENT' && replica.integrity === 'MODIFIED';
     const mayGo = facts.integrity === 'VERIFIED' && !isEdited;

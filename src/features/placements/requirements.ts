@@ -42,9 +42,11 @@ export interface RequirementContext {
   readonly findStorage: (node: string, name: string) => StorageState | undefined;
   /** Whether a user has asked for a copy of an original, which the ON_DEMAND mode requires. */
   readonly isRequested: (vmid: number, node: string) => boolean;
+  /** The VMIDs that a request names. */
+  readonly requestedVmids?: readonly number[];
   /** Whether a node has a replica of an original, in any state, or a step is making one. */
   readonly hasReplica: (vmid: number, node: string) => boolean;
-  /** Whether a node has a replica of an original that has yielded its name (see `contested-names.ts`). */
+  /** Whether a node has a replica of an original that has yielded its name (see `shared-names.ts`). */
   readonly hasYielded: (vmid: number, node: string) => boolean;
   readonly isOnline: (node: string | null) => boolean;
   /**
@@ -54,6 +56,8 @@ export interface RequirementContext {
   readonly canCopy?: (vmid: number, node: string) => boolean;
   /** The other originals that have the same name and can be used instead of this one (see `groupSameNames`). */
   readonly sameNames: readonly RequiredOriginal[];
+  /** See `listOwnStandIns`. */
+  readonly ownStandIns: readonly ProfiledOriginal[];
 }
 
 export interface Requirement {
@@ -72,16 +76,20 @@ export function findRequirement(
   context: RequirementContext,
 ): Requirement {
   const { policy, isRequested } = context;
-  const preferred = findPreferredOriginal(original, node, context);
+  const serving = findServingOriginal(original, node, context);
+  const other = serving === original ? undefined : serving;
   const exclusion =
     findSelectionExclusion(original, node, policy) ??
-    (preferred && describeSameName(preferred)) ??
+    (other && describeSameName(other)) ??
     (policy.mode === 'ON_DEMAND'
       ? findTemplateExclusion(policy, original, isRequested(original.vmid, node))
       : undefined) ??
-    findSharedStorageExclusion(original, node, context);
+    findSharedStorageExclusion(original, node, context) ??
+    (context.hasReplica(original.vmid, node)
+      ? undefined
+      : findDisplacement(original, context.requestedVmids));
   const replicas = countNeededReplicas({ hasOriginal: original.node === node, demand: original.demand });
-  return { replicas, exclusion, servedBy: preferred?.vmid };
+  return { replicas, exclusion, servedBy: other?.vmid };
 }
 
 /** Returns the reason why an original is not meant for a node at all. */
@@ -168,47 +176,57 @@ export function findSharedStorages(
     : undefined;
 }
 
+/** Returns the reason why a displaced original gets no further copies, unless a request names it. */
+export function findDisplacement(
+  { vmid, standing }: Pick<ProfiledOriginal, 'vmid' | 'standing'>,
+  requestedVmids: readonly number[] = [],
+): Reason | undefined {
+  if (standing !== 'DISPLACED' || requestedVmids.includes(vmid)) return undefined;
+  const message = `Another template has taken the name of ${vmid}, so it is copied only on request: template-hub replicate run --vmid ${vmid}`;
+  return { code: 'SAME_NAME', message };
+}
+
 /**
- * Under `sameName: merge`, chooses which of the originals with the same name serves a node. Returns undefined if
- * the choice is `original` itself, or if there is nothing to choose.
- *
- * An original that is on the node, or already has a replica there, is preferred. Otherwise a new original, or an
- * outage of the source's node, would give the node a second copy of the same template. If the node has both, the replica
- * is preferred unless it has yielded its name or the original can replace it.
+ * Returns the original that serves a node: `original`, one that counts as the same, or the node's own stand-in. A node
+ * keeps what it has, so that neither a new copy made by hand nor an outage gives it the same template twice.
  */
-function findPreferredOriginal(
+function findServingOriginal(
   original: RequiredOriginal,
   node: string,
   context: RequirementContext,
-): RequiredOriginal | undefined {
-  const { policy, sameNames, hasReplica, hasYielded, isOnline, isRequested } = context;
-  if (policy.sameName !== 'merge' || sameNames.length === 0) return undefined;
-  // Prefer an original that belongs to a family's version, because its version has to be copied in any case.
-  // A restored backup comes last, because it may be an old image.
-  const isRestored = ({ profile }: RequiredOriginal) => Number(profile.history === 'RESTORED');
-  const all = [original, ...sameNames]
-    .filter(({ withdrawal }) => !withdrawal)
-    .sort(
-      (a, b) =>
-        Number(!a.versionId) - Number(!b.versionId) || isRestored(a) - isRestored(b) || a.vmid - b.vmid,
-    );
-  const selected = all.filter((item) => !findSelectionExclusion(item, node, policy));
-  const wanted = selected.filter(({ vmid }) => policy.mode !== 'ON_DEMAND' || isRequested(vmid, node));
-  const shared = wanted.filter((item) => findSharedStorages(item, node, context));
-  const sources = shared.length > 0 ? shared : wanted;
-  const onNode = [original, ...all].filter((item) => item.node === node);
-  const withReplica = selected.filter(
+): ProfiledOriginal | undefined {
+  const { policy, sameNames, ownStandIns, hasReplica, hasYielded } = context;
+  if (policy.sameName !== 'merge' || sameNames.length + ownStandIns.length === 0) return original;
+  const equals = [original, ...sameNames].filter(({ withdrawal }) => !withdrawal).sort(bySourcePreference);
+  const selected = equals.filter((item) => !findSelectionExclusion(item, node, policy));
+  const onNode = [original, ...equals].filter((item) => item.node === node);
+  const copied = selected.filter(
     (source) =>
       hasReplica(source.vmid, node) && !onNode.some((item) => canReplaceReplica(item, source, policy)),
   );
-  const preferred =
-    withReplica.find(({ vmid }) => !hasYielded(vmid, node)) ??
-    onNode[0] ??
-    withReplica[0] ??
-    sources.find(({ vmid }) => shared.length === 0 && context.canCopy?.(vmid, node)) ??
-    sources.find((item) => isOnline(item.node)) ??
-    sources[0];
-  return preferred === original ? undefined : preferred;
+  const [present] = [
+    ...copied.filter(({ vmid }) => !hasYielded(vmid, node)),
+    ...onNode,
+    ...copied,
+    ...ownStandIns.filter((item) => item.node === node),
+  ];
+  return present ?? chooseSource(selected, node, context);
+}
+
+/** A family's version has to be copied in any case, and a restored backup may be an old image. */
+function bySourcePreference(a: RequiredOriginal, b: RequiredOriginal): number {
+  const isRestored = ({ profile }: RequiredOriginal) => Number(profile.history === 'RESTORED');
+  return Number(!a.versionId) - Number(!b.versionId) || isRestored(a) - isRestored(b) || a.vmid - b.vmid;
+}
+
+/** Chooses one that can reach a node among originals that count as one. */
+function chooseSource(equals: readonly RequiredOriginal[], node: string, context: RequirementContext) {
+  const { policy, isRequested, isOnline, canCopy } = context;
+  const wanted = equals.filter(({ vmid }) => policy.mode !== 'ON_DEMAND' || isRequested(vmid, node));
+  const shared = wanted.filter((item) => findSharedStorages(item, node, context));
+  const copyable = shared.length > 0 ? undefined : wanted.find(({ vmid }) => canCopy?.(vmid, node));
+  const sources = shared.length > 0 ? shared : wanted;
+  return copyable ?? sources.find((item) => isOnline(item.node)) ?? sources[0];
 }
 
 /** Explains that another original makes a replica or link copy unnecessary. */

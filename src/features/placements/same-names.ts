@@ -1,9 +1,10 @@
-/** Decides which existing originals count as one template under `sameName: merge`. Everything here is pure. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { SelectableTemplate } from '../../domain/template-selector.ts';
 import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle, type StandInCandidate } from '../../inventory/lineage/successors.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
+/** Decides which existing originals count as one template under `sameName: merge`. Everything here is pure. */
+import type { Standing } from './current-original.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { isSelectedTemplate } from './policy/selection.ts';
 import type { SnapshotTemplate } from './snapshot.ts';
@@ -15,6 +16,8 @@ export interface ProfiledOriginal extends SelectableTemplate {
   readonly versionId?: number | null;
   /** For a link copy, the profile of its original. */
   readonly profile: TemplateProfile;
+  /** Undefined unless it shares its name with another original. */
+  readonly standing?: Standing;
 }
 
 /**
@@ -53,8 +56,8 @@ export function toCandidate(
 }
 
 /**
- * Returns a function that lists the other originals that can be used instead of a given original. They must look like
- * copies that someone made by hand: they have its name, can stand in for it, and are not all on its node.
+ * Returns a function that lists the other originals that can be used instead of a given original. They have its
+ * name and standing, can stand in for it, and are not all on its node. Nothing is used instead of a displaced original.
  *
  * @param originals - Sorted by VMID, without class base templates.
  */
@@ -62,11 +65,28 @@ export function groupSameNames<Item extends ProfiledOriginal>(
   originals: readonly Item[],
   policy: ReplicationPolicy,
 ): (original: Item) => readonly Item[] {
-  const verified = originals.filter(({ integrity }) => integrity === 'VERIFIED');
-  const groups = Map.groupBy(verified, ({ name }) => name);
+  const verified = originals.filter(
+    ({ integrity, standing }) => integrity === 'VERIFIED' && standing !== 'DISPLACED',
+  );
+  const toKey = ({ name, standing }: Item) => `${standing} ${name}`;
+  const groups = Map.groupBy(verified, toKey);
   return (original) => {
-    const group = groups.get(original.name) ?? [];
+    const group = groups.get(toKey(original)) ?? [];
     const others = group.filter((other) => other !== original && canStandIn(other, original, policy));
     return group.includes(original) && others.some(({ node }) => node !== original.node) ? others : [];
   };
+}
+
+/** Lists the displaced originals that serve their own nodes instead of a current one, the last discovered first. */
+export function listOwnStandIns<Item extends ProfiledOriginal>(
+  original: Item,
+  originals: readonly Item[],
+  policy: ReplicationPolicy,
+): Item[] {
+  if (original.standing !== 'CURRENT') return [];
+  // A link copy belongs to Template Hub, so it gives up the name like a replica.
+  return originals
+    .filter(({ standing, profile }) => standing === 'DISPLACED' && profile.clusterId === undefined)
+    .filter((other) => canStandIn(other, original, policy))
+    .toSorted((a, b) => b.profile.discoveredAt - a.profile.discoveredAt);
 }

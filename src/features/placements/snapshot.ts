@@ -1,7 +1,3 @@
-/**
- * Reads from the database everything that `evaluate.ts` needs. The number of queries does not depend on the number
- * of templates, nodes or families.
- */
 import { z } from 'zod';
 import type {
   FamilyChannel,
@@ -13,17 +9,23 @@ import type {
   Template,
 } from '../../../prisma/generated/sqlite/client.ts';
 import { listHomeClusters } from '../../domain/alias-scope.ts';
-import { roleColumns } from '../../domain/template-role.ts';
+import { roleColumns, whereRole } from '../../domain/template-role.ts';
 import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns, readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
+import { isWaitingSince, waitingPeriodMs } from '../../inventory/waiting-period.ts';
 import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { conflictingGuestsSchema, type ConflictingGuest } from './alias-conflicts.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
+/**
+ * Reads from the database everything that `evaluate.ts` needs. The number of queries does not depend on the number
+ * of templates, nodes or families.
+ */
+import type { Namesake } from './current-original.ts';
 import { parseAgenda, type Agenda, type DueWork } from './due-work.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
 import { readOpenSteps, type OpenSteps } from './steps.ts';
@@ -135,6 +137,14 @@ export interface ClusterSnapshot extends OpenSteps, Availability, Agenda {
   readonly templates: readonly SnapshotTemplate[];
   /** The profiles of the originals and link copies, by template ID. An orphan has that of its lost original. */
   readonly profiles?: ReadonlyMap<number, TemplateProfile>;
+  /** The state of the missing original of each orphan or link copy, by template ID. */
+  readonly missing?: ReadonlyMap<number, Namesake['missing']>;
+  /** The originals that went missing within the waiting period. */
+  readonly deleted?: readonly (SnapshotTemplate & { readonly profile: TemplateProfile })[];
+  /** The IDs of the originals that were imported rather than discovered. */
+  readonly imported?: ReadonlySet<number>;
+  /** When the next waiting period ends, in epoch milliseconds. */
+  readonly changesAt?: number;
   readonly isReplicating: boolean;
   /** Whether someone has paused replication. The policy can pause it too. */
   readonly isPaused: boolean;
@@ -255,11 +265,12 @@ function listPromotedBuilds(family: { channels: FamilyChannel[]; versions: Famil
   });
 }
 
-/** Reads the state of some clusters. Clusters that do not exist are omitted. */
+/** Reads the state of some clusters at `now` (epoch milliseconds). Clusters that do not exist are omitted. */
 export async function readClusterSnapshots(
   prisma: Database,
   clusterIds: readonly string[],
   databaseId: string,
+  now: number,
 ): Promise<ClusterSnapshot[]> {
   const where = { clusterId: { in: [...clusterIds] } };
   // Steps are read before the templates, so that a copy that finishes in between is not taken for a missing one.
@@ -289,13 +300,7 @@ export async function readClusterSnapshots(
   });
   const templates = Map.groupBy(rows, ({ clusterId }) => clusterId);
   // A query of its own saves loading these columns for the replicas, which are most of the rows.
-  const profiled = await prisma.template.findMany({
-    where: { ...where, state: { not: 'MISSING' }, OR: [{ isReplica: false }, { state: 'ORPHANED' }] },
-    select: { id: true, isReplica: true, ...profileColumns },
-  });
-  const profiles = new Map(
-    profiled.map((row) => [row.id, row.isReplica ? readLostProfile(row) : readProfile(row)]),
-  );
+  const profiled = Map.groupBy(await readProfiledRows(prisma, clusterIds, now), ({ clusterId }) => clusterId);
   const recoveries = await prisma.recoveryState.findMany({ where });
   return clusters.map(({ id, quorate, nodes, storages, ...cluster }) => ({
     id,
@@ -305,7 +310,7 @@ export async function readClusterSnapshots(
     policy: choosePolicy(cluster),
     isAvailable: cluster.status !== 'UNREACHABLE' && quorate !== false,
     templates: templates.get(id) ?? [],
-    profiles,
+    ...describeProfiledRows(profiled.get(id) ?? [], now),
     ...(steps.get(id) ?? { steps: [], failures: [] }),
     isReplicating: cluster.runs.length > 0,
     isPaused: cluster.paused,
@@ -320,6 +325,44 @@ export async function readClusterSnapshots(
       templates.get(id) ?? [],
     ),
   }));
+}
+
+/** Reads the originals, link copies and orphans, and the originals that went missing within the waiting period. */
+function readProfiledRows(prisma: Database, clusterIds: readonly string[], now: number) {
+  return prisma.template.findMany({
+    where: {
+      clusterId: { in: [...clusterIds] },
+      OR: [
+        { isReplica: false, state: { not: 'MISSING' } },
+        { state: 'ORPHANED' },
+        { ...whereRole.original, missingSince: { gt: new Date(now - waitingPeriodMs) } },
+      ],
+    },
+    select: { ...templateColumns, ...profileColumns, orphanedAt: true, missingSince: true },
+    orderBy: { id: 'asc' },
+  });
+}
+
+function describeProfiledRows(
+  rows: Awaited<ReturnType<typeof readProfiledRows>>,
+  now: number,
+): Pick<ClusterSnapshot, 'profiles' | 'missing' | 'deleted' | 'imported' | 'changesAt'> {
+  const losses = rows.flatMap((row) => {
+    const since = row.missingSince ?? row.orphanedAt;
+    return since
+      ? { row, isWaiting: isWaitingSince(since, now), endsAt: since.getTime() + waitingPeriodMs }
+      : [];
+  });
+  const waiting = losses.filter(({ isWaiting }) => isWaiting);
+  return {
+    profiles: new Map(rows.map((row) => [row.id, row.isReplica ? readLostProfile(row) : readProfile(row)])),
+    missing: new Map(losses.map(({ row, isWaiting }) => [row.id, isWaiting ? 'WAITING' : 'GIVEN_UP'])),
+    deleted: waiting.flatMap(({ row }) =>
+      row.state === 'MISSING' ? { ...row, profile: readProfile(row) } : [],
+    ),
+    imported: new Set(rows.flatMap(({ id, discoveredAt }) => (discoveredAt === null ? id : []))),
+    changesAt: waiting.reduce((next, { endsAt }) => Math.min(next, endsAt), Infinity),
+  };
 }
 
 /**

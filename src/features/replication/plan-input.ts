@@ -54,7 +54,7 @@ export async function readFailures(
   return originals.flatMap(({ failures }) => failures);
 }
 
-/** Returns the planning inputs that depend on the versions and aliases of families, and on contested names. */
+/** Returns the planning inputs that depend on the versions and aliases of families, and on shared names. */
 export async function readVersionFacts(
   context: Pick<ReplicationRuntime, 'store' | 'clock'>,
   clusterId: string,
@@ -71,6 +71,9 @@ export async function readVersionFacts(
     retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
     revoked: new Set(originals.flatMap(({ vmid, isRevoked }) => (isRevoked ? vmid : []))),
     aliases: new Map(originals.flatMap(({ vmid, demand }) => (demand ? [[vmid, demand] as const] : []))),
+    standings: new Map(
+      originals.flatMap(({ vmid, standing }) => (standing ? [[vmid, standing] as const] : [])),
+    ),
     retiredOrphans,
     abandoned,
     reservedNames,

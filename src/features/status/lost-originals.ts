@@ -16,6 +16,7 @@ import type { Store } from '../../store/store.ts';
 import {
   findFailedSuccessor,
   findSupersedingVersion,
+  isAvailable,
   readEvaluation,
   toCandidate,
   type Evaluation,
@@ -215,6 +216,11 @@ function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
   const intact = replicas.find(({ integrity }) => integrity === 'VERIFIED');
   if (!intact) return {};
   const adopt = adoptAsOriginal(intact);
+  const current = findCurrentNamesake(first, evaluation);
+  if (current) {
+    const advice = `The name now means ${formatGuest(current)}. Remove these copies, unless you want their image back`;
+    return { advice, remedy: { ...remove, alternative: adopt } };
+  }
   if (!failedSuccessor) return offerChoice({ remove, adopt }, released.has(first.buildId));
   const advice = 'To go on using the image in these copies, adopt one as the original';
   // An attempt to rebuild the template shows that it is still wanted.
@@ -223,6 +229,19 @@ function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
     advice: `${advice}. Remove them only if nobody needs that image`,
     remedy: { ...adopt, alternative: remove },
   };
+}
+
+/** Returns the intact original that has the name of an orphan's lost original now. */
+function findCurrentNamesake({ clusterId, vmid }: Orphan, { clusters }: Evaluation) {
+  const { sharedNames = [] } = clusters.find(({ id }) => id === clusterId) ?? {};
+  const { current } =
+    sharedNames.find(({ namesakes }) =>
+      namesakes.some(
+        ({ standing, replicas }) =>
+          standing === 'DISPLACED' && replicas.some((replica) => replica.vmid === vmid),
+      ),
+    ) ?? {};
+  return current && isAvailable(current) ? current.row : undefined;
 }
 
 /** The obstacles that a failed or unfinished rebuild can have. */

@@ -17,13 +17,12 @@ import { findRepairExclusion } from '../replication/index.ts';
 import { readEmptyBootDrives } from './boot-isos.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { readClassBaseReplicas } from './class-base-replicas.ts';
-import { listContestedNames } from './contested-names.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
 import { readStorageSuggestions } from './lost-storages.ts';
-import { listOlderNamesakes } from './older-namesakes.ts';
 import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
+import { readSharedNames } from './shared-names.ts';
 import { adoptAsOriginal, createDeleteRemedy, createRemoveRemedy } from './template-remedies.ts';
 
 const subject = 'templates';
@@ -301,11 +300,12 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
 };
 
 export const templateTopic: Topic = {
-  rules: [listSurplus, listUnselectedAdoptions, listOlderNamesakes, listContestedNames],
+  rules: [listSurplus, listUnselectedAdoptions],
   sources: [
     readIntegrityProblems,
     readLostMarkers,
     readLostOriginals,
+    readSharedNames,
     readDivergedOriginals,
     readClassBaseReplicas,
     readEmptyBootDrives,

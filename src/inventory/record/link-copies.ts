@@ -20,6 +20,7 @@ import type { FamilyLookup } from '../lineage/successors.ts';
 import {
   describeLinkedOriginal,
   findLinkedBuildId,
+  findLinkedLoss,
   findLinkedState,
   findLinkedOriginal,
   parseComparedSettings,
@@ -78,12 +79,13 @@ export function compareLinkCopies(
     const copy = toLinkCopy({ clusterId, vmid, generation: sourceGeneration ?? undefined }, {}, row);
     const profile = describeLinkedOriginal(copy, readProfile(row), originals);
     const state = findLinkedState({ ...copy, original: profile }, originals, findFamily);
+    const orphanedAt = findLinkedLoss({ ...copy, original: profile }, originals);
     const buildId = findLinkedBuildId(copy, originals);
     const original = findLinkedOriginal(copy, originals);
     return [row, ...(replicas.get(row.vmid) ?? [])].map((item) => ({
       row: item,
       wanted: {
-        ...(item === row && { state, sourceProfile: formatProfile(profile) }),
+        ...(item === row && { state, orphanedAt, sourceProfile: formatProfile(profile) }),
         ...(item.buildId === row.buildId && { buildId }),
         ...(original && compareWithOriginal(item, row, original)),
       },

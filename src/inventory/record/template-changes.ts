@@ -10,7 +10,7 @@ import { resolveLineage, type Lineage, type PolicyRules } from '../lineage/linea
 import { isNewlyDiscovered, readProfile } from '../lineage/profile.ts';
 import { isPublished } from '../lineage/publication.ts';
 import { isLeftToRetention, shareFamily, type FamilyLookup } from '../lineage/successors.ts';
-import { findLinkedState, toLinkCopy } from '../link-originals.ts';
+import { findLinkedLoss, findLinkedState, toLinkCopy } from '../link-originals.ts';
 import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
@@ -118,7 +118,9 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const scan = { observation, templatesByVmid, rows: existingRows, lineages, findFamily };
     const columns = {
       reopenedAt: existingRows.get(template.vmid)?.reopenedAt,
-      orphanedAt: resolveOrphanedAt(state, { lineage, row, ...scanned }),
+      orphanedAt: copy
+        ? findLinkedLoss(copy, observation.originals)
+        : resolveOrphanedAt(state, { lineage, row, ...scanned }),
       buildId: resolveBuildId(template.vmid, {
         templatesByVmid,
         rows: existingRows,
@@ -132,7 +134,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
       comparedSettings: toComparedSettings(template, scan, input.hasLinks),
     };
     if (row) updateRow(row, columns, { isReused: isVmidReused(row, template, findFamily), result });
-    else createRow(template, columns, result);
+    else createRow(template, { ...columns, ...backdate(template, rows) }, result);
     const duplicates = (byVmid.get(template.vmid) ?? []).filter((other) => other !== row);
     for (const duplicate of duplicates) markRowMissing(duplicate, { observation, result, isDuplicate: true });
   }
@@ -238,6 +240,12 @@ function resolveOrphanedAt(state: TemplateRow['state'], { at, row, existingRows 
   return computeOrphanedAt(row, { state, at, sourceDiscoveredAt });
 }
 
+/** An original is as old as its recorded replica. A new database finds it later only if its node was off. */
+function backdate({ vmid, details }: ObservedTemplate, rows: readonly TemplateRow[]) {
+  const replica = rows.find((row) => row.sourceVmid === vmid && row.sourceGeneration === details?.generation);
+  return replica && { discoveredAt: replica.discoveredAt ?? replica.createdAt };
+}
+
 function createRow(
   template: ObservedTemplate,
   columns: Partial<ScannedColumns>,
@@ -299,7 +307,7 @@ function updateUnobservedRow(
   const columns = findChangedColumns(row, {
     node: row.node === null ? null : node,
     state,
-    orphanedAt: resolveOrphanedAt(state, { lineage, row, ...scanned }),
+    orphanedAt: row.sourceClusterId ? undefined : resolveOrphanedAt(state, { lineage, row, ...scanned }),
     sourceVmid,
     ...(resolved && toSuccessionColumns(resolved)),
   });

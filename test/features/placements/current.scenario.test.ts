@@ -219,7 +219,7 @@ test('the evaluation is current after each event, and does not depend on their o
       for (const apply of shuffle(listEvents(world))) {
         await apply();
         const { catalog } = await readCatalog(store.prisma, clock.now(), databaseId);
-        const snapshots = await readClusterSnapshots(store.prisma, [clusterId], databaseId);
+        const snapshots = await readClusterSnapshots(store.prisma, [clusterId], databaseId, clock.now());
         const clusters = snapshots.map((snapshot) => evaluateCluster(snapshot, catalog));
         expect(await read()).toEqual({ ...catalog, clusters });
       }

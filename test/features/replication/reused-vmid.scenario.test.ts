@@ -90,7 +90,11 @@ test("a replica stays orphaned if an unrelated replica reuses its original's VMI
   await run(lab);
   await saveFamily(lab, 'rocky');
   expect(await listReplicas(lab)).toEqual(['debian-1-replica ORPHANED', 'rocky-9-replica PRESENT']);
-  const { instances } = await readResolutionFacts(lab.store, { family: 'rocky', channel: 'latest' });
+  const { instances } = await readResolutionFacts(
+    lab.store,
+    { family: 'rocky', channel: 'latest' },
+    lab.clock.now(),
+  );
   expect(instances.filter(({ node }) => node === 'pve2')).toMatchObject([{ name: 'rocky-9-replica' }]);
 });
 

@@ -68,6 +68,7 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
       // did not know its version and let an original of another version take its place.
       const isChecked =
         members.length === ids.length &&
+        members.every(({ standing }) => standing === undefined) &&
         members
           .flatMap(({ mergedWith }) => mergedWith)
           .every((vmid) => members.some((member) => member.vmid === vmid));

@@ -107,7 +107,11 @@ function listOriginals(subject: LookupSubject, { cluster, replicas }: WaitFacts)
       .flatMap((row) => ('name' in subject && row.name === subject.name ? row.sourceVmid : [])),
   );
   return cluster.originals.filter(
-    (row) => actsAsOriginal(row) && !row.isRevoked && (matches(subject, row) || sourceVmids.has(row.vmid)),
+    (row) =>
+      actsAsOriginal(row) &&
+      !row.isRevoked &&
+      row.standing !== 'OTHER_POOL' &&
+      (matches(subject, row) || sourceVmids.has(row.vmid)),
   );
 }
 

@@ -298,7 +298,9 @@ export async function readTagState(
 }
 
 function listInheritableTags(replica: Row, original: Row): string[] {
-  return hasYieldedName(replica) ? [] : splitNames(original.tags).filter((tag) => !isRevocationTag(tag));
+  return hasYieldedName(replica.name, original.name)
+    ? []
+    : splitNames(original.tags).filter((tag) => !isRevocationTag(tag));
 }
 
 /** Computes the channel tags and the revocation tag of a template. */

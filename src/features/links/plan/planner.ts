@@ -11,6 +11,7 @@ import {
   canStandIn,
   describeModifiedCopy,
   describeSameName,
+  findDisplacement,
   findIntegrityExclusion,
   formatWorkKey,
   needsRepair,
@@ -37,7 +38,7 @@ export function planLink(input: LinkPlanInput): LinkPlan {
   const { link, source, target } = input;
   const context: TransferContext = {
     input,
-    source: buildClusterModel({ ...source, running: [] }),
+    source: buildClusterModel({ ...source, standings: input.standings, running: [] }),
     target: buildClusterModel({ ...target, running: [] }),
     ledgers: {
       source: createSpaceLedger(source.observation.storages, source.policy),
@@ -113,7 +114,9 @@ function planNewCopy(
   const exclusion =
     findIntegrityExclusion(original) ??
     findExclusion(original, { input, hasCopy }) ??
-    (copy ? undefined : findSameNameExclusion(original, context));
+    (copy
+      ? undefined
+      : (findDisplacement(original, input.request?.vmids) ?? findSameNameExclusion(original, context)));
   if (exclusion)
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : 'EXCLUDED', reason: exclusion } };
   const block = (reason: Reason): OriginalPlan => {

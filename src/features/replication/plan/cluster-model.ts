@@ -10,7 +10,7 @@ import { fromRowKind } from '../../../inventory/template-rows.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
-import { defaultPolicy, groupSameNames, toPolicyRules } from '../../placements/index.ts';
+import { defaultPolicy, groupSameNames, toPolicyRules, type Standing } from '../../placements/index.ts';
 import type { PlanInput, PlanRow, RunningStep } from './types.ts';
 
 /** The planner's indexed view of a cluster, which joins the scan with the database rows. */
@@ -34,7 +34,10 @@ export interface ClusterModel {
   facts?: ClusterFacts;
 }
 
-export type ClusterModelInput = Pick<PlanInput, 'observation' | 'rows' | 'running' | 'facts' | 'findFamily'> &
+export type ClusterModelInput = Pick<
+  PlanInput,
+  'observation' | 'rows' | 'running' | 'facts' | 'findFamily' | 'standings'
+> &
   Partial<Pick<PlanInput, 'policy'>>;
 
 export interface PlanContext {
@@ -52,6 +55,7 @@ export function buildClusterModel({
   running,
   facts,
   findFamily,
+  standings,
   policy = defaultPolicy,
 }: ClusterModelInput): ClusterModel {
   const gone = new Set(observation.gone);
@@ -70,14 +74,20 @@ export function buildClusterModel({
     nodes: nodes.map(({ name }) => name),
   });
   const items = joinTemplates({ observation, rows: alive, findFamily }, lineages);
-  const sources = items.filter(({ lineage }) => lineage.role !== 'replica');
+  // The standings come from the stored policy, but a preview may plan with another.
+  const sources = items
+    .filter(({ lineage }) => lineage.role !== 'replica')
+    .map((item) => ({
+      ...item,
+      standing: policy.sameName === 'merge' ? standings?.get(item.vmid) : undefined,
+    }));
   const replicas = items.filter(({ lineage }) => lineage.role === 'replica');
   return {
     clusterId: observation.clusterId,
     nodes,
     storages: createStorageMap(observation.storages),
     sources,
-    listSameNames: groupSameNames(
+    listSameNames: groupSameNames<PlanTemplate>(
       sources.filter(({ lineage }) => lineage.role === 'original'),
       policy,
     ),
@@ -185,6 +195,7 @@ export interface PlanTemplate extends IntegrityResult {
   pool?: string;
   versionId?: number | null;
   profile: TemplateProfile;
+  standing?: Standing;
   lineage: Lineage;
   row?: PlanRow;
   /** The template's scan result, or undefined if the scan could not read the template. */

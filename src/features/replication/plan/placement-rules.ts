@@ -9,6 +9,7 @@ import {
   describeModifiedCopy,
   findRequirement,
   findSharedStorages,
+  listOwnStandIns,
   outdatedKept,
   permitsUpdate,
   type RequiredOriginal,
@@ -122,7 +123,11 @@ function toRequirementInput(
       hasReplica: (vmid, target) =>
         [model.replicas, model.running].some((map) => map.has(formatPlacementKey(vmid, target))),
       hasYielded: (vmid, target) =>
-        model.replicas.get(formatPlacementKey(vmid, target))?.some(hasYieldedName) ?? false,
+        model.replicas
+          .get(formatPlacementKey(vmid, target))
+          ?.some(({ name }) => hasYieldedName(name, source.name)) ?? false,
+      requestedVmids: input.request?.vmids ?? input.request?.places?.map(({ vmid }) => vmid),
+      ownStandIns: listOwnStandIns(source, model.sources, input.policy),
       isOnline: (name) => isOnline(model, name),
       canCopy: (vmid, target) => canCopy(vmid, target, { input, model }),
       sameNames: model.listSameNames(source).map((other) => toRequiredOriginal(other, input)),
@@ -162,7 +167,11 @@ export function classifyNodeReplicas({ source, node }: CopyCandidate, context: P
   const replicas = (model.replicas.get(formatPlacementKey(source.vmid, node)) ?? []).map(
     (replica) => ({ ...replica, state: isSameBuild(replica, source) ? 'PRESENT' : 'OUTDATED' }) as const,
   );
+  const isServing = ({ vmid }: PlanTemplate) =>
+    vmid === findRequirement(...toRequirementInput({ source, node }, context)).servedBy;
   return classifyReplicas(replicas, {
+    isServedByCopy:
+      source.standing === 'CURRENT' && replicas.length > 0 && model.listSameNames(source).some(isServing),
     integrity: source.integrity,
     hasOriginal: listReplacingOriginals({ source, node }, context).length > 0,
     demand: input.aliases?.get(source.vmid),

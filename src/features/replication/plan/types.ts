@@ -21,6 +21,7 @@ import type {
   PlacementStatus,
   PlanBasis,
   ReplicationPolicy,
+  Standing,
 } from '../../placements/index.ts';
 
 /**
@@ -248,6 +249,8 @@ export interface PlanInput {
   aliasHolders?: ReadonlySet<number>;
   /** The names of aliases, which no replica gets as its regular name. */
   reservedNames?: ReadonlySet<string>;
+  /** The standing of each original that shares its name, by VMID. */
+  standings?: ReadonlyMap<number, Standing>;
   /** The nodes on which an original's replicas yield their name to a namesake, by the VMID of the original. */
   yieldedNames?: ReadonlyMap<number, readonly string[]>;
   /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */

@@ -135,7 +135,7 @@ export class BuildOracle {
   async #lookUp(channel: string): Promise<{ node: string; image?: string; defect?: string }[]> {
     const { store, clock } = this.#environment;
     const request = { family, channel, clusterId };
-    const facts = await readResolutionFacts(store, request);
+    const facts = await readResolutionFacts(store, request, clock.now());
     const cluster = readCluster(this.#environment);
     this.observe(cluster);
     return cluster.nodes.map(({ name: node }) => {

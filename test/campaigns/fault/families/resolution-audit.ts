@@ -105,7 +105,11 @@ export class ResolutionAuditor {
     const samples: ResolutionSample[] = [];
     for (const channel of channels) {
       const request = { family: family.name, channel };
-      const sharedFacts = await readResolutionFacts(store, { ...request, clusterId: clusters[0].id });
+      const sharedFacts = await readResolutionFacts(
+        store,
+        { ...request, clusterId: clusters[0].id },
+        clock.now(),
+      );
       for (const { id: clusterId, nodes } of clusters)
         for (const node of nodes) {
           const location = { clusterId, node };

@@ -47,16 +47,16 @@ describe.each([
   { policy: {}, replicaName: 'web-replica' },
   { policy: { namePattern: '<name>' }, replicaName: 'web' },
 ])('with replicas named $replicaName', ({ policy, replicaName }) => {
-  test('each node keeps its own copy made by hand, and a third node gets one of them', async () => {
+  test('each node keeps its own copy made by hand, and no replica gets the name', async () => {
     const lab = await openLab(policy);
     await lab.make(500, 'pve1', 'team');
     await lab.make(600, 'pve2');
     await lab.settle();
 
-    expect(await lab.lookUp()).toEqual([500, 600, 500]);
+    expect(await lab.lookUp()).toEqual([500, 600, null]);
     expect(lab.listNames('pve1')).toEqual(['namesake-600-web', 'web']);
-    expect(lab.listNames('pve3')).toEqual(['namesake-600-web', replicaName]);
-    expect(await lab.listProblems()).toEqual([{ code: 'SAME_NAME_OTHER_POOL', severity: 'INFO' }]);
+    expect(lab.listNames('pve3')).toEqual(['namesake-500-web', 'namesake-600-web']);
+    expect(await lab.listProblems()).toEqual([{ code: 'SAME_NAME_OTHER_POOL', severity: 'WARNING' }]);
   });
 
   test.each([500, 501])('a later namesake gets none of our nodes when we rebuild as %i', async (vmid) => {
@@ -65,8 +65,7 @@ describe.each([
     await lab.settle();
     await lab.make(400, 'pve2', 'team');
     await lab.settle();
-    // On pve2 the name is ambiguous, because Template Hub does not rename a user's original.
-    expect(await lab.lookUp()).toEqual([500, null, 500]);
+    expect(await lab.lookUp()).toEqual([500, 500, 500]);
 
     await lab.delete(500);
     await lab.settle();
@@ -74,7 +73,7 @@ describe.each([
     await lab.make(vmid, 'pve1');
     await lab.settle();
 
-    expect(await lab.lookUp()).toEqual([vmid, null, vmid]);
+    expect(await lab.lookUp()).toEqual([vmid, vmid, vmid]);
     expect(lab.listNames('pve3')).toEqual(['namesake-400-web', replicaName]);
   });
 });
@@ -87,11 +86,11 @@ test('a node gets its own image again after a rebuild, and no other in the meant
 
   await lab.delete(600);
   await lab.settle();
-  expect(await lab.lookUp()).toEqual([500, null, 500]);
+  expect(await lab.lookUp()).toEqual([500, null, null]);
 
   await lab.make(601, 'pve2');
   await lab.settle();
-  expect(await lab.lookUp()).toEqual([500, 601, 500]);
+  expect(await lab.lookUp()).toEqual([500, 601, null]);
 });
 
 test('a replica gets its name and tags once the other original is renamed', async () => {

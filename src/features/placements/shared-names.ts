@@ -1,0 +1,218 @@
+/**
+ * Applies `current-original.ts` to each name that several originals of a cluster share, and derives which copies must
+ * yield such a name. Everything here is pure.
+ */
+import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
+import { getProxmoxName, hasYieldedName } from '../../inventory/assigned-name.ts';
+import { isAdoptedOriginal, readLostProfile, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
+import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
+import {
+  chooseCurrentOriginal,
+  getStanding,
+  isAvailable,
+  type Namesake,
+  type Standing,
+} from './current-original.ts';
+import type { NodePlacement } from './placement.ts';
+import { formatReplicaName } from './policy/replica-name.ts';
+import { toCandidate } from './same-names.ts';
+import type { ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
+
+interface Original extends SnapshotTemplate {
+  readonly profile: TemplateProfile;
+  readonly withdrawal?: string;
+}
+
+export interface RecordedNamesake extends Namesake {
+  /** The original or its link copy. Undefined if the cluster has only replicas of it. */
+  readonly row?: Original;
+  readonly replicas: readonly SnapshotTemplate[];
+  /** The replicas that bear the name. */
+  readonly bearers: readonly SnapshotTemplate[];
+}
+
+export interface SharedName {
+  readonly name: string;
+  readonly current: RecordedNamesake | undefined;
+  /** `standing` is undefined if a family or a request decides which original of the pool is used. */
+  readonly namesakes: readonly (RecordedNamesake & { readonly standing: Standing | undefined })[];
+}
+
+/** Decides each name that several originals have, including missing ones. `sameName: separate` decides none. */
+export function decideSharedNames(cluster: ClusterSnapshot, originals: readonly Original[]): SharedName[] {
+  if (cluster.policy.sameName !== 'merge') return [];
+  const trusted = listNamesakes(cluster, originals.filter(actsAsOriginal)).filter(
+    ({ isTrusted }) => isTrusted,
+  );
+  return [...Map.groupBy(trusted, ({ kind, name }) => `${kind} ${name}`).values()].flatMap((group) => {
+    const claimant = group.find((item) => isAvailable(item) || item.bearsName);
+    if (group.length === 1 || !claimant) return [];
+    const current = isDivided(group) ? undefined : chooseCurrentOriginal(group);
+    const mayDisplace = cluster.policy.mode !== 'ON_DEMAND' && !group.some(isVersion);
+    const namesakes = group.map((item) => {
+      const standing = getStanding(item, current, group);
+      const applies =
+        !isVersion(item) && (mayDisplace || standing === 'OTHER_POOL' || standing === 'CONTESTED');
+      return { ...item, standing: applies ? standing : undefined };
+    });
+    return { name: claimant.name, current, namesakes };
+  });
+}
+
+function isVersion({ row, replicas }: RecordedNamesake): boolean {
+  return row?.withdrawal !== undefined || [row, ...replicas].some((template) => template?.versionId);
+}
+
+/** Returns whether the incumbent has left the name on some node to another pool's original, as release 0.8.0 did. */
+function isDivided(group: readonly RecordedNamesake[]): boolean {
+  const served = new Set(group.flatMap(({ bearers }) => bearers.map(({ node }) => node)));
+  const hasOtherPool = (node: string | null, pool: string | undefined) =>
+    group.some((other) => other.row?.node === node && other.pool !== pool);
+  return group.some(
+    ({ bearsName, replicas, pool, name }) =>
+      bearsName &&
+      replicas.some(
+        (replica) =>
+          hasYieldedName(replica.name, name) && !served.has(replica.node) && hasOtherPool(replica.node, pool),
+      ),
+  );
+}
+
+function listNamesakes(cluster: ClusterSnapshot, originals: readonly Original[]): RecordedNamesake[] {
+  const { templates, policy, deleted = [] } = cluster;
+  const vmids = new Set<number | null>(originals.map(({ vmid }) => vmid));
+  const { attached = [], detached = [] } = Object.groupBy(
+    templates.filter((row) => getTemplateRole(row) === 'replica' && row.classId === null),
+    ({ state, sourceVmid }) => (state !== 'ORPHANED' && vmids.has(sourceVmid) ? 'attached' : 'detached'),
+  );
+  const bySource = Map.groupBy(attached, ({ sourceVmid }) => sourceVmid);
+  const byBuild = Map.groupBy(detached, ({ sourceVmid, buildId }) => `${sourceVmid} ${buildId}`);
+  return [
+    ...originals.map((row) => describeOriginal(row, bySource.get(row.vmid) ?? [], cluster)),
+    ...[...byBuild.values()].flatMap((replicas) => describeAbsentOriginal(replicas, cluster) ?? []),
+    ...deleted.map((row) => ({
+      ...toCandidate(row, policy),
+      ...describeReplicas(row, [], cluster),
+      node: row.node,
+      missing: 'WAITING' as const,
+    })),
+  ];
+}
+
+function describeOriginal(
+  row: Original,
+  replicas: readonly SnapshotTemplate[],
+  cluster: ClusterSnapshot,
+): RecordedNamesake {
+  const { policy, missing, imported } = cluster;
+  const facts = describeReplicas(row, replicas, cluster);
+  const isLinkCopy = getTemplateRole(row) === 'link-copy';
+  const isShared = row.onSharedStorage === true && policy.sharedStorage === 'skip';
+  return {
+    ...toCandidate(row, policy),
+    ...facts,
+    row,
+    // A link copy keeps its name when its original is renamed.
+    name: row.name,
+    node: isLinkCopy || isAdoptedOriginal(row) ? null : row.node,
+    missing: missing?.get(row.id),
+    isImported: imported?.has(row.id),
+    hasReplicas: facts.hasReplicas || isLinkCopy || isShared,
+    // An adopted original is itself a replica that an administrator has given the name.
+    bearsName: facts.bearsName || (isAdoptedOriginal(row) && !facts.hasYielded),
+  };
+}
+
+/** Describes an original that is missing, or that a new database has not recorded because its node is off. */
+function describeAbsentOriginal(
+  replicas: readonly SnapshotTemplate[],
+  cluster: ClusterSnapshot,
+): RecordedNamesake | undefined {
+  const [first] = replicas;
+  if (!first) return undefined;
+  const profile = cluster.profiles?.get(first.id) ?? readLostProfile(first);
+  return {
+    ...profile,
+    ...toCandidateFacts(first.integrity),
+    ...describeReplicas(profile, replicas, cluster),
+    isSelected: false,
+    node: null,
+    missing: cluster.missing?.get(first.id),
+  };
+}
+
+/** A replica that is withdrawn until its repair still bears the name. An orphan gets no repair. */
+function describeReplicas(
+  { name, vmid }: Pick<TemplateProfile, 'name' | 'vmid'>,
+  replicas: readonly SnapshotTemplate[],
+  { policy }: ClusterSnapshot,
+) {
+  const bearers = replicas.filter((replica) => {
+    const own = replica.state === 'ORPHANED' ? getProxmoxName(replica) : replica.name;
+    const parts = { name, vmid, node: replica.node ?? '' };
+    return stripReplicaSuffix(own) === name || own === formatReplicaName(policy.namePattern, parts);
+  });
+  const present = replicas.filter(({ state }) => state === 'PRESENT');
+  return {
+    replicas,
+    bearers,
+    hasReplicas: replicas.some(({ state }) => state !== 'OUTDATED'),
+    bearsName: bearers.length > 0,
+    hasYielded: present.some((replica) => hasYieldedName(replica.name, name)),
+  };
+}
+
+/**
+ * Applies `mustYield`. Returns `yieldedNames`, the nodes on which an original's present or future replicas yield, by its
+ * VMID, and `yielding`, the IDs of the orphans and link copies that yield.
+ */
+export function findYields(
+  sharedNames: readonly SharedName[],
+  originals: readonly { vmid: number; placements: readonly NodePlacement[] }[],
+) {
+  const placements = new Map(originals.map((original) => [original.vmid, original.placements]));
+  const findPlacement: FindPlacement = (vmid, node) =>
+    placements.get(vmid ?? 0)?.find((placement) => placement.node === node);
+  const yieldedNames = new Map<number, string[]>();
+  const yielding = new Set<number>();
+  for (const shared of sharedNames)
+    for (const namesake of shared.namesakes) {
+      const { row, replicas } = namesake;
+      const yields = ({ node }: { node: string | null }) =>
+        mustYield(namesake, node, { ...shared, findPlacement });
+      if (row)
+        yieldedNames.set(
+          row.vmid,
+          (placements.get(row.vmid) ?? []).filter(yields).map(({ node }) => node),
+        );
+      const copies = row ? [row] : replicas.filter(({ name }) => !hasYieldedName(name, shared.name));
+      for (const { id } of copies.filter(yields)) yielding.add(id);
+    }
+  return { yieldedNames, yielding };
+}
+
+type FindPlacement = (vmid: number | undefined, node: string | null) => NodePlacement | undefined;
+
+/**
+ * Returns whether the copies of an original must do without a shared name on a node. A copy that has the name gives it up
+ * only once the node has the current image under that name.
+ */
+function mustYield(
+  { row, standing, replicas, bearers }: SharedName['namesakes'][number],
+  node: string | null,
+  { namesakes, findPlacement }: SharedName & { findPlacement: FindPlacement },
+): boolean {
+  const isOnNode = (template: SnapshotTemplate | undefined) => template?.node === node;
+  const hasName = bearers.some(isOnNode) || (isOnNode(row) && row?.assignedName === null);
+  const holder = namesakes.find((other) => {
+    const placement = findPlacement(other.row?.vmid, node);
+    if (other.standing !== 'CURRENT' || !placement?.isUsable || placement.servedBy !== undefined)
+      return false;
+    return placement.original || placement.status === 'SHARED' || other.bearers.some(isOnNode);
+  });
+  if (standing === 'OTHER_POOL') return true;
+  if (standing === 'DISPLACED' || standing === 'CONTESTED') return !hasName || holder !== undefined;
+  // Of the replicas of originals that count as one, only the one that serves the node has the name.
+  const isSpare = replicas.some(isOnNode) && findPlacement(row?.vmid, node)?.servedBy !== undefined;
+  return isSpare && (!hasName || holder?.bearers.some(isOnNode) === true);
+}

@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest';
+import {
+  chooseCurrentOriginal,
+  getStanding,
+  type Namesake,
+  type Standing,
+} from '../../../src/features/placements/current-original.ts';
+
+const hour = 3_600_000;
+
+const base: Namesake = {
+  vmid: 100,
+  node: 'pve1',
+  name: 'noble',
+  kind: 'qemu',
+  tags: [],
+  dataDisks: 1,
+  discoveredAt: 0,
+  history: 'CONVERTED',
+  isTrusted: true,
+  isSelected: true,
+  hasMissingDisk: false,
+  hasReplicas: false,
+  bearsName: false,
+  hasYielded: false,
+};
+
+const named = { hasReplicas: true, bearsName: true };
+const yielded = { hasReplicas: true, hasYielded: true };
+const beside = { discoveredAt: hour };
+const soon = { node: 'pve2', discoveredAt: 12 * hour };
+const later = { node: 'pve2', discoveredAt: 24 * hour };
+const deleted = { ...later, bearsName: true, missing: 'WAITING' } as const;
+const tenant = { pool: 'tenant' };
+
+const first: Standing[] = ['CURRENT', 'DISPLACED'];
+const second: Standing[] = ['DISPLACED', 'CURRENT'];
+const both: Standing[] = ['CURRENT', 'CURRENT'];
+const neither: Standing[] = ['CONTESTED', 'CONTESTED'];
+
+test.each<[string, Partial<Namesake>[], Standing[]]>([
+  ['a build beside the old one displaces it', [named, beside], second],
+  ['so does a build on another node a day later', [named, later], second],
+  ['within twelve hours, it is a copy made by hand', [named, soon], both],
+  [
+    'imported originals are copies made by hand',
+    [
+      { ...named, isImported: true },
+      { ...later, isImported: true },
+    ],
+    both,
+  ],
+  ['an adopted replica is no copy made by hand', [{ ...named, node: null }, soon], second],
+  ['a build displaces the copy on its node', [{}, { ...soon, ...named }, beside], ['DISPLACED', ...both]],
+  ['a backup displaces nothing', [named, { ...later, history: 'RESTORED' }], first],
+  ['not even where there are no replicas', [{}, { ...later, history: 'RESTORED' }], first],
+  ['nor does a build with fewer disks', [{ ...named, dataDisks: 2 }, later], first],
+  ['nor does an excluded build', [named, { ...later, isSelected: false }], first],
+  [
+    'of several incumbents, the last discovered wins',
+    [named, { ...later, ...named, history: 'UNKNOWN' }],
+    second,
+  ],
+  ['then the later ctime', [{ builtAt: 1 }, { builtAt: 2 }], second],
+  ['then the lowest VMID', [{}, {}], first],
+  ['a damaged original stays current', [yielded, { ...later, ...named, hasMissingDisk: true }], second],
+  ['an excluded original stays current', [yielded, { ...later, ...named, isSelected: false }], second],
+  ['a stand-in with replicas follows a missing original at once', [yielded, deleted], first],
+  ['any other waits', [{}, deleted], second],
+  ['also if no node has a replica', [{}, { ...later, missing: 'WAITING' }], second],
+  ['until the waiting period ends', [{}, { ...deleted, missing: 'GIVEN_UP' }], first],
+  [
+    'a rebuild comes first',
+    [yielded, deleted, { discoveredAt: 25 * hour, history: 'UNKNOWN' }],
+    ['DISPLACED', ...second],
+  ],
+  ['another pool does not take the name', [named, { ...later, ...tenant }], ['CURRENT', 'OTHER_POOL']],
+  [
+    'not even after the loss of the original and its record',
+    [
+      { ...deleted, missing: 'GIVEN_UP', isEstimate: true },
+      { ...yielded, ...tenant },
+    ],
+    ['CURRENT', 'OTHER_POOL'],
+  ],
+  [
+    'until the old replicas are removed',
+    [{ missing: 'WAITING' }, { ...yielded, ...tenant }],
+    ['OTHER_POOL', 'CURRENT'],
+  ],
+  ['without an incumbent, no pool gets the name', [{}, tenant], neither],
+  ['nor with one in each pool', [named, { ...named, ...tenant }], neither],
+  ['a new database learns the choice from the replicas', [yielded, { ...named, node: 'pve2' }], second],
+  [
+    'also against a later ctime',
+    [
+      { ...yielded, builtAt: 2 },
+      { ...named, builtAt: 1 },
+    ],
+    second,
+  ],
+  ['a rebuild does not end a contest', [{ ...yielded, missing: 'WAITING' }, tenant], neither],
+  ['also if only the displaced original has one', [yielded, { node: 'pve2' }], second],
+])('%s', (_title, changes, expected) => {
+  const namesakes = changes.map((change, index) => ({ ...base, vmid: 100 + index, ...change }));
+  for (const order of [namesakes, namesakes.toReversed()]) {
+    const current = chooseCurrentOriginal(order);
+    expect(namesakes.map((item) => getStanding(item, current, order))).toEqual(expected);
+  }
+});
