@@ -52,11 +52,11 @@ const CopyFromRule = defineOptionEnum<ReplicationPolicy['copyFrom']>('CopyFromRu
 });
 
 const SameNameRule = defineOptionEnum<ReplicationPolicy['sameName']>('SameNameRule', {
-  description: 'How to handle original templates that have the same name but are on different nodes.',
+  description: 'How to handle original templates that have the same name.',
   values: {
     separate: 'Treat originals with the same name as distinct templates, and replicate each to every node.',
     merge:
-      'Treat original templates that have the same name as manually created copies of a single template. Replicate that template only to nodes that have no copy.',
+      'Give each name one current original: a newer build in the same pool displaces an older one. Originals that are found on different nodes within twelve hours count as copies of one template.',
   },
 });
 
@@ -269,7 +269,7 @@ export const policyFields = {
   },
   sameName: {
     type: SameNameRule,
-    description: 'How to handle originals with the same name on different nodes.',
+    description: 'How to handle originals with the same name.',
   },
   outdated: { type: OutdatedRule, description: 'How to handle outdated replicas.' },
   orphans: { type: OrphanRule, description: 'How to handle replicas whose original no longer exists.' },
