@@ -13,6 +13,8 @@ import {
   mayHaveChangedSinceCopy,
   wasCopyReopened,
 } from '../../inventory/lineage/generation.ts';
+import { parseProfile, readProfile } from '../../inventory/lineage/profile.ts';
+import { findStandInObstacle } from '../../inventory/lineage/successors.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -79,18 +81,24 @@ export async function findUsableOriginal(
 }
 
 /**
- * Checks that a class's source VMID still refers to the build that was chosen, or a rebuild with the same
- * name.
+ * Checks that a class's source VMID still refers to the build that was chosen, or to one that can stand in for it.
+ * A class without a stored profile compares names.
+ *
  * @throws {ClassError} `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE`
  */
 export async function assertSameSource(
   database: Pick<Database, 'template' | 'revokedBuild'>,
-  { clusterId, sourceVmid: vmid, sourceName, sourceBuildId }: DeployableClass,
+  { clusterId, sourceVmid: vmid, sourceName, sourceBuildId, sourceProfile }: DeployableClass,
 ): Promise<void> {
   if (sourceBuildId === null) return;
-  const { name, buildId } = await findOriginal(database, { clusterId, vmid });
-  if (buildId === sourceBuildId || name === sourceName) return;
-  const message = `The class was created from ${sourceName}, but VMID ${vmid} now belongs to another template, ${name}. Restore the template or create a new class.`;
+  const row = await findOriginal(database, { clusterId, vmid });
+  if (row.buildId === sourceBuildId) return;
+  const chosen = parseProfile(sourceProfile);
+  // `findUsableOriginal` explains why a template cannot be cloned, and a class needs no selection by the policy.
+  const candidate = { ...readProfile(row), isTrusted: true, hasMissingDisk: false, isSelected: true };
+  if (chosen ? !findStandInObstacle(candidate, chosen, false) : row.name === sourceName) return;
+  const other = candidate.pool ? `${row.name} in pool ${candidate.pool}` : row.name;
+  const message = `The class was created from ${sourceName}, but VMID ${vmid} now belongs to another template, ${other}. Restore the template or create a new class.`;
   throw new ClassError('SOURCE_NOT_FOUND', message, { field: ['sourceVmid'] });
 }
 

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { defaultVmidRange } from '../../../domain/defaults.ts';
+import { formatProfile, readProfile } from '../../../inventory/lineage/profile.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { createToken } from '../../../lib/token.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
@@ -91,7 +92,8 @@ async function prepareClassRow(context: ClassContext, parsed: ParsedInput) {
   return async (database: Database) => {
     const row = toRow(parsed, await findRange(database, parsed, { taken, replicas }));
     if (parsed.limits) await assertWithinLimits(database, parsed.limits, row);
-    return { ...row, sourceName: source.name, sourceBuildId: source.buildId };
+    const sourceProfile = formatProfile(readProfile(source));
+    return { ...row, sourceName: source.name, sourceBuildId: source.buildId, sourceProfile };
   };
 }
 

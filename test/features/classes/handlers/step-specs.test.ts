@@ -23,6 +23,7 @@ const row: ClassRow = {
   sourceTemplateId: null,
   sourceName: null,
   sourceBuildId: null,
+  sourceProfile: null,
   pool: 'lab-pool',
   nodes: '',
   vmidFirst: 10_000,

@@ -1,0 +1,115 @@
+/** A server with default settings, beside clusters in which people give several templates the same name. */
+import { z } from 'zod';
+import { createSimulator } from '../../../../src/simulator/simulator.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
+import { Installation, type DatabaseFiles } from '../../../campaigns/fault/support/installation.ts';
+import { slowPolls } from '../../../campaigns/fault/support/slow-polls.ts';
+import {
+  buildCluster,
+  configureCluster,
+  listDisks,
+  listGuests,
+  locations,
+  token,
+  type GuestInput,
+} from '../../../campaigns/fault/sweep/world.ts';
+import { ManualClock } from '../../../support/manual-clock.ts';
+import { createRandom } from '../../replication/support/random.ts';
+
+export interface SiteOptions {
+  readonly type?: 'qemu' | 'lxc';
+  readonly policy?: object;
+  /** The nodes of the cluster `edge` besides edge1. Without this, there is no such cluster and no link. */
+  readonly moreEdgeNodes?: readonly string[];
+  /** Continues where a release has stopped. `now` is in epoch milliseconds. */
+  readonly recorded?: { world: WorldInput; now: number; files: DatabaseFiles };
+}
+
+export type NamesakeSite = Awaited<ReturnType<typeof openNamesakeSite>>;
+
+function buildWorld({ moreEdgeNodes }: SiteOptions): WorldInput {
+  const build = (id: 'lab' | 'edge', moreNodes: readonly string[]) => {
+    const cluster = buildCluster(id, 'shared');
+    return { ...cluster, nodes: [...cluster.nodes, ...moreNodes.map((name) => ({ name }))] };
+  };
+  return { clusters: [build('lab', ['pve3']), ...(moreEdgeNodes ? [build('edge', moreEdgeNodes)] : [])] };
+}
+
+/** Starts a server, which talks to pve1. The caller must close `hub`. */
+export async function openNamesakeSite(options: SiteOptions = {}) {
+  const { type = 'qemu', moreEdgeNodes, recorded } = options;
+  const clock = new ManualClock(recorded?.now);
+  const random = createRandom(recorded ? 2 : 1);
+  const world = recorded?.world ?? buildWorld(options);
+  const simulator = createSimulator({ world, clock, random });
+  const link = { from: 'lab', to: 'edge', token, templates: { include: { names: ['*'] } } };
+  const hub = new Installation({
+    ...slowPolls,
+    proxmox: simulator,
+    clock,
+    random,
+    locations,
+    environment: {},
+    files: recorded?.files,
+    buildClustersFile: () => ({
+      clusters: world.clusters.map(({ id }) => ({ ...configureCluster(id), replication: options.policy })),
+      links: moreEdgeNodes ? [link] : [],
+    }),
+  });
+  await hub.start();
+  await hub.wait(1000);
+
+  const list = () =>
+    listGuests(simulator.state()).map((guest) => {
+      const { vmid, node, name, clusterId } = guest;
+      return { vmid, node, name, clusterId, image: listDisks(simulator.state(), guest)[0]?.volume?.image };
+    });
+  const readImage = (vmid: number | null, clusterId = 'lab') =>
+    list().find((guest) => guest.vmid === vmid && guest.clusterId === clusterId)?.image;
+  return {
+    hub,
+    simulator,
+    clock,
+    link,
+    readImage,
+    listGuests: list,
+    /** Builds a template, by default `web` on the local storage of pve1. */
+    make: (vmid: number, image: string, more: Partial<GuestInput> & { storage?: string } = {}) => {
+      const { storage = 'data', ...overrides } = more;
+      const ctime = Math.floor(clock.now() / 1000);
+      const uuid = `${String(vmid).padStart(8, '0')}-0000-4000-9000-${String(ctime).padStart(12, '0')}`;
+      const config: Record<string, string> =
+        type === 'lxc' ? { unprivileged: '1' } : { smbios1: `uuid=${uuid}`, meta: `ctime=${ctime}` };
+      const disks = [{ key: type === 'lxc' ? 'rootfs' : 'scsi0', storage, size: '64M', image }];
+      const guest = { vmid, type, name: 'web', node: 'pve1', template: true, config, disks, ...overrides };
+      return simulator.control({ do: 'add-guest', guest });
+    },
+    delete: (vmid: number) => simulator.control({ do: 'remove-guest', vmid, task: true }),
+    setPool: (id: string, guests: number[]) => simulator.control({ do: 'set-pool', pool: { id, guests } }),
+    turnOff: (node: string) => simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node } }),
+    turnOn: () => simulator.control({ do: 'fault-off', kind: 'node-off' }),
+    /** Lets the server react, and then lets some hours pass. */
+    settle: async (hours = 0) => {
+      await hub.wait(200_000);
+      if (hours === 0) return;
+      clock.skip(hours * 3_600_000);
+      await hub.wait(120_000);
+    },
+    /** Returns the image that a lookup by name gives on each node of a cluster, or null where it fails. */
+    lookUp: async (name = 'web', clusterId = 'lab') => {
+      const images = [];
+      for (const node of world.clusters.find(({ id }) => id === clusterId)?.nodes ?? []) {
+        const query = `{ result: resolveTemplate(family: "${name}", node: "${node.name}") { vmid } }`;
+        const { vmid } = await hub.query(query, {}, z.object({ vmid: z.int().nullable() }));
+        images.push(vmid && readImage(vmid, clusterId));
+      }
+      return images;
+    },
+    /** Lists the codes of the problems that are more than a note. */
+    listWarnings: async () => {
+      const shape = z.array(z.object({ code: z.string(), severity: z.string() }));
+      const problems = await hub.query('{ result: problems { code severity } }', {}, shape);
+      return problems.filter(({ severity }) => severity !== 'INFO').map(({ code }) => code);
+    },
+  };
+}
