@@ -86,23 +86,25 @@ export function writeNameNote(
 }
 
 /**
- * Restores the regular names that a scan did not find in the notes, because it could not read them, as on an offline
- * node, or because someone has overwritten them. The template must still have its recorded assigned name.
+ * Restores the regular names that a scan did not find. A template that could not be read keeps its recorded name, because
+ * Proxmox lists no names for a node that is off. One whose notes were overwritten must still have its assigned name.
  */
 export async function keepRegularNames(
   database: Pick<Database, 'template'>,
   observation: ClusterObservation,
 ): Promise<ClusterObservation> {
+  const assignedName = observation.templates.every(({ isRead }) => isRead) ? { not: null } : undefined;
   const rows = await database.template.findMany({
-    where: { clusterId: observation.clusterId, assignedName: { not: null }, state: { not: 'MISSING' } },
+    where: { clusterId: observation.clusterId, assignedName, state: { not: 'MISSING' } },
     select: { vmid: true, name: true, assignedName: true, generation: true },
   });
-  const renamed = new Map(rows.map((row) => [`${row.vmid} ${row.assignedName}`, row]));
+  const recorded = new Map(rows.map((row) => [row.vmid, row]));
   const templates = observation.templates.map((template) => {
     const { vmid, name, isRead, details } = template;
-    const row = renamed.get(`${vmid} ${name}`);
+    const row = recorded.get(vmid);
     if (row === undefined) return template;
     if (!isRead) return { ...template, name: row.name };
+    if (row.assignedName !== name) return template;
     if (!details || details.assignedName !== undefined || details.generation !== row.generation)
       return template;
     return { ...template, name: row.name, details: { ...details, assignedName: name } };

@@ -93,8 +93,13 @@ export async function resetNodeStates(database: Database, clusterId: string): Pr
   await database.node.updateMany({ where: { clusterId }, data: { state: 'UNKNOWN' } });
 }
 
-/** Saves new and changed nodes, and deletes nodes that have left the cluster. */
-export async function recordNodes(database: Database, observation: ClusterObservation): Promise<void> {
+/**
+ * Saves new and changed nodes, and deletes nodes that have left the cluster. Returns each node's previous `unreadSince`.
+ */
+export async function recordNodes(
+  database: Database,
+  observation: ClusterObservation,
+): Promise<Map<string, Date | null>> {
   const { clusterId, nodes } = observation;
   const rows = new Map(
     (await database.node.findMany({ where: { clusterId } })).map((row) => [row.name, row]),
@@ -102,7 +107,12 @@ export async function recordNodes(database: Database, observation: ClusterObserv
   const missing = nodes.filter(({ name }) => !rows.has(name));
   if (missing.length > 0)
     await database.node.createMany({
-      data: missing.map((node) => ({ clusterId, name: node.name, ...toNodeColumns(node) })),
+      data: missing.map((node) => ({
+        clusterId,
+        name: node.name,
+        unreadSince: new Date(observation.at),
+        ...toNodeColumns(node),
+      })),
     });
   const observed = new Map(nodes.map((node) => [node.name, node]));
   for (const row of rows.values()) {
@@ -111,6 +121,7 @@ export async function recordNodes(database: Database, observation: ClusterObserv
     const data = node && findChangedColumns(row, toNodeColumns(node));
     if (data) await database.node.update({ where: { id: row.id }, data });
   }
+  return new Map([...rows.values()].map(({ name, unreadSince }) => [name, unreadSince]));
 }
 
 function toNodeColumns({ state, version, cpus, memoryTotal, guests, listed, failure }: ObservedNode) {
@@ -120,6 +131,7 @@ function toNodeColumns({ state, version, cpus, memoryTotal, guests, listed, fail
     cpus,
     memoryTotal: memoryTotal === undefined ? undefined : BigInt(Math.round(memoryTotal)),
     guests,
+    ...(state === 'ONLINE' && { unreadSince: null }),
     lastErrorCode: listed ? null : (failure?.code ?? null),
     lastErrorMessage: listed ? null : (failure?.message ?? null),
   };

@@ -90,7 +90,7 @@ async function recordResources(
   observation: ClusterObservation,
   { host, findFamily, policyRules, now, unchangedIds }: RecordOptions,
 ): Promise<RecordResult> {
-  await recordNodes(database, observation);
+  const unreadSince = await recordNodes(database, observation);
   await recordStorages(database, observation);
   if (unchangedIds) {
     const at = new Date(observation.at);
@@ -106,6 +106,7 @@ async function recordResources(
     observation: { ...observation, originals },
     hasLinks: links.length > 0,
     rows,
+    unreadSince,
     removedVmids: await readRemovedVmids(database, observation, now),
     findFamily,
     policyRules,

@@ -61,6 +61,8 @@ export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
   hasLinks?: boolean;
   /** The VMIDs that a step has removed, with their rows, since the scan started. */
   removedVmids?: readonly number[];
+  /** `Node.unreadSince` before this scan, by node name. */
+  unreadSince?: ReadonlyMap<string, Date | null>;
 }
 
 /**
@@ -133,8 +135,10 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
       ...assessIntegrity(template.vmid, scan),
       comparedSettings: toComparedSettings(template, scan, input.hasLinks),
     };
+    // What a node that was off brings along is no newer than what the first scan found on the other nodes.
+    const discoveredAt = input.unreadSince?.get(template.node) ?? columns.discoveredAt;
     if (row) updateRow(row, columns, { isReused: isVmidReused(row, template, findFamily), result });
-    else createRow(template, { ...columns, ...backdate(template, rows) }, result);
+    else createRow(template, { ...columns, discoveredAt }, result);
     const duplicates = (byVmid.get(template.vmid) ?? []).filter((other) => other !== row);
     for (const duplicate of duplicates) markRowMissing(duplicate, { observation, result, isDuplicate: true });
   }
@@ -238,12 +242,6 @@ function resolveOrphanedAt(state: TemplateRow['state'], { at, row, existingRows 
   const source = existingRows.get(row?.sourceVmid ?? 0);
   const sourceDiscoveredAt = source?.discoveredAt?.getTime() ?? 0;
   return computeOrphanedAt(row, { state, at, sourceDiscoveredAt });
-}
-
-/** An original is as old as its recorded replica. A new database finds it later only if its node was off. */
-function backdate({ vmid, details }: ObservedTemplate, rows: readonly TemplateRow[]) {
-  const replica = rows.find((row) => row.sourceVmid === vmid && row.sourceGeneration === details?.generation);
-  return replica && { discoveredAt: replica.discoveredAt ?? replica.createdAt };
 }
 
 function createRow(
