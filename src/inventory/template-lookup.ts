@@ -213,18 +213,13 @@ export async function chooseNearest(
 }
 
 /** Matches the link copies of an original, including those of a build that the original has replaced. */
-export function whereRemoteCopyOf({
-  clusterId,
-  vmid,
-  name,
-  buildId,
-}: ServableTemplate): Prisma.TemplateWhereInput {
+export function whereRemoteCopyOf({ clusterId, vmid, buildId }: ServableTemplate): Prisma.TemplateWhereInput {
   return {
     ...whereListed,
     isReplica: false,
     sourceClusterId: { in: clusterId === null ? [] : [clusterId] },
     sourceVmid: vmid,
     state: { not: 'MISSING' },
-    OR: [{ buildId }, { name }, { state: 'OUTDATED' }],
+    OR: [{ buildId }, { state: 'OUTDATED', orphanedAt: null }],
   };
 }

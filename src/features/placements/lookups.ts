@@ -69,9 +69,12 @@ export function listPassedOver(
       const displaced = namesakes.filter(({ standing }) => standing === 'DISPLACED');
       const ownStandIn = displaced.find(({ row }) => isOwnStandIn(row?.vmid));
       const isServed = !node || ownStandIn !== undefined || current.some(({ isUsable }) => isUsable);
-      return [
+      const others = [
         ...namesakes.filter(({ standing }) => standing === 'OTHER_POOL'),
         ...displaced.filter((item) => isServed && item !== ownStandIn),
-      ].flatMap(({ row, replicas }) => [row, ...replicas].flatMap((template) => template?.id ?? []));
+      ].flatMap(({ row, replicas }) => [row, ...replicas]);
+      // Shared storage must not give a contested name to further nodes either.
+      const contested = rows.filter((row) => row.standing === 'CONTESTED' && node && row.node !== node);
+      return [...others, ...contested].flatMap((template) => template?.id ?? []);
     });
 }

@@ -1,9 +1,10 @@
+/** Decides which existing originals count as one template under `sameName: merge`. Everything here is pure. */
+
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { SelectableTemplate } from '../../domain/template-selector.ts';
 import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle, type StandInCandidate } from '../../inventory/lineage/successors.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
-/** Decides which existing originals count as one template under `sameName: merge`. Everything here is pure. */
 import type { Standing } from './current-original.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { isSelectedTemplate } from './policy/selection.ts';

@@ -67,7 +67,7 @@ function isVersion({ row, replicas }: RecordedNamesake): boolean {
 function isDivided(group: readonly RecordedNamesake[]): boolean {
   const served = new Set(group.flatMap(({ bearers }) => bearers.map(({ node }) => node)));
   const hasOtherPool = (node: string | null, pool: string | undefined) =>
-    group.some((other) => other.row?.node === node && other.pool !== pool);
+    group.some((other) => (other.row ?? other).node === node && other.pool !== pool);
   return group.some(
     ({ bearsName, replicas, pool, name }) =>
       bearsName &&
@@ -119,8 +119,19 @@ function describeOriginal(
     isImported: imported?.has(row.id),
     hasReplicas: facts.hasReplicas || isLinkCopy || isShared,
     // An adopted original is itself a replica that an administrator has given the name.
-    bearsName: facts.bearsName || (isAdoptedOriginal(row) && !facts.hasYielded),
+    bearsName:
+      facts.bearsName ||
+      (isAdoptedOriginal(row) && !facts.hasYielded) ||
+      (isLinkCopy && hadNameFirst(row, cluster)),
+    hasYielded: facts.hasYielded || (isLinkCopy && hasYieldedName(getProxmoxName(row), row.name)),
   };
+}
+
+/** A link copy records the choice as a replica does. However, it arrives under the name even if that is taken. */
+function hadNameFirst({ id, name, kind, assignedName }: Original, { templates }: ClusterSnapshot): boolean {
+  const isEarlier = (other: SnapshotTemplate) =>
+    other.id < id && other.kind === kind && stripReplicaSuffix(getProxmoxName(other)) === name;
+  return assignedName === null && !templates.some(isEarlier);
 }
 
 /** Describes an original that is missing, or that a new database has not recorded because its node is off. */

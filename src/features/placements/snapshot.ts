@@ -1,3 +1,8 @@
+/**
+ * Reads from the database everything that `evaluate.ts` needs. The number of queries does not depend on the number
+ * of templates, nodes or families.
+ */
+
 import { z } from 'zod';
 import type {
   FamilyChannel,
@@ -21,10 +26,6 @@ import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { conflictingGuestsSchema, type ConflictingGuest } from './alias-conflicts.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
-/**
- * Reads from the database everything that `evaluate.ts` needs. The number of queries does not depend on the number
- * of templates, nodes or families.
- */
 import type { Namesake } from './current-original.ts';
 import { parseAgenda, type Agenda, type DueWork } from './due-work.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';

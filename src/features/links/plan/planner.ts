@@ -50,7 +50,9 @@ export function planLink(input: LinkPlanInput): LinkPlan {
     ({ lineage }) => lineage.role === 'original' && lineage.origin === undefined,
   );
   const blocker = findLinkBlocker(input, context.target);
-  const results = originals.map((original) => planOriginal(original, context, blocker));
+  const results = deferOtherPools(
+    originals.map((original) => ({ original, ...planOriginal(original, context, blocker) })),
+  );
   return {
     from: link.from,
     to: link.to,
@@ -65,6 +67,22 @@ interface OriginalPlan {
   line: LinkPlacement;
   step?: PlannedTransfer;
   update?: PlannedUpdate;
+}
+
+/** The copy that arrives first keeps a name in the target, so another pool's waits while the current one is on its way. */
+function deferOtherPools(plans: readonly (OriginalPlan & { original: PlanTemplate })[]): OriginalPlan[] {
+  const arriving = plans
+    .filter(
+      ({ original, line }) =>
+        original.standing === 'CURRENT' && ['WAITING', 'IN_PROGRESS'].includes(line.status),
+    )
+    .map(({ original }) => original.name);
+  return plans.map(({ original, ...plan }) => {
+    const { status, sourceVmid, sourceName } = plan.line;
+    if (status !== 'WAITING' || original.standing !== 'OTHER_POOL' || !arriving.includes(original.name))
+      return plan;
+    return { line: { sourceVmid, sourceName, warnings: [], status: 'EXCLUDED', reason: postponedReason } };
+  });
 }
 
 function planOriginal(original: PlanTemplate, context: TransferContext, blocker?: Reason): OriginalPlan {

@@ -147,8 +147,9 @@ async function loadCopies(template: Template, { loaders }: GraphqlContext): Prom
           query: { where: { isReplica: false } },
         }),
   ]);
-  // A link copy of another build and name is one of an earlier template with this VMID.
-  return [...local, ...remote.filter((copy) => copy.buildId === buildId || copy.name === name)];
+  // Any other link copy belongs to an unrelated template that had this VMID.
+  const isEarlierBuild = (copy: Template) => copy.name === name && copy.orphanedAt === null;
+  return [...local, ...remote.filter((copy) => copy.buildId === buildId || isEarlierBuild(copy))];
 }
 
 /** How often to poll for changes made by other servers. */
