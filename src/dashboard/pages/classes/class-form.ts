@@ -73,7 +73,7 @@ export function listSources(originals: readonly TemplateRow[], hideOldVersions: 
       const channel = preferred && `${family?.name}@${preferred.name}`;
       const detail = preferred?.name ?? vmid;
       const key = channel ? `${channel} ${clusterId}` : id;
-      const group = channel ? id : [clusterId, kind, name, version?.name].join();
+      const group = channel ? id : [clusterId, kind, name, row.pool, version?.name].join();
       return { id: key, group, name, detail, clusterId, node, vmid, channel };
     });
 }

@@ -67,6 +67,7 @@ it.each([
   ['with the first node offline', {}, 'OFFLINE', [[200, 100]]],
   ['on one node', { node: 'lab1' }, 'ONLINE', [[200], [100]]],
   ['in two clusters', { clusterId: 'edge' }, 'ONLINE', [[200], [100]]],
+  ['in two pools', { pool: 'tenant' }, 'ONLINE', [[200], [100]]],
   ['of two guest types', { kind: 'LXC' }, 'ONLINE', [[200], [100]]],
   ['of two versions', { version: { name: '2', state: 'READY' } }, 'ONLINE', [[200], [100]]],
 ] as const)('groups templates with the same name %s', (_, difference, lab1, expected) => {
