@@ -480,18 +480,6 @@ function evaluateNames(
     };
     return { row, versionId, guest };
   });
-  /**
-   * Finds the placement of an alias's version on a node. If the version has several originals, verified ones are
-   * preferred. Among originals that `sameName: merge` treats as one, the original that serves the node is
-   * preferred.
-   */
-  const findPlacement = ({ pointer }: ClusterAlias, node: string) => {
-    const placements = originals
-      .filter(({ versionId }) => versionId !== null && versionId === pointer?.versionId)
-      .sort((a, b) => Number(b.integrity === 'VERIFIED') - Number(a.integrity === 'VERIFIED'))
-      .flatMap((original) => original.placements.filter((placement) => placement.node === node));
-    return placements.find(({ servedBy }) => servedBy === undefined) ?? placements[0];
-  };
   const desiredNames = computeNames(
     guests.map(({ guest }) => guest),
     {
@@ -504,7 +492,8 @@ function evaluateNames(
       isShared: (name, node) =>
         aliases.some(
           (alias) =>
-            alias.pattern === name && findPlacement(alias, node)?.exclusion?.code === 'SHARED_STORAGE',
+            alias.pattern === name &&
+            findAliasPlacement(alias, node, originals)?.exclusion?.code === 'SHARED_STORAGE',
         ),
       isReplicating,
     },
@@ -529,10 +518,27 @@ function evaluateNames(
           ({ name }) =>
             placeAlias(alias, name, {
               onNode: byNode.get(name) ?? [],
-              placement: findPlacement(alias, name),
+              placement: findAliasPlacement(alias, name, originals),
             }) ?? [],
         ),
       )
       .map(inheritObstacle),
   };
+}
+
+/**
+ * Finds the placement of an alias's version on a node. If the version has several originals, verified ones are
+ * preferred. Among originals that `sameName: merge` treats as one, the original that serves the node is
+ * preferred.
+ */
+function findAliasPlacement(
+  { pointer }: ClusterAlias,
+  node: string,
+  originals: readonly EvaluatedOriginal[],
+) {
+  const placements = originals
+    .filter(({ versionId }) => versionId !== null && versionId === pointer?.versionId)
+    .sort((a, b) => Number(b.integrity === 'VERIFIED') - Number(a.integrity === 'VERIFIED'))
+    .flatMap((original) => original.placements.filter((placement) => placement.node === node));
+  return placements.find(({ servedBy }) => servedBy === undefined) ?? placements[0];
 }

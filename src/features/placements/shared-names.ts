@@ -41,9 +41,11 @@ export interface SharedName {
 /** Decides each name that several originals have, including missing ones. `sameName: separate` decides none. */
 export function decideSharedNames(cluster: ClusterSnapshot, originals: readonly Original[]): SharedName[] {
   if (cluster.policy.sameName !== 'merge') return [];
-  const trusted = listNamesakes(cluster, originals.filter(actsAsOriginal)).filter(
-    ({ isTrusted }) => isTrusted,
+  // A link copy that has just arrived gets its original's pool and age only from the next scan.
+  const known = originals.filter(
+    ({ sourceClusterId, generation }) => sourceClusterId === null || generation !== null,
   );
+  const trusted = listNamesakes(cluster, known.filter(actsAsOriginal)).filter(({ isTrusted }) => isTrusted);
   return [...Map.groupBy(trusted, ({ kind, name }) => `${kind} ${name}`).values()].flatMap((group) => {
     const claimant = group.find((item) => isAvailable(item) || item.bearsName);
     if (group.length === 1 || !claimant) return [];
