@@ -9,13 +9,14 @@ import {
   expectSurvival,
   followWarnings,
   listHolders,
+  publish,
   settle,
   withSlack,
   type Decision,
 } from './support/aftermath.ts';
 import type { Lab, Simulation } from './support/lab.ts';
 import type { Template } from './support/observer.ts';
-import type { Workflow } from './support/workflow.ts';
+import { alsoOverLink, markAsAccident, type Workflow } from './support/workflow.ts';
 
 const name = 'noble';
 const ours = { name, pool: 'templates' };
@@ -39,28 +40,9 @@ function withBothVmids(accident: Accident): Workflow[] {
   }));
 }
 
-function alsoOverLink(workflow: Workflow): Workflow[] {
-  const title = `${workflow.title}, over a link`;
-  return [workflow, { ...workflow, title, hasLink: true, hasContainer: false, needsSimulatorFor: 'a link' }];
-}
-
-function markAsAccident(workflow: Workflow): Workflow {
-  return { ...workflow, isAccident: true };
-}
-
 function simulate({ simulation }: Lab): Simulation {
   ok(simulation, 'This workflow must declare needsSimulatorFor');
   return simulation;
-}
-
-/** Makes a template, and waits until each node has a copy. */
-async function publish(
-  admin: Administrator,
-  ...request: Parameters<Administrator['make']>
-): Promise<Template> {
-  const template = await admin.make(...request);
-  await expectLookups(admin.lab, template);
-  return template;
 }
 
 /** Returns a check that the templates that hold an image now still exist, under the same names. */

@@ -2,6 +2,7 @@
 import { accidents } from '../accidents.ts';
 import { core } from '../core.ts';
 import { housekeeping, nightly } from '../housekeeping.ts';
+import { competingPools, olderOriginals, undoing } from '../names.ts';
 import { cloning, linking, rebuilding, slow, updating } from '../renewing.ts';
 import { listVariants, type Variant, type Workflow } from '../support/workflow.ts';
 
@@ -15,6 +16,9 @@ export interface TestCase {
 const workflows = [
   ...updating,
   ...accidents,
+  ...olderOriginals,
+  ...undoing,
+  ...competingPools,
   ...rebuilding,
   ...cloning,
   ...housekeeping,

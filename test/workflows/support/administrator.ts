@@ -74,6 +74,11 @@ export class Administrator {
     this.#tasks = { client: lab.client, now: () => lab.now(), sleep: (ms) => this.wait(ms) };
   }
 
+  /** The templates that people have made and not deleted. */
+  get originals(): readonly Template[] {
+    return this.#observer.originals;
+  }
+
   /** Creates or clones a guest, writes a label to its disk, and converts it. */
   async make({
     from,
@@ -100,6 +105,16 @@ export class Administrator {
     return this.#observer.add({ ...guest, name, label });
   }
 
+  /** Gives another node a template with the same name and image, as people do without Template Hub. */
+  async copyByHand(template: Template, node: string): Promise<Template> {
+    const clone = { ...template, vmid: this.takeVmid() };
+    const parameters = { newid: clone.vmid, name: clone.name, full: true };
+    await this.#run(() => cloneGuest(this.lab.client, template, parameters));
+    const copy = await this.migrate(clone, node);
+    await this.#run(() => this.#convert(copy));
+    return this.#observer.add(copy);
+  }
+
   /** Converts a VM that has no disk, like a script that carries on after its download has failed. */
   async makeEmpty(chosen: Pick<NewTemplate, 'name' | 'vmid' | 'node'>): Promise<GuestAddress> {
     const { client, nodes, namePrefix, bridge } = this.lab;
@@ -111,14 +126,19 @@ export class Administrator {
     return guest;
   }
 
-  /** Makes a linked clone of a template, reads its label, and deletes it again. */
-  async readThroughLinkedClone(template: GuestAddress): Promise<string> {
+  async makeLinkedClone(template: GuestAddress): Promise<GuestAddress> {
     const { client, namePrefix } = this.lab;
     const clone = { ...template, vmid: this.takeVmid() };
     const parameters = { newid: clone.vmid, name: `${namePrefix}clone`, full: false };
     await this.#run(() => cloneGuest(client, template, parameters));
+    return clone;
+  }
+
+  /** Makes a linked clone of a template, reads its label, and deletes it again. */
+  async readThroughLinkedClone(template: GuestAddress): Promise<string> {
+    const clone = await this.makeLinkedClone(template);
     const label = await this.lab.readLabel(clone);
-    await this.#run(() => deleteGuest(client, clone));
+    await this.#run(() => deleteGuest(this.lab.client, clone));
     return label;
   }
 
@@ -128,8 +148,8 @@ export class Administrator {
   }
 
   async delete(template: GuestAddress): Promise<void> {
-    this.#observer.remove(template);
     await this.#observer.excuse(template, () => this.#run(() => deleteGuest(this.lab.client, template)));
+    this.#observer.remove(template);
   }
 
   async rename(template: Template, newName: string): Promise<Template> {

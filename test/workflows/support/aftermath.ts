@@ -7,6 +7,7 @@ import type { Administrator } from './administrator.ts';
 import { listOwnGuests, listProblems, type Guest, type Problem } from './diagnosis.ts';
 import { clusterId, type Cluster, type Lab } from './lab.ts';
 import type { Template } from './observer.ts';
+import { paste } from './printed-commands.ts';
 
 const minuteMs = 60_000;
 /** The end of one problem can reveal another, and each cluster has its own. */
@@ -21,7 +22,7 @@ interface LabeledTemplate extends Guest {
   readonly label: string | undefined;
 }
 
-function listClusters(lab: Lab): Cluster[] {
+export function listClusters(lab: Lab): Cluster[] {
   return [{ ...lab, id: clusterId }, ...(lab.linkTarget ? [lab.linkTarget] : [])];
 }
 
@@ -30,7 +31,7 @@ async function listOnlineNodes({ client, nodes }: Cluster): Promise<string[]> {
   return nodes.filter((node) => members.some(({ name, online }) => name === node && online));
 }
 
-async function listTemplates(cluster: Cluster): Promise<LabeledTemplate[]> {
+export async function listTemplates(cluster: Cluster): Promise<LabeledTemplate[]> {
   const templates = [];
   for (const guest of await listOwnGuests(cluster, await listOnlineNodes(cluster)))
     if (guest.template)
@@ -103,7 +104,7 @@ export async function expectSurvival(
 }
 
 /** Returns the label of the template that a lookup returns on a node, or undefined if it returns none there. */
-async function lookUp(
+export async function lookUp(
   lab: Lab,
   cluster: Cluster,
   node: string,
@@ -143,6 +144,16 @@ export async function expectLookups(lab: Lab, { label }: Template, name?: string
   }
 }
 
+/** Makes a template, and waits until each node has a copy. */
+export async function publish(
+  admin: Administrator,
+  ...request: Parameters<Administrator['make']>
+): Promise<Template> {
+  const template = await admin.make(...request);
+  await expectLookups(admin.lab, template);
+  return template;
+}
+
 /** Checks that a lookup by a deleted template's VMID returns its image or nothing. */
 export async function expectNoSubstitute(lab: Lab, { vmid, label }: Template): Promise<void> {
   for (const node of lab.nodes) {
@@ -152,7 +163,7 @@ export async function expectNoSubstitute(lab: Lab, { vmid, label }: Template): P
 }
 
 /** Lists the warnings and errors, beginning with those of the cluster in which the accident happened. */
-async function listWarnings(lab: Lab): Promise<Problem[]> {
+export async function listWarnings(lab: Lab): Promise<Problem[]> {
   return (await listProblems(lab))
     .filter((problem) => problem.severity !== 'INFO' && lab.isOwnProblem(problem))
     .toSorted((left, right) => Number(right.clusterId === clusterId) - Number(left.clusterId === clusterId));
@@ -189,17 +200,4 @@ export async function followWarnings(admin: Administrator, decision: Decision = 
     done.push(...commands);
     await lab.sleep(3 * minuteMs * listClusters(lab).length);
   }
-}
-
-/** Runs a printed command, or does what it would do on a node. */
-async function paste(admin: Administrator, command: string): Promise<void> {
-  const [, program, vmid, node] = /^(qm|pct) destroy (\d+) # as root on (\S+)$/.exec(command) ?? [];
-  if (node !== undefined)
-    return admin.delete({ kind: program === 'qm' ? 'qemu' : 'lxc', node, vmid: Number(vmid) });
-  const [, file] = /^mv \/etc\/pve\/nodes\/\S+\/(\d+)\.conf \/root\/ #/.exec(command) ?? [];
-  const { simulation } = admin.lab;
-  if (simulation && file !== undefined) return simulation.setAsideConfiguration(Number(file));
-  ok(command.startsWith('template-hub '), `The lab cannot run "${command}"`);
-  const { code, stdout, stderr } = await admin.lab.runCommand(command);
-  equal(code, 0, `"${command}" failed: ${stdout}${stderr}`);
 }

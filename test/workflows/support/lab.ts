@@ -112,6 +112,8 @@ export interface LabSettings {
   readonly families?: readonly object[];
   /** Whether two nodes are enough, which halves the number of copies. */
   readonly hasTwoNodes?: boolean;
+  /** Whether the storage is ZFS, where a template with linked clones cannot be deleted, instead of LVM-thin. */
+  readonly hasZfs?: boolean;
   /** Whether a link sends the templates to a second cluster with two nodes. */
   readonly hasLink?: boolean;
   /** Whether Template Hub builds a cloud image with the alias `cloud` before the workflow begins. */

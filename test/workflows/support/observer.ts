@@ -55,6 +55,10 @@ export class Observer {
     this.#replicaSuffix = replicaSuffix;
   }
 
+  get originals(): readonly Template[] {
+    return this.#originals;
+  }
+
   /** Returns a label that no disk has had yet. */
   createLabel(): string {
     const label = `${this.#lab.namePrefix}label-${this.#labels.size + 1}`;

@@ -36,8 +36,9 @@ const archive = {
 /** The server has the role that `template-hub init` prints, and not the administrator's. */
 const server = { user: 'template-hub@pve', id: 'hub', secret: '00000000-0000-4000-8000-000000000002' };
 
-function buildWorld(moreNodes: readonly string[], { hasCloudImage, hasLink }: LabSettings): WorldInput {
-  const { nodes, users = [], tokens = [], acl = [], ...cluster } = buildCluster('lab', 'lvmthin');
+function buildWorld(moreNodes: readonly string[], { hasCloudImage, hasLink, hasZfs }: LabSettings): WorldInput {
+  const storage = hasZfs ? 'zfs' : 'lvmthin';
+  const { nodes, users = [], tokens = [], acl = [], ...cluster } = buildCluster('lab', storage);
   const privileges = [...roles.TemplateHub, ...(hasCloudImage ? roles.TemplateHubBuilds : [])];
   const staging = hasCloudImage
     ? [{ path: '/storage/local', id: server.user, role: 'PVEDatastoreAdmin' }]
@@ -51,7 +52,7 @@ function buildWorld(moreNodes: readonly string[], { hasCloudImage, hasLink }: La
     roles: [{ id: 'TemplateHub', privileges }],
     acl: [...acl, { path: '/', id: server.user, role: 'TemplateHub' }, ...staging],
   };
-  const edge = buildCluster('edge', 'lvmthin');
+  const edge = buildCluster('edge', storage);
   return { clusters: hasLink ? [lab, { ...edge, nodes: [...edge.nodes, { name: 'edge2' }] }] : [lab] };
 }
 
@@ -70,6 +71,7 @@ export async function openSimulatedLab({
   hasTwoNodes = false,
   hasCloudImage = false,
   hasLink = false,
+  hasZfs = false,
 }: LabSettings): Promise<Lab & { close(): Promise<void> }> {
   const clock = new ManualClock();
   const random = createRandom(1);
@@ -77,7 +79,7 @@ export async function openSimulatedLab({
   const images = mirror ? [await publishCloudImage(mirror, clock.now())] : [];
   const moreNodes = hasTwoNodes ? [] : ['pve3'];
   const simulator = createSimulator({
-    world: buildWorld(moreNodes, { hasCloudImage, hasLink }),
+    world: buildWorld(moreNodes, { hasCloudImage, hasLink, hasZfs }),
     clock,
     random,
     download: mirror?.fetch,

@@ -23,6 +23,15 @@ export interface Workflow extends LabSettings, Expectations {
   run(admin: Administrator): Promise<void>;
 }
 
+export function alsoOverLink(workflow: Workflow): Workflow[] {
+  const title = `${workflow.title}, over a link`;
+  return [workflow, { ...workflow, title, hasLink: true, hasContainer: false, needsSimulatorFor: 'a link' }];
+}
+
+export function markAsAccident(workflow: Workflow): Workflow {
+  return { ...workflow, isAccident: true };
+}
+
 export interface Variant {
   readonly kind: GuestKind;
   readonly namePattern: '<name>-replica' | '<name>';

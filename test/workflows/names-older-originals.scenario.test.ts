@@ -1,0 +1,4 @@
+import { olderOriginals } from './names.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(olderOriginals);

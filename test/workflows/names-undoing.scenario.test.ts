@@ -1,0 +1,4 @@
+import { undoing } from './names.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(undoing);

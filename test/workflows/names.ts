@@ -1,0 +1,301 @@
+/** The ways in which several originals come to have one name. See `expectMeaning` for what they all must end in. */
+import { deepEqual, notEqual, ok, rejects } from 'node:assert/strict';
+import type { Administrator } from './support/administrator.ts';
+import { expectCopy, expectRemoved, listClusters, listHolders, listWarnings, lookUp, publish } from './support/aftermath.ts';
+import { clusterId } from './support/lab.ts';
+import { applyRemedy, expectCalm, expectMeaning, expectName, expectOwnImage, expectProblem, listNamedReplicas, passHours } from './support/meaning.ts';
+import type { Template } from './support/observer.ts';
+import { alsoOverLink, markAsAccident, type Workflow } from './support/workflow.ts';
+
+const minute = 60_000;
+const name = 'noble';
+const ours = { name, pool: 'templates' };
+const theirs = { name, pool: 'tenant' };
+
+/** Each workflow has one name pattern, which halves the number of runs. */
+const suffixed = { hasContainer: true, namePattern: '<name>-replica', needsSimulatorFor: 'simulated hours' } as const;
+const unsuffixed = { ...suffixed, namePattern: '<name>' } as const;
+
+/** Makes templates while the server is stopped, so that one scan finds them all. */
+async function startWith<Made>(admin: Administrator, make: () => Promise<Made>): Promise<Made> {
+  await admin.lab.stopServer();
+  const made = await make();
+  // `/cluster/resources` shows a conversion late.
+  await admin.wait(20_000);
+  await admin.lab.startServer();
+  return made;
+}
+
+const besideLinkedClones: Workflow = {
+  ...suffixed,
+  title: 'build beside the old template, which linked clones hold',
+  hasTwoNodes: true,
+  hasZfs: true,
+  async run(admin) {
+    const { lab } = admin;
+    const old = await publish(admin, { name });
+    for (const node of lab.nodes) await admin.makeLinkedClone(await admin.resolve(name, node));
+    await rejects(admin.delete(old), /linked clone/);
+    const built = await admin.make({ name });
+    await expectName(admin, built);
+    await expectCalm(admin, built);
+    await expectProblem(admin, 'INFO', name, old.vmid);
+    for (const original of [old, built]) await expectOwnImage(lab, original, lab.nodes);
+  },
+};
+
+/** Expects that older originals keep only their own nodes, and runs the command that the warning about each prints. */
+async function retire(admin: Administrator, built: Template, older: readonly Template[], verb: 'set' | 'destroy'): Promise<void> {
+  await expectName(admin, built, older);
+  deepEqual(await admin.listWarnings(), [], 'The other nodes may still be about to be rebuilt');
+  await expectMeaning(admin, built);
+  await expectName(admin, built, older);
+  for (const original of [built, ...older]) await expectOwnImage(admin.lab, original, [original.node]);
+  for (const { vmid } of older) await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, vmid), verb);
+  await expectName(admin, built);
+  await expectCalm(admin, built);
+}
+
+const onAnotherNode: Workflow = {
+  ...unsuffixed,
+  title: 'build on another node a day later, and rename the old template',
+  async run(admin) {
+    const old = await publish(admin, { name });
+    await passHours(admin, 24);
+    await retire(admin, await admin.make({ name, node: admin.lab.nodes[1] }), [old], 'set');
+  },
+};
+
+const onOneNode: Workflow = {
+  ...suffixed,
+  title: 'rebuild on both nodes that have their own, a day later on one, and delete the other',
+  async run(admin) {
+    const [first, second] = admin.lab.nodes;
+    const rebuild = async (old: Template) => {
+      await admin.delete(old);
+      return admin.make({ name, node: old.node, vmid: old.vmid });
+    };
+    let rebuilt = await publish(admin, { name, node: first });
+    let forgotten = await admin.make({ name, node: second });
+    await admin.wait(minute);
+    await passHours(admin, 24);
+    rebuilt = await rebuild(rebuilt);
+    forgotten = await rebuild(forgotten);
+    await admin.wait(4 * minute);
+    await passHours(admin, 24);
+    await retire(admin, await rebuild(rebuilt), [forgotten], 'destroy');
+  },
+};
+
+const afterAdoption: Workflow = {
+  ...suffixed,
+  title: 'adopt a replica after a failed build, and build again a day later',
+  async run(admin) {
+    const { lab } = admin;
+    const lost = await publish(admin, { name });
+    await admin.delete(lost);
+    await admin.wait(minute);
+    await expectMeaning(admin, lost);
+    await applyRemedy(admin, await expectProblem(admin, 'WARNING', name), 'adopt');
+    await admin.wait(minute);
+    const adopted = (await listHolders(lab, lost.label)).find((copy) => copy.name === lost.name);
+    ok(adopted, 'The adopted replica must have the name of the original');
+    await expectName(admin, lost);
+    await passHours(admin, 24);
+    await retire(admin, await admin.make({ name }), [{ ...lost, ...adopted }], 'destroy');
+  },
+};
+
+const inTurn: Workflow = {
+  ...unsuffixed,
+  title: 'build on each node in turn, and again a day later',
+  hasTwoNodes: true,
+  async run(admin) {
+    const templates = [];
+    for (const node of admin.lab.nodes) {
+      templates.push(await admin.make({ name, node }));
+      await admin.expectServed();
+    }
+    await passHours(admin, 24);
+    for (const old of templates) {
+      await admin.delete(old);
+      await admin.make({ name, node: old.node });
+      await admin.wait(2 * minute);
+      deepEqual(await admin.listWarnings(), []);
+    }
+    await passHours(admin, 2);
+    // Here, people mean each node's own image.
+    await admin.expectServed();
+  },
+};
+
+const copiedByHand: Workflow = {
+  ...suffixed,
+  title: 'start with copies made by hand',
+  async run(admin) {
+    const original = await startWith(admin, async () => {
+      const first = await admin.make({ name });
+      await admin.copyByHand(first, admin.lab.nodes[1]);
+      return first;
+    });
+    await expectName(admin, original);
+    await expectCalm(admin, original);
+    await admin.expectServed();
+  },
+};
+
+const slowRebuild: Workflow = {
+  ...suffixed,
+  title: 'rebuild for 15 minutes, while another node has an older copy made by hand',
+  async run(admin) {
+    const { lab } = admin;
+    const first = await publish(admin, { name });
+    const handMade = await admin.copyByHand(first, lab.nodes[1]);
+    await admin.expectServed();
+    await passHours(admin, 24);
+    await admin.delete(first);
+    const second = await admin.make({ name, vmid: first.vmid });
+    await expectName(admin, second, [handMade]);
+    await admin.wait(minute);
+    await admin.delete(second);
+    const cluster = { ...lab, id: clusterId };
+    const whileInstalling = async () => {
+      for (let minutes = 0; minutes < 15; minutes++) {
+        await lab.sleep(minute);
+        for (const node of lab.nodes.filter((other) => other !== handMade.node))
+          notEqual(await lookUp(lab, cluster, node, name), handMade.label, `${node} has gone back`);
+        for (const { node, label } of await listNamedReplicas(admin, cluster, name))
+          notEqual(label, handMade.label, `The replica on ${node} has gone back`);
+      }
+    };
+    const third = await admin.make({ name, whileInstalling });
+    await expectName(admin, third, [handMade]);
+    await expectMeaning(admin, third);
+  },
+};
+
+/** Expects that the good image has its name again, and that the first remedy in each cluster removes the bad one. */
+async function expectUndone(admin: Administrator, good: Template, bad: Template): Promise<void> {
+  const { lab } = admin;
+  await expectName(admin, good);
+  await expectMeaning(admin, good);
+  for (const { id } of listClusters(lab)) {
+    const warning = (await listWarnings(lab)).find((problem) => problem.clusterId === id);
+    if (warning) await applyRemedy(admin, { ...warning, alternative: null }, 'remove');
+    await admin.wait(minute);
+  }
+  await expectCalm(admin, good);
+  await expectRemoved(lab, bad, 'The first remedy must remove the bad copies');
+}
+
+const deleteBadBuild: Workflow = {
+  ...unsuffixed,
+  title: 'delete a bad build beside the old template',
+  hasTwoNodes: true,
+  async run(admin) {
+    const good = await publish(admin, { name });
+    const bad = await publish(admin, { name });
+    await admin.wait(minute);
+    await admin.delete(bad);
+    await expectUndone(admin, good, bad);
+  },
+};
+
+const renameBack: Workflow = {
+  ...suffixed,
+  title: 'delete a bad build, and rename the old template back',
+  hasTwoNodes: true,
+  async run(admin) {
+    const kept = await admin.rename(await publish(admin, { name }), `${name}-old`);
+    await expectName(admin, kept);
+    const bad = await admin.make({ name });
+    await expectName(admin, bad);
+    await admin.delete(bad);
+    await expectUndone(admin, await admin.rename(kept, name), bad);
+  },
+};
+
+const nameInUse: Workflow = {
+  ...unsuffixed,
+  title: 'a tenant uses our name',
+  async run(admin) {
+    const { lab } = admin;
+    const lowerVmid = admin.takeVmid();
+    const good = await publish(admin, ours);
+    const other = await publish(admin, { ...theirs, node: lab.nodes[1], vmid: lowerVmid });
+    await expectName(admin, good);
+    await expectCalm(admin, good);
+    for (const original of [good, other]) await expectOwnImage(lab, original, lab.nodes);
+  },
+};
+
+/** Rebuilds a template into another pool or none, and runs the remedy that contains `verb`. */
+async function changePool(admin: Administrator, old: Template, change: { pool?: string; vmid?: number }, verb: 'modify' | 'remove'): Promise<void> {
+  const { lab } = admin;
+  const listNamed = () => listNamedReplicas(admin, { ...lab, id: clusterId }, old.name);
+  const before = await listNamed();
+  await admin.delete(old);
+  const built = await admin.make({ name, ...change });
+  await expectProblem(admin, 'WARNING', name, built.vmid, ours.pool);
+  await admin.wait(2 * minute);
+  await expectCopy(lab, old);
+  deepEqual(await listNamed(), before, 'The name must stay where it was');
+  if (verb === 'remove') admin.abandon(old.name);
+  await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, built.vmid, ours.pool), verb);
+  await expectName(admin, built);
+  await expectCalm(admin, built);
+}
+
+const poolChanges = (['modify', 'remove'] as const).flatMap((verb): Workflow[] => {
+  const decision = verb === 'modify' ? 'we move it' : 'we remove the old replicas';
+  const settings = { ...suffixed, hasTwoNodes: true };
+  return [
+    {
+      ...settings,
+      title: `a rebuild under the same VMID gains a pool, and ${decision}`,
+      hasContainer: verb === 'remove',
+      async run(admin) {
+        const old = await publish(admin, { name });
+        await changePool(admin, old, { pool: ours.pool, vmid: old.vmid }, verb);
+      },
+    },
+    {
+      ...settings,
+      title: `a rebuild under a new VMID forgets its pool, and ${decision}`,
+      hasContainer: verb === 'modify',
+      run: async (admin) => changePool(admin, await publish(admin, ours), {}, verb),
+    },
+  ];
+});
+
+const foundTogether = (['set', 'modify'] as const).map((verb): Workflow => ({
+  ...suffixed,
+  title: `one scan finds a name in two pools, and we ${verb === 'set' ? 'rename' : 'move'} one`,
+  hasContainer: verb === 'set',
+  async run(admin) {
+    const { lab } = admin;
+    const [other, good] = await startWith(admin, async () => [await admin.make({ ...theirs, node: lab.nodes[1] }), await admin.make(ours)] as const);
+    const warning = await expectProblem(admin, 'WARNING', name, good.vmid, other.vmid);
+    await admin.wait(2 * minute);
+    await expectMeaning(admin, good);
+    deepEqual(await listNamedReplicas(admin, { ...lab, id: clusterId }, name), [], 'No replica may get the name');
+    await applyRemedy(admin, warning, verb);
+    await admin.wait(2 * minute);
+    await passHours(admin, 2);
+    // The commands choose which of the two they change, so either image is right, if its original still has the name.
+    const label = await lookUp(lab, { ...lab, id: clusterId }, lab.nodes[2] ?? '', name);
+    const [winner, loser] = label === good.label ? [good, other] : [other, good];
+    await expectName(admin, winner, verb === 'modify' ? [loser] : []);
+    deepEqual(await admin.listWarnings(), []);
+  },
+}));
+
+export const olderOriginals = [
+  ...[besideLinkedClones, onAnotherNode, onOneNode].flatMap(alsoOverLink),
+  afterAdoption,
+  inTurn,
+  copiedByHand,
+  slowRebuild,
+].map(markAsAccident);
+export const undoing = [deleteBadBuild, renameBack].flatMap(alsoOverLink).map(markAsAccident);
+export const competingPools = [nameInUse, ...poolChanges, ...foundTogether].map(markAsAccident);

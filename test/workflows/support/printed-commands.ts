@@ -1,0 +1,38 @@
+/** Runs the commands that a problem prints. Those for a node's shell become requests to Proxmox's API. */
+import { equal, ok } from 'node:assert/strict';
+import { parseArgs } from 'node:util';
+import { z } from 'zod';
+import { buildPath } from '../../../src/proxmox/http/call.ts';
+import type { Administrator } from './administrator.ts';
+
+/** Throws if the command fails, or if the lab does not know it. */
+export async function paste(admin: Administrator, command: string): Promise<void> {
+  if (/^(qm|pct) /.test(command)) return changeGuest(admin, command);
+  if (command.startsWith('pveum pool modify ')) return modifyPool(admin, command);
+  const [, file] = /^mv \/etc\/pve\/nodes\/\S+\/(\d+)\.conf \/root\/ #/.exec(command) ?? [];
+  const { simulation } = admin.lab;
+  if (simulation && file !== undefined) return simulation.setAsideConfiguration(Number(file));
+  ok(command.startsWith('template-hub '), `The lab cannot run "${command}"`);
+  const { code, stdout, stderr } = await admin.lab.runCommand(command);
+  equal(code, 0, `"${command}" failed: ${stdout}${stderr}`);
+}
+
+async function changeGuest(admin: Administrator, command: string): Promise<void> {
+  const pattern = /^(qm|pct) (destroy|set) (\d+)(?: --(\w+) (\S+))? # as root on (\S+)$/;
+  const [, program, verb, vmid, option, value, node] = pattern.exec(command) ?? [];
+  ok(node !== undefined, `The lab cannot run "${command}"`);
+  const guest = { kind: program === 'qm' ? 'qemu' : 'lxc', node, vmid: Number(vmid) } as const;
+  if (verb === 'destroy') return admin.delete(guest);
+  ok(option !== undefined && value !== undefined, `"${command}" sets nothing`);
+  const original = admin.originals.find((template) => template.vmid === guest.vmid);
+  // After a rename, the node lacks the name until its replica arrives.
+  if (original) admin.abandon(original.name);
+  await admin.edit(guest, { [option]: value });
+}
+
+async function modifyPool({ lab }: Administrator, command: string): Promise<void> {
+  const [pool = '', ...args] = command.replace(/ #.*/, '').split(' ').slice(3);
+  const text = { type: 'string' } as const;
+  const { values } = parseArgs({ args, options: { vms: text, delete: text, 'allow-move': text } });
+  await lab.client.call({ method: 'PUT', path: buildPath('pools', pool), parameters: values, schema: z.unknown() });
+}
