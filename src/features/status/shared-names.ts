@@ -1,6 +1,6 @@
+/** Reports the originals that have a name, but are not what the name means (see `placements/current-original.ts`). */
 import { inCluster, onNode } from '../../domain/host-commands.ts';
 import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
-/** Reports the originals that have a name, but are not what the name means (see `placements/current-original.ts`). */
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { isWaitingSince } from '../../inventory/waiting-period.ts';
 import { quoteShell } from '../../lib/shell.ts';
@@ -26,6 +26,7 @@ export const readSharedNames: ProblemSource = async (store, clusterIds, clock) =
     .filter(({ id }) => clusterIds.includes(id))
     .flatMap((cluster) => [
       ...cluster.sharedNames.flatMap((shared) => listDisplaced(shared, cluster, clock.now())),
+      ...cluster.sharedNames.flatMap(listLostLinkCopies),
       ...cluster.sharedNames.flatMap((shared) => describePools(shared) ?? []),
       ...cluster.originals.flatMap((original) => describePassedOver(original, cluster) ?? []),
     ]);
@@ -69,6 +70,24 @@ function listDisplaced(
   });
 }
 
+/** Reports the link copies that have lost both their original and their name, as `lost-originals.ts` does for replicas. */
+function listLostLinkCopies({ current, namesakes }: SharedName): Problem[] {
+  const winner = current && isAvailable(current) ? current.row : undefined;
+  return namesakes.flatMap((lost) => {
+    const { row, missing, standing } = lost;
+    if (!winner || !row || !missing || standing !== 'DISPLACED') return [];
+    return createProblem(row, {
+      kind: 'ORPHANED',
+      subject: 'templates',
+      code: 'ORIGINAL_MISSING',
+      title: 'Original missing',
+      severity: missing === 'WAITING' ? 'INFO' : 'WARNING',
+      message: `The original of ${formatGuest(row)} no longer exists in cluster ${row.sourceClusterId}, and the name now means ${formatGuest(winner)}. Remove this copy and its replicas, unless you want their image back`,
+      remedy: createCleanupRemedy(row.clusterId, lost),
+    });
+  });
+}
+
 /** Reports a name that several pools use. It is only a note while its current original exists. */
 function describePools({ name, current, namesakes }: SharedName): Problem | undefined {
   const others = namesakes
@@ -94,11 +113,8 @@ function describePools({ name, current, namesakes }: SharedName): Problem | unde
   });
   const places = others.map(describePlace).join(', and ');
   if (current?.missing) {
-    const remove = createRemoveRemedy(clusterId, current.replicas);
-    const alternative = current.row
-      ? { commands: [...remove.commands, ...createDeleteRemedy(current.row).commands] }
-      : remove;
-    const message = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}, but ${places}. The old copies therefore keep the name. If ${vmid} should have it, move it or remove those copies`;
+    const alternative = createCleanupRemedy(clusterId, current);
+    const message = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}, but ${places}. The old copies therefore keep the name. If ${vmid} should replace them, move it or remove them. Either gives up their image`;
     return report({ severity: 'WARNING', message, remedy: { ...move, alternative } });
   }
   const effect = current
@@ -146,6 +162,12 @@ function describePassedOver(
 function isBackup(original: NonNullable<RecordedNamesake['row']>): boolean {
   const hasOwnHistory = original.sourceClusterId === null && !isAdoptedOriginal(original);
   return hasOwnHistory && original.profile.history === 'RESTORED';
+}
+
+/** Removes what a cluster has left of a missing original. A link copy goes first, or it would get new replicas. */
+function createCleanupRemedy(clusterId: string | null, { row, replicas }: RecordedNamesake): Remedy {
+  const remove = createRemoveRemedy(clusterId, replicas);
+  return row ? { commands: [...createDeleteRemedy(row).commands, ...remove.commands] } : remove;
 }
 
 function createRenameRemedy({ node, kind, vmid, name }: SnapshotTemplate): Remedy {
