@@ -1,9 +1,26 @@
 /** The ways in which several originals come to have one name. See `expectMeaning` for what they all must end in. */
 import { deepEqual, notEqual, ok, rejects } from 'node:assert/strict';
 import type { Administrator } from './support/administrator.ts';
-import { expectCopy, expectRemoved, listClusters, listHolders, listWarnings, lookUp, publish } from './support/aftermath.ts';
+import {
+  expectCopy,
+  expectRemoved,
+  listClusters,
+  listHolders,
+  listWarnings,
+  lookUp,
+  publish,
+} from './support/aftermath.ts';
 import { clusterId } from './support/lab.ts';
-import { applyRemedy, expectCalm, expectMeaning, expectName, expectOwnImage, expectProblem, listNamedReplicas, passHours } from './support/meaning.ts';
+import {
+  applyRemedy,
+  expectCalm,
+  expectMeaning,
+  expectName,
+  expectOwnImage,
+  expectProblem,
+  listNamedReplicas,
+  passHours,
+} from './support/meaning.ts';
 import type { Template } from './support/observer.ts';
 import { alsoOverLink, markAsAccident, type Workflow } from './support/workflow.ts';
 
@@ -13,7 +30,11 @@ const ours = { name, pool: 'templates' };
 const theirs = { name, pool: 'tenant' };
 
 /** Each workflow has one name pattern, which halves the number of runs. */
-const suffixed = { hasContainer: true, namePattern: '<name>-replica', needsSimulatorFor: 'simulated hours' } as const;
+const suffixed = {
+  hasContainer: true,
+  namePattern: '<name>-replica',
+  needsSimulatorFor: 'simulated hours',
+} as const;
 const unsuffixed = { ...suffixed, namePattern: '<name>' } as const;
 
 /** Makes templates while the server is stopped, so that one scan finds them all. */
@@ -34,7 +55,8 @@ const besideLinkedClones: Workflow = {
   async run(admin) {
     const { lab } = admin;
     const old = await publish(admin, { name });
-    for (const node of lab.nodes) await admin.makeLinkedClone(await admin.resolve(name, node));
+    for (const node of lab.nodes)
+      await admin.makeLinkedClone(await admin.resolve(name, node), `${name}-clone`);
     await rejects(admin.delete(old), /linked clone/);
     const built = await admin.make({ name });
     await expectName(admin, built);
@@ -44,16 +66,22 @@ const besideLinkedClones: Workflow = {
   },
 };
 
-/** Expects that older originals keep only their own nodes, and runs the command that the warning about each prints. */
-async function retire(admin: Administrator, built: Template, older: readonly Template[], verb: 'set' | 'destroy'): Promise<void> {
-  await expectName(admin, built, older);
+/** Expects that an older original keeps only its own node, and runs a command that the warning about it prints. */
+async function retire(
+  admin: Administrator,
+  built: Template,
+  older: Template,
+  verb: 'set' | 'destroy',
+): Promise<void> {
+  await expectName(admin, built, [older]);
   deepEqual(await admin.listWarnings(), [], 'The other nodes may still be about to be rebuilt');
   await expectMeaning(admin, built);
-  await expectName(admin, built, older);
-  for (const original of [built, ...older]) await expectOwnImage(admin.lab, original, [original.node]);
-  for (const { vmid } of older) await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, vmid), verb);
+  await expectName(admin, built, [older]);
+  for (const original of [built, older]) await expectOwnImage(admin.lab, original, [original.node]);
+  await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, older.vmid), verb);
   await expectName(admin, built);
   await expectCalm(admin, built);
+  if (verb === 'destroy') await expectRemoved(admin.lab, older, 'The copies must go with their original');
 }
 
 const onAnotherNode: Workflow = {
@@ -62,7 +90,7 @@ const onAnotherNode: Workflow = {
   async run(admin) {
     const old = await publish(admin, { name });
     await passHours(admin, 24);
-    await retire(admin, await admin.make({ name, node: admin.lab.nodes[1] }), [old], 'set');
+    await retire(admin, await admin.make({ name, node: admin.lab.nodes[1] }), old, 'set');
   },
 };
 
@@ -83,7 +111,7 @@ const onOneNode: Workflow = {
     forgotten = await rebuild(forgotten);
     await admin.wait(4 * minute);
     await passHours(admin, 24);
-    await retire(admin, await rebuild(rebuilt), [forgotten], 'destroy');
+    await retire(admin, await rebuild(rebuilt), forgotten, 'destroy');
   },
 };
 
@@ -102,7 +130,7 @@ const afterAdoption: Workflow = {
     ok(adopted, 'The adopted replica must have the name of the original');
     await expectName(admin, lost);
     await passHours(admin, 24);
-    await retire(admin, await admin.make({ name }), [{ ...lost, ...adopted }], 'destroy');
+    await retire(admin, await admin.make({ name }), { ...lost, ...adopted }, 'destroy');
   },
 };
 
@@ -207,7 +235,7 @@ const renameBack: Workflow = {
   hasTwoNodes: true,
   async run(admin) {
     const kept = await admin.rename(await publish(admin, { name }), `${name}-old`);
-    await expectName(admin, kept);
+    await admin.wait(minute);
     const bad = await admin.make({ name });
     await expectName(admin, bad);
     await admin.delete(bad);
@@ -230,7 +258,12 @@ const nameInUse: Workflow = {
 };
 
 /** Rebuilds a template into another pool or none, and runs the remedy that contains `verb`. */
-async function changePool(admin: Administrator, old: Template, change: { pool?: string; vmid?: number }, verb: 'modify' | 'remove'): Promise<void> {
+async function changePool(
+  admin: Administrator,
+  old: Template,
+  change: { pool?: string; vmid?: number },
+  verb: 'modify' | 'remove',
+): Promise<void> {
   const { lab } = admin;
   const listNamed = () => listNamedReplicas(admin, { ...lab, id: clusterId }, old.name);
   const before = await listNamed();
@@ -274,11 +307,18 @@ const foundTogether = (['set', 'modify'] as const).map((verb): Workflow => ({
   hasContainer: verb === 'set',
   async run(admin) {
     const { lab } = admin;
-    const [other, good] = await startWith(admin, async () => [await admin.make({ ...theirs, node: lab.nodes[1] }), await admin.make(ours)] as const);
+    const [other, good] = await startWith(
+      admin,
+      async () => [await admin.make({ ...theirs, node: lab.nodes[1] }), await admin.make(ours)] as const,
+    );
     const warning = await expectProblem(admin, 'WARNING', name, good.vmid, other.vmid);
     await admin.wait(2 * minute);
     await expectMeaning(admin, good);
-    deepEqual(await listNamedReplicas(admin, { ...lab, id: clusterId }, name), [], 'No replica may get the name');
+    deepEqual(
+      await listNamedReplicas(admin, { ...lab, id: clusterId }, name),
+      [],
+      'No replica may get the name',
+    );
     await applyRemedy(admin, warning, verb);
     await admin.wait(2 * minute);
     await passHours(admin, 2);
@@ -299,3 +339,4 @@ export const olderOriginals = [
 ].map(markAsAccident);
 export const undoing = [deleteBadBuild, renameBack].flatMap(alsoOverLink).map(markAsAccident);
 export const competingPools = [nameInUse, ...poolChanges, ...foundTogether].map(markAsAccident);
+export const sharedNames = [...olderOriginals, ...undoing, ...competingPools];

@@ -2,7 +2,7 @@
 import { accidents } from '../accidents.ts';
 import { core } from '../core.ts';
 import { housekeeping, nightly } from '../housekeeping.ts';
-import { competingPools, olderOriginals, undoing } from '../names.ts';
+import { sharedNames } from '../names.ts';
 import { cloning, linking, rebuilding, slow, updating } from '../renewing.ts';
 import { listVariants, type Variant, type Workflow } from '../support/workflow.ts';
 
@@ -16,9 +16,7 @@ export interface TestCase {
 const workflows = [
   ...updating,
   ...accidents,
-  ...olderOriginals,
-  ...undoing,
-  ...competingPools,
+  ...sharedNames,
   ...rebuilding,
   ...cloning,
   ...housekeeping,

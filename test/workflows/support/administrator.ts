@@ -126,17 +126,18 @@ export class Administrator {
     return guest;
   }
 
-  async makeLinkedClone(template: GuestAddress): Promise<GuestAddress> {
+  /** @param name - The clone's name without the lab's prefix. */
+  async makeLinkedClone(template: GuestAddress, name: string): Promise<GuestAddress> {
     const { client, namePrefix } = this.lab;
     const clone = { ...template, vmid: this.takeVmid() };
-    const parameters = { newid: clone.vmid, name: `${namePrefix}clone`, full: false };
+    const parameters = { newid: clone.vmid, name: namePrefix + name, full: false };
     await this.#run(() => cloneGuest(client, template, parameters));
     return clone;
   }
 
   /** Makes a linked clone of a template, reads its label, and deletes it again. */
   async readThroughLinkedClone(template: GuestAddress): Promise<string> {
-    const clone = await this.makeLinkedClone(template);
+    const clone = await this.makeLinkedClone(template, 'clone');
     const label = await this.lab.readLabel(clone);
     await this.#run(() => deleteGuest(this.lab.client, clone));
     return label;

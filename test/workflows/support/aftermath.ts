@@ -173,6 +173,9 @@ export async function listWarnings(lab: Lab): Promise<Problem[]> {
 export type Decision = 'adopt' | 'remove';
 
 function chooseCommands({ commands, alternative }: Problem, decision: Decision): string[] {
+  // In an accident, another pool's template is a stranger's. Nobody moves it in, or makes way for it while ours is wanted.
+  if (commands.some((command) => command.startsWith('pveum pool ')))
+    return decision === 'remove' ? (alternative?.commands ?? []) : [];
   const isWanted =
     alternative?.commands.some((command) => command.includes(' adopt ')) === (decision === 'adopt');
   return alternative && isWanted ? alternative.commands : commands;
@@ -186,7 +189,9 @@ export async function followWarnings(admin: Administrator, decision: Decision = 
   for (;;) {
     const warnings = await listWarnings(lab);
     if (warnings.length === 0) return;
-    const warning = warnings.find(({ commands, message }) => commands.length > 0 && !followed.has(message));
+    const warning = warnings.find(
+      (problem) => chooseCommands(problem, decision).length > 0 && !followed.has(problem.message),
+    );
     ok(
       warning && followed.size < maxRemedies,
       `Warnings remain after these commands: ${done.join('; ') || 'none'}`,

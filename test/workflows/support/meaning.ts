@@ -29,7 +29,11 @@ async function findDuplicate(admin: Administrator, name: string): Promise<string
 }
 
 /** Describes a node where GraphQL, REST or a name in Proxmox gives another image. `own` serve their nodes instead. */
-async function findOtherImage(admin: Administrator, meant: Template, own: readonly Template[] = []): Promise<string | undefined> {
+async function findOtherImage(
+  admin: Administrator,
+  meant: Template,
+  own: readonly Template[] = [],
+): Promise<string | undefined> {
   const { lab } = admin;
   const { name } = meant;
   for (const cluster of listClusters(lab)) {
@@ -38,7 +42,8 @@ async function findOtherImage(admin: Administrator, meant: Template, own: readon
     for (const node of cluster.nodes) {
       const { label } = own.find((original) => original.node === node) ?? meant;
       const found = await lookUp(lab, cluster, node, name);
-      if (found !== label) return `The lookup of ${name} on ${node} returns ${found ?? 'nothing'} instead of ${label}`;
+      if (found !== label)
+        return `The lookup of ${name} on ${node} returns ${found ?? 'nothing'} instead of ${label}`;
       const path = `/api/families/${name}/channels/latest?cluster_id=${cluster.id}&node=${node}`;
       const { vmid } = await lab.get(path, restVmid);
       const answer = templates.find((template) => template.vmid === vmid);
@@ -52,7 +57,10 @@ async function findOtherImage(admin: Administrator, meant: Template, own: readon
 }
 
 /** Polls for two minutes per cluster, as the guide promises. Throws with the last defect. */
-async function waitAsPromised(admin: Administrator, findDefect: () => Promise<string | undefined>): Promise<void> {
+async function waitAsPromised(
+  admin: Administrator,
+  findDefect: () => Promise<string | undefined>,
+): Promise<void> {
   const { lab } = admin;
   const deadline = lab.now() + 2 * minuteMs * listClusters(lab).length + lab.slackMs;
   for (let defect = await findDefect(); defect !== undefined; defect = await findDefect()) {
@@ -62,8 +70,15 @@ async function waitAsPromised(admin: Administrator, findDefect: () => Promise<st
 }
 
 /** Waits until a template's name gives its image on every node, except on those that keep an original of `own`. */
-export function expectName(admin: Administrator, meant: Template, own: readonly Template[] = []): Promise<void> {
-  return waitAsPromised(admin, async () => (await findOtherImage(admin, meant, own)) ?? findDuplicate(admin, meant.name));
+export function expectName(
+  admin: Administrator,
+  meant: Template,
+  own: readonly Template[] = [],
+): Promise<void> {
+  return waitAsPromised(
+    admin,
+    async () => (await findOtherImage(admin, meant, own)) ?? findDuplicate(admin, meant.name),
+  );
 }
 
 /** Lets hours pass, and gives the server the time to act. */
@@ -96,7 +111,11 @@ function mentions({ message }: Problem, subject: string | number): boolean {
 }
 
 /** Waits for a note or a warning whose message names all subjects. */
-export async function expectProblem(admin: Administrator, severity: 'INFO' | 'WARNING', ...subjects: (string | number)[]): Promise<Problem> {
+export async function expectProblem(
+  admin: Administrator,
+  severity: 'INFO' | 'WARNING',
+  ...subjects: (string | number)[]
+): Promise<Problem> {
   let found: Problem | undefined;
   await waitAsPromised(admin, async () => {
     found = (await listProblems(admin.lab)).find(
@@ -109,14 +128,24 @@ export async function expectProblem(admin: Administrator, severity: 'INFO' | 'WA
 }
 
 /** Runs the one of a problem's remedies that contains a word, such as `destroy`. */
-export async function applyRemedy(admin: Administrator, { code, commands, alternative }: Problem, word: string): Promise<void> {
-  const remedy = [commands, alternative?.commands ?? []].find((lines) => lines.some((line) => line.split(' ').includes(word)));
+export async function applyRemedy(
+  admin: Administrator,
+  { code, commands, alternative }: Problem,
+  word: string,
+): Promise<void> {
+  const remedy = [commands, alternative?.commands ?? []].find((lines) =>
+    lines.some((line) => line.split(' ').includes(word)),
+  );
   ok(remedy, `${code} offers no command with "${word}"`);
   for (const command of remedy) await paste(admin, command);
 }
 
 /** Checks that the legacy routes list an original, and give only its own image for its VMID, on at least `nodes`. */
-export async function expectOwnImage(lab: Lab, { vmid, name, label }: Template, nodes: readonly string[]): Promise<void> {
+export async function expectOwnImage(
+  lab: Lab,
+  { vmid, name, label }: Template,
+  nodes: readonly string[],
+): Promise<void> {
   const templates = await listTemplates({ ...lab, id: clusterId });
   const path = `/api/templates/nodes?vmid=${vmid}&cluster_id=${clusterId}`;
   const answer = await lab.get(path, z.object({ nodes: z.record(z.string(), restVmid) }));
@@ -124,6 +153,12 @@ export async function expectOwnImage(lab: Lab, { vmid, name, label }: Template, 
     const found = templates.find((template) => template.vmid === answer.nodes[node]?.vmid)?.label;
     equal(found, label, `${path} returns ${found ?? 'nothing'} on ${node} instead of ${label}`);
   }
-  const rows = await lab.get(`/api/templates/by-name/${name}?cluster_id=${clusterId}`, z.array(z.object({ proxmox_vmid: z.int() })));
-  ok(rows.some((row) => row.proxmox_vmid === vmid), `by-name does not list ${vmid}`);
+  const rows = await lab.get(
+    `/api/templates/by-name/${name}?cluster_id=${clusterId}`,
+    z.array(z.object({ proxmox_vmid: z.int() })),
+  );
+  ok(
+    rows.some((row) => row.proxmox_vmid === vmid),
+    `by-name does not list ${vmid}`,
+  );
 }

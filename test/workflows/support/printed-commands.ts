@@ -2,8 +2,10 @@
 import { equal, ok } from 'node:assert/strict';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
+import { deleteGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { buildPath } from '../../../src/proxmox/http/call.ts';
 import type { Administrator } from './administrator.ts';
+import { runTask } from './tasks.ts';
 
 /** Throws if the command fails, or if the lab does not know it. */
 export async function paste(admin: Administrator, command: string): Promise<void> {
@@ -22,6 +24,11 @@ async function changeGuest(admin: Administrator, command: string): Promise<void>
   const [, program, verb, vmid, option, value, node] = pattern.exec(command) ?? [];
   ok(node !== undefined, `The lab cannot run "${command}"`);
   const guest = { kind: program === 'qm' ? 'qemu' : 'lxc', node, vmid: Number(vmid) } as const;
+  const { lab } = admin;
+  if (verb === 'destroy' && lab.linkTarget?.nodes.includes(node)) {
+    const { client } = lab.linkTarget;
+    return runTask({ ...lab, client }, () => deleteGuest(client, guest));
+  }
   if (verb === 'destroy') return admin.delete(guest);
   ok(option !== undefined && value !== undefined, `"${command}" sets nothing`);
   const original = admin.originals.find((template) => template.vmid === guest.vmid);
@@ -34,5 +41,10 @@ async function modifyPool({ lab }: Administrator, command: string): Promise<void
   const [pool = '', ...args] = command.replace(/ #.*/, '').split(' ').slice(3);
   const text = { type: 'string' } as const;
   const { values } = parseArgs({ args, options: { vms: text, delete: text, 'allow-move': text } });
-  await lab.client.call({ method: 'PUT', path: buildPath('pools', pool), parameters: values, schema: z.unknown() });
+  await lab.client.call({
+    method: 'PUT',
+    path: buildPath('pools', pool),
+    parameters: values,
+    schema: z.unknown(),
+  });
 }

@@ -36,7 +36,10 @@ const archive = {
 /** The server has the role that `template-hub init` prints, and not the administrator's. */
 const server = { user: 'template-hub@pve', id: 'hub', secret: '00000000-0000-4000-8000-000000000002' };
 
-function buildWorld(moreNodes: readonly string[], { hasCloudImage, hasLink, hasZfs }: LabSettings): WorldInput {
+function buildWorld(
+  moreNodes: readonly string[],
+  { hasCloudImage, hasLink, hasZfs }: LabSettings,
+): WorldInput {
   const storage = hasZfs ? 'zfs' : 'lvmthin';
   const { nodes, users = [], tokens = [], acl = [], ...cluster } = buildCluster('lab', storage);
   const privileges = [...roles.TemplateHub, ...(hasCloudImage ? roles.TemplateHubBuilds : [])];
