@@ -26,7 +26,7 @@ import {
   type Action,
 } from './targets.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
-import { runAccident, runWorkflow } from './workflows.ts';
+import { runAccident, runWorkflow, shareName } from './workflows.ts';
 import {
   administratorToken,
   dayMs,
@@ -214,6 +214,7 @@ const hubActions = {
   },
   workflow: runWorkflow,
   accident: runAccident,
+  'share-name': shareName,
   crash: async (session, choice) => {
     const { hub } = session;
     await hub.stop();

@@ -37,6 +37,7 @@ test.each([
   ],
   ['an everyday workflow works after a lost database', 'zfs lose-database workflow:1'],
   ["another pool's template under our VMID and name costs no image", 'accident:4'],
+  ['a build beside a template with linked clones gets its name', 'zfs share-name:0'],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
 });

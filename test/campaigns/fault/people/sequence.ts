@@ -46,6 +46,7 @@ const weights: Readonly<Record<string, number>> = {
   'leave-alone': 3,
   workflow: 2,
   accident: 5,
+  'share-name': 4,
 };
 
 const maxRounds = 4;

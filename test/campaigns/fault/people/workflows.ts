@@ -2,6 +2,7 @@
 import { HubError } from '../../../../src/lib/hub-error.ts';
 import { accidents } from '../../../workflows/accidents.ts';
 import { housekeeping } from '../../../workflows/housekeeping.ts';
+import { sharedNames } from '../../../workflows/names.ts';
 import { cloning, rebuilding } from '../../../workflows/renewing.ts';
 import { Administrator } from '../../../workflows/support/administrator.ts';
 import { imageLost } from '../../../workflows/support/aftermath.ts';
@@ -12,7 +13,7 @@ import type { Workflow } from '../../../workflows/support/workflow.ts';
 import { listNamesakes } from './model.ts';
 import { execute } from './remedies.ts';
 import type { Session } from './session.ts';
-import { choose } from './targets.ts';
+import { choose, type Action } from './targets.ts';
 import { freePools } from './thin-pools.ts';
 import { administratorToken } from './world.ts';
 
@@ -49,7 +50,9 @@ async function follow(session: Session, workflow: Workflow): Promise<void> {
     const kind = error instanceof HubError && error.code === imageLost ? 'lost' : 'not_converged';
     session.oracle.report(kind, `${workflow.title}: ${await describeFailure(admin.lab, error)}`);
   });
-  for (const { vmid } of session.guests.filter(({ name }) => ownNames.test(name)))
+  const own = session.guests.filter(({ name }) => ownNames.test(name));
+  // Linked clones go before their templates.
+  for (const { vmid } of own.toSorted((a, b) => Number(a.template) - Number(b.template)))
     await session.change('lab', { do: 'remove-guest', vmid, task: true });
   await session.scan();
 }
@@ -59,15 +62,20 @@ export const runWorkflow = choose(
   follow,
 );
 
-/** Accidents happen under the default `sameName: merge`, which is wrong once people have given two builds one name. */
-export const runAccident = choose(
-  ({ model }) =>
-    model.builds.some((build) => listNamesakes(model, build).length > 0)
-      ? []
-      : accidents.filter(needsNoSettings),
-  async (session, accident) => {
-    await session.setPolicy({ isMerging: true });
-    await follow(session, accident);
-    await session.setPolicy({ isMerging: false });
-  },
-);
+/** Follows a workflow under the default `sameName: merge`, which is wrong once people have given two builds one name. */
+function chooseWhileMerging(workflows: readonly Workflow[]): Action {
+  return choose(
+    ({ model, storage }) =>
+      model.builds.some((build) => listNamesakes(model, build).length > 0)
+        ? []
+        : workflows.filter(needsNoSettings).filter(({ hasZfs }) => !hasZfs || storage === 'local-zfs'),
+    async (session, workflow) => {
+      await session.setPolicy({ isMerging: true });
+      await follow(session, workflow);
+      await session.setPolicy({ isMerging: false });
+    },
+  );
+}
+
+export const runAccident = chooseWhileMerging(accidents);
+export const shareName = chooseWhileMerging(sharedNames);
