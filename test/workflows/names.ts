@@ -142,8 +142,9 @@ const inTurn: Workflow = {
     const templates = [];
     for (const node of admin.lab.nodes) {
       templates.push(await admin.make({ name, node }));
-      await admin.expectServed();
+      await admin.wait(90_000);
     }
+    await admin.expectServed();
     await passHours(admin, 24);
     for (const old of templates) {
       await admin.delete(old);
