@@ -101,6 +101,17 @@ const existing: ExistingEvidence = {
   problems: [],
 };
 const blocked = { ...failed, ...report('REPLICA_BLOCKED', { subject: 'replicas' }) };
+const contested = {
+  ...failed,
+  ...report('SAME_NAME_OTHER_POOL', { severity: 'WARNING', nodes: ['pve1', 'pve2'] }),
+};
+const twoPools: ExistingEvidence['cluster'] = {
+  ...existing.cluster,
+  past: {
+    selectBy: 'name',
+    templates: templates.map((template, index) => ({ ...template, access: index ? 'pooled' : 'granted' })),
+  },
+};
 
 test.each<[string, Partial<ExistingEvidence>, ViolationKind[]]>([
   ['any namesake on a node without one', {}, []],
@@ -110,6 +121,14 @@ test.each<[string, Partial<ExistingEvidence>, ViolationKind[]]>([
   ['an announced failure', blocked, ['unusable']],
   ['an announced failure from LVM-thin to ZFS', { ...blocked, node: healthy.node }, []],
   ['a silent failure from LVM-thin to ZFS', { ...failed, node: healthy.node }, ['silent']],
+  ['two pools and a warning', { ...contested, cluster: twoPools }, []],
+  ['two pools and no warning', { ...failed, cluster: twoPools }, ['unusable', 'silent']],
+  ['one pool and that warning', contested, ['unusable', 'silent']],
+  [
+    'that warning on a node with its own',
+    { ...contested, cluster: twoPools, node: { ...thin, name: 'pve2' } },
+    ['unusable', 'silent'],
+  ],
 ])('the lookup of an existing template with %s', (_title, change, expected) => {
   expect(judgeExisting({ ...existing, ...change })).toEqual(expected);
 });

@@ -66,9 +66,9 @@ function canBeServed({ guestStorage, full }: NodeShape, stage: Stage): boolean {
   return guestStorage !== undefined && !stage.full.includes(full);
 }
 
-/** The problem of a taken name lists the node of the user's guest, and says nothing about that node's template. */
+/** The problem of a taken or shared name lists the node of the user's guest, and says nothing about that node's template. */
 function isAboutMissingCopy({ severity, code }: Problem): boolean {
-  return severity !== 'INFO' && code !== 'ALIAS_TAKEN';
+  return severity !== 'INFO' && !['ALIAS_TAKEN', 'SAME_NAME_OTHER_POOL'].includes(code);
 }
 
 /** Returns whether a warning or an error names the node. Failover, a taken name and the user's own templates do not count. */
@@ -106,6 +106,7 @@ export function judgeExisting({ cluster, name, node, clone, problems }: Existing
   const own = named.find((template) => template.node === node.name);
   if ('image' in clone)
     return (own ? [own] : named).some(({ image }) => image === clone.image) ? [] : ['wrong_image'];
+  if (!own && isReportedContest(named, problems)) return [];
   const isAnnounced = problems.some(
     (problem) => problem.nodes.includes(node.name) && isAboutMissingCopy(problem),
   );
@@ -113,6 +114,17 @@ export function judgeExisting({ cluster, name, node, clone, problems }: Existing
     ...(named.some((template) => canReach(template, node, cluster)) ? (['unusable'] as const) : []),
     ...(isAnnounced ? [] : (['silent'] as const)),
   ];
+}
+
+/** Returns whether namesakes are in different pools and a warning says so. Only a person can choose between them. */
+function isReportedContest(named: readonly ExistingTemplate[], problems: readonly Problem[]): boolean {
+  const memberships = new Set(named.map(({ access }) => access === 'pooled' || access === 'denied'));
+  const warnings = problems.filter(
+    ({ code, severity }) => code === 'SAME_NAME_OTHER_POOL' && severity === 'WARNING',
+  );
+  return (
+    memberships.size > 1 && warnings.some(({ nodes }) => named.every(({ node }) => nodes.includes(node)))
+  );
 }
 
 /**
