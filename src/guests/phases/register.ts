@@ -1,6 +1,8 @@
 import type { Reason } from '../../domain/reason.ts';
 import { freshCopyColumns } from '../../inventory/drift.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
+import { formatProfile, readProfile } from '../../inventory/lineage/profile.ts';
+import { describeLinkedOriginal, readLinkedOriginals, toLinkCopy } from '../../inventory/link-originals.ts';
 import { readClusterAddress, type TemplateRow } from '../../inventory/template-rows.ts';
 import {
   formatAdvice,
@@ -105,11 +107,25 @@ export async function recordTransferredTemplate(database: Database, step: StepRo
     sourceGeneration: step.sourceGeneration,
     buildId: await readCopiedBuildId(database, step),
     copiedAt: step.startedAt ?? now,
+    // Without its original's pool and age, the copy could not take the name from the one that it replaces.
+    sourceProfile: await readTransferredProfile(database, step, clusterId),
   };
   const target = { ...step, clusterId, vmid, targetNode, classId: null };
   // Callers without access to the source cluster can read this change.
   const detail = 'transferred from another cluster';
   await saveTemplate(database, target, { lineage, now, kind: 'REPLICATED', detail });
+}
+
+/** Returns `Template.sourceProfile` for a step's new copy in cluster `toId`, or null if its original has no record. */
+async function readTransferredProfile(
+  database: Database,
+  step: StepRow,
+  toId: string,
+): Promise<string | null> {
+  const { clusterId, sourceVmid: vmid, sourceGeneration, name } = step;
+  const copy = toLinkCopy({ clusterId, vmid, generation: sourceGeneration ?? undefined });
+  const originals = await readLinkedOriginals(database, toId);
+  return formatProfile(describeLinkedOriginal(copy, readProfile({ vmid, name }), originals));
 }
 
 interface DeletedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
@@ -145,7 +161,8 @@ interface SavedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
     | 'sourceGeneration'
     | 'buildId'
     | 'copiedAt'
-  >;
+  > &
+    Partial<Pick<TemplateRow, 'sourceClusterId' | 'sourceProfile'>>;
 }
 
 async function saveTemplate(
@@ -162,6 +179,7 @@ async function saveTemplate(
     state: 'PRESENT',
     classId,
     sourceClusterId: null,
+    sourceProfile: null,
     ...lineage,
     // Clear values left by an earlier guest with this VMID. The next scan fills them in.
     assignedName: null,
@@ -169,7 +187,6 @@ async function saveTemplate(
     history: null,
     bootCdDrive: null,
     bootIso: null,
-    sourceProfile: null,
     mayBeNewer: false,
     versionId: null,
     ...freshCopyColumns,
