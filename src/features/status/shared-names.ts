@@ -90,14 +90,16 @@ function listLostLinkCopies({ current, namesakes }: SharedName): Problem[] {
 
 /** Reports a name that several pools use. It is only a note while its current original exists. */
 function describePools({ name, current, namesakes }: SharedName): Problem | undefined {
+  const countInPool = ({ pool }: RecordedNamesake) => namesakes.filter((item) => item.pool === pool).length;
+  // The remedy is for the odd one out.
   const others = namesakes
     .filter((item) => isAvailable(item) && (item.standing === 'OTHER_POOL' || item.standing === 'CONTESTED'))
-    .toSorted((a, b) => b.discoveredAt - a.discoveredAt);
-  const [latest] = others;
-  const owner = current ?? namesakes.find(({ pool }) => pool !== latest?.pool);
-  if (!latest?.row || !owner) return undefined;
-  const { clusterId, vmid } = latest.row;
-  const move = createMoveRemedy(latest, owner.pool);
+    .toSorted((a, b) => countInPool(a) - countInPool(b) || b.discoveredAt - a.discoveredAt);
+  const [odd] = others;
+  const owner = current ?? namesakes.find(({ pool }) => pool !== odd?.pool);
+  if (!odd?.row || !owner) return undefined;
+  const { clusterId, vmid } = odd.row;
+  const move = createMoveRemedy(odd, owner.pool);
   const report = (details: Pick<Problem, 'severity' | 'message' | 'remedy'>) => ({
     ...createProblem(
       { clusterId, nodes: [...new Set(others.flatMap(({ row }) => row?.node ?? []))].sort() },
@@ -121,7 +123,7 @@ function describePools({ name, current, namesakes }: SharedName): Problem | unde
     ? `the name stays with ${current.vmid}, which is ${describePool(current)}`
     : 'no further replica gets the name';
   const message = `${places}, so ${effect}. Rename an unrelated template, or move copies and builds of one template into one pool`;
-  const remedy = { ...createRenameRemedy(latest.row), alternative: move };
+  const remedy = { ...createRenameRemedy(odd.row), alternative: move };
   return report({ severity: current ? 'INFO' : 'WARNING', message, remedy });
 }
 
