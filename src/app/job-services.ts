@@ -39,6 +39,7 @@ import {
   authorizeRemoval,
   deletePendingRemoval,
   gateRemovals,
+  keepPreviousImages,
 } from '../features/removals/index.ts';
 import {
   createReplicationRunHandler,
@@ -112,6 +113,7 @@ function createPlanningInputs(options: JobServicesOptions, links: LinkContext): 
     loadFamilyLookup: (clusterId) => loadFamilyLookup(options.store.prisma, clusterId),
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
     gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),
+    keepPreviousImages,
     planners: [
       async (input) => ({ steps: await planPendingRemovals(input, now()) }),
       (input) => planTransferSteps(links, input),

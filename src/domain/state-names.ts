@@ -22,6 +22,7 @@ export const stateNames = {
   ON_DEMAND: 'On demand',
   EXCLUDED: 'Excluded',
   UNKNOWN: 'Unknown',
+  PREVIOUS: 'Previous image',
   ORPHANED: 'Orphaned',
 };
 

@@ -24,7 +24,7 @@ interface CloneFacts extends Pick<Template, 'state' | 'integrity' | 'isReplica'>
 
 /** Returns why lookups do not return a template, or undefined if they do. */
 export function findCloneRefusal({ state, integrity, isReplica, isRevoked, isCarrier }: CloneFacts) {
-  if (state === 'MISSING') return state;
+  if (state === 'MISSING' || state === 'PREVIOUS') return state;
   if (isRevoked) return 'REVOKED';
   if (integrity !== 'VERIFIED') return integrity;
   return state === 'OUTDATED' && isReplica && !isCarrier ? state : undefined;

@@ -90,6 +90,8 @@ export interface ClusterEvaluation extends Pick<
   readonly abandoned: ReadonlyMap<number, AbandonedBuild>;
   /** The replicas whose original is gone. */
   readonly orphans: readonly SnapshotTemplate[];
+  /** The replicas that are kept after a rebuild, so that it can be undone. */
+  readonly previousImages: readonly SnapshotTemplate[];
   /**
    * The replicas that have a `versionId` of their own. A replica normally takes its version from its original, but
    * these represent a version whose original was deleted or rebuilt.
@@ -202,6 +204,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     originals,
     abandoned,
     orphans,
+    previousImages: templates.filter(({ state }) => state === 'PREVIOUS'),
     retiredOrphans: listRetiredOrphans(orphans, catalog),
     carriers: templates.filter(({ isReplica, versionId }) => isReplica && versionId !== null),
     ...listUnneededReplicas([...replicas.values()], originals, { ...names, policy }),
@@ -450,7 +453,7 @@ function listUnneededReplicas(
 }
 
 function evaluateNames(
-  { policy, nodes, templates, recorded, isReplicating }: ClusterSnapshot,
+  { policy, nodes, templates, profiles, recorded, isReplicating }: ClusterSnapshot,
   { built, revoked }: Catalog,
   facts: Pick<ClusterEvaluation, 'aliases' | 'originals' | 'updating'> & ReturnType<typeof findYields>,
 ): Pick<ClusterEvaluation, 'names' | 'reservedNames' | 'aliasHolders' | 'aliasPlacements'> {
@@ -466,11 +469,13 @@ function evaluateNames(
     const versionId = (source ?? row).versionId;
     const pattern =
       source && yieldedNames.get(source.vmid)?.includes(node) ? namesakePattern : policy.namePattern;
+    // A previous image takes its original's name as its regular one, so that its notes record that name.
+    const formerName = row.state === 'PREVIOUS' ? profiles?.get(row.id)?.name : undefined;
     const guest: NamedGuest = {
       ...row,
       node,
       creator: findCreator(row, built),
-      policyName: source && avoidAliases(pattern, { ...source, node }, reserved),
+      policyName: source ? avoidAliases(pattern, { ...source, node }, reserved) : formerName,
       isRevoked: revoked.has(getBuildKey(source ?? row)),
       aliases: listVersionAliases(aliases, versionId),
       mustYield: yielding.has(row.id),

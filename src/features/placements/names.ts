@@ -133,6 +133,7 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
  * | Revoked    | `isRevoked`                               | Its version was revoked        | `revoked`  |
  * | Legacy     | `legacy`, no `assignedName`, no `aliases` | A script clones it by name     | none       |
  * | Refused    | Integrity DISK_MISSING                    | Its disk was deleted           | `damaged`  |
+ * |            | State PREVIOUS                            | It is kept after a rebuild     | `previous` |
  * |            | Integrity UNVERIFIED                      | It came from a backup          | `restored` |
  * |            | Integrity MODIFIED                        | Someone added memory to it     | `modified` |
  * |            | Integrity OUTDATED                        | Its original got more memory   | `outdated` |
@@ -168,6 +169,7 @@ function hasLostName({ vmid, name, assignedName }: NamedGuest, onNode: readonly 
 
 const refusalLabels: Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string> = {
   MISSING: 'missing',
+  PREVIOUS: 'previous',
   REVOKED: 'revoked',
   MODIFIED: 'modified',
   UNTRUSTED: 'untrusted',
@@ -206,12 +208,13 @@ function chooseName(
   { taken, reserved }: Record<'taken' | 'reserved', ReadonlySet<string>>,
 ): DesiredName {
   const { name, creator } = guest;
+  const regular = creator === 'hub' ? (guest.policyName ?? name) : name;
   if (reason) {
     // The reason comes first, so that a pattern such as `deb-.*` no longer selects the template.
-    const assigned = formatReplicaName(`${reason}-<vmid>-<name>`, guest);
-    return { regular: name, assigned, role: 'withdrawn' }; // Withdrawn
+    const parts = { ...guest, name: guest.state === 'PREVIOUS' ? regular : name };
+    const assigned = formatReplicaName(`${reason}-<vmid>-<name>`, parts);
+    return { regular: parts.name, assigned, role: 'withdrawn' }; // Withdrawn
   }
-  const regular = creator === 'hub' ? (guest.policyName ?? name) : name;
   const free = listNodeAliases(guest).filter((candidate) => !taken.has(candidate));
   const alias = free.find((candidate) => candidate === guest.assignedName) ?? free[0];
   if (alias !== undefined) return { regular, assigned: alias, role: 'alias' }; // Holder

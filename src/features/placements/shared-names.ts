@@ -84,7 +84,9 @@ function listNamesakes(cluster: ClusterSnapshot, originals: readonly Original[])
   const { templates, policy, deleted = [] } = cluster;
   const vmids = new Set<number | null>(originals.map(({ vmid }) => vmid));
   const { attached = [], detached = [] } = Object.groupBy(
-    templates.filter((row) => getTemplateRole(row) === 'replica' && row.classId === null),
+    templates.filter(
+      (row) => getTemplateRole(row) === 'replica' && row.classId === null && row.state !== 'PREVIOUS',
+    ),
     ({ state, sourceVmid }) => (state !== 'ORPHANED' && vmids.has(sourceVmid) ? 'attached' : 'detached'),
   );
   const bySource = Map.groupBy(attached, ({ sourceVmid }) => sourceVmid);

@@ -328,14 +328,14 @@ export async function readClusterSnapshots(
   }));
 }
 
-/** Reads the originals, link copies and orphans, and the originals that went missing within the waiting period. */
+/** Reads the originals, link copies, orphans and previous images, and the originals that have just gone missing. */
 function readProfiledRows(prisma: Database, clusterIds: readonly string[], now: number) {
   return prisma.template.findMany({
     where: {
       clusterId: { in: [...clusterIds] },
       OR: [
         { isReplica: false, state: { not: 'MISSING' } },
-        { state: 'ORPHANED' },
+        { state: { in: ['ORPHANED', 'PREVIOUS'] } },
         { ...whereRole.original, missingSince: { gt: new Date(now - waitingPeriodMs) } },
       ],
     },

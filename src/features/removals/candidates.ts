@@ -4,6 +4,7 @@ import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle, supersedes } from '../../inventory/lineage/successors.ts';
+import { hasExpired } from '../../inventory/previous-images.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
@@ -29,6 +30,7 @@ import {
 } from '../placements/index.ts';
 import type { PlannedRemoval } from '../replication/index.ts';
 import type { RemovalCandidate, CandidateVersion } from './plan/keep-rules.ts';
+import { findKeptCopy, needsPreviousImage } from './plan/previous-images.ts';
 import { readRecovery } from './recovery.ts';
 
 export interface RemovalContext {
@@ -93,6 +95,8 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     versions: new Map(versions.map((version) => [version.id, version])),
     templates: new Map(rows.map((row) => [row.vmid, row])),
     originals: evaluation?.originals ?? [],
+    keepsPreviousImages: evaluation?.policy.keepPreviousDays !== 0,
+    onlineNodes: new Set(evaluation?.nodes.flatMap(({ name, state }) => (state === 'ONLINE' ? name : []))),
     byBuild: Map.groupBy(members, getBuildKey),
     byVersion: Map.groupBy(members, ({ versionId }) => versionId),
     originalsByBuild: Map.groupBy(
@@ -151,6 +155,8 @@ function describeCandidate(
     hasLostReplacement: cause === 'REPLACED' && !isReplacedBy(row, source),
     mayBeNewer: row.mayBeNewer || (endsBuild && mayBeMisdated(row, { version, successors }, facts)),
     failedSuccessor: cause === 'ORPHANED' ? findFailedSuccessorVmid(row, facts) : undefined,
+    isKeptImage: row.state === 'PREVIOUS' && !hasExpired(row, facts.now),
+    lacksPreviousImage: lacksPreviousImage(row, replacement, facts),
     isLastCopy: isLast,
     isGivenUp: !facts.existingBuilds.has(build) && !version?.family.spec.removeOriginals,
     ...listChannels(build, version, facts),
@@ -159,6 +165,14 @@ function describeCandidate(
     isRecovered: facts.recovery.includes(build),
     previous: findPreviousDecision(facts.pending.get(vmid), basis),
   };
+}
+
+/** A kept copy on a node that is off cannot be checked, so the other replicas wait for that node. */
+function lacksPreviousImage(row: TemplateRow, replacement: TemplateRow | undefined, facts: Facts): boolean {
+  if (!replacement || !facts.keepsPreviousImages || !needsPreviousImage(row, replacement, facts))
+    return false;
+  const kept = findKeptCopy(row, facts.byBuild.get(getBuildKey(row)) ?? []);
+  return !facts.onlineNodes.has(kept?.node ?? '');
 }
 
 function findFailedSuccessorVmid(

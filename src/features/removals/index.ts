@@ -2,6 +2,7 @@
  * The gate that every automatic removal of a template must pass. Replication plans select the candidates, and the pure
  * rules in `plan/` decide whether each is removed, kept or submitted for approval. `service.ts` applies the gate
  * to plans and again before each deletion, and stores approvals. `recovery.ts` detects an empty or restored database.
+ * `previous-images.ts` keeps one replica of each replaced image.
  */
 
 export { recordRecovery } from './recovery.ts';
@@ -12,3 +13,4 @@ export {
   gateRemovals,
   listPendingRemovals,
 } from './service.ts';
+export { keepPreviousImages } from './previous-images.ts';

@@ -48,10 +48,13 @@ export async function recordRecovery({ store, observation }: FirstScan, now: Dat
   const isRecovery = state !== null || wasEmpty || isOldBackup;
   const builds = isRecovery ? [...new Set(templates.map(getBuildKey))] : [];
   const data = { databaseId, builds: JSON.stringify(builds) };
-  await store.transaction(async ({ recoveryState, pendingRemoval, pendingOriginalRemoval }) => {
+  await store.transaction(async ({ recoveryState, pendingRemoval, pendingOriginalRemoval, template }) => {
     await recoveryState.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
     if (!isRecovery) return;
     await pendingRemoval.deleteMany({ where: { clusterId } });
+    // The next scan starts the days of the previous images again. An empty database has just done that.
+    if (!wasEmpty)
+      await template.updateMany({ where: { clusterId, state: 'PREVIOUS' }, data: { keptUntil: null } });
     await pendingOriginalRemoval.updateMany({ where: { template: { clusterId } }, data: { since: now } });
   });
 }

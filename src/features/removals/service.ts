@@ -14,6 +14,7 @@ import type { Store } from '../../store/store.ts';
 import type { ApprovalRequest, DeferralCode, GateDecision, SelectedRemoval } from '../replication/index.ts';
 import { readCandidates, type RemovalContext } from './candidates.ts';
 import { findHolds, findRoutineRemovals } from './plan/gate.ts';
+import { checkKeptCopy } from './previous-images.ts';
 
 /**
  * Applies the removal gate to all removals that a cluster's plan has selected. Writes nothing until `save` is
@@ -118,7 +119,9 @@ export async function authorizeRemoval(
     candidates.length === 0
       ? describeUnrecorded(vmid)
       : (findHolds(candidates).get(vmid) ?? (await findDependent(context, { clusterId, vmid, cause })));
+  if (reason?.code === 'PREVIOUS_IMAGE_PENDING') throw new StepFailure('replan', reason);
   if (reason) throw new StepFailure('leave', { code: 'STILL_WANTED', message: reason.message });
+  await checkKeptCopy(context, { clusterId, vmid });
 }
 
 /** Deletes the pending-removal record after a step has removed the guest. */

@@ -38,6 +38,7 @@ export {
   type PlannerContext,
   type PlannerResult,
   type PlanningInputs,
+  type PreviousImageInput,
   type RecordedScan,
   type ReplicationRuntime,
   type ReplicatorOptions,
@@ -83,3 +84,4 @@ export type {
 export { draftUpdate, findRepairExclusion, listRepairWarnings, type UpdateDraft } from './plan/drift.ts';
 export { removalRunHandler } from './removal-requests.ts';
 export { readRunTitles } from './run-titles.ts';
+export { partitionPlannedRemovals } from './removals.ts';

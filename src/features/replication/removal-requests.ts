@@ -119,7 +119,9 @@ async function resolveMarkerSources(
 ): Promise<RequestedRemoval[]> {
   const targets: RequestedRemoval[] = [];
   for (const removal of selected) {
-    const row = templates.find(({ vmid, state }) => vmid === removal.vmid && state === 'OUTDATED');
+    const row = templates.find(
+      ({ vmid, state }) => vmid === removal.vmid && (state === 'OUTDATED' || state === 'PREVIOUS'),
+    );
     const guest = row && (await ignoreProxmoxError(inspectVmid(client, row.vmid)));
     const marker = guest?.state === 'present' ? guest.marker : undefined;
     const isSameCopy = marker !== undefined && marker.generation === row?.sourceGeneration;
@@ -236,7 +238,9 @@ function toRequestedRemoval(
       `Template ${vmid} was not found in cluster ${clusterId}. Check the VMID or scan the cluster.`,
     );
   }
-  if (!row.isReplica || row.sourceVmid === null) {
+  // A previous image follows no original. `resolveMarkerSources` finds the one that its marker names.
+  const sourceVmid = row.state === 'PREVIOUS' ? 0 : row.sourceVmid;
+  if (!row.isReplica || sourceVmid === null) {
     throw new JobError(
       'NOT_A_REPLICA',
       `${formatTemplate(row)} is an original; only replicas can be removed.`,
@@ -249,6 +253,6 @@ function toRequestedRemoval(
       `${formatTemplate(row)} is a base template of ${owner}, whose VMs depend on it. To remove the template, delete the class.`,
     ).suggest('template-hub class delete');
   }
-  const { node, proxmoxName: name, kind, sourceVmid } = row;
+  const { node, proxmoxName: name, kind } = row;
   return { vmid, node, name, sourceVmid, guestKind: fromRowKind(kind), cause: 'REQUESTED' };
 }

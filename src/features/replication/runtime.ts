@@ -64,8 +64,17 @@ export interface PlanningInputs {
   ): Promise<readonly (PendingOriginalRemoval & { blocker?: Reason<DeferralCode> })[]>;
   /** Decides which of the removals that a cluster's plan has selected must wait. */
   gateRemovals(clusterId: string, removals: readonly SelectedRemoval[]): Promise<GateDecision>;
+  /** Chooses and stores a previous image for each image whose replicas wait for that. Returns whether it stored any. */
+  keepPreviousImages(input: PreviousImageInput): Promise<boolean>;
   /** Functions that add extra steps to each replication run. They run concurrently. */
   readonly planners: readonly ((input: PlannerContext) => Promise<PlannerResult>)[];
+}
+
+export interface PreviousImageInput extends Pick<PlannerContext, 'store' | 'client' | 'observation'> {
+  readonly policy: ReplicationPolicy;
+  /** The VMIDs of the replaced replicas that the gate holds for no other reason. */
+  readonly vmids: readonly number[];
+  readonly signal?: AbortSignal;
 }
 
 export interface GateDecision {

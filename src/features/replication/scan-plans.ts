@@ -40,7 +40,8 @@ export async function computeDraft(
 
 /**
  * Computes the plan for a recorded scan, and stores the cluster's pending removals. Stores nothing if the whole
- * cluster is blocked, or if `options.policy` is set, which a dry run uses to preview a policy.
+ * cluster is blocked, or if `options.policy` is set, which a dry run uses to preview a policy. A run first
+ * chooses the previous images, which releases the other replicas of those images.
  */
 export async function computeFinalPlan(
   options: ScanOptions,
@@ -49,7 +50,16 @@ export async function computeFinalPlan(
   const { engine, cluster } = options;
   const isAutomatic = automaticTriggers.some((trigger) => trigger === options.trigger);
   const postponed = isAutomatic ? await postponeUnreadyWork(engine, cluster.id) : undefined;
-  const { plan, gate } = await computePlan(options, { ...sources, postponed });
+  const first = await computePlan(options, { ...sources, postponed });
+  const input = {
+    ...sources,
+    store: getGuardedStore(options),
+    client: cluster.client,
+    signal: options.signal,
+  };
+  const hasChosen =
+    options.isRun && (await engine.planning.keepPreviousImages({ ...input, vmids: first.awaitingChoice }));
+  const { plan, gate } = hasChosen ? await computePlan(options, { ...sources, postponed }) : first;
   if (gate !== undefined && options.policy === undefined) await gate.save(getGuardedStore(options));
   return { plan, postponed };
 }
@@ -61,16 +71,19 @@ export async function computeFinalPlan(
 async function computePlan(
   options: ScanOptions,
   sources: PlanSources,
-): Promise<{ plan: Plan; gate?: GateDecision }> {
+): Promise<{ plan: Plan; gate?: GateDecision; awaitingChoice: number[] }> {
   const { engine, cluster, request } = options;
   const input = await readPlanInput(options, sources);
   const plan = planReplication(input);
-  if (plan.blocker !== undefined) return { plan };
+  if (plan.blocker !== undefined) return { plan, awaitingChoice: [] };
   // The gate requires approval for bulk removals. It is always given the removals of the whole cluster, so that a
   // series of narrow requests cannot bypass that limit.
   const whole = coversCluster(request) ? plan : planReplication({ ...input, request: {} });
   const gate = await engine.planning.gateRemovals(cluster.id, listSelectedRemovals(whole));
-  return { plan: deferRemovals(plan, gate.reasons), gate };
+  const awaitingChoice = plan.removals.flatMap(({ vmid }) =>
+    gate.reasons.get(vmid)?.code === 'PREVIOUS_IMAGE_PENDING' ? vmid : [],
+  );
+  return { plan: deferRemovals(plan, gate.reasons), gate, awaitingChoice };
 }
 
 /**

@@ -55,9 +55,10 @@ export interface PlanLine {
 export interface ReplicaRemoval extends Pick<PlannedRemoval, 'vmid' | 'name' | 'node' | 'sourceVmid'> {
   /**
    * Why the guest is being removed: a newer replica replaces it (REPLACED), its source is gone (ORPHANED),
-   * its version is retired (RETIRED, RETIRED_ORIGINAL), or a user asked (REQUESTED).
+   * its days as a previous image are over (EXPIRED), its version is retired (RETIRED, RETIRED_ORIGINAL),
+   * or a user asked (REQUESTED).
    */
-  cause: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL' | 'REQUESTED';
+  cause: 'REPLACED' | 'ORPHANED' | 'EXPIRED' | 'RETIRED' | 'RETIRED_ORIGINAL' | 'REQUESTED';
   /** The earliest time at which an original may be removed. */
   removeAfter?: Date;
 }

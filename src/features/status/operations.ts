@@ -167,6 +167,8 @@ const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   return removals.flatMap(({ reasonCode, reason, ...guest }) => {
     if (reasonCode === null) return [];
     const code = parseProblemCode(reasonCode);
+    // This is a part of every rebuild. If the kept copy's node is off, that has its own problem.
+    if (code === 'PREVIOUS_IMAGE_PENDING') return [];
     if (isInUse(code)) return describeInUse(guest);
     const message = `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`;
     const common = { code, subject: 'removals', message };

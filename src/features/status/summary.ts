@@ -16,6 +16,7 @@ import { readHubProblems } from './hub.ts';
 import { omitDriftInUse } from './in-use.ts';
 import { operationTopic } from './operations.ts';
 import { listLinkProblems, placementTopic } from './placements.ts';
+import { offerPreviousImages } from './previous-images.ts';
 import { endSentence, type Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
@@ -130,7 +131,12 @@ async function readProblems(
   ]);
   const causes = attributeToCauses(omitFutileRuns(omitDriftInUse(addRetries(all, clusters, clock.now()))));
   const named = await addTemplateNames(store, evaluation, causes);
-  return addStates(store, groupProblems(named.sort(compareProblems)), clock.now());
+  const grouped = groupProblems(named.sort(compareProblems));
+  return addStates(
+    store,
+    grouped.map((problem) => offerPreviousImages(problem, evaluation)),
+    clock.now(),
+  );
 }
 
 /** Returns the IDs of the clusters that are not paused and have a queued or running replication run. */

@@ -1,4 +1,5 @@
 /** Detects problems with existing templates. */
+
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { formatBytes } from '../../guests/index.ts';
@@ -21,6 +22,7 @@ import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
 import { readStorageSuggestions } from './lost-storages.ts';
+import { readUnkeptImages } from './previous-images.ts';
 import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
 import { readSharedNames } from './shared-names.ts';
 import { adoptAsOriginal, createDeleteRemedy, createRemoveRemedy } from './template-remedies.ts';
@@ -46,7 +48,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
   const rows = await prisma.template.findMany({
     where: {
       clusterId: { in: clusterIds },
-      state: { not: 'MISSING' },
+      state: { notIn: ['MISSING', 'PREVIOUS'] },
       integrity: { not: 'VERIFIED' },
       // No run can update a replica whose original is gone. `readLostOriginals` reports it.
       NOT: { state: 'ORPHANED', integrity: 'OUTDATED', isReplica: true },
@@ -306,6 +308,7 @@ export const templateTopic: Topic = {
     readLostMarkers,
     readLostOriginals,
     readSharedNames,
+    readUnkeptImages,
     readDivergedOriginals,
     readClassBaseReplicas,
     readEmptyBootDrives,

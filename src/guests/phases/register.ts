@@ -3,6 +3,7 @@ import { freshCopyColumns } from '../../inventory/drift.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { formatProfile, readProfile } from '../../inventory/lineage/profile.ts';
 import { describeLinkedOriginal, readLinkedOriginals, toLinkCopy } from '../../inventory/link-originals.ts';
+import { unreplacedColumns } from '../../inventory/previous-images.ts';
 import { readClusterAddress, type TemplateRow } from '../../inventory/template-rows.ts';
 import {
   formatAdvice,
@@ -190,6 +191,7 @@ async function saveTemplate(
     mayBeNewer: false,
     versionId: null,
     ...freshCopyColumns,
+    ...unreplacedColumns,
     discoveredAt: now,
     lastVerifiedAt: now,
     missingSince: null,

@@ -6,6 +6,7 @@ import { leftVolumesSchema } from '../step-state.ts';
 export const removalCauseSchema = z.enum([
   'REPLACED',
   'ORPHANED',
+  'EXPIRED',
   'RETIRED',
   'RETIRED_ORIGINAL',
   'REQUESTED',

@@ -49,6 +49,8 @@ export interface Lineage {
   origin?: RemoteOrigin;
   /** Whether a newer transferred copy exists. If so, this copy is treated as a replica of the newer copy. */
   renewed?: boolean;
+  /** Whether the replica is a previous image, which has no `sourceVmid`. */
+  isPrevious?: boolean;
   /** Whether `sourceVmid` belongs to an unrelated template. This makes a copy an orphan, unless it is published. */
   sourceReused?: boolean;
   /** The original of a link copy, or the former source of a copy whose source was deleted or changed. */
@@ -61,6 +63,7 @@ export type LineageTemplate = ProfiledTemplate & Partial<Pick<ObservedTemplate, 
 
 /** What lineage needs to know about the replication policy. */
 export interface PolicyRules {
+  readonly keepPreviousDays?: number;
   /** Returns whether the policy replicates an original, at least on request. */
   isSelected(original: TemplateIdentity): boolean;
   /** Returns the name that the policy gives to an original's replica on a node. */

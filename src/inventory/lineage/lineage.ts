@@ -2,6 +2,7 @@ import { getTemplateRole } from '../../domain/template-role.ts';
 import type { TrustRule } from '../../domain/trust.ts';
 import { describeLinkedOriginal, findLinkedOriginal, toLinkCopy } from '../link-originals.ts';
 import type { LinkedOriginals } from '../observation.ts';
+import { isPreviousImage } from '../previous-images.ts';
 import { isCopiedDisk } from './generation.ts';
 import { findLegacyReplicas } from './legacy.ts';
 import {
@@ -21,6 +22,7 @@ import {
   type MarkerTransfer,
 } from './marker.ts';
 import { createRebuildFollower } from './orphans.ts';
+import { parseProfile } from './profile.ts';
 import { isPublished } from './publication.ts';
 import { findRebuild, supersedes, mayBeRestoredSince, type FamilyLookup } from './successors.ts';
 
@@ -98,15 +100,33 @@ export function resolveLineage({
     policyRules,
     gone: goneVmids,
   };
-  for (const [vmid, lineage] of lineages) lineages.set(vmid, addLinkedOriginal(vmid, lineage, index));
+  for (const [vmid, lineage] of lineages)
+    lineages.set(vmid, detachPreviousImage(vmid, lineage, index) ?? addLinkedOriginal(vmid, lineage, index));
   const linkCopies = indexLinkCopies(index);
   const followRebuild = createRebuildFollower(index);
   for (const [vmid, lineage] of lineages) {
+    if (lineage.isPrevious) continue;
     if (isPublished(lineage)) lineages.set(vmid, { ...lineage, sourceReused: true });
     else lineages.set(vmid, followLinkCopy(vmid, linkCopies, index) ?? followRebuild(vmid, lineage));
   }
   const chains = supersedeTransferredCopies(index);
   return new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));
+}
+
+/** Returns the lineage of a previous image, which follows no original, or undefined for any other template. */
+function detachPreviousImage(
+  vmid: number,
+  lineage: Lineage,
+  { templates, rows }: LineageIndex,
+): Lineage | undefined {
+  const row = rows.get(vmid);
+  if (lineage.role !== 'replica' || !isPreviousImage(templates.get(vmid), row)) return undefined;
+  return {
+    ...lineage,
+    isPrevious: true,
+    sourceVmid: undefined,
+    sourceProfile: parseProfile(row?.sourceProfile),
+  };
 }
 
 /** Adds the profile of its original to the lineage of a link copy. */
@@ -200,6 +220,7 @@ function lineageFromRow({
   sourceGeneration,
   sourceClusterId = null,
   copiedAt,
+  state,
 }: LineageRow): Lineage {
   if (sourceClusterId !== null && sourceVmid !== null) {
     const at = Math.floor((copiedAt?.getTime() ?? 0) / 1000);
@@ -218,7 +239,8 @@ function lineageFromRow({
   };
   const role = getTemplateRole({ isReplica, isClassTemplate, sourceClusterId });
   if (role === 'class-base') return { role, ...origin };
-  if (role === 'replica' && sourceVmid !== null && sourceVmid !== vmid) return { role, ...origin };
+  const hasSource = sourceVmid !== null && sourceVmid !== vmid;
+  if (role === 'replica' && (hasSource || state === 'PREVIOUS')) return { role, ...origin };
   return { role: 'original', marked: false };
 }
 

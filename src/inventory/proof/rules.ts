@@ -192,6 +192,7 @@ function matchesRow({ kind, source, generation, transfer }: Marker, row: Evidenc
   if (!copyKinds.has(kind) || (kind === 'class-base') !== row.isClassTemplate) return false;
   // A superseded link copy and its replicas are recorded as outdated replicas of the newer copy.
   if (row.isReplica && row.state === 'OUTDATED') return true;
+  if (row.state === 'PREVIOUS') return kind === 'replica';
   return source === row.sourceVmid && (transfer?.from ?? null) === row.sourceClusterId;
 }
 

@@ -45,6 +45,7 @@ export function toTemplateColumns(
     missingSince: null,
     discoveredAt: isNew ? new Date(context.observation.at) : undefined,
     history: (isNew ? undefined : row?.history) ?? template.history ?? null,
+    previousLostAt: isNew ? null : undefined,
     previousProfile: details && row && formatPreviousProfile(row, details),
     hasLostMarker: details && hasLostMarker(template, row),
     ...toSuccessionColumns(lineage),
@@ -114,8 +115,11 @@ function toLineageColumns(
     isClassTemplate: role === 'class-base',
     sourceClusterId: null,
     sourceVmid: sourceVmid ?? null,
+    // A replica that follows a rebuild remembers where its own original was.
     sourceNode:
-      (sourceVmid === undefined ? undefined : templatesByVmid.get(sourceVmid)?.node) ??
+      (sourceVmid === undefined || lineage.sourceProfile
+        ? undefined
+        : templatesByVmid.get(sourceVmid)?.node) ??
       row?.sourceNode ??
       null,
     sourceGeneration: sourceGeneration ?? null,

@@ -13,6 +13,7 @@ import { isLeftToRetention, shareFamily, type FamilyLookup } from '../lineage/su
 import { findLinkedLoss, findLinkedState, toLinkCopy } from '../link-originals.ts';
 import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
+import { toDeadlineColumns } from '../previous-images.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { computeOrphanedAt } from '../waiting-period.ts';
 import {
@@ -131,6 +132,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
         originals: observation.originals,
       }),
       ...toTemplateColumns(template, { row, lineage, state }, context),
+      ...toDeadlineColumns(state, row, { at: observation.at, days: input.policyRules?.keepPreviousDays }),
       ...toDriftColumns(template, scan),
       ...assessIntegrity(template.vmid, scan),
       comparedSettings: toComparedSettings(template, scan, input.hasLinks),
@@ -212,6 +214,7 @@ function computeState({
   existingRows,
 }: StateInput): TemplateRow['state'] {
   const { role, sourceVmid, sourceGeneration, origin } = lineage;
+  if (lineage.isPrevious) return 'PREVIOUS';
   // A link copy keeps its state unless `findLinkedState` finds its original.
   if (origin !== undefined) return row?.state === 'OUTDATED' ? row.state : 'PRESENT';
   if (lineage.sourceReused) return role !== 'replica' && isPublished(lineage) ? 'PRESENT' : 'ORPHANED';
@@ -295,6 +298,7 @@ function updateUnobservedRow(
   const lineage: Lineage = {
     role: isReplica ? 'replica' : 'original',
     marked: false,
+    isPrevious: row.state === 'PREVIOUS',
     sourceReused,
     sourceVmid: sourceVmid ?? undefined,
     sourceGeneration: row.sourceGeneration ?? undefined,

@@ -107,6 +107,7 @@ export function PolicyFields({ cluster, isPausedByPolicy, form, change }: Policy
           <SelectField {...bind('fullCloneOnly')} labels={{ SKIP: 'Skip', REPLICATE: 'Replicate' }} />
           <SelectField {...bind('copyFrom')} labels={copyFromLabels} />
           <SelectField {...bind('sameName')} labels={sameNameLabels} />
+          <TextField {...bind('keepPreviousDays')} inputMode="numeric" />
           <TextField {...bind('reservePercent')} inputMode="numeric" />
           <TextField {...bind('overcommit')} inputMode="decimal" />
         </div>

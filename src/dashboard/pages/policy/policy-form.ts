@@ -65,6 +65,7 @@ export const policyFields = graphql(`
     overcommit
     sameName
     outdated
+    keepPreviousDays
     orphans
   }
 `);
@@ -136,6 +137,7 @@ export function toForm(policy: Policy) {
     overcommit: formatNumber(policy.overcommit),
     sameName: policy.sameName,
     outdated: policy.outdated,
+    keepPreviousDays: formatNumber(policy.keepPreviousDays),
     orphans: policy.orphans,
   } as const;
 }
@@ -178,10 +180,8 @@ export function toInput(form: PolicyForm): PolicyInput {
     sharedStorage: form.sharedStorage,
     fullCloneOnly: form.fullCloneOnly,
     copyFrom: form.copyFrom,
-    // 0 disables the reserve, so invalid text becomes -1, which the server rejects.
-    reservePercent: readOptional(form.reservePercent, (text) =>
-      /^\d+$/.test(text.trim()) ? Number(text) : -1,
-    ),
+    reservePercent: readOptional(form.reservePercent, parseAmount),
+    keepPreviousDays: readOptional(form.keepPreviousDays, parseAmount),
     overcommit: readOptional(form.overcommit, (text) => Number(text) || 0),
     sameName: form.sameName,
     outdated: form.outdated,
@@ -288,6 +288,10 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   sharedStorage: ['Templates on shared storage'],
   fullCloneOnly: ['Nodes without linked clone support'],
   copyFrom: ['Copy from'],
+  keepPreviousDays: [
+    'Keep previous images (days)',
+    'One replica of a replaced image stays this long, so that a rebuild can be undone. 0 keeps none.',
+  ],
   reservePercent: [
     'Storage reserve (%)',
     'Percentage of each storage’s capacity that must remain free after a template is copied.',
@@ -296,7 +300,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
     'Thin storage overcommit ratio',
     'On thin-provisioned storage, the total disk size may be at most the free space multiplied by this ratio. If left empty, only the data actually written must fit.',
   ],
-  sameName: ['Original templates with the same name on different nodes'],
+  sameName: ['Original templates with the same name'],
   outdated: ['Outdated replicas'],
   orphans: ['Orphaned replicas'],
 };
@@ -305,3 +309,8 @@ export const outdatedLabels = {
   REPLACE: 'Replace (create the new replica first)',
   KEEP: 'Keep',
 } satisfies Record<Policy['outdated'], string>;
+
+/** 0 turns these settings off, so invalid text becomes -1, which the server rejects. */
+function parseAmount(text: string): number {
+  return /^\d+$/.test(text.trim()) ? Number(text) : -1;
+}

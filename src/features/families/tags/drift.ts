@@ -118,7 +118,10 @@ function planGuestTags(
 ): GuestTagPlan {
   const { tags, row } = guest;
   const desired = computeDesiredTags(guest, policy);
-  const { facts, wanted } = name.role === 'withdrawn' ? withdrawTags(guest, desired) : desired;
+  // A previous image has no original to compare with, so any of its tags may be one that tools select.
+  const originalTags = row.state === 'PREVIOUS' ? tags : guest.originalTags;
+  const { facts, wanted } =
+    name.role === 'withdrawn' ? withdrawTags({ ...guest, originalTags }, desired) : desired;
   const isNamed = name.regular === row.name && name.assigned === row.assignedName;
   const next = mergeTags({ ...facts, current: tags });
   const tagCountChange = isNamed && isSameTags(next, tags) ? undefined : next.length - tags.length;

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { vmidRangeSchema, vmidSchema } from '../../../domain/vmid.ts';
+import { defaultKeepPreviousDays } from '../../../inventory/previous-images.ts';
 import { parseCron } from '../../../lib/cron.ts';
 import { maxLength } from '../../../lib/validation.ts';
 import { replicaTagsSchema } from './replica-tags.ts';
@@ -107,6 +108,8 @@ export const replicationPolicySchema = z.strictObject({
   sameName: z.enum(['separate', 'merge']).default('merge'),
   /** Whether to replace or keep a replica after its original changes. */
   outdated: z.enum(['replace', 'keep']).default('replace'),
+  /** For how many days one replica of a replaced image stays, so that the rebuild can be undone. 0 keeps none. */
+  keepPreviousDays: z.int().min(0).max(365).default(defaultKeepPreviousDays),
   /** Whether to keep or remove replicas whose source no longer exists. */
   orphans: z.enum(['keep', 'remove']).default('keep'),
 });

@@ -10,12 +10,10 @@ export function isSelectedTemplate(policy: ReplicationPolicy, template: Selectab
   return findTemplateExclusion(policy, template, true) === undefined;
 }
 
-/**
- * Returns the two policy rules that lineage resolution needs: which originals are selected, and how replicas are
- * named.
- */
+/** Returns what the inventory needs to know about a policy. */
 export function toPolicyRules(policy: ReplicationPolicy): PolicyRules {
   return {
+    keepPreviousDays: policy.keepPreviousDays,
     isSelected: (original) => isSelectedTemplate(policy, original),
     nameReplica: (original, node) => formatReplicaName(policy.namePattern, { ...original, node }),
   };

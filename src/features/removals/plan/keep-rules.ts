@@ -38,6 +38,10 @@ export interface RemovalCandidate extends Pick<PlannedRemoval, 'vmid' | 'node' |
   readonly mayBeNewer?: boolean;
   /** For an orphan, the VMID of a template that has the name or family of the lost original, but does not replace it. */
   readonly failedSuccessor?: number;
+  /** Whether the template is a previous image whose days are not over. */
+  readonly isKeptImage?: boolean;
+  /** Whether the policy keeps a copy of the replica's image, and no intact one is known to stay. */
+  readonly lacksPreviousImage?: boolean;
   /** Whether no intact original of the build would remain. */
   readonly isLastCopy: boolean;
   /** Whether someone has deleted the build's original, in a family that has no grace period for originals. */
@@ -77,6 +81,7 @@ export const protections: readonly KeepRule[] = [
   keepUnretiredVersion,
   keepUntilSuccessorsAreUsable,
   keepLastCopy,
+  keepPreviousImage,
 ];
 
 /** The rules that keep a template until an administrator approves its removal. */
@@ -101,7 +106,7 @@ function keepsBuild({ isReplacedBySameBuild, mayBeNewer }: RemovalCandidate): bo
 
 /** Returns whether a removal ends a version or an orphan, without an administrator's order to discard it. */
 export function isPruning({ cause, isDiscarded }: RemovalCandidate): boolean {
-  return cause !== 'REPLACED' && !isDiscarded;
+  return cause !== 'REPLACED' && cause !== 'EXPIRED' && !isDiscarded;
 }
 
 /** Returns whether a family's retention asks for a removal, as opposed to the policy or an administrator. */
@@ -169,8 +174,19 @@ function keepLastCopy(candidate: RemovalCandidate): Hold | undefined {
   return { code: 'LAST_COPY', because };
 }
 
+/** A removal that needs approval is exempt, because an administrator then decides about the image. */
+function keepPreviousImage(candidate: RemovalCandidate): Hold | undefined {
+  if (candidate.isKeptImage)
+    return { code: 'STILL_WANTED', because: 'its days as a previous image are not over' };
+  if (!candidate.lacksPreviousImage || approvalRules.some((rule) => rule(candidate))) return undefined;
+  const because =
+    'one replica of its image stays as the previous image, and a run has yet to secure that copy';
+  return { code: 'PREVIOUS_IMAGE_PENDING', because };
+}
+
+/** A previous image is exempt, because its days have started again. */
 function keepAfterRecovery(candidate: RemovalCandidate): Hold | undefined {
-  if (keepsBuild(candidate) || !candidate.isRecovered) return undefined;
+  if (candidate.cause === 'EXPIRED' || keepsBuild(candidate) || !candidate.isRecovered) return undefined;
   const because = 'the database was empty or restored, so promotions may have been lost';
   return { code: 'DATABASE_RECOVERED', because };
 }

@@ -241,7 +241,9 @@ async function planFollowUp(context: ReplicationRunContext, run: RunRow): Promis
   const { abandoned } = (await readClusterEvaluation(context.engine, run.clusterId)) ?? {};
   const removals = await planRemovalSteps(
     context,
-    scan.plan.removals.filter(({ cause, vmid }) => cause === 'REPLACED' || abandoned?.get(vmid)?.isDiscarded),
+    scan.plan.removals.filter(
+      ({ cause, vmid }) => cause === 'REPLACED' || cause === 'EXPIRED' || abandoned?.get(vmid)?.isDiscarded,
+    ),
   );
   const copies = await findFollowUpCopies(context, run.id, scan);
   const specs = [

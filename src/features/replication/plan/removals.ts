@@ -1,6 +1,7 @@
 import type { Reason } from '../../../domain/reason.ts';
 import { describeDependentCopies } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
+import { hasExpired } from '../../../inventory/previous-images.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import {
   formatPlacementKey,
@@ -37,7 +38,9 @@ export function planReplicaRemovals(context: PlanContext, steps: readonly Planne
     steps.map(({ sourceVmid, targetNode }) => formatPlacementKey(sourceVmid, targetNode)),
   );
   const decisions = [
-    ...replicas.map((replica) => decideRemoval(replica, context, planned)),
+    ...replicas.map((replica) =>
+      replica.lineage.isPrevious ? decideExpiry(replica, context) : decideRemoval(replica, context, planned),
+    ),
     ...context.model.sources.map((source) => decideLinkCopyRemoval(source, context)),
   ];
   const pick = (when: RemovalDecision['when']) =>
@@ -136,6 +139,13 @@ function isSourceLost(
  */
 function mustRemoveCopies(vmid: number, { retired, abandoned }: PlanInput): boolean {
   return abandoned?.get(vmid)?.isDiscarded ?? retired?.has(vmid) ?? false;
+}
+
+/** Selects a previous image whose days are over. */
+function decideExpiry(copy: PlanTemplate, context: PlanContext): RemovalDecision | undefined {
+  if (!copy.row || !hasExpired(copy.row, context.input.observation.at)) return undefined;
+  const removal = describeCopyRemoval(copy, copy.vmid, context);
+  return removal && { removal: { ...removal, cause: 'EXPIRED' }, when: 'NOW' };
 }
 
 /** Selects a link copy for removal if its version is retired. */

@@ -138,7 +138,7 @@ export interface PlannedRemoval {
   sourceVmid: number;
   /** The token expected in the replica's lineage marker. A mismatch means that the VMID was reused. */
   markerToken?: string | undefined;
-  cause: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL';
+  cause: 'REPLACED' | 'ORPHANED' | 'EXPIRED' | 'RETIRED' | 'RETIRED_ORIGINAL';
   /** The expected name and generation of the original, verified just before removal. */
   original?: RetiredOriginal;
   removeAfter?: Date;
@@ -160,6 +160,7 @@ export type DeferralCode =
   | 'UNKNOWN_CHANNEL_TAG'
   | 'SUCCESSOR_NOT_READY'
   | 'LAST_COPY'
+  | 'PREVIOUS_IMAGE_PENDING'
   | 'MAY_BE_NEWER'
   | 'DATABASE_RECOVERED'
   | 'RULES_CHANGED'
@@ -207,6 +208,7 @@ export interface PlanRow
   node: string | null;
   assignedName?: string | null;
   buildId?: string | null;
+  keptUntil?: Date | null;
   /** Tags from the last scan, separated by semicolons. */
   tags?: string;
   pool?: string | null;

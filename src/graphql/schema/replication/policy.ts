@@ -272,6 +272,10 @@ export const policyFields = {
     description: 'How to handle originals with the same name.',
   },
   outdated: { type: OutdatedRule, description: 'How to handle outdated replicas.' },
+  keepPreviousDays: {
+    description:
+      'Number of days for which one replica of a replaced image stays, so that the rebuild can be undone. 0 keeps none.',
+  },
   orphans: { type: OrphanRule, description: 'How to handle replicas whose original no longer exists.' },
 } satisfies OptionFields<Omit<typeof shape, 'storage'>>;
 

@@ -35,6 +35,7 @@ const policy: Policy = {
   fullCloneOnly: 'REPLICATE',
   copyFrom: 'ORIGINALS',
   reservePercent: 15,
+  keepPreviousDays: 3,
   overcommit: 1.5,
   sameName: 'MERGE',
   outdated: 'KEEP',

@@ -45,6 +45,13 @@ const findHold = (change: Change) => findHolds([buildCandidate(change)]).get(100
 type HoldCode = Exclude<DeferralCode, DependentCode>;
 
 const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Change[]] }> = {
+  PREVIOUS_IMAGE_PENDING: {
+    needsApproval: false,
+    cases: [
+      { cause: 'REPLACED', version: null, lacksPreviousImage: true },
+      { cause: 'REPLACED', version: null, lacksPreviousImage: true, isReplacedBySameBuild: true },
+    ],
+  },
   UNVERIFIED: {
     needsApproval: false,
     cases: [{ isVerified: false }, { isVerified: false, cause: 'REPLACED', isReplacedBySameBuild: true }],

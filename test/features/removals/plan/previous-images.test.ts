@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import {
+  choosePreviousImage,
+  type ChoiceFacts,
+  type ImageCopy,
+} from '../../../../src/features/removals/plan/previous-images.ts';
+
+const day = 86_400_000;
+
+/** An image of 100 bytes that was current for a day. A higher VMID was replaced later. */
+function copy(vmid: number, storage = 'a', change: Partial<ImageCopy> = {}): ImageCopy {
+  const times = { currentSince: (vmid - 1) * day, replacedAt: vmid * day };
+  return { vmid, ...times, mustStay: false, bytes: new Map([[storage, 100]]), ...change };
+}
+
+const attempt = (vmid: number) => copy(vmid, 'a', { currentSince: vmid * day - 60_000 });
+const room = (a: number, b: number) => ({ free: new Map(Object.entries({ a, b })) });
+const pair = [copy(10), copy(11, 'b')];
+const held = { mustStay: true };
+
+test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped: number[]] | undefined]>([
+  ['the storage with the most room is chosen', pair, room(200, 300), [11]],
+  ['a replica that must stay needs no room', [copy(10, 'a', held), copy(11, 'b')], room(0, 300), [10]],
+  ['the next rebuild may just fit', pair, room(100, 99), [10]],
+  ['nothing is kept if it would not', pair, room(99, 99), undefined],
+  ['a larger rebuild needs more', pair, { ...room(150, 150), rebuildBytes: 200 }, undefined],
+  ['a smaller rebuild does not need less', pair, { ...room(99, 99), rebuildBytes: 1 }, undefined],
+  ['a third image displaces none', pair, { previous: [copy(1), attempt(2)] }, [10]],
+  ['a fourth displaces the oldest', pair, { previous: [copy(2), copy(1), copy(3)] }, [10, 1]],
+  ['or the newest failed attempt', [attempt(10)], { previous: [attempt(1), attempt(2), copy(3)] }, [10, 2]],
+  [
+    'an image takes the space of an older one',
+    pair,
+    { ...room(0, 0), previous: [copy(1, 'b'), copy(2)] },
+    [11, 1],
+  ],
+  ['but not of one that must stay', pair, { ...room(0, 0), previous: [copy(1, 'b', held)] }, undefined],
+  ['a failed attempt does not', [attempt(10)], { ...room(0, 0), previous: [copy(1)] }, undefined],
+])('%s', (_title, replicas, facts, expected) => {
+  const choice = choosePreviousImage(replicas, {
+    previous: [],
+    ...room(500, 500),
+    rebuildBytes: 100,
+    ...facts,
+  });
+  expect(choice && [choice.kept, ...choice.dropped].map(({ vmid }) => vmid)).toEqual(expected);
+});

@@ -1,0 +1,153 @@
+/** One copy of each replaced image stays. The three nodes have 500 GiB each, and the policy is the default. */
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import { familyOf, openScenario } from '../../support/environment/scenario.ts';
+
+const hour = 3_600_000;
+const day = 24 * hour;
+const problemsSchema = z.array(
+  z.object({ code: z.string(), severity: z.string(), commands: z.array(z.string()) }),
+);
+
+async function openLab({
+  size = '1G',
+  ...options
+}: Parameters<typeof openScenario>[1] & { size?: string } = {}) {
+  const lab = await openScenario('three-nodes', options);
+  for (const { vmid } of lab.guests()) await lab.delete(vmid);
+  const listPrevious = () => lab.guests().filter(({ name }) => name.startsWith('previous-'));
+  const runAfter = async (ms: number) => {
+    lab.clock.skip(ms);
+    await lab.run();
+  };
+  let builds = 0;
+  /** The CPU weight tells the builds apart. */
+  const rebuild = async (afterMs = day) => {
+    lab.clock.skip(afterMs);
+    if (builds > 0) await lab.delete(500);
+    builds += 1;
+    const disks = [{ key: 'scsi0', storage: 'local-lvm', size, data: size }];
+    await lab.add(500, 'web-1', { disks, config: { cpuunits: String(builds), tags: 'web' } });
+    await lab.run();
+  };
+  await rebuild();
+  return {
+    ...lab,
+    rebuild,
+    runAfter,
+    listPrevious,
+    listKeptBuilds: () =>
+      listPrevious()
+        .map(({ config }) => Number(config['cpuunits']))
+        .toSorted((a, b) => a - b),
+    listProblems: async () => problemsSchema.parse(JSON.parse((await lab.hub('status', '--json')).stdout)),
+  };
+}
+
+test('a previous image has no name or tag that tools select, and is no problem', async () => {
+  const lab = await openLab({ policy: { tags: { copy: true }, namePattern: '<name>' } });
+  await lab.rebuild();
+
+  const [kept] = lab.listPrevious();
+  expect(lab.guests()).toHaveLength(4);
+  expect(kept?.name).toBe(`previous-${kept?.vmid}-web-1`);
+  expect(kept?.config['tags'] ?? '').toBe('');
+  expect(await lab.resolve(kept?.name ?? '', kept?.node ?? '')).toBeNull();
+  expect(await lab.listProblems()).toEqual([]);
+});
+
+test('thirty nightly rebuilds leave the last three images, and none eight days later', async () => {
+  const lab = await openLab();
+  for (let night = 1; night <= 30; night += 1) {
+    await lab.rebuild();
+    expect(lab.listKeptBuilds()).toEqual([night - 2, night - 1, night].filter((build) => build > 0));
+  }
+  await lab.runAfter(8 * day);
+  expect(lab.guests()).toHaveLength(3);
+});
+
+test("at 120 GiB, yesterday's image is always kept", async () => {
+  const lab = await openLab({ size: '120G' });
+  for (let night = 1; night <= 10; night += 1) {
+    await lab.rebuild();
+    expect(lab.listKeptBuilds()).toContain(night);
+    expect(await lab.listProblems()).toEqual([]);
+  }
+});
+
+test('at 175 GiB, a note says that none is kept', async () => {
+  const lab = await openLab({ size: '175G' });
+  for (let night = 1; night <= 10; night += 1) {
+    await lab.rebuild();
+    expect(lab.guests()).toHaveLength(3);
+    expect(await lab.listProblems()).toMatchObject([{ code: 'PREVIOUS_IMAGE_NOT_KEPT', severity: 'INFO' }]);
+  }
+});
+
+test('a copy that lacks space offers to remove the previous image', async () => {
+  const lab = await openLab({ size: '120G' });
+  await lab.rebuild();
+  const disks = (size: string) => [{ key: 'scsi0', storage: 'local-lvm', size, data: size }];
+  await lab.add(700, 'filler', { node: lab.listPrevious()[0]?.node, template: false, disks: disks('130G') });
+  await lab.add(600, 'large', { disks: disks('100G') });
+  await lab.runAfter(hour);
+
+  const [command = ''] = (await lab.listProblems()).find(({ code }) => code === 'NO_SPACE')?.commands ?? [];
+  expect(await lab.hub(...command.split(' ').slice(1), '--yes')).toMatchObject({ code: 0 });
+  await lab.runAfter(hour);
+  expect(lab.listPrevious()).toEqual([]);
+  expect(await lab.listProblems()).toEqual([]);
+});
+
+test('after the loss of the database, its days start again', async () => {
+  const lab = await openLab();
+  await lab.rebuild();
+  lab.loseDatabase();
+  await lab.runAfter(6 * day);
+  await lab.runAfter(6 * day);
+  expect(lab.listKeptBuilds()).toEqual([1]);
+  expect(await lab.listProblems()).toEqual([]);
+  await lab.runAfter(2 * day);
+  expect(lab.guests()).toHaveLength(3);
+});
+
+test('it outlasts its successor, the removal of all replicas and orphans: remove', async () => {
+  const lab = await openLab({ policy: { orphans: 'remove' } });
+  await lab.rebuild();
+  await lab.hub('replicate', 'remove', '--all', '--cluster', 'lab', '--yes');
+  await lab.delete(500);
+  await lab.runAfter(3 * hour);
+  expect(lab.guests()).toHaveLength(1);
+  expect(lab.listKeptBuilds()).toEqual([1]);
+  expect(await lab.listProblems()).toEqual([]);
+});
+
+test('a protected replica is the one that stays', async () => {
+  const lab = await openLab();
+  const vmid = (await lab.resolve('web-1', 'pve3')) ?? 0;
+  await lab.set(vmid, { protection: '1' });
+  await lab.rebuild();
+  expect(lab.listPrevious()).toMatchObject([{ vmid }]);
+  expect(lab.guests()).toHaveLength(4);
+});
+
+test('each reopening of an original keeps an image', async () => {
+  const lab = await openLab();
+  for (const cpuunits of ['2', '3']) {
+    await lab.set(500, { template: null, cpuunits });
+    await lab.runAfter(hour);
+    await lab.set(500, { template: '1' });
+    await lab.runAfter(hour);
+  }
+  expect(lab.listKeptBuilds()).toEqual([1, 2]);
+  expect(await lab.listProblems()).toEqual([]);
+});
+
+test.each([{ policy: { keepPreviousDays: 0 } }, { families: [familyOf('web')] }])(
+  'none is kept with %j',
+  async (options) => {
+    const lab = await openLab(options);
+    await lab.rebuild();
+    expect(lab.guests().map(({ config }) => config['cpuunits'])).toEqual(['2', '2', '2']);
+  },
+);
