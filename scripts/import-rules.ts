@@ -47,6 +47,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'domain/plan-line.ts',
     'domain/problem-codes.ts',
     'domain/problem.ts',
+    'domain/recovery.ts',
     'domain/state-names.ts',
     'domain/template-role.ts',
     'domain/webhook-format.ts',

@@ -42,11 +42,13 @@ import {
   keepPreviousImages,
 } from '../features/removals/index.ts';
 import {
+  createRecoveryRunHandler,
   createReplicationRunHandler,
   createReplicationRuntime,
   createReplicator,
   createScheduler,
   readPolicy,
+  recoverStepHandler,
   removalRunHandler,
   replicaStepHandler,
   type PlanningInputs,
@@ -93,15 +95,16 @@ export function createJobServices(options: JobServicesOptions): {
   });
   // Builds queue their runs with the job service, which in turn needs their handler.
   const builds = createBuildJobs({ engine: runtime, download, submit: (run) => jobs.submit(run) });
+  const recoveryRun = createRecoveryRunHandler(runtime, (request) => replicator.recoverTemplate(request));
   const engine = {
     ...runtime,
-    handlers: createJobHandlers(runtime, linkContext, builds.runHandler),
+    handlers: createJobHandlers(runtime, linkContext, { buildRun: builds.runHandler, recoveryRun }),
     scheduler: createScheduler(runtime, (clusterId) =>
       runStage(options, { stage: 'builds', clusterId }, () => builds.runTimers(clusterId)),
     ),
   };
   const jobs: JobService = createJobService(engine);
-  const replicator = createReplicator(engine, {
+  const replicator: Replicator = createReplicator(engine, {
     approveRemovals: (request) => approveRemovals(store, request),
   });
   return { jobs, replicator, links: createLinkService(linkContext), builds: builds.service };
@@ -141,7 +144,7 @@ const removalHooks: RemovalHooks = {
 function createJobHandlers(
   runtime: ReplicationRuntime,
   links: LinkContext,
-  buildRun: RunHandler,
+  { buildRun, recoveryRun }: { buildRun: RunHandler; recoveryRun: RunHandler },
 ): JobHandlers {
   // A replication run can remove guests that belong to a class, so it must also update class states.
   const onFinished: RunHandler['onFinished'] = (database, run) =>
@@ -150,6 +153,7 @@ function createJobHandlers(
   return {
     steps: {
       REPLICA: replicaStepHandler,
+      RECOVER: recoverStepHandler,
       TRANSFER: createTransferStepHandler(links),
       UPDATE: createUpdateStepHandler(createRemoteCopyAccess(links)),
       BUILD: buildStepHandler,
@@ -161,6 +165,7 @@ function createJobHandlers(
     runs: {
       REPLICATION: { ...createReplicationRunHandler(runtime), onFinished },
       REMOVAL: removalRunHandler,
+      RECOVERY: recoveryRun,
       BUILD: buildRun,
       CLASS_DEPLOY: classRun,
       CLASS_STUDENTS: classRun,

@@ -46,15 +46,20 @@ export async function confirmByName(
 }
 
 /** Asks a yes-or-no question. The answer is no by default, with `--yes`, and if prompting is impossible. */
-export async function offer(
+export async function offer(question: string, options: Confirmation['options'], context: CliContext): Promise<boolean> {
+  return /^y(?:es)?$/i.test(await ask(`${question} [y/N]`, options, context));
+}
+
+/** Asks for a line of text. The answer is empty with `--yes`, and if prompting is impossible. */
+export async function ask(
   question: string,
   { yes, json }: Confirmation['options'],
   { stdin, stderr, signal }: CliContext,
-): Promise<boolean> {
-  if (yes || json || !stdin?.isTTY || !stderr.isTTY) return false;
+): Promise<string> {
+  if (yes || json || !stdin?.isTTY || !stderr.isTTY) return '';
   const terminal = createInterface({ input: stdin, output: stderr });
   try {
-    return /^y(?:es)?$/i.test((await terminal.question(`${question} [y/N] `, { signal })).trim());
+    return (await terminal.question(`${question} `, { signal })).trim();
   } finally {
     terminal.close();
   }

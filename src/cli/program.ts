@@ -42,6 +42,8 @@ async function suggestGroup(args: readonly string[], context: CliContext): Promi
       .filter((command) => args.includes(command.name()))
       .map((command) => `${program.name()} ${group.name()} ${command.name()}`),
   );
+  // A template that is in no family is rolled back by recovering it.
+  if (args.includes('rollback')) found.push(`${program.name()} template recover`);
   const { writeError } = await import('./output/writer.ts');
   if (found.length > 0) writeError(context, `Try: ${found.join(', ')}`);
 }

@@ -6,6 +6,11 @@ export function onNode(node: string, command: string): string {
   return `${command} # as root on ${quoteShell(node)}`;
 }
 
+/** Returns the command that deletes a guest. */
+export function formatDestroyCommand({ node, kind, vmid }: { node: string | null; kind: 'QEMU' | 'LXC'; vmid: number }): string {
+  return onNode(node ?? '', `${kind === 'LXC' ? 'pct' : 'qm'} destroy ${vmid}`);
+}
+
 /** Marks a Proxmox command for a cluster other than the one that is reported on. */
 export function inCluster(clusterId: string, command: string): string {
   return `${command} # as root on any node of cluster ${clusterId}`;

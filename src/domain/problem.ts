@@ -27,6 +27,8 @@ export interface Remedy {
     readonly label: string;
     readonly mutation: string;
     readonly input: Record<string, unknown>;
+    /** Says what exactly it does, if the problem's message does not. */
+    readonly confirmation?: string;
     /** Whether it deletes a guest, or discards edits or work in progress. Default: false. */
     readonly isDestructive?: boolean;
   };

@@ -33,6 +33,7 @@ export type ReplicationService = Pick<
   Replicator,
   | 'adoptTemplate'
   | 'restoreTemplate'
+  | 'recoverTemplate'
   | 'approveRemovals'
   | 'pause'
   | 'plan'
@@ -146,6 +147,8 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
     plan: async (request) => inner.plan({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
     adoptTemplate: async (request) =>
       inner.adoptTemplate({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
+    recoverTemplate: async (request) =>
+      inner.recoverTemplate({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
     restoreTemplate: async (request) =>
       inner.restoreTemplate({
         ...request,

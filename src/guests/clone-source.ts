@@ -23,6 +23,7 @@ import { describeHidden, inspectVmid, type PresentGuest } from './inspection.ts'
 import { isPlannedGuest } from './planned-guest.ts';
 import { digestContent } from './preconditions/content.ts';
 import { readCloneState, requireVmid, formatCloneState } from './step-state.ts';
+import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 
 /** The current state of the guest to clone. */
 export interface SourceGuest {
@@ -47,11 +48,16 @@ export async function readSource(context: StepContext, step: StepRow): Promise<S
   // A capture (the step that publishes a class's teacher VM) copies a regular guest, so the checks for templates do not
   // apply. The capture's own phases check the teacher VM before and after the copy.
   if (!readCloneState(step).recipe.capture) {
-    if (clonesCopy(step)) await checkCopy(context, step, source);
+    if (needsIntactCopy(step)) await checkCopy(context, step, source);
     else await checkLineageSource(context, step, source);
   }
   const generation = step.sourceGeneration ?? fingerprintGeneration(address.kind, config);
   return { address, config, generation };
+}
+
+/** A recovery has no original, so its source is the kept copy itself. */
+function needsIntactCopy(step: StepRow): boolean {
+  return clonesCopy(step) || step.kind === 'RECOVER';
 }
 
 function getClonedVmid({ cloneSourceVmid, sourceVmid }: StepRow): number {
@@ -158,13 +164,14 @@ async function isBaseOfClass(
   return row !== null && isPlannedGuest(source, { generation: row.generation });
 }
 
-/** Checks a replica or class base template that is cloned in place of the lineage source. */
+/** Checks a replica or class base template that is cloned in place of the lineage source, or a kept copy. */
 async function checkCopy(context: StepContext, step: StepRow, source: PresentGuest): Promise<void> {
   const { store } = context;
   const { address, config, marker } = source;
-  const isCurrent = marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
-  if (!isCurrent || !isPlannedGuest(source, { isTemplate: true })) {
-    const change = `Copy ${address.vmid} of template ${step.sourceVmid} was replaced`;
+  const isCurrent = step.kind === 'RECOVER' ? isPlannedGuest(source, { generation: step.sourceGeneration }) : marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
+  const original = clonesCopy(step) ? step.sourceVmid : step.name;
+  if (!marker || !isCurrent || !isPlannedGuest(source, { isTemplate: true })) {
+    const change = `Copy ${address.vmid} of template ${original} was replaced`;
     throw outdatedPlan(step, 'SOURCE_CHANGED', change);
   }
   const isIntact =
@@ -174,11 +181,14 @@ async function checkCopy(context: StepContext, step: StepRow, source: PresentGue
   if (isIntact) return;
   // Give up instead of planning again. A scan does not notice all of the changes checked above, so the next plan could
   // choose the same source again.
-  const message = `Guest ${address.vmid} is no longer an unmodified copy of template ${step.sourceVmid}.`;
+  const message = `Guest ${address.vmid} is no longer an unmodified copy of template ${original}.`;
   throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
 }
 
 type Guest = Pick<SourceGuest, 'address' | 'config'>;
+
+const whereKeptCopy = {
+ state: { not: 'MISSING' }, integrity: { in: ['VERIFIED', 'OUTDATED'] } } satisfies Prisma.TemplateWhereInput;
 
 /** Compares a copy with the step's expected content and with the copy's last verified state. */
 async function isUnmodified(
@@ -192,8 +202,7 @@ async function isUnmodified(
     where: {
       clusterId: step.clusterId,
       vmid: address.vmid,
-      state: 'PRESENT',
-      integrity: 'VERIFIED',
+      ...(step.kind === 'RECOVER' ? whereKeptCopy : { state: 'PRESENT', integrity: 'VERIFIED' }),
       passwordChangedAt: null,
     },
   });
@@ -212,13 +221,14 @@ async function isUnmodified(
   return hasSamePassword && isPlannedGuest(guest, { generation: known.generation });
 }
 
-async function hasForeignTask(
-  { client, signal, store }: StepContext,
-  { clusterId }: StepRow,
-  { node, vmid }: GuestAddress,
+/** Applies `includesForeignChange` to the tasks of a copy. @throws {ProxmoxError} If they cannot be read. */
+export async function hasForeignTask(
+  { client, signal, store }: Pick<StepContext, 'client' | 'store'> & { signal?: AbortSignal },
+  { clusterId }: Pick<StepRow, 'clusterId'>,
+  { node, vmid }: Pick<GuestAddress, 'node' | 'vmid'>,
 ): Promise<boolean> {
   const tasks = await listNodeTasks(client, node, { source: 'all', vmid, signal });
-  const row = await store.prisma.template.findFirst({ where: { clusterId, vmid, state: 'PRESENT' } });
+  const row = await store.prisma.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
   return includesForeignChange(tasks, {
     account: client.account ?? '',
     recordedAt: row?.createdAt.getTime() ?? 0,
@@ -285,7 +295,7 @@ export async function verifyClone(context: StepContext, step: StepRow, clone: Gu
     throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${source.address.vmid} was edited`);
   // People may edit an original, but not a copy or a base template. Someone could have edited such a source before the
   // clone and undone the edit since, so the clone's own content is checked as well.
-  const isEditable = !clonesCopy(step) && step.kind !== 'CLASS_STUDENT';
+  const isEditable = !needsIntactCopy(step) && step.kind !== 'CLASS_STUDENT';
   if (isEditable || hasExpectedContent(step, clone)) return;
   const message = `Guest ${getClonedVmid(step)} was changed while it was being cloned, so clone ${clone.address.vmid} is discarded.`;
   throw new StepFailure('roll-back', { code: 'SOURCE_CHANGED', message });
@@ -311,7 +321,7 @@ function hasOutdatedBaseline(step: StepRow, clone: GuestConfig, source: GuestCon
  * @throws {StepFailure} `SOURCE_CHANGED`
  */
 export function assertSourceNotMoved(step: StepRow, { address: { vmid, node } }: SourceGuest): void {
-  if (isPlannedByServer(step) && node !== (step.cloneSourceNode ?? step.sourceNode ?? node))
+  if ((isPlannedByServer(step) || step.kind === 'RECOVER') && node !== (step.cloneSourceNode ?? step.sourceNode ?? node))
     throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${vmid} was moved to ${node}`);
 }
 
@@ -326,6 +336,7 @@ export function withResult(step: StepRow, template: Guest): string {
 
 function toMarkerKind(kind: StepKind): MarkerKind {
   const kinds: Partial<Record<StepKind, MarkerKind>> = {
+    RECOVER: 'recovery',
     TRANSFER: 'link-copy',
     CLASS_BASE: 'class-base',
     CLASS_TEACHER: 'teacher',

@@ -6,7 +6,7 @@
  * exist; the feature modules decide only whether they can resume work on such a guest instead of removing it.
  */
 
-export { describeLineage } from './clone-source.ts';
+export { describeLineage, hasForeignTask } from './clone-source.ts';
 export { cloneStepPhases, cloneStepTraits } from './clone-step.ts';
 export { fullCloneGroup } from './concurrency.ts';
 export { computeBytesAfterClone } from './copy-progress.ts';
@@ -177,6 +177,7 @@ export { describePoolShortage, findPoolShortage, listTargetStorages, PoolWatch }
 export { createUpdateStepHandler, type RemoteCopyAccess } from './update-step.ts';
 export {
   addLeftoverVolumes,
+  findConflictingVolumes,
   findUnattachedVolumes,
   findUnreferencedVolumes,
   findPartialVolumes,

@@ -78,6 +78,8 @@ export const cloneOptionsSchema = z.object({
   /** Configuration options to set on the clone before it is migrated. An empty value removes the option. */
   set: z.record(z.string(), z.string()).default({}),
   remove: z.array(z.string()).default([]),
+  /** The tags that a recovered original gets once it is finished. */
+  finalTags: z.array(z.string()).optional(),
   /** Text to insert at the top of the new guest's description. */
   note: z.string().optional(),
   /** Whether to convert the guest to a template. */

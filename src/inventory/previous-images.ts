@@ -22,6 +22,11 @@ export function isIntactCopy({ integrity }: Pick<TemplateRow, 'integrity'>): boo
   return integrity === 'VERIFIED' || integrity === 'OUTDATED';
 }
 
+/** Identifies a replaced image. The build is not enough, because a reopened original keeps its build ID. */
+export function getImageKey({ buildId, replacedAt }: TemplateRow): string {
+  return `${buildId} ${replacedAt?.getTime()}`;
+}
+
 /** Returns whether a replica is a previous image: its row says so or, after the loss of the database, its name does. */
 export function isPreviousImage(
   template: Pick<ObservedTemplate, 'vmid' | 'details'> | undefined,

@@ -8,7 +8,7 @@ import type { EngineCluster } from './runtime.ts';
 /**
  * The priority of each kind of run.
  *
- * - URGENT: goes first, because a lesson cannot wait for a replication that may take hours.
+ * - URGENT: goes first, because neither a lesson nor a recovery can wait for a replication that may take hours.
  * - NORMAL: runs in queue order, even if the cluster is paused.
  * - BACKGROUND: runs in queue order, but starts no new steps while `mustYield` is true.
  */
@@ -17,6 +17,7 @@ export const runPriorities: Readonly<Record<RunKind, 'URGENT' | 'NORMAL' | 'BACK
   CLASS_STUDENTS: 'URGENT',
   CLASS_RESET: 'URGENT',
   CLASS_PUBLISH: 'URGENT',
+  RECOVERY: 'URGENT',
   CLASS_DELETE: 'NORMAL',
   REMOVAL: 'NORMAL',
   REPLICATION: 'BACKGROUND',

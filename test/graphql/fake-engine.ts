@@ -69,6 +69,10 @@ export class FakeEngine implements RunService, ReplicationService {
     throw new JobError('TEMPLATE_NOT_FOUND', 'no such template');
   }
 
+  async recoverTemplate(): Promise<never> {
+    throw new JobError('TEMPLATE_NOT_FOUND', 'no such template');
+  }
+
   async scan() {
     return [];
   }

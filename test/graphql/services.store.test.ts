@@ -112,6 +112,7 @@ const byCluster: Requests<string> = [
   ['replicator.readPolicies', (clusterId) => [['lab', clusterId]]],
   ['replicator.readSchedule', (clusterId) => [['lab', clusterId]]],
   ['replicator.adoptTemplate', (clusterId) => [{ clusterId }]],
+  ['replicator.recoverTemplate', (clusterId) => [{ clusterId }]],
   ['replicator.restoreTemplate', (clusterId) => [{ clusterId }]],
   ['replicator.pause', (clusterId) => [clusterId]],
   ['replicator.resume', (clusterId) => [clusterId]],

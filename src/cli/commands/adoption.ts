@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import { isCode } from '../../domain/problem-codes.ts';
 import { mutate, throwOnUserErrors } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
@@ -61,8 +61,9 @@ export function registerRestore(group: Command, context: CliContext): void {
   const restore = group
     .command('restore')
     .description('discard the edits to a copy and restore it from its original')
-    .argument('<vmid>', 'VMID of the copy', parseVmidArgument)
-    .option('--cluster <id>', 'cluster that hosts the copy');
+    .argument('<vmid>', 'VMID of the copy', parseCopyArgument)
+    .option('--cluster <id>', 'cluster that hosts the copy')
+.addHelpText('after', '\nTo undo a rebuild or a deletion, use: template-hub template recover <name>\n');
   addApiOptions(addWatchOptions(restore)).action((vmid: number, options: AdoptOptions & WatchOptions) =>
     withApi(options, { ...context, runsJobs: true }, async (api) => {
       const { clusterId } = await selectCluster(api, options.cluster);
@@ -72,6 +73,12 @@ export function registerRestore(group: Command, context: CliContext): void {
       assertRunsSucceeded(runs);
     }),
   );
+}
+
+/** Someone who gives a name probably wants an earlier image back. */
+function parseCopyArgument(text: string): number {
+  if (/^\d+$/.test(text)) return parseVmidArgument(text);
+  throw new InvalidArgumentError('Expected a VMID. To undo a rebuild or a deletion, use "template recover".');
 }
 
 /** Registers `template-hub template adopt`. */

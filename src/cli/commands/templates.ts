@@ -19,6 +19,7 @@ import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.
 import { registerAdopt, registerRestore } from './adoption.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { registerHistory } from './template-history.ts';
+import { describeKeptImages, keptImagesDocument, registerRecover } from './recovery.ts';
 
 interface ListOptions extends ClusterOptions {
   readonly node?: string;
@@ -54,6 +55,7 @@ export function registerTemplate(group: Command, context: CliContext): void {
   addApiOptions(nodes).action((vmid: number, options: ListOptions) => printNodes(vmid, options, context));
   registerHistory(group, context);
   registerResolve(group, context);
+  registerRecover(group, context);
   registerAdopt(group, context);
   registerRestore(group, context);
 }
@@ -64,18 +66,16 @@ function parseRole(text: string): string {
 }
 
 async function printList(options: ListOptions, context: CliContext): Promise<void> {
-  const templates = await findTemplates(options, context);
+  const templates = await withApi(options, context, (api) => findTemplates(api, options));
   if (options.json) return writeJson(context.stdout, templates);
   writeBlocks(context, describeTemplates(templates));
 }
 
 /** Fetches the matching templates. Throws if the filter refers to an unknown cluster or node. */
-async function findTemplates(options: ListOptions, context: CliContext): Promise<TemplateView[]> {
-  return withApi(options, context, async (api) => {
+async function findTemplates(api: ApiClient, options: ListOptions): Promise<TemplateView[]> {
     const templates = await listTemplates(api, buildFilter(options));
     if (templates.length === 0) await assertClusterAndNodeExist(api, options);
     return templates;
-  });
 }
 
 function buildFilter(options: ListOptions): TemplateFilter {
@@ -92,15 +92,30 @@ function buildFilter(options: ListOptions): TemplateFilter {
 }
 
 async function printTemplate(vmid: number, options: ListOptions, context: CliContext): Promise<void> {
-  const templates = await findTemplates({ ...options, vmid, includeDeleted: true }, context);
+  const templates = await withApi(options, context, async (api) => {
+    const found = await findTemplates(api, { ...options, vmid, includeDeleted: true });
+    return Promise.all(found.map((template) => addKeptImages(api, template)));
+  });
   if (templates.length === 0)
     throw new CommandFailed('TEMPLATE_NOT_FOUND', `No template found with VMID ${vmid}.`);
   if (options.json) return writeJson(context.stdout, templates);
   const now = context.clock.now();
   writeBlocks(
     context,
-    templates.flatMap((template) => describeTemplateDetails(template, now)),
+    templates.flatMap((template) => [...describeTemplateDetails(template, now), ...describePreviousImages(template)]),
   );
+}
+
+async function addKeptImages(api: ApiClient, template: TemplateView) {
+  const { clusterId, vmid } = template;
+  const { keptImages } = clusterId === null ? { keptImages: [] } : await api.request(keptImagesDocument, { clusterId, vmid });
+  return { ...template, keptImages };
+}
+
+function describePreviousImages({ clusterId, keptImages }: Awaited<ReturnType<typeof addKeptImages>>): Block[] {
+  const [first] = keptImages;
+  if (!first) return [];
+  return ['', 'Previous images', ...describeKeptImages(keptImages), `To get one back: template-hub template recover ${first.name} --cluster ${clusterId}`];
 }
 
 const distributionDocument = graphql(`

@@ -177,6 +177,7 @@ function drawBar(percent: number): string {
 function formatTitle(step: StepView): string {
   const { kind, name, vmid, targetNode, removalCause } = step;
   if (kind === 'BUILD') return `build ${formatStepRoute(step)}`;
+  if (kind === 'RECOVER') return `recover ${formatStepRoute(step)}`;
   if (kind !== 'REMOVE') return formatStepRoute(step);
   return `${name} (${vmid}) from ${targetNode}${removalCause ? `: ${formatEnum(removalCause)}` : ''}`;
 }

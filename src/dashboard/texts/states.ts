@@ -42,6 +42,7 @@ export const runKindLabels: Readonly<Record<RunRow['kind'], string>> = {
   CLASS_PUBLISH: 'Class publication',
   CLASS_DELETE: 'Class deletion',
   BUILD: 'Image build',
+  RECOVERY: 'Recovery',
 };
 
 export const triggerLabels: Readonly<Record<RunRow['trigger'], string>> = {

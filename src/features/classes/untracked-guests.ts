@@ -144,6 +144,7 @@ async function adopt(
 const roles = {
   replica: 'REPLICA',
   original: 'REPLICA',
+  recovery: 'REPLICA',
   'class-base': 'BASE',
   teacher: 'TEACHER',
   student: 'STUDENT',

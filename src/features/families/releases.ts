@@ -11,9 +11,12 @@ import { fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 import { applyRevocation, findLatestAfterRevocation, type Revocation } from './plan/revocation.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
-import { requireFamily, requireVersion, lockFamilies, type StoredFamily } from './repository.ts';
+import { readFamilies, requireFamily, requireVersion, lockFamilies, type StoredFamily } from './repository.ts';
 import { writeRevocation } from './revocation-writer.ts';
 import { familyName } from './spec.ts';
+import { readLostName } from '../../inventory/lineage/adoption.ts';
+import { quoteShell } from '../../lib/shell.ts';
+import { whereReplica } from '../../domain/template-role.ts';
 
 export interface FamilyContext {
   readonly store: Store;
@@ -145,6 +148,7 @@ export async function rollbackChannel(
   { store, clock }: FamilyContext,
   rollback: ChannelRequest,
 ): Promise<ChannelMoveResult> {
+  await rejectPlainTemplate(store.prisma, rollback.family);
   if (rollback.channel === latestChannel) return rollbackLatest({ store, clock }, rollback);
   const databaseId = await readDatabaseId(store.unscoped ?? store);
   const now = clock.now();
@@ -166,10 +170,32 @@ export async function rollbackChannel(
     const target = previous === undefined ? undefined : versions.get(previous);
     if (!target) {
       const message = `Cannot roll back ${family.name}@${channel}: it has no usable previous version. Revoked, deleted and rebuilt versions are skipped. Promote a version instead.`;
-      throw new FamilyError('NOTHING_TO_ROLL_BACK', message, ['channel']);
+      throw await refuseRollback(database, family, message);
     }
     return moveChannel(database, family, rollback, { to: target, now, databaseId });
   });
+}
+
+/** Points to `template recover` if a rollback names a template instead of a family. */
+async function rejectPlainTemplate(database: Database, name: string): Promise<void> {
+  if ((await readFamilies(database, [name])).length > 0) return;
+  if ((await database.template.count({ where: { name, versionId: null } })) === 0) return;
+  const message = `${name} is a template, not a family. To undo its rebuild, recover it.`;
+  throw new FamilyError('FAMILY_NOT_FOUND', message, ['family']).suggest(`template-hub template recover ${quoteShell(name)}`);
+}
+
+/** Builds the error of a rollback without a target, and points to a deleted version that still has replicas. */
+async function refuseRollback(database: Database, family: StoredFamily, message: string): Promise<FamilyError> {
+  const orphan = await database.template.findFirst({
+    where: { state: 'ORPHANED', ...whereReplica, version: { familyId: family.id, revokedFrom: null, channels: { none: {} } } },
+    orderBy: { versionId: 'desc' },
+  });
+  if (!orphan) return new FamilyError('NOTHING_TO_ROLL_BACK', message, ['channel']);
+  const name = readLostName(orphan);
+  const advice = `The deleted ${name} still has copies, so you can recover it and then roll back.`;
+  return new FamilyError('NOTHING_TO_ROLL_BACK', `${message} ${advice}`, ['channel']).suggest(
+    `template-hub template recover ${quoteShell(name)} --cluster ${orphan.clusterId}`,
+  );
 }
 
 /** `latest` follows the newest usable version, so only the revocation of its version moves it back. */
@@ -184,7 +210,7 @@ async function rollbackLatest(context: FamilyContext, rollback: ChannelRequest):
       ? `no earlier version is ready. If ${current} must not be cloned even so, revoke it`
       : 'it has no version';
     const message = `Cannot roll back ${family.name}@${latestChannel}: ${reason}.`;
-    throw new FamilyError('NOTHING_TO_ROLL_BACK', message, ['channel']);
+    throw await refuseRollback(prisma, family, message);
   }
   const reason = rollback.reason?.trim() || `Rolled back to ${to}`;
   await revokeVersion(context, { ...rollback, version: current, reason });

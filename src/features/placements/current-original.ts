@@ -102,6 +102,7 @@ function displaces(item: Namesake, other: Namesake): boolean {
 /** Returns whether two originals are copies made by hand, which count as one. */
 function areHandMade(a: Namesake, b: Namesake): boolean {
   if (a.node === null || b.node === null || a.node === b.node) return false;
+  if (a.history === 'RECOVERED' || b.history === 'RECOVERED') return false;
   if (wasDisplacedBy(a, b) || wasDisplacedBy(b, a)) return false;
   const isClose = Math.abs(a.discoveredAt - b.discoveredAt) <= handMadeWindowMs;
   return (isClose || Boolean(a.isImported && b.isImported)) && standsIn(a, b) && standsIn(b, a);

@@ -4,7 +4,7 @@ import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { formatProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { computeKeptUntil, hasExpired, isIntactCopy } from '../../inventory/previous-images.ts';
+import { computeKeptUntil, getImageKey, hasExpired, isIntactCopy } from '../../inventory/previous-images.ts';
 import { hasLostDisk } from '../../inventory/scan/volumes.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -13,7 +13,6 @@ import { partitionPlannedRemovals, type PreviousImageInput } from '../replicatio
 import {
   choosePreviousImage,
   findKeptCopy,
-  getImageKey,
   readFormerProfile,
   sum,
   type ImageCopy,

@@ -1,4 +1,4 @@
-/** What follows a delivery: a template that a build has made in a cluster, or that a link has copied to it. */
+/** What follows a delivery: a template that a build or a recovery has made in a cluster, or that a link has copied to it. */
 import type { RunContext } from '../../jobs/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { queueReplication } from './requests.ts';

@@ -7,6 +7,7 @@
 export { clearAbandonedAgenda } from './automatic-runs.ts';
 export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listWarningsToStore } from './findings.ts';
+export { recoverStepHandler } from './handlers/recover-step.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
 export { digestPrivileges, digestTemplate } from './plan/basis.ts';
@@ -18,6 +19,7 @@ export {
   type PlanTemplate,
 } from './plan/cluster-model.ts';
 export { findSourceBlocker, isRequested, postponedReason } from './plan/placement-rules.ts';
+export { isRecoverable, needsAdoption } from './plan/recover.ts';
 export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
@@ -76,12 +78,15 @@ export type {
   PlanLine,
   PlanPreview,
   PolicyChangeResult,
+  RecoveryPlan,
+  RecoveryResult,
   RemovalResult,
   ReplicaRemoval,
   Replicator,
   Schedule,
 } from './types.ts';
 export { draftUpdate, findRepairExclusion, listRepairWarnings, type UpdateDraft } from './plan/drift.ts';
+export { createRecoveryRunHandler } from './recover.ts';
 export { removalRunHandler } from './removal-requests.ts';
 export { readRunTitles } from './run-titles.ts';
 export { partitionPlannedRemovals } from './removals.ts';

@@ -11,6 +11,7 @@ import { requestReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { readSchedule } from './timers.ts';
 import type { Replicator } from './types.ts';
+import { recoverTemplate } from './recover.ts';
 
 /** Creates the replication service. `parts` contains what other features implement. */
 export function createReplicator(
@@ -32,6 +33,7 @@ export function createReplicator(
     removeReplicas: (request) => removeReplicas(engine, request),
     adoptTemplate: (request) => adoptTemplate(engine, request),
     restoreTemplate: (request) => restoreTemplate(engine, request),
+    recoverTemplate: (request) => recoverTemplate(engine, request),
     approveRemovals: async (request) =>
       parts.approveRemovals({ ...request, clusterId: getCluster(engine, request.clusterId).id }),
   };

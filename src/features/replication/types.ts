@@ -5,6 +5,7 @@ import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { ClusterScanned, GuestKind, RunRow, RunTrigger } from '../../jobs/index.ts';
 import type { EffectivePolicy, PlacementStatus } from '../placements/index.ts';
 import type { DeferralCode, PlannedRemoval, PlanRequest } from './plan/types.ts';
+import type { KeptImage } from '../../inventory/kept-images.ts';
 
 /** A replication request. Without filters, it covers all templates and nodes that the policies select. */
 export interface ReplicationRequest extends PlanRequest {
@@ -193,6 +194,8 @@ export interface Replicator {
   adoptTemplate(request: AdoptionRequest): Promise<TemplateRow>;
   /** Discards the manual edits to a copy, and returns the run that repairs the copy. @throws {JobError} */
   restoreTemplate(request: RestoreRequest): Promise<RunRow>;
+  /** Makes an original again from a kept copy. @throws {JobError} */
+  recoverTemplate(request: RecoveryRequest): Promise<RecoveryResult>;
   /** Approves automatic removals that the removal gate has deferred, and returns them. */
   approveRemovals(request: ApprovalRequest): Promise<PendingRemoval[]>;
 }
@@ -226,4 +229,43 @@ export interface AdoptionRequest {
   asCopy?: boolean;
   /** The template's VMID, which confirms `asCopy`. */
   confirm?: string;
+}
+
+/** Which image to recover, and what overrides the record of its original. */
+export interface RecoveryChoice {
+  name: string;
+  /** The VMID of a copy that holds the image. Required if the name has several images. */
+  from?: number;
+  vmid?: number;
+  node?: string;
+  /** An empty string means no pool. */
+  pool?: string;
+}
+
+export interface RecoveryRequest extends RecoveryChoice {
+  clusterId: string;
+  trigger: RunTrigger;
+  dryRun?: boolean;
+}
+
+/** The original that a recovery makes. */
+export interface RecoveryTarget {
+  readonly name: string;
+  readonly vmid: number;
+  readonly node: string;
+  readonly pool: string | undefined;
+  readonly tags: readonly string[];
+}
+
+export interface RecoveryPlan extends RecoveryTarget {
+  readonly image: KeptImage;
+  /** The copy that is cloned. */
+  readonly source: TemplateRow;
+  readonly warnings: readonly string[];
+}
+
+export interface RecoveryResult {
+  readonly plan: RecoveryPlan;
+  /** Undefined for a dry run. */
+  readonly run?: RunRow;
 }

@@ -24,6 +24,8 @@ import {
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
+import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
+import { suggestRecovery } from './recoveries.ts';
 
 const orphanColumns = {
   ...profileColumns,
@@ -51,6 +53,8 @@ interface Facts {
   /** The IDs of the builds that a channel points to. */
   readonly released: ReadonlySet<string | null>;
   readonly revoked: ReadonlySet<string | null>;
+  /** By cluster ID. */
+  readonly images: ReadonlyMap<string | null, readonly KeptImage[]>;
   /** See `readPassedOver`. */
   readonly passedOver: ReadonlySet<Orphan>;
 }
@@ -68,6 +72,7 @@ interface LostBuild {
 interface FailedSuccessor {
   /** Undefined if it could stand in, but is an earlier template or another version. */
   readonly obstacle: StandInObstacle | undefined;
+  readonly isIntact: boolean;
   readonly explanation: string;
 }
 
@@ -90,7 +95,11 @@ export const readLostOriginals: ProblemSource = async (store, clusterIds, clock)
     select: originalColumns,
   });
   const revoked = (await prisma.revokedBuild.findMany()).filter((build) => isRevoked(build, clock.now()));
+  const images = new Map<string | null, KeptImage[]>();
+  for (const clusterId of new Set(orphans.flatMap((orphan) => orphan.clusterId ?? [])))
+    images.set(clusterId, await readKeptImages(prisma, clusterId));
   const facts: Facts = {
+    images,
     evaluation,
     originals,
     passedOver: await readPassedOver(store, orphans),
@@ -215,12 +224,20 @@ function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
   // An edited replica would change the build.
   const intact = replicas.find(({ integrity }) => integrity === 'VERIFIED');
   if (!intact) return {};
-  const adopt = adoptAsOriginal(intact);
+  const adopt = adoptAsOriginal(intact, build.name);
   const current = findCurrentNamesake(first, evaluation);
   if (current) {
     const advice = `The name now means ${formatGuest(current)}. Remove these copies, unless you want their image back`;
     return { advice, remedy: { ...remove, alternative: adopt } };
   }
+  const recovery = suggestRecovery(first, facts.images.get(first.clusterId) ?? [], evaluation);
+  if (recovery && !failedSuccessor)
+    return {
+      advice: `To get it back, ${recovery.advice}. If nobody needs the template, remove the copies`,
+      remedy: { ...recovery.remedy, alternative: remove },
+    };
+  if (recovery && !failedSuccessor?.isIntact)
+    return { advice: `To get the original back, ${recovery.advice}`, remedy: recovery.remedy };
   if (!failedSuccessor) return offerChoice({ remove, adopt }, released.has(first.buildId));
   const advice = 'To go on using the image in these copies, adopt one as the original';
   // An attempt to rebuild the template shows that it is still wanted.
@@ -277,6 +294,7 @@ function describeFailedSuccessor(
   const reason = obstacle ? obstacleReasons[obstacle] : 'it is an earlier template or another version';
   return {
     obstacle,
+    isIntact: original.integrity === 'VERIFIED',
     explanation: `${formatGuest(original)} does not replace the original, because ${reason}`,
   };
 }

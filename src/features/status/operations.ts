@@ -6,7 +6,7 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import { nameRefusal } from '../../domain/state-names.ts';
 import { formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
-import { findNodeExclusion, readEvaluation, type ReplicationPolicy } from '../placements/index.ts';
+import { findNodeExclusion, readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { readPendingApprovals } from './approvals.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
@@ -14,11 +14,13 @@ import { readFirstScans } from './hub.ts';
 import { describeInUse, isInUse } from './in-use.ts';
 import { listCopyProblems } from './placements.ts';
 import { addSentence, formatGuest, type ProblemSource, type Topic } from './problem.ts';
+import { getTemplateRole } from '../../domain/template-role.ts';
+import { formatTemplate } from '../../inventory/assigned-name.ts';
 
 /** Reports unavailable clusters and nodes. */
 const readClusterProblems: ProblemSource = async (store, clusterIds, clock) => {
-  const policies = new Map(
-    (await readEvaluation({ store, clock })).clusters.map(({ id, policy }) => [id, policy]),
+  const evaluations = new Map(
+    (await readEvaluation({ store, clock })).clusters.map((cluster) => [cluster.id, cluster]),
   );
   const clusters = await store.prisma.cluster.findMany({
     where: { id: { in: clusterIds } },
@@ -29,7 +31,7 @@ const readClusterProblems: ProblemSource = async (store, clusterIds, clock) => {
   return clusters.flatMap((cluster) =>
     firstScans.has(cluster.id)
       ? describeFirstScan(cluster.id)
-      : describeAvailability(cluster, policies.get(cluster.id)),
+      : describeAvailability(cluster, evaluations.get(cluster.id)),
   );
 };
 
@@ -47,7 +49,19 @@ function describeFirstScan(clusterId: string): Problem {
   );
 }
 
-function describeAvailability(cluster: Cluster & { nodes: Node[] }, policy?: ReplicationPolicy): Problem[] {
+const maxNamedOriginals = 10;
+
+/** Names the originals that would be lost with a node. Returns undefined if it has none. */
+function describeOriginalsOn(node: string, originals: ClusterEvaluation['originals']): string | undefined {
+  const names = originals.filter((row) => row.node === node && getTemplateRole(row) === 'original').map(formatTemplate);
+  if (names.length === 0) return undefined;
+  const more = names.length > maxNamedOriginals ? ` and ${names.length - maxNamedOriginals} more` : '';
+  const list = `${names.length === 1 ? 'original' : 'originals'} ${names.slice(0, maxNamedOriginals).join(', ')}${more}`;
+  return `It holds the ${list}. If the node is gone for good, see docs/guides/recover-a-template.md`;
+}
+
+function describeAvailability(cluster: Cluster & { nodes: Node[] }, evaluation?: ClusterEvaluation): Problem[] {
+  const { policy, originals = [] } = evaluation ?? {};
   const { id: clusterId, status, lastErrorMessage } = cluster;
   const lastErrorCode = cluster.lastErrorCode === null ? null : parseProblemCode(cluster.lastErrorCode);
   const report = (code: ProblemCode, details: Pick<Problem, 'title' | 'message'> & Partial<Problem>) =>
@@ -100,7 +114,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }, policy?: Rep
         title: state === 'OFFLINE' ? 'Node offline' : 'Node state unknown',
         message:
           state === 'OFFLINE'
-            ? `Node ${name} is offline (${count}). Start it, unless it is off on purpose`
+            ? addSentence(`Node ${name} is offline (${count}). Start it, unless it is off on purpose`, describeOriginalsOn(name, originals))
             : `Node ${name} does not report its state (${count}). Check its network and services`,
         nodes: [name],
         remedy:
@@ -216,11 +230,11 @@ const availabilityCodes: ReadonlySet<string | null> = new Set<ProblemCode>([
   'PAUSED',
 ]);
 
-/** Reports each cluster whose last replication run failed for a reason that no other problem describes. */
+/** Reports each cluster whose last replication or recovery failed for a reason that no other problem describes. */
 const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
   const latest = await prisma.replicationRun.groupBy({
     by: ['clusterId'],
-    where: { clusterId: { in: clusterIds }, kind: 'REPLICATION', status: 'FINISHED' },
+    where: { clusterId: { in: clusterIds }, kind: { in: ['REPLICATION', 'RECOVERY'] }, status: 'FINISHED' },
     _max: { id: true },
   });
   const runs = await prisma.replicationRun.findMany({

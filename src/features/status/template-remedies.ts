@@ -1,9 +1,10 @@
 /** The remedies that several problems with templates share. */
-import { onNode } from '../../domain/host-commands.ts';
+import { formatDestroyCommand } from '../../domain/host-commands.ts';
 import type { Remedy } from '../../domain/problem.ts';
 import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createRemedy } from './causes.ts';
+import { describeAdoption } from '../../domain/recovery.ts';
 
 type Replica = Pick<TemplateRow, 'node' | 'kind' | 'vmid' | 'sourceGeneration' | 'hasLostMarker'>;
 
@@ -34,18 +35,16 @@ export function createRemovalRequest(clusterId: string | null, vmids: readonly n
 }
 
 /** Deletes a template in Proxmox, for the cases in which Template Hub may not. */
-export function createDeleteRemedy({
-  node,
-  kind,
-  vmid,
-}: Pick<TemplateRow, 'node' | 'kind' | 'vmid'>): Remedy {
-  return { commands: [onNode(node ?? '', `${kind === 'LXC' ? 'pct' : 'qm'} destroy ${vmid}`)] };
+export function createDeleteRemedy(template: Pick<TemplateRow, 'node' | 'kind' | 'vmid'>): Remedy {
+  return { commands: [formatDestroyCommand(template)] };
 }
 
-export function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid'>): Remedy {
+/** @param name - The name that the template will have as an original, if that is another. */
+export function adoptAsOriginal({ clusterId, vmid, node }: Pick<TemplateRow, 'clusterId' | 'vmid' | 'node'>, name?: string): Remedy {
   return createRemedy(`template-hub template adopt ${vmid} --cluster ${clusterId} --as-original`, {
     label: 'Adopt as original',
     mutation: 'adoptTemplate',
     input: { clusterId, vmid, asOriginal: true },
+    confirmation: describeAdoption({ vmid, node }, name),
   });
 }

@@ -192,7 +192,7 @@ function suggestRemedy(
         'Adopt it with --as-copy if it is the unchanged backup of a lost replica; otherwise delete it, or rename it and adopt it with --as-original',
       remedy: { commands: [`template-hub template show ${vmid} --cluster ${clusterId}`] },
     };
-  return { remedy: adoptAsOriginal({ clusterId, vmid }) };
+  return { remedy: adoptAsOriginal(guest) };
 }
 
 /**

@@ -79,6 +79,7 @@ export const RunKind = defineEnum<stored.RunKind>('RunKind', {
     CLASS_RESET: 'Recreates student VMs or the teacher VM.',
     CLASS_PUBLISH: 'Makes new base templates from the teacher VM of a class.',
     CLASS_DELETE: 'Removes the VMs of a class.',
+    RECOVERY: 'Makes an original again from a kept copy.',
     BUILD: 'Checks the source of a family for a new cloud image, and builds a template from it.',
   },
 });
@@ -129,6 +130,7 @@ export const StepKind = defineEnum<stored.StepKind>('StepKind', {
     REMOVE: 'Removes a guest that Template Hub created.',
     UPDATE: 'Applies the current settings of the original template to an existing copy.',
     TRANSFER: 'Copies a template to another cluster.',
+    RECOVER: 'Clones a kept copy to make its original again.',
     BUILD: 'Builds a template from a cloud image.',
   },
 });

@@ -38,6 +38,7 @@ import './templates/filters.ts';
 import './templates/mutations.ts';
 import './templates/queries.ts';
 import './templates/lookups.ts';
+import './templates/recovery.ts';
 import './templates/registration.ts';
 import './templates/stats.ts';
 import './templates/types.ts';

@@ -39,6 +39,7 @@ const codes = {
   FAMILY_NOT_FOUND: 'The family does not exist.',
   GUEST_NOT_FOUND: 'There is no guest with that VMID.',
   IDEMPOTENCY_CONFLICT: 'The idempotency key was already used with a different input.',
+  IMAGE_AMBIGUOUS: 'Several images are kept for the name, so `from` must choose one.',
   INVALID_INPUT: 'An input value is invalid.',
   INVALID_RUN_REQUEST: 'The run cannot be queued because the request is invalid.',
   LINKED_CLONES_NOT_POSSIBLE: 'The storage does not support linked clones.',
@@ -58,6 +59,7 @@ const codes = {
   PROBLEM_NOT_FOUND: 'No open problem has that key.',
   PROXMOX_FAILURE: 'A Proxmox request failed or was rejected. No work was started.',
   PUBLISH_BLOCKED: 'The class has no teacher VM, or that VM is locked.',
+  RECOVERY_NOT_POSSIBLE: 'The original cannot be recovered from that image, or under that VMID, node or pool.',
   REMOVAL_NOT_ALLOWED: 'The template cannot currently be removed.',
   RESET_BLOCKED:
     'No VM was reset, because a reset recreates each VM and one of the VMs cannot currently be deleted.',

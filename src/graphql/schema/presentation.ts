@@ -10,7 +10,7 @@ import {
 /** The order of the root fields, with one line for the core and one for each feature. */
 const rootFields = {
   Query: `templates template nodeDistribution stats
-    templatesByName nearestTemplate templateChanges
+    templatesByName nearestTemplate templateChanges keptImages
     clusters cluster problems storageUsage
     replicationRuns replicationRun pendingRemovals
     classes class
@@ -20,7 +20,7 @@ const rootFields = {
     headline placementCounts rosterPreview imagePresets listingDelays`,
   Mutation: `replicate registerClassTemplate
     cancelReplicationRun retryReplicationRun pauseReplication resumeReplication setReplicationPolicy resetReplicationPolicy
-    removeReplicas approveRemovals adoptTemplate restoreTemplate
+    removeReplicas approveRemovals adoptTemplate restoreTemplate recoverTemplate
     scanCluster diagnoseCluster acknowledgeProblem unacknowledgeProblem
     createClass updateClass deployClass publishClass setClassPower attachClassMachine deleteClass
     addStudents updateStudent resetStudent removeStudents

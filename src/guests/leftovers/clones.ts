@@ -39,6 +39,9 @@ export interface LeftoverTransfer extends TransferClone {
   isStuck: boolean;
 }
 
+/** The kinds of unfinished guests that replication runs resume or remove. */
+const reopenedKinds: ReadonlySet<Marker['kind']> = new Set(['replica', 'recovery']);
+
 /**
  * Finds incomplete replicas. They appear if the database was lost, or if Proxmox executed a request after it
  * had timed out. Inspects only guests that are unnamed, are named as incomplete or have one of the `names`.
@@ -52,7 +55,7 @@ export async function findLeftoverReplicas(
     (name) => name === undefined || names.has(name),
     ignoreProxmoxError,
   );
-  const replicas = clones.filter(({ marker }) => marker.kind === 'replica');
+  const replicas = clones.filter(({ marker }) => reopenedKinds.has(marker.kind));
   const finished = await Promise.all(replicas.map((guest) => ignoreProxmoxError(wasFinished(scan, guest))));
   return replicas.filter((_guest, index) => finished[index] === false);
 }
@@ -88,6 +91,7 @@ export async function publishLeftoverNames(scan: LeftoverScan & Naming): Promise
     if (!template || !isIncompleteName(name)) continue;
     const guest = await ignoreProxmoxError(inspectProvenVmid(scan, { kind, node, vmid }));
     if (guest?.state !== 'present' || !guest.marker || !guest.config.template) continue;
+    if (guest.marker.kind === 'recovery') continue;
     const step = await scan.store.prisma.replicationStep.findUnique({ where: { token: guest.marker.token } });
     if (step && !finalPhases.some((phase) => phase === step.phase)) continue;
     await ignoreProxmoxError(
@@ -137,7 +141,7 @@ async function findAbandonedClones(
     // A guest is abandoned once its step has ended. The exception is a replica step that still has its `vmid` set: a
     // later run reopens that step, which then deals with the guest.
     return (
-      finalPhases.some((phase) => phase === step.phase) && (marker.kind !== 'replica' || step.vmid === null)
+      finalPhases.some((phase) => phase === step.phase) && (!reopenedKinds.has(marker.kind) || step.vmid === null)
     );
   });
 }
@@ -145,7 +149,7 @@ async function findAbandonedClones(
 function isMarkedClone(guest: GuestInspection | undefined): guest is MarkedClone {
   if (guest?.state !== 'present' || guest.marker === undefined) return false;
   const { template, name, disks } = guest.config;
-  return !template || (isIncompleteName(name) && listPlainDisks(disks).length > 0);
+  return !template || guest.marker.kind === 'recovery' || (isIncompleteName(name) && listPlainDisks(disks).length > 0);
 }
 
 export function isTransferClone(guest: GuestInspection): guest is TransferClone {
@@ -165,7 +169,7 @@ async function wasFinished(
   { client, observation, signal }: LeftoverScan,
   { address, config, marker }: MarkedClone,
 ): Promise<boolean> {
-  // A marked clone with the template flag still has plain disks (see `isMarkedClone`): its conversion failed halfway.
+  // A marked clone with the template flag is unfinished all the same (see `isMarkedClone`).
   if (config.template) return false;
   if (config.parent !== undefined || hasOwnBase(config.disks, address.vmid)) return true;
   if (config.protection && !inheritsProtection(marker.source, observation)) return true;

@@ -31,8 +31,12 @@ export interface Naming {
 
 const convertTypes = ['qmtemplate', 'vztemplate'];
 
-/** Handles the CONVERTING phase: converts the guest to a template. */
-export async function convertPhase(context: StepContext & Naming, step: StepRow): Promise<StepRow> {
+/**
+ * Handles the CONVERTING phase: converts the guest to a template.
+ *
+ * @param options.keepsName - Whether the temporary name stays, because a later phase replaces it.
+ */
+export async function convertPhase(context: StepContext & Naming, step: StepRow, { keepsName = false } = {}): Promise<StepRow> {
   const { recipe } = readCloneState(step);
   const done = { phase: nextPhase('CONVERTING', recipe), upid: null, attempts: 0 };
   if (!recipe.convert) return context.journal.writeStep(step, done);
@@ -47,7 +51,8 @@ export async function convertPhase(context: StepContext & Naming, step: StepRow)
     if (earlier?.running) return context.journal.writeStep(step, { upid: earlier.upid });
     if (!guest.config.template) return startConversion(context, step, guest);
   } else if (!guest.config.template) failWithoutEffect(result, { missing });
-  const finished = await publishName(context, await requireConverted(context, step, guest), step.name);
+  const converted = await requireConverted(context, step, guest);
+  const finished = keepsName ? converted : await publishName(context, converted, step.name);
   return context.journal.writeStep(step, { ...done, parameters: withResult(step, finished) });
 }
 

@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 
-const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'link-copy', 'original'] as const;
+const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'link-copy', 'original', 'recovery'] as const;
 
 /**
  * The role of a guest that has a lineage marker. `link-copy` is a copy transferred from another cluster.
  * `original` is a former replica that replaces a lost original.
+ * `recovery` is an unfinished original, whose source is a kept copy. It loses the marker once it is finished.
  * `transit` is the temporary clone used for such a transfer; this kind is inferred and never stored.
  */
 export type MarkerKind = (typeof markerKinds)[number] | 'transit';

@@ -67,7 +67,8 @@ export function findStandInObstacle(
 function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile): boolean {
   if (candidate.isEstimate || other.isEstimate || candidate.pool === other.pool) return false;
   // Deleting a guest removes it from its pool (`remove_vm_access` in pve-access-control), and few scripts add it again.
-  return !(hasSameVmid(candidate, other) && candidate.pool === undefined);
+  // A recovery does add it again.
+  return !(hasSameVmid(candidate, other) && (candidate.pool === undefined || isRecoveredAfter(candidate, other)));
 }
 
 /**
@@ -75,6 +76,7 @@ function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile): bool
  *
  * | Case                                     | Newer | Example                                        |
  * | ---------------------------------------- | ----- | ---------------------------------------------- |
+ * | It was recovered later                   | yes   | `template recover`                             |
  * | One of the profiles is an estimate       | no    | The database was lost                          |
  * | It is the same guest, changed in place   | yes   | Its disk was resized                           |
  * | It was not discovered later              | no    | Last year's `noble` is still on pve2           |
@@ -83,6 +85,7 @@ function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile): bool
  * | Otherwise                                | no    | `qmrestore`, or the task history is unknown    |
  */
 export function isNewer(candidate: TemplateProfile, other: TemplateProfile): boolean {
+  if (isRecoveredAfter(candidate, other)) return true;
   if (candidate.isEstimate || other.isEstimate) return false;
   if (isSameGuest(candidate, other)) return true;
   if (compareDiscovery(candidate, other) <= 0) return false;
@@ -94,6 +97,7 @@ export function isNewer(candidate: TemplateProfile, other: TemplateProfile): boo
  * be newer and, unless it is the same guest, have as many data disks, because a script may have failed to import one.
  */
 export function supersedes(standIn: TemplateProfile, lost: TemplateProfile): boolean {
+  if (isRecoveredAfter(standIn, lost)) return true;
   return isNewer(standIn, lost) && (isSameGuest(standIn, lost) || standIn.dataDisks >= lost.dataDisks);
 }
 
@@ -153,6 +157,11 @@ export function isLeftToRetention(
   if (!before?.hasRetention) return false;
   const after = findFamily?.(next);
   return before.family !== after?.family || before.version === undefined || before.version !== after.version;
+}
+
+/** An administrator has chosen a recovered image over whatever had its name before. */
+function isRecoveredAfter(candidate: TemplateProfile, other: TemplateProfile): boolean {
+  return candidate.history === 'RECOVERED' && candidate.discoveredAt > other.discoveredAt;
 }
 
 function isSameGuest(a: TemplateProfile, b: TemplateProfile): boolean {

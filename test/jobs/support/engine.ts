@@ -15,6 +15,7 @@ export function createEngine(
     handlers: {
       steps: {
         REPLICA: step,
+        RECOVER: step,
         TRANSFER: step,
         UPDATE: step,
         CLASS_BASE: step,
@@ -26,6 +27,7 @@ export function createEngine(
       runs: {
         REPLICATION: run,
         REMOVAL: run,
+        RECOVERY: run,
         CLASS_DEPLOY: run,
         CLASS_STUDENTS: run,
         CLASS_PUBLISH: run,

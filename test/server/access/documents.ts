@@ -39,6 +39,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
     `{ node(id: "${globalId('Template', templateId)}") { ... on Template ${templateFields} } }`,
   nodeDistribution: ({ vmid }) =>
     `{ nodeDistribution(vmid: ${vmid}) { clusterId nodes { node name cloneable } otherClusters original ${templateFields} } }`,
+  keptImages: ({ clusterId }) => `{ keptImages(clusterId: "${clusterId}") { name copy { clusterId node } } }`,
   pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
   problems: () => '{ problems { kind code clusterId nodes vmid message commands } }',
   storageUsage: () => '{ storageUsage { clusterId originalBytes replicaBytes classBytes plannedBytes } }',
@@ -77,6 +78,7 @@ export const teacherQueries: Readonly<Record<string, RequestBuilder<string>>> = 
 export const mutations: Readonly<Record<string, RequestBuilder<Record<string, unknown>>>> = {
   acknowledgeProblem: ({ problemKey }) => ({ key: problemKey }),
   addStudents: ({ classId }) => ({ classId, count: 1 }),
+  recoverTemplate: ({ clusterId }) => ({ clusterId, name: 'noble' }),
   restoreTemplate: ({ clusterId }) => ({ clusterId, vmid: 4712 }),
   adoptTemplate: ({ clusterId }) => ({ clusterId, vmid: 4712 }),
   approveRemovals: ({ clusterId }) => ({ clusterId }),

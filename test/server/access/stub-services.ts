@@ -20,6 +20,7 @@ export function createStubServices(): Services {
       readSchedule: async () => ({ scanMs: 0, runMs: 0, nextScanAt: undefined, nextRunAt: undefined }),
       adoptTemplate: reach,
       restoreTemplate: reach,
+      recoverTemplate: reach,
       approveRemovals: reach,
       pause: reach,
       plan: reach,

@@ -63,7 +63,7 @@ export function followRuns(
 /**
  * Follows the requested runs like `followRuns`. Without `--server`, all work stops when this process exits,
  * so it also follows resumed transfers and the runs that transfers start in other clusters. The
- * replication of a new build is always followed.
+ * replication of a new build or a recovered original is always followed.
  *
  * @returns The requested runs, then the related runs that finished and had something to do.
  */
@@ -133,7 +133,7 @@ function isReplication({ kind }: RunView): boolean {
 }
 
 function hasBuilt({ kind, stepsDone }: RunView): boolean {
-  return kind === 'BUILD' && stepsDone > 0;
+  return (kind === 'BUILD' || kind === 'RECOVERY') && stepsDone > 0;
 }
 
 function isFinished({ status }: RunView): boolean {

@@ -33,6 +33,7 @@ export const problemFields = graphql(`
       label
       mutation
       input
+      confirmation
       isDestructive
     }
     alternative {
@@ -41,6 +42,7 @@ export const problemFields = graphql(`
         label
         mutation
         input
+        confirmation
         isDestructive
       }
     }
@@ -215,7 +217,7 @@ function RemedySheet({ problem, action, onClose }: RemedySheetProps) {
       action={() => execute(action.mutation, action.input)}
       onClose={onClose}
     >
-      <p>{problem.message}</p>
+      <p>{action.confirmation ?? problem.message}</p>
       <a href={href}>{label}</a>
     </FormSheet>
   );

@@ -69,6 +69,7 @@ const stepKindLabels = {
   CLASS_STUDENT: 'student VM',
   TRANSFER: 'cross-cluster transfer',
   BUILD: 'image build',
+  RECOVER: 'recovered original',
 };
 
 function formatRoute(step: StepRow): string {

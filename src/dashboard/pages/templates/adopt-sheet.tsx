@@ -5,6 +5,7 @@ import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
 import type { LineageRow } from './lineage-tree.ts';
+import { describeAdoption } from '../../../domain/recovery.ts';
 
 const adoptDocument = graphql(mutation('adoptTemplate', '__typename'));
 
@@ -29,10 +30,17 @@ const hints = {
     'The origin of this template could not be verified. Adopt it only if you trust its contents. A customized clone is an independent original.',
   MODIFIED:
     'The settings of this copy were edited by hand. If you accept the edits, it is used in place of its original again.',
-  ORPHANED: 'The original of this replica no longer exists. The replica will become the new original.',
+  ORPHANED: 'The original of this replica no longer exists.',
 };
 
-export function AdoptSheet({ template, onClose }: { template: LineageRow; onClose: () => void }) {
+interface AdoptSheetProps {
+  readonly template: LineageRow;
+  /** The name of an orphan's original, if it is known. */
+  readonly originalName?: string;
+  onClose(): void;
+}
+
+export function AdoptSheet({ template, originalName, onClose }: AdoptSheetProps) {
   const { clusterId, vmid, name } = template;
   const cause = findAdoptionCause(template);
   const [role, setRole] = useState<keyof typeof roleLabels>(cause === 'ORPHANED' ? 'original' : '');
@@ -57,6 +65,7 @@ export function AdoptSheet({ template, onClose }: { template: LineageRow; onClos
       onClose={onClose}
     >
       {cause && <p>{hints[cause]}</p>}
+      {cause === 'ORPHANED' && <p>{describeAdoption(template, originalName)}</p>}
       {cause === 'UNVERIFIED' && (
         <SelectField<typeof role>
           name="role"

@@ -21,6 +21,7 @@ import { Lineage } from './lineage.tsx';
 import { sortPlacements } from './originals.ts';
 import { RemoveSheet, ReplicateSheet, RestoreSheet } from './replica-sheets.tsx';
 import { TemplateTag } from './template-tag.tsx';
+import { keptImageFields, KeptImages, type KeptImage } from './kept-images.tsx';
 
 const templateDocument = graphql(
   `
@@ -51,9 +52,10 @@ const templateDocument = graphql(
           ...ChangeRow
         }
       }
+      keptImages(clusterId: $clusterId, vmid: $vmid) { ...KeptImageRow }
     }
   `,
-  [templateFields, changeFields],
+  [templateFields, changeFields, keptImageFields],
 );
 
 type TemplateData = ResultOf<typeof templateDocument>;
@@ -70,7 +72,7 @@ export function TemplatePage() {
     <QueryResult result={result}>
       {(data) =>
         data.template ? (
-          <TemplateDetails template={data.template} refetch={result.refetch} />
+          <TemplateDetails template={data.template} images={data.keptImages} refetch={result.refetch} />
         ) : (
           <NotFound text={`Template ${variables.vmid} not found in cluster ${variables.clusterId}`} />
         )
@@ -81,10 +83,11 @@ export function TemplatePage() {
 
 interface TemplateDetailsProps {
   readonly template: Template;
+  readonly images: readonly KeptImage[];
   refetch(): Promise<void>;
 }
 
-function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
+function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
   const [dialog, open] = useState<'replicate' | 'remove' | 'adopt' | 'restore'>();
   const { name, vmid, clusterId, cluster, kind, isReplica, isClassTemplate, integrityDetail } = template;
   const close = () => {
@@ -133,6 +136,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
       />
       {integrityDetail && <p class="notice warn">{integrityDetail}</p>}
       <Lineage template={template} />
+      <KeptImages clusterId={clusterId ?? ''} images={images} />
       <div class="grid">
         <Facts template={template} />
         <CloneSnippets template={sortPlacements(template)} />
@@ -142,7 +146,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
       </Card>
       {dialog === 'replicate' && <ReplicateSheet templates={[template]} onClose={close} />}
       {dialog === 'restore' && <RestoreSheet name={name} clusterId={clusterId} vmid={vmid} onClose={close} />}
-      {dialog === 'adopt' && <AdoptSheet template={template} onClose={close} />}
+      {dialog === 'adopt' && <AdoptSheet template={template} originalName={images[0]?.name} onClose={close} />}
       {dialog === 'remove' && (
         <RemoveSheet
           clusterId={clusterId ?? ''}

@@ -2,7 +2,7 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { parseProfile, readProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
 import type { FamilyLookup } from '../../../inventory/lineage/successors.ts';
-import { hasExpired, isIntactCopy } from '../../../inventory/previous-images.ts';
+import { getImageKey, hasExpired, isIntactCopy } from '../../../inventory/previous-images.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 
 const maxPreviousImages = 3;
@@ -28,11 +28,6 @@ export function needsPreviousImage(
 /** Returns the profile of a replaced replica's original. One that was reopened has no earlier profile. */
 export function readFormerProfile(replica: TemplateRow, replacement: TemplateRow): TemplateProfile {
   return parseProfile(replica.sourceProfile) ?? readProfile(replacement);
-}
-
-/** Identifies a replaced image. The build is not enough, because a reopened original keeps its build ID. */
-export function getImageKey({ buildId, replacedAt }: TemplateRow): string {
-  return `${buildId} ${replacedAt?.getTime()}`;
 }
 
 /** Returns the intact previous image that was chosen among a replica and its siblings, if any. */

@@ -45,7 +45,7 @@ export async function findLeftoverSteps({
     where: {
       clusterId: cluster.id,
       // Links recover their own transfers.
-      kind: { in: ['REPLICA', 'CLASS_BASE', 'CLASS_TEACHER', 'CLASS_STUDENT'] },
+      kind: { in: ['REPLICA', 'RECOVER', 'CLASS_BASE', 'CLASS_TEACHER', 'CLASS_STUDENT'] },
       phase: { in: ['FAILED', 'CANCELLED'] },
       vmid: { not: null },
     },
@@ -198,8 +198,10 @@ export function reopenStep(
     inspection.config.template &&
     findUnconvertedDisk(inspection.config.disks, storages) === undefined;
   // A complete template on the target node counts as done, and a scan records it. A class base that was published
-  // from a teacher's VM is the exception: only its step can assign it to the class, so it is rolled back.
-  if (finished && inspection.address.node === step.targetNode && !isPublished(step))
+  // from a teacher's VM is the exception: only its step can assign it to the class, so it is rolled back. So is
+  // a recovery that still has its marker.
+  const needsStep = isPublished(step) || step.kind === 'RECOVER';
+  if (finished && inspection.address.node === step.targetNode && !needsStep)
     return { step, change: { ...doneColumns, bytesDone: step.bytesTotal }, active: false };
   const demand = findDemand(step, plan);
   if (demand === 'UNKNOWN' || (demand === 'PLANNED' && isSuperseded))

@@ -57,6 +57,17 @@ export function findRoute(request: RouteRequest): RouteResult {
   return canLink ? { route: { ...route, method: 'LINKED_MIGRATE', temporary: [] } } : result;
 }
 
+/** Returns a route as a step stores it. */
+export function toRouteOptions({ method, clone, migrate }: CopyRoute) {
+  return {
+    method,
+    cloneTarget: clone.target !== undefined,
+    cloneStorage: clone.storage,
+    cloneFormat: clone.format,
+    migrateStorage: migrate?.targetStorage,
+  };
+}
+
 /** Finds a route to the source's own node that keeps each disk on its storage, if the policy allows that. */
 function routeInPlace(request: RouteRequest): RouteResult | undefined {
   const { source, target, policyStorage, nodes = [] } = request;

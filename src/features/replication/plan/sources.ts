@@ -21,7 +21,7 @@ import {
   type PlanContext,
   type PlanTemplate,
 } from './cluster-model.ts';
-import { findRoute, type CopyRoute } from './routes.ts';
+import { findRoute, toRouteOptions, type CopyRoute } from './routes.ts';
 import type { StepDraft } from './step-draft.ts';
 
 /**
@@ -117,24 +117,14 @@ export function planSources(
     if ('reason' in context.ledger.reserve({ permanent: [], temporary })) return [];
     const storages = [...new Set([...temporary, ...permanent].flatMap(({ key, from }) => [key, from]))];
     const isFallback = migrate !== undefined && planned.migrate === undefined;
-    return [{ node: layout.node, vmid, storages, isFallback, ...toOptions(result.route) }];
+    return [{ node: layout.node, vmid, storages, isFallback, ...toRouteOptions(result.route) }];
   });
   const first = { node: cloneSourceNode, vmid: cloneSourceVmid, storages: step.storages, isFallback: false };
-  return groupSources([{ ...first, ...toOptions(planned) }, ...others]);
+  return groupSources([{ ...first, ...toRouteOptions(planned) }, ...others]);
 }
 
 function formatDestination({ permanent }: CopyRoute): string {
   return permanent.map(({ key }) => key).join();
-}
-
-function toOptions({ method, clone, migrate }: CopyRoute) {
-  return {
-    method,
-    cloneTarget: clone.target !== undefined,
-    cloneStorage: clone.storage,
-    cloneFormat: clone.format,
-    migrateStorage: migrate?.targetStorage,
-  };
 }
 
 function listCandidates(

@@ -12,6 +12,7 @@ import {
   buildTemplate,
   configureCluster,
   findGuest,
+  listDisks,
   listImages,
   original,
   token,
@@ -19,6 +20,7 @@ import {
   type Images,
   type StorageKind,
 } from './world.ts';
+import { defaultVmidRange } from '../../../../src/domain/defaults.ts';
 
 /** A guest that the API gives to users. */
 export type Offer = Address;
@@ -49,6 +51,8 @@ export interface Operation {
   readonly settings?: Readonly<Record<string, string>>;
   /** Whether finished guests stay as they are when the original changes. */
   readonly keepsContent?: boolean;
+  /** The copy from which the operation makes the original. It may be cloned, and must stay as it is. */
+  readonly keptCopy?: Address;
   /** The node of each guest that must be offered in the end. */
   readonly nodes: readonly string[];
   /** Replaces `nodes` once the original has moved to pve2. */
@@ -130,6 +134,48 @@ function replace(): Operation {
     ...changeOriginal({ do: 'remove-guest', vmid: original.vmid, task: true }, { do: 'add-guest', guest }),
     steps: ['REPLICA', 'REMOVE'],
     images: listImages(guest),
+  };
+}
+
+/** Begins with nothing but a previous image. The administrator repeats the request, with another VMID if it is taken. */
+function recover(): Operation {
+  const rebuild = replace();
+  const keptCopy = { clusterId: 'lab', vmid: defaultVmidRange.first };
+  const resolve = (lab: Lab, node: string) =>
+    lab.query(`{ result: resolveTemplate(family: "${original.name}", clusterId: "lab", node: "${node}") { vmid } }`, vmidShape);
+  const request = async (lab: Lab) => {
+    if ((await resolve(lab, 'pve1')).vmid !== null) return;
+    const state = lab.simulator.state();
+    const occupant = findGuest(state, { clusterId: 'lab', vmid: original.vmid });
+    const isTaken = occupant && listDisks(state, occupant).some(({ volume }) => volume?.image?.startsWith('successor'));
+    const input = `clusterId: "lab", name: "${original.name}", vmid: ${isTaken ? original.vmid + 1 : null}`;
+    await lab.query(`mutation { result: recoverTemplate(input: { ${input} }) { __typename } }`, z.unknown());
+    await lab.settle();
+    await lab.wait(2 * 60_000);
+  };
+  return {
+    ...replicate('lvmthin'),
+    buildClustersFile: () => ({ clusters: [configureCluster('lab', ['machine-*'])] }),
+    steps: ['RECOVER'],
+    keptCopy,
+    prepare: async (lab) => {
+      await rebuild.prepare?.(lab);
+      await rebuild.begin(lab);
+      const vmids = [original, ...(await rebuild.listOffers(lab))].map(({ vmid }) => vmid);
+      await change(lab, ...vmids.map((vmid) => ({ do: 'remove-guest', vmid, task: true }) as const));
+    },
+    begin: request,
+    repeat: request,
+    keepsContent: true,
+    listFailures: async (lab) => {
+      const query = '{ result: replicationRuns { nodes { kind errorMessage } } }';
+      const run = z.object({ kind: z.string(), errorMessage: z.string().nullable() });
+      const { nodes } = await lab.query(query, z.object({ nodes: z.array(run) }));
+      return nodes.flatMap(({ kind, errorMessage }) => (kind === 'RECOVERY' ? (errorMessage ?? []) : []));
+    },
+    listOffers: async (lab) => toOffers('lab', [await resolve(lab, 'pve1'), await resolve(lab, 'pve2')]),
+    nodes: ['pve1', 'pve2'],
+    nodesAfterMove: undefined,
   };
 }
 
@@ -246,6 +292,7 @@ export const operations: Readonly<Record<string, Operation>> = {
   container: replicate('lvmthin', { type: 'lxc' }),
   update: update(),
   replacement: replace(),
+  recover: recover(),
   class: deployClass(),
   build: build(),
   link: transfer(),

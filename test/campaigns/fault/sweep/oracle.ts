@@ -71,6 +71,8 @@ export interface Outcome {
 /** What a person's action changes about the result that users expect. */
 export interface Consequence extends Partial<Pick<Operation, 'images' | 'settings' | 'nodes'>> {
   readonly isOriginalGone?: boolean;
+  /** Set if someone has deleted or changed the kept copy. The recovery must then be complete, or leave nothing. */
+  readonly isKeptCopyLost?: boolean;
   /** Set if someone has changed a class's base template. `nodes` then lists only those of the students. */
   readonly isBaseOptional?: boolean;
 }
@@ -93,7 +95,12 @@ export class Oracle {
     this.#operation = operation;
     this.#before = lab.simulator.state();
     for (const guest of listGuests(this.#before))
-      if (guest.name.startsWith('machine-') || isOriginal(guest)) this.recordStranger(guest);
+      if (guest.name.startsWith('machine-') || this.#isSource(guest)) this.recordStranger(guest);
+  }
+
+  #isSource(address: Address): boolean {
+    const { keptCopy } = this.#operation;
+    return keptCopy ? isSame(address, keptCopy) : isOriginal(address);
   }
 
   /** Records that whatever now has an address, if anything, is someone else's. */
@@ -108,11 +115,11 @@ export class Oracle {
     this.#consequence = consequence;
   }
 
-  /** Checks that a request does not write to someone else's guest. Only the original may be cloned, as a template. */
+  /** Checks that a request does not write to someone else's guest. Only the source may be cloned, as a template. */
   checkRequest({ cluster = '', method, path }: Request): void {
     const vmid = Number(/\/(?:qemu|lxc)\/(\d+)/.exec(path)?.[1]);
     const guest = this.#strangers.find((stranger) => isSame(stranger, { clusterId: cluster, vmid }));
-    if (!guest || method === 'GET' || (path.endsWith('/clone') && isOriginal(guest) && guest.template))
+    if (!guest || method === 'GET' || (path.endsWith('/clone') && this.#isSource(guest) && guest.template))
       return;
     this.report('wrong', `${method} ${path} was sent to ${describeGuest(guest)}`);
   }
@@ -216,7 +223,7 @@ export class Oracle {
   /** Without an original, nothing has to be offered. */
   #listUnserved(state: SimulatorState, offered: readonly Guest[]): string[] {
     const { isOriginalGone, isBaseOptional, nodes: expected = this.#operation.nodes } = this.#consequence;
-    if (isOriginalGone) return [];
+    if (isOriginalGone || (this.#consequence.isKeptCopyLost && offered.length === 0)) return [];
     const own = offered.filter(
       (guest) => !this.#isSomeoneElses(guest) && !(isBaseOptional && guest.template),
     );

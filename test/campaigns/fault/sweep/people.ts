@@ -123,8 +123,9 @@ export class Person implements Observer {
     // These control steps take effect before they return their promises.
     this.#acted = Promise.all(steps.map((step) => lab.simulator.control(step))).then(() => guest);
     const isReplaced = steps.some((step) => step.do === 'add-guest');
-    if (isOriginal(guest) || isReplaced) oracle.recordStranger(guest);
-    if (isOriginal(guest)) oracle.expect(consequence);
+    if (isOriginal(guest) || isReplaced || operation.keptCopy) oracle.recordStranger(guest);
+    if (operation.keptCopy) oracle.expect({ isKeptCopyLost: action !== 'replace-ours' && action !== 'move-source' });
+    else if (isOriginal(guest)) oracle.expect(consequence);
     else if (action !== 'replace-ours')
       oracle.expect({ nodes: operation.nodes.slice(1), isBaseOptional: true });
     oracle.unseen = guest;

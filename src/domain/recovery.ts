@@ -1,0 +1,31 @@
+/** The sentences with which the CLI, the dashboard and remedies say which copy becomes what. */
+
+interface Guest {
+  readonly vmid: number;
+  readonly node: string | null;
+}
+
+interface Original extends Guest {
+  readonly name: string;
+  readonly pool?: string | null;
+  readonly tags?: readonly string[];
+}
+
+export function describeRecovery(source: Guest, { name, vmid, node, pool, tags = [] }: Original): string {
+  const parts = [
+    `A full clone of ${source.vmid} on ${source.node} becomes the original ${name} (${vmid}) on ${node}`,
+    ...(pool ? [`in pool ${pool}`] : []),
+    ...(tags.length > 0 ? [`tagged ${tags.join(', ')}`] : []),
+  ];
+  return `${parts.join(', ')}.`;
+}
+
+export function describeAdoption({ vmid, node }: Guest, name?: string): string {
+  return `${vmid} on ${node} becomes the original${name ? ` ${name}` : ''}. It keeps its own VMID and node.`;
+}
+
+/** Cautions that a deleted bad build is listed beside the images that it replaced. Returns undefined if it cannot be. */
+export function describeDeletedImages(images: readonly { readonly keptUntil: string | null }[]): string | undefined {
+  if (images.length < 2 || images.every(({ keptUntil }) => keptUntil !== null)) return undefined;
+  return '"Deleted" marks the image of a deleted original. If you deleted it because it was broken, choose an earlier image.';
+}

@@ -1,0 +1,59 @@
+/** Advises on recovering a deleted original from its replicas. */
+import { formatDestroyCommand } from '../../domain/host-commands.ts';
+import type { Remedy } from '../../domain/problem.ts';
+import { describeRecovery } from '../../domain/recovery.ts';
+import type { KeptImage } from '../../inventory/kept-images.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { quoteShell } from '../../lib/shell.ts';
+import type { Evaluation } from '../placements/index.ts';
+import { isRecoverable, needsAdoption } from '../replication/index.ts';
+import { createRemedy } from './causes.ts';
+
+/** How to recover an original. `advice` completes "To get it back,". */
+interface RecoveryAdvice {
+  readonly advice: string;
+  readonly remedy: Remedy;
+}
+
+/**
+ * Returns undefined if the command would be refused: the image needs adoption, or its VMID belongs to a template that
+ * has content.
+ *
+ * @param images - The kept images of the orphan's cluster.
+ */
+export function suggestRecovery(
+  orphan: Pick<TemplateRow, 'clusterId' | 'vmid'>,
+  images: readonly KeptImage[],
+  evaluation: Evaluation,
+): RecoveryAdvice | undefined {
+  const cluster = evaluation.clusters.find(({ id }) => id === orphan.clusterId);
+  const image = images.find(({ copies }) => copies.some(({ vmid }) => vmid === orphan.vmid));
+  const isOnline = (node: string | null) => cluster?.nodes.some(({ name, state }) => name === node && state === 'ONLINE');
+  const copy = image?.copies.find((row) => isRecoverable(row) && isOnline(row.node));
+  if (!cluster || !image || !copy || needsAdoption(image, evaluation)) return undefined;
+  const { name, isEstimate } = image.original;
+  const vmid = (isEstimate ? copy.sourceVmid : null) ?? image.original.vmid;
+  const occupant = cluster.originals.find((row) => row.vmid === vmid);
+  if (occupant && (occupant.name !== name || occupant.integrityCode !== 'EMPTY')) return undefined;
+
+  const node = isOnline(copy.sourceNode) ? copy.sourceNode : copy.node;
+  const place = node === copy.sourceNode ? '' : ` --node ${quoteShell(node ?? '')}`;
+  const command = `template-hub template recover ${quoteShell(name)} --cluster ${cluster.id}${place}`;
+  const deletion = occupant ? [formatDestroyCommand(occupant)] : [];
+  const first = occupant ? 'delete the empty template and ' : '';
+  // The original may have been deleted because it was broken, so no remedy chooses among several images.
+  if (images.some((other) => other !== image && other.original.name === name))
+    return {
+      advice: `${first}recover it. Several images are kept, so choose an earlier one if this one was broken`,
+      remedy: { commands: [...deletion, command] },
+    };
+  const advice = `${first}recover it from a copy`;
+  if (occupant) return { advice, remedy: { commands: [...deletion, command] } };
+  const action = {
+    label: 'Recover',
+    mutation: 'recoverTemplate',
+    input: { clusterId: cluster.id, name, from: copy.vmid, node },
+    confirmation: describeRecovery(copy, { name, vmid, node }),
+  };
+  return { advice, remedy: createRemedy(command, action) };
+}

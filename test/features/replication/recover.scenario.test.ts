@@ -1,0 +1,297 @@
+/** `template recover` with the default policy, and the role that `init` prints. */
+import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { roles } from '../../../src/proxmox/privileges.ts';
+import { storages, type StorageKind } from '../../campaigns/fault/sweep/world.ts';
+import { familyOf, labToEdge, openScenario } from '../../support/environment/scenario.ts';
+
+const hour = 3_600_000;
+const nodes = ['pve1', 'pve2', 'pve3'];
+const commands = z.array(z.string());
+const problemsSchema = z.array(z.object({ code: z.string(), severity: z.string(), message: z.string(), commands }));
+const errorSchema = z.object({ error: z.object({ code: z.string(), message: z.string(), commands: commands.default([]) }) });
+
+interface LabOptions extends NonNullable<Parameters<typeof openScenario>[1]> {
+  readonly world?: string;
+  readonly storage?: StorageKind;
+  readonly type?: 'qemu' | 'lxc';
+}
+
+interface BuildOptions {
+  readonly vmid?: number;
+  readonly name?: string;
+  readonly pool?: string;
+  readonly node?: string;
+  readonly disks?: number;
+}
+
+async function openLab({ world = 'three-nodes', storage = 'lvmthin', type = 'qemu', ...options }: LabOptions = {}) {
+  const lab = await openScenario(world, { ...options, change: (item) => ({ ...item, version: '9.2.11', guests: [], nodes: item.nodes.length > 1 ? item.nodes : item.nodes.flatMap((first) => nodes.map((name, index) => ({ ...first, name, ip: `10.0.0.1${index + 1}`, host: `127.0.0.1${index + 1}` }))) }) });
+  const cluster = 'lab';
+  await lab.apply({ do: 'set-role', cluster, role: { id: 'TemplateHub', privileges: roles.TemplateHub } });
+  await lab.apply({ do: 'set-storage', cluster, storage: { id: 'data', ...storages[storage] } });
+  await lab.apply({ do: 'set-pool', cluster, pool: { id: 'gold' } });
+  const find = (vmid: number | null) => lab.guests().find((guest) => guest.vmid === vmid);
+  const destroy = (vmid = 500) => lab.apply({ do: 'remove-guest', cluster, vmid, task: true });
+  const readImage = (vmid: number | null, id = cluster) =>
+    lab.simulator.state().clusters.find((item) => item.id === id)?.volumes.find((volume) => volume.vmid === vmid)?.image;
+  let builds = 0;
+  /** What the user's script does, an hour later. */
+  const build = async (image: string, { vmid = 500, name = 'noble', node = 'pve1', disks = 1, pool }: BuildOptions = {}) => {
+    lab.clock.skip(hour);
+    if (find(vmid)) await destroy(vmid);
+    builds += 1;
+    const keys = (type === 'lxc' ? ['rootfs'] : ['scsi0', 'scsi1']).slice(0, disks);
+    const identity: Record<string, string> =
+      type === 'lxc'
+        ? { net0: `name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:0${builds}`, unprivileged: '1' }
+        : { smbios1: `uuid=00000000-0000-4000-9000-00000000000${builds}` };
+    const config = { ...identity, tags: 'web', description: 'Made by Packer' };
+    const volumes = keys.map((key) => ({ key, storage: 'data', size: '1G', data: '64M', image }));
+    await lab.apply({ do: 'add-guest', cluster, guest: { vmid, name, node, type, config, disks: volumes } });
+    if (pool) await lab.admin('PUT', `/pools/${pool}`, { vms: String(vmid) });
+    await lab.admin('POST', `/nodes/${node}/${type}/${vmid}/template`);
+    await lab.advance(20_000);
+    await lab.run();
+  };
+  const request = (...args: string[]) => lab.hub('template', 'recover', '--cluster', cluster, '--yes', ...args);
+  const listProblems = async () => problemsSchema.parse(JSON.parse((await lab.hub('status', '--json')).stdout));
+  const expectServed = async (image: string, { on = nodes, name = 'noble' } = {}) => {
+    for (const node of on) expect(readImage(await lab.resolve(name, node)), node).toBe(image);
+  };
+  return {
+    ...lab,
+    find,
+    destroy,
+    build,
+    request,
+    readImage,
+    listProblems,
+    expectServed,
+    findCopy: (image: string) => lab.guests().find(({ vmid }) => vmid !== 500 && readImage(vmid) === image)?.vmid ?? 0,
+    recover: async (...args: string[]) => expect(await request('noble', ...args)).toMatchObject({ code: 0, stderr: '' }),
+    refuse: async (...args: string[]) => errorSchema.parse(JSON.parse((await request(...args, '--json')).stderr)).error,
+    /** Expects the image on every node, and no problem now or after the waiting period. */
+    expectSettled: async (image: string, on = nodes) => {
+      await expectServed(image, { on });
+      expect(await listProblems()).toEqual([]);
+      lab.clock.skip(3 * hour);
+      await lab.run();
+      expect(await listProblems()).toEqual([]);
+    },
+    paste: async (command = '') => expect(await lab.hub(...command.split(' ').slice(1), '--yes')).toMatchObject({ code: 0 }),
+    readRemedy: async () => {
+      await lab.hub('scan');
+      return (await listProblems()).find(({ code }) => code === 'ORIGINAL_MISSING')?.commands ?? [];
+    },
+  };
+}
+
+async function openAfterBadBuild(options?: LabOptions, good?: BuildOptions, bad = good) {
+  const lab = await openLab(options);
+  await lab.build('good', good);
+  await lab.build('bad', bad);
+  const kept = lab.findCopy('good');
+  return { ...lab, kept, from: ['--from', String(kept)] };
+}
+
+describe.each(['qemu', 'lxc'] as const)('a %s template', (type) => {
+  test.each(['lvmthin', 'zfs', 'directory', 'shared'] as const)('on %s storage comes back as it was', async (storage) => {
+    const lab = await openAfterBadBuild({ type, storage }, { pool: 'gold' });
+    const before = lab.find(lab.kept);
+    expect((await lab.refuse('noble')).commands).toEqual([`${type === 'lxc' ? 'pct' : 'qm'} destroy 500 # as root on pve1`]);
+    await lab.destroy();
+    await lab.recover(...lab.from);
+
+    expect(lab.find(500)).toMatchObject({ name: 'noble', node: 'pve1', pool: 'gold', template: true, config: { tags: 'web' } });
+    expect(lab.find(500)?.config['description']?.trim()).toBe('Made by Packer');
+    await lab.expectSettled('good');
+    expect(lab.find(lab.kept)).toEqual(before);
+    await lab.build('next', { pool: 'gold' });
+    await lab.expectSettled('next');
+  });
+
+  test('that was deleted by mistake comes back with the first remedy', async () => {
+    const lab = await openLab({ type });
+    await lab.build('good');
+    await lab.destroy();
+    await lab.paste((await lab.readRemedy())[0]);
+    expect(await lab.resolve('noble', 'pve1')).toBe(500);
+    await lab.expectSettled('good');
+    await lab.build('next');
+    await lab.expectSettled('next');
+  });
+
+  test('needs only its node after the loss of the database', async () => {
+    const lab = await openAfterBadBuild({ type }, { pool: 'gold' });
+    lab.loseDatabase();
+    await lab.run();
+    await lab.destroy();
+    expect(await lab.refuse('noble', ...lab.from)).toMatchObject({ code: 'RECOVERY_NOT_POSSIBLE' });
+    await lab.recover(...lab.from, '--node', 'pve1');
+    expect(lab.find(500)).toMatchObject({ name: 'noble', pool: 'gold' });
+    await lab.expectSettled('good');
+  });
+});
+
+test.each([
+  ['had more disks', {}, { disks: 2 }],
+  ['left the pool', { pool: 'gold' }, {}],
+])('the nodes follow although the bad build %s', async (_title, good, bad) => {
+  const lab = await openAfterBadBuild({}, good, bad);
+  await lab.destroy();
+  await lab.recover(...lab.from);
+  await lab.expectSettled('good');
+});
+
+test.each(['pve1', 'pve3'])('an original that is recovered on %s beside the bad build displaces it', async (node) => {
+  const lab = await openAfterBadBuild();
+  await lab.recover('--vmid', '501', '--node', node);
+  await lab.expectServed('good', { on: [node, 'pve2'] });
+  expect(lab.readImage(500)).toBe('bad');
+  await lab.destroy();
+  await lab.run();
+  await lab.expectSettled('good');
+  await lab.build('next');
+  await lab.expectServed('next', { on: ['pve1', 'pve2'] });
+});
+
+test.each(['lvmthin', 'zfs'] as const)('a copy on the same node and %s storage is cloned in full', async (storage) => {
+  const lab = await openAfterBadBuild({ storage });
+  await lab.destroy();
+  const { stdout } = await lab.request('noble', ...lab.from, '--node', lab.find(lab.kept)?.node ?? '', '--json');
+  expect(JSON.parse(stdout)).toContainEqual(
+    expect.objectContaining({ kind: 'RECOVERY', steps: [expect.objectContaining({ method: 'FULL_CLONE' })] }),
+  );
+  lab.clock.skip(8 * 24 * hour);
+  await lab.run();
+  expect(lab.find(lab.kept)).toBeUndefined();
+  await lab.expectSettled('good');
+});
+
+test('a linked cluster follows', async () => {
+  const lab = await openLab({ world: 'link', links: [labToEdge] });
+  await lab.build('good', { pool: 'gold' });
+  await lab.build('bad', { disks: 2 });
+  expect(lab.readImage(await lab.resolve('noble', 'edge2'), 'edge')).toBe('bad');
+  await lab.destroy();
+  await lab.recover('--from', String(lab.findCopy('good')));
+  await lab.run();
+  expect(lab.guests('edge').map(({ vmid }) => lab.readImage(vmid, 'edge'))).toEqual(['good', 'good']);
+  await lab.expectSettled('good');
+});
+
+test('once the bad build is deleted, nothing chooses its image unasked', async () => {
+  const lab = await openAfterBadBuild();
+  await lab.destroy();
+  expect(await lab.readRemedy()).toEqual(['template-hub template recover noble --cluster lab']);
+  expect(await lab.refuse('noble')).toMatchObject({ code: 'IMAGE_AMBIGUOUS' });
+  expect(await lab.hubJson('template', 'show', '500')).toMatchObject([
+    { keptImages: [{ copy: { vmid: lab.findCopy('bad') }, keptUntil: null }, { copy: { vmid: lab.kept } }] },
+  ]);
+});
+
+test('the remedy for an empty rebuild deletes it and recovers the original', async () => {
+  const lab = await openAfterBadBuild({}, {}, { disks: 0 });
+  const [deletion, recovery] = await lab.readRemedy();
+  expect(deletion).toBe('qm destroy 500 # as root on pve1');
+  await lab.destroy();
+  await lab.paste(recovery);
+  await lab.expectSettled('good');
+});
+
+test('refusals and dry runs change nothing, and offer to delete only the rebuild', async () => {
+  const lab = await openAfterBadBuild();
+  await lab.add(600, 'noble', { template: false });
+  const before = lab.guests();
+  const refusal = { code: 'RECOVERY_NOT_POSSIBLE', commands: [] };
+  for (const option of ['--vmid=600', `--vmid=${lab.kept}`, '--vmid=5', '--node=pve9', '--pool=other'])
+    expect(await lab.refuse('noble', option), option).toMatchObject(refusal);
+  expect(await lab.refuse('nobel')).toMatchObject({ code: 'TEMPLATE_NOT_FOUND' });
+  expect(await lab.refuse('noble', '--from=500')).toMatchObject({ code: 'TEMPLATE_NOT_FOUND' });
+  expect(await lab.hub('template', 'recover', 'noble', '--vmid=501')).toMatchObject({ code: 2 });
+  await lab.recover('--vmid=501', '--dry-run');
+  await lab.apply({ do: 'set-acl', acl: { path: '/pool/gold', id: 'hub@pve', role: 'NoAccess' } });
+  expect(await lab.refuse('noble', '--pool=gold')).toMatchObject(refusal);
+  lab.configure({ trust: { vmidRanges: [{ first: 500, last: 500 }] } });
+  expect(await lab.refuse('noble', '--vmid=501')).toMatchObject(refusal);
+  expect(lab.guests()).toEqual(before);
+});
+
+test.each(['an edit', "another user's task"])('a copy is refused after %s', async (change) => {
+  const lab = await openAfterBadBuild();
+  if (change === 'an edit') await lab.set(lab.kept, { memory: '64' });
+  else await lab.logRestore(lab.kept, lab.find(lab.kept)?.node ?? '');
+  expect(await lab.refuse('noble', '--vmid=501')).toMatchObject({ code: 'RECOVERY_NOT_POSSIBLE' });
+});
+
+test('an interrupted recovery keeps its source beyond the last day', async () => {
+  const lab = await openAfterBadBuild();
+  await lab.destroy();
+  await lab.apply({ do: 'fault-on', id: 'busy', fault: { kind: 'storage-locked', storage: 'data' } });
+  expect(await lab.request('noble', ...lab.from, '--timeout=2s')).toMatchObject({ code: 1 });
+  lab.clock.skip(8 * 24 * hour);
+  await lab.hub('replicate', 'remove', String(lab.kept), '--yes', '--timeout=20s');
+  expect(lab.find(lab.kept)).toBeDefined();
+  await lab.apply({ do: 'fault-off', id: 'busy' });
+  await lab.run();
+  await lab.expectServed('good');
+});
+
+test('the guest of a recovery that a lost database interrupts is removed', async () => {
+  const lab = await openAfterBadBuild();
+  await lab.destroy();
+  await lab.request('noble', ...lab.from, '--timeout=1s');
+  await lab.advance(60_000);
+  expect(lab.find(500)?.name).toBe('incomplete-500-noble');
+  await lab.admin('POST', `/nodes/${lab.find(500)?.node}/qemu/500/template`);
+  lab.loseDatabase();
+  await lab.run();
+  expect(lab.find(500)).toBeUndefined();
+  await lab.recover(...lab.from, '--node=pve1');
+  await lab.expectServed('good');
+});
+
+test('rollback and restore point to recover', async () => {
+  const lab = await openAfterBadBuild();
+  for (const command of ['rollback', 'family rollback noble latest --yes', 'template restore 500', 'template restore noble'])
+    expect((await lab.hub(...command.split(' '))).stderr, command).toMatch(/template\s+recover/);
+});
+
+describe("a family's deleted version", () => {
+  async function openFamily(...command: string[]) {
+    const lab = await openLab({ families: [familyOf('web', { keep: { versions: 2 } })] });
+    await lab.build('good', { name: 'web-1' });
+    if (command.length > 0) expect(await lab.hub('family', ...command)).toMatchObject({ code: 0 });
+    await lab.destroy();
+    await lab.build('bad', { name: 'web-2', vmid: 501 });
+    return lab;
+  }
+
+  test('can be rolled back to once it is recovered', async () => {
+    const lab = await openFamily();
+    const { stderr } = await lab.hub('family', 'rollback', 'web', 'latest', '--yes');
+    await lab.paste(/template-hub template recover.*/.exec(stderr)?.[0]);
+    await lab.paste('template-hub family rollback web latest');
+    await lab.expectServed('good', { name: 'web' });
+    expect((await lab.listProblems()).filter(({ severity }) => severity !== 'INFO')).toEqual([]);
+  });
+
+  test.each(['revoke web 1 --reason unsafe --yes', 'promote web 1 stable'])('is refused after %s', async (command) => {
+    const lab = await openFamily(...command.split(' '));
+    expect(await lab.refuse('web-1')).toMatchObject({ code: 'RECOVERY_NOT_POSSIBLE' });
+  });
+});
+
+test('the original of a node that is gone comes back on another', async () => {
+  const lab = await openLab();
+  await lab.build('good', { node: 'pve3' });
+  await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
+  await lab.advance(60_000);
+  await lab.hub('scan');
+  expect((await lab.listProblems()).find(({ code }) => code === 'NODE_OFFLINE')?.message).toContain('noble (500)');
+  await lab.delete(500);
+  await lab.paste((await lab.readRemedy())[0]);
+  await lab.expectServed('good', { on: ['pve1', 'pve2'] });
+  expect((await lab.listProblems()).filter(({ severity }) => severity !== 'INFO')).toMatchObject([{ code: 'NODE_OFFLINE' }]);
+});
