@@ -46,7 +46,11 @@ export async function confirmByName(
 }
 
 /** Asks a yes-or-no question. The answer is no by default, with `--yes`, and if prompting is impossible. */
-export async function offer(question: string, options: Confirmation['options'], context: CliContext): Promise<boolean> {
+export async function offer(
+  question: string,
+  options: Confirmation['options'],
+  context: CliContext,
+): Promise<boolean> {
   return /^y(?:es)?$/i.test(await ask(`${question} [y/N]`, options, context));
 }
 

@@ -7,7 +7,15 @@ export function onNode(node: string, command: string): string {
 }
 
 /** Returns the command that deletes a guest. */
-export function formatDestroyCommand({ node, kind, vmid }: { node: string | null; kind: 'QEMU' | 'LXC'; vmid: number }): string {
+export function formatDestroyCommand({
+  node,
+  kind,
+  vmid,
+}: {
+  node: string | null;
+  kind: 'QEMU' | 'LXC';
+  vmid: number;
+}): string {
   return onNode(node ?? '', `${kind === 'LXC' ? 'pct' : 'qm'} destroy ${vmid}`);
 }
 

@@ -25,7 +25,9 @@ export function describeAdoption({ vmid, node }: Guest, name?: string): string {
 }
 
 /** Cautions that a deleted bad build is listed beside the images that it replaced. Returns undefined if it cannot be. */
-export function describeDeletedImages(images: readonly { readonly keptUntil: string | null }[]): string | undefined {
+export function describeDeletedImages(
+  images: readonly { readonly keptUntil: string | null }[],
+): string | undefined {
   if (images.length < 2 || images.every(({ keptUntil }) => keptUntil !== null)) return undefined;
   return '"Deleted" marks the image of a deleted original. If you deleted it because it was broken, choose an earlier image.';
 }

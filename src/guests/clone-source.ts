@@ -1,3 +1,4 @@
+import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { getAccountUser } from '../domain/account.ts';
 import { fingerprintGeneration, wasCopyReopened } from '../inventory/lineage/generation.ts';
 import { markDescription, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
@@ -23,7 +24,6 @@ import { describeHidden, inspectVmid, type PresentGuest } from './inspection.ts'
 import { isPlannedGuest } from './planned-guest.ts';
 import { digestContent } from './preconditions/content.ts';
 import { readCloneState, requireVmid, formatCloneState } from './step-state.ts';
-import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 
 /** The current state of the guest to clone. */
 export interface SourceGuest {
@@ -168,7 +168,10 @@ async function isBaseOfClass(
 async function checkCopy(context: StepContext, step: StepRow, source: PresentGuest): Promise<void> {
   const { store } = context;
   const { address, config, marker } = source;
-  const isCurrent = step.kind === 'RECOVER' ? isPlannedGuest(source, { generation: step.sourceGeneration }) : marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
+  const isCurrent =
+    step.kind === 'RECOVER'
+      ? isPlannedGuest(source, { generation: step.sourceGeneration })
+      : marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
   const original = clonesCopy(step) ? step.sourceVmid : step.name;
   if (!marker || !isCurrent || !isPlannedGuest(source, { isTemplate: true })) {
     const change = `Copy ${address.vmid} of template ${original} was replaced`;
@@ -188,7 +191,9 @@ async function checkCopy(context: StepContext, step: StepRow, source: PresentGue
 type Guest = Pick<SourceGuest, 'address' | 'config'>;
 
 const whereKeptCopy = {
- state: { not: 'MISSING' }, integrity: { in: ['VERIFIED', 'OUTDATED'] } } satisfies Prisma.TemplateWhereInput;
+  state: { not: 'MISSING' },
+  integrity: { in: ['VERIFIED', 'OUTDATED'] },
+} satisfies Prisma.TemplateWhereInput;
 
 /** Compares a copy with the step's expected content and with the copy's last verified state. */
 async function isUnmodified(
@@ -228,7 +233,9 @@ export async function hasForeignTask(
   { node, vmid }: Pick<GuestAddress, 'node' | 'vmid'>,
 ): Promise<boolean> {
   const tasks = await listNodeTasks(client, node, { source: 'all', vmid, signal });
-  const row = await store.prisma.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
+  const row = await store.prisma.template.findFirst({
+    where: { clusterId, vmid, state: { not: 'MISSING' } },
+  });
   return includesForeignChange(tasks, {
     account: client.account ?? '',
     recordedAt: row?.createdAt.getTime() ?? 0,
@@ -321,7 +328,10 @@ function hasOutdatedBaseline(step: StepRow, clone: GuestConfig, source: GuestCon
  * @throws {StepFailure} `SOURCE_CHANGED`
  */
 export function assertSourceNotMoved(step: StepRow, { address: { vmid, node } }: SourceGuest): void {
-  if ((isPlannedByServer(step) || step.kind === 'RECOVER') && node !== (step.cloneSourceNode ?? step.sourceNode ?? node))
+  if (
+    (isPlannedByServer(step) || step.kind === 'RECOVER') &&
+    node !== (step.cloneSourceNode ?? step.sourceNode ?? node)
+  )
     throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${vmid} was moved to ${node}`);
 }
 

@@ -81,9 +81,14 @@ export function classifyOwnership(inspection: GuestInspection, step: OwningStep)
 
 export type OwningStep = Pick<StepRow, 'kind' | 'token' | 'parameters'>;
 
+/** The user's own script makes guests with the VMID and name of a recovery, so there only the marker is proof. */
+export function mayOwnUnmarkedGuest({ kind }: OwningStep): boolean {
+  return kind !== 'REMOVE' && kind !== 'RECOVER';
+}
+
 function isOwn({ marker, address, config }: PresentGuest, step: OwningStep): boolean {
   if (marker !== undefined) return marker.token === step.token && !isReplaced({ address, config }, step);
-  return step.kind !== 'REMOVE' && hasFingerprint({ address, config }, readCloneState(step).made);
+  return mayOwnUnmarkedGuest(step) && hasFingerprint({ address, config }, readCloneState(step).made);
 }
 
 /**

@@ -11,7 +11,10 @@ import {
 
 /** Specifies a step that creates a guest by cloning. */
 export interface CloneStepSpec {
-  kind: Extract<StepKind, 'REPLICA' | 'RECOVER' | 'TRANSFER' | 'CLASS_BASE' | 'CLASS_TEACHER' | 'CLASS_STUDENT'>;
+  kind: Extract<
+    StepKind,
+    'REPLICA' | 'RECOVER' | 'TRANSFER' | 'CLASS_BASE' | 'CLASS_TEACHER' | 'CLASS_STUDENT'
+  >;
   /**
    * A unique value from `createToken`. Identifies the step in the lineage marker and in other steps' `after`
    * lists.

@@ -23,9 +23,18 @@ export interface KeptImage {
 }
 
 /** Reads a cluster's kept images, the newest first. A legacy replica is omitted, because nothing proves its content. */
-export async function readKeptImages(database: Pick<Database, 'template'>, clusterId: string): Promise<KeptImage[]> {
+export async function readKeptImages(
+  database: Pick<Database, 'template'>,
+  clusterId: string,
+): Promise<KeptImage[]> {
   const rows = await database.template.findMany({
-    where: { clusterId, ...whereReplica, state: { in: ['PREVIOUS', 'ORPHANED'] }, classId: null, sourceGeneration: { not: null } },
+    where: {
+      clusterId,
+      ...whereReplica,
+      state: { in: ['PREVIOUS', 'ORPHANED'] },
+      classId: null,
+      sourceGeneration: { not: null },
+    },
   });
   return [...Map.groupBy(rows.toSorted(byPreference), getImageKey).values()]
     .flatMap((copies) => describeImage(copies) ?? [])

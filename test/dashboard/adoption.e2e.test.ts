@@ -77,14 +77,31 @@ test('the replicas of a deleted original stay in the matrix until the problem re
   const answers = overview
     .locator('.problems li', { hasText: 'Original missing' })
     .locator('.actions button');
-  await expect
-    .poll(() => answers.allTextContents())
-    .toEqual(['Remove replicas', 'Adopt as original', 'Acknowledge']);
-  await answers.first().click();
+  await expect.poll(() => answers.allTextContents()).toEqual(['Recover', 'Remove replicas', 'Acknowledge']);
+  await answers.nth(1).click();
   // Neither the problem's button nor the one that confirms it is primary.
   await expect
     .poll(() => overview.locator('button.danger:not(.primary)', { hasText: 'Remove replicas' }).count())
     .toBe(2);
   await overview.getByRole('dialog').getByRole('button', { name: 'Remove replicas' }).click();
   await expect.poll(() => orphans.count()).toBe(0);
+});
+
+test("a deleted original's page lists its image and recovers it", async () => {
+  const dashboard = await openDashboard({
+    world: worldSchema.parse(buildWorld({ storage: 'data', nodes: 2, shared: 0 })),
+    speed: 200,
+    config: { scanInterval: 1000 },
+  });
+  onTestFinished(() => dashboard.close());
+  await dashboard.hub().jobs?.settled();
+  await dashboard.simulator.control({ do: 'remove-guest', cluster: 'lab', vmid: 9000, task: true });
+  const page = await dashboard.open('/templates/lab/9000');
+  await page.getByRole('button', { name: /^Recover from/ }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText('(9000) on pve1').waitFor();
+  await dialog.getByRole('button', { name: 'Recover' }).click();
+  await page.getByRole('cell', { name: /^Replaced/ }).waitFor();
+  const recovered = await dashboard.hub().store.prisma.template.findFirst({ where: { vmid: 9000 } });
+  expect(recovered).toMatchObject({ state: 'PRESENT', history: 'RECOVERED', integrity: 'VERIFIED' });
 });

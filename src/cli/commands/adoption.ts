@@ -63,7 +63,7 @@ export function registerRestore(group: Command, context: CliContext): void {
     .description('discard the edits to a copy and restore it from its original')
     .argument('<vmid>', 'VMID of the copy', parseCopyArgument)
     .option('--cluster <id>', 'cluster that hosts the copy')
-.addHelpText('after', '\nTo undo a rebuild or a deletion, use: template-hub template recover <name>\n');
+    .addHelpText('after', '\nTo undo a rebuild or a deletion, use: template-hub template recover <name>\n');
   addApiOptions(addWatchOptions(restore)).action((vmid: number, options: AdoptOptions & WatchOptions) =>
     withApi(options, { ...context, runsJobs: true }, async (api) => {
       const { clusterId } = await selectCluster(api, options.cluster);

@@ -13,7 +13,13 @@ import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 import { selectCluster } from './clusters/view.ts';
 import { runFields } from './replication/run-view.ts';
-import { addWatchOptions, assertRunsSucceeded, followReplication, printRuns, type WatchOptions } from './replication/run-watcher.ts';
+import {
+  addWatchOptions,
+  assertRunsSucceeded,
+  followReplication,
+  printRuns,
+  type WatchOptions,
+} from './replication/run-watcher.ts';
 
 interface RecoverOptions extends ClusterOptions, WatchOptions {
   readonly from?: number;
@@ -25,17 +31,38 @@ interface RecoverOptions extends ClusterOptions, WatchOptions {
 }
 
 const imageFields = graphql(`
-  fragment ImageFields on KeptImage { name since until keptUntil copy { vmid node pool diskBytes } }
+  fragment ImageFields on KeptImage {
+    name
+    since
+    until
+    keptUntil
+    copy {
+      vmid
+      node
+      pool
+      diskBytes
+    }
+  }
 `);
 
 type ImageView = ResultOf<typeof imageFields>;
 
-export const keptImagesDocument = graphql(`
-  query ($clusterId: String!, $name: String, $vmid: Int) { keptImages(clusterId: $clusterId, name: $name, vmid: $vmid) { ...ImageFields } }
-`, [imageFields]);
+export const keptImagesDocument = graphql(
+  `
+    query ($clusterId: String!, $name: String, $vmid: Int) {
+      keptImages(clusterId: $clusterId, name: $name, vmid: $vmid) {
+        ...ImageFields
+      }
+    }
+  `,
+  [imageFields],
+);
 
 const recoverDocument = graphql(
-  mutation('recoverTemplate', 'plan { image { ...ImageFields } source { vmid node } name vmid node pool tags warnings } run { ...RunFields }'),
+  mutation(
+    'recoverTemplate',
+    'plan { image { ...ImageFields } source { vmid node } name vmid node pool tags warnings } run { ...RunFields }',
+  ),
   [imageFields, runFields],
 );
 
@@ -60,7 +87,9 @@ export function registerRecover(group: Command, context: CliContext): void {
     .option('--yes', 'skip confirmation (required without a terminal)')
     .addHelpText('after', examples);
   addApiOptions(addWatchOptions(command)).action((name: string, options: RecoverOptions) =>
-    withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, (api) => recoverTemplate(api, name, { options, context })),
+    withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, (api) =>
+      recoverTemplate(api, name, { options, context }),
+    ),
   );
 }
 

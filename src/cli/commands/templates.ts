@@ -18,8 +18,8 @@ import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
 import { registerAdopt, registerRestore } from './adoption.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
-import { registerHistory } from './template-history.ts';
 import { describeKeptImages, keptImagesDocument, registerRecover } from './recovery.ts';
+import { registerHistory } from './template-history.ts';
 
 interface ListOptions extends ClusterOptions {
   readonly node?: string;
@@ -73,9 +73,9 @@ async function printList(options: ListOptions, context: CliContext): Promise<voi
 
 /** Fetches the matching templates. Throws if the filter refers to an unknown cluster or node. */
 async function findTemplates(api: ApiClient, options: ListOptions): Promise<TemplateView[]> {
-    const templates = await listTemplates(api, buildFilter(options));
-    if (templates.length === 0) await assertClusterAndNodeExist(api, options);
-    return templates;
+  const templates = await listTemplates(api, buildFilter(options));
+  if (templates.length === 0) await assertClusterAndNodeExist(api, options);
+  return templates;
 }
 
 function buildFilter(options: ListOptions): TemplateFilter {
@@ -102,20 +102,32 @@ async function printTemplate(vmid: number, options: ListOptions, context: CliCon
   const now = context.clock.now();
   writeBlocks(
     context,
-    templates.flatMap((template) => [...describeTemplateDetails(template, now), ...describePreviousImages(template)]),
+    templates.flatMap((template) => [
+      ...describeTemplateDetails(template, now),
+      ...describePreviousImages(template),
+    ]),
   );
 }
 
 async function addKeptImages(api: ApiClient, template: TemplateView) {
   const { clusterId, vmid } = template;
-  const { keptImages } = clusterId === null ? { keptImages: [] } : await api.request(keptImagesDocument, { clusterId, vmid });
+  const { keptImages } =
+    clusterId === null ? { keptImages: [] } : await api.request(keptImagesDocument, { clusterId, vmid });
   return { ...template, keptImages };
 }
 
-function describePreviousImages({ clusterId, keptImages }: Awaited<ReturnType<typeof addKeptImages>>): Block[] {
+function describePreviousImages({
+  clusterId,
+  keptImages,
+}: Awaited<ReturnType<typeof addKeptImages>>): Block[] {
   const [first] = keptImages;
   if (!first) return [];
-  return ['', 'Previous images', ...describeKeptImages(keptImages), `To get one back: template-hub template recover ${first.name} --cluster ${clusterId}`];
+  return [
+    '',
+    'Previous images',
+    ...describeKeptImages(keptImages),
+    `To get one back: template-hub template recover ${first.name} --cluster ${clusterId}`,
+  ];
 }
 
 const distributionDocument = graphql(`

@@ -1,5 +1,8 @@
 import { findPreviousVersion } from '../../domain/channel-history.ts';
+import { whereReplica } from '../../domain/template-role.ts';
+import { readLostName } from '../../inventory/lineage/adoption.ts';
 import type { Clock } from '../../lib/clock.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -11,12 +14,15 @@ import { fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 import { applyRevocation, findLatestAfterRevocation, type Revocation } from './plan/revocation.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
-import { readFamilies, requireFamily, requireVersion, lockFamilies, type StoredFamily } from './repository.ts';
+import {
+  readFamilies,
+  requireFamily,
+  requireVersion,
+  lockFamilies,
+  type StoredFamily,
+} from './repository.ts';
 import { writeRevocation } from './revocation-writer.ts';
 import { familyName } from './spec.ts';
-import { readLostName } from '../../inventory/lineage/adoption.ts';
-import { quoteShell } from '../../lib/shell.ts';
-import { whereReplica } from '../../domain/template-role.ts';
 
 export interface FamilyContext {
   readonly store: Store;
@@ -181,13 +187,23 @@ async function rejectPlainTemplate(database: Database, name: string): Promise<vo
   if ((await readFamilies(database, [name])).length > 0) return;
   if ((await database.template.count({ where: { name, versionId: null } })) === 0) return;
   const message = `${name} is a template, not a family. To undo its rebuild, recover it.`;
-  throw new FamilyError('FAMILY_NOT_FOUND', message, ['family']).suggest(`template-hub template recover ${quoteShell(name)}`);
+  throw new FamilyError('FAMILY_NOT_FOUND', message, ['family']).suggest(
+    `template-hub template recover ${quoteShell(name)}`,
+  );
 }
 
 /** Builds the error of a rollback without a target, and points to a deleted version that still has replicas. */
-async function refuseRollback(database: Database, family: StoredFamily, message: string): Promise<FamilyError> {
+async function refuseRollback(
+  database: Database,
+  family: StoredFamily,
+  message: string,
+): Promise<FamilyError> {
   const orphan = await database.template.findFirst({
-    where: { state: 'ORPHANED', ...whereReplica, version: { familyId: family.id, revokedFrom: null, channels: { none: {} } } },
+    where: {
+      state: 'ORPHANED',
+      ...whereReplica,
+      version: { familyId: family.id, revokedFrom: null, channels: { none: {} } },
+    },
     orderBy: { versionId: 'desc' },
   });
   if (!orphan) return new FamilyError('NOTHING_TO_ROLL_BACK', message, ['channel']);

@@ -95,11 +95,14 @@ interface WorkContext extends Pick<Evaluation, 'built' | 'families'> {
 }
 
 /**
- * Returns whether Template Hub has built an original or transferred it over a link. Such a template is complete
+ * Returns whether Template Hub has built or recovered an original, or transferred it over a link. Such a template is complete
  * when it appears, so there is no need to wait for further edits.
  */
-function isOwnTemplate({ sourceClusterId, buildId }: EvaluatedOriginal, built: Evaluation['built']): boolean {
-  return sourceClusterId !== null || built.has(buildId ?? '');
+function isOwnTemplate(
+  { sourceClusterId, buildId, profile }: EvaluatedOriginal,
+  built: Evaluation['built'],
+): boolean {
+  return sourceClusterId !== null || profile.history === 'RECOVERED' || built.has(buildId ?? '');
 }
 
 /**

@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 /** Checks a request to recover an original against the cluster, and queues its run. */
 import { z } from 'zod';
 import { whereRole } from '../../domain/template-role.ts';
@@ -9,8 +10,14 @@ import { readProfile } from '../../inventory/lineage/profile.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { expireCache } from '../../inventory/scan/cache.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
-import { finalPhases, getCluster, JobError, submitRun, type Engine, type RunHandler } from '../../jobs/index.ts';
-import assert from 'node:assert';
+import {
+  finalPhases,
+  getCluster,
+  JobError,
+  submitRun,
+  type Engine,
+  type RunHandler,
+} from '../../jobs/index.ts';
 import { createToken } from '../../lib/token.ts';
 import { listPools } from '../../proxmox/endpoints/access.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -19,15 +26,34 @@ import { readEvaluation } from '../placements/index.ts';
 import { followOwnDelivery } from './deliveries.ts';
 import { readPolicy } from './effective-policy.ts';
 import { hasRevocation } from './handlers/recover-step.ts';
-import { chooseImage, chooseTarget, draftRecovery, listRecoveryWarnings, needsAdoption, refuseOccupiedVmid, refuseRecovery, type RecoveryDraft, type RecoveryFacts } from './plan/recover.ts';
+import {
+  chooseImage,
+  chooseTarget,
+  draftRecovery,
+  listRecoveryWarnings,
+  needsAdoption,
+  refuseOccupiedVmid,
+  refuseRecovery,
+  type RecoveryDraft,
+  type RecoveryFacts,
+} from './plan/recover.ts';
 import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 import { isReached } from './scan.ts';
 import type { RecoveryChoice, RecoveryRequest, RecoveryResult, RecoveryTarget, Replicator } from './types.ts';
 
-const storedChoiceSchema = z.object({ name: z.string(), from: z.int(), vmid: z.int(), node: z.string(), pool: z.string() });
+const storedChoiceSchema = z.object({
+  name: z.string(),
+  from: z.int(),
+  vmid: z.int(),
+  node: z.string(),
+  pool: z.string(),
+});
 
 /** Creates the handler of RECOVERY runs. A retry makes the request again through `recover`, with all its checks. */
-export function createRecoveryRunHandler(engine: ReplicationRuntime, recover: Replicator['recoverTemplate']): RunHandler {
+export function createRecoveryRunHandler(
+  engine: ReplicationRuntime,
+  recover: Replicator['recoverTemplate'],
+): RunHandler {
   return {
     followUp: async (context) => {
       expireCache(context.cluster.cache);
@@ -55,7 +81,9 @@ export async function recoverTemplate(
   const options = { engine, cluster: getCluster(engine, clusterId) };
   const { step, ...plan } = await planRecovery(options, choice).catch((error: unknown) => {
     if (!isProxmoxError(error)) throw error;
-    throw new JobError('PROXMOX_FAILURE', `Cannot recover ${choice.name}: ${error.message}`, { cause: error });
+    throw new JobError('PROXMOX_FAILURE', `Cannot recover ${choice.name}: ${error.message}`, {
+      cause: error,
+    });
   });
   if (dryRun) return { plan };
   const { name, vmid, node, pool = '', source } = plan;
@@ -78,24 +106,35 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
   const images = await readKeptImages(prisma, cluster.id);
   const image = chooseImage(images, choice);
   await checkBuild(engine, image);
-  const observation = await readSizes(cluster.client, scanned, { vmids: image.copies.map(({ vmid }) => vmid) });
+  const observation = await readSizes(cluster.client, scanned, {
+    vmids: image.copies.map(({ vmid }) => vmid),
+  });
   const policy = await readPolicy(engine, cluster.id);
   const facts = { observation, policy, pools: await listPools(cluster.client) };
   const target = chooseTarget(image, choice, facts);
-  const { source, step, route, warnings } = await chooseDraft(options, { image, target, from: choice.from }, facts);
+  const { source, step, route, warnings } = await chooseDraft(
+    options,
+    { image, target, from: choice.from },
+    facts,
+  );
   // Nobody must be told to delete the rebuild for a recovery that is then refused. Only space depends on that deletion.
   await checkVmid(options, { image, target }, observation);
   const space = createSpaceLedger(observation.storages, policy).reserve(route);
   if ('reason' in space) throw refuseRecovery(target.name, space.reason.message);
-  const originals = await prisma.template.findMany({ where: { clusterId: cluster.id, ...whereRole.original, state: 'PRESENT' } });
+  const originals = await prisma.template.findMany({
+    where: { clusterId: cluster.id, ...whereRole.original, state: 'PRESENT' },
+  });
   const deleted = images.filter(({ keptUntil }) => keptUntil === null).map(({ original }) => original);
   const differences = listRecoveryWarnings(image, target, [...originals.map(readProfile), ...deleted]);
   return { ...target, image, source, step, warnings: [...warnings, ...differences] };
 }
 
 async function checkNotRunning(database: Database, key: { clusterId: string; name: string }): Promise<void> {
-  const step = await database.replicationStep.findFirst({ where: { ...key, kind: 'RECOVER', phase: { notIn: [...finalPhases] } } });
-  if (step) throw refuseRecovery(key.name, `Run ${step.runId} is working on it. Wait for that run or cancel it`);
+  const step = await database.replicationStep.findFirst({
+    where: { ...key, kind: 'RECOVER', phase: { notIn: [...finalPhases] } },
+  });
+  if (step)
+    throw refuseRecovery(key.name, `Run ${step.runId} is working on it. Wait for that run or cancel it`);
 }
 
 async function scanCluster(options: ScanOptions): Promise<ClusterObservation> {
@@ -107,13 +146,17 @@ async function scanCluster(options: ScanOptions): Promise<ClusterObservation> {
 }
 
 async function checkBuild(engine: ReplicationRuntime, image: KeptImage): Promise<void> {
-  const { original: { name }, copy } = image;
+  const {
+    original: { name },
+    copy,
+  } = image;
   if (await hasRevocation(engine.store.prisma, copy))
     throw refuseRecovery(name, 'Its build is revoked', 'from').suggest('template-hub family unrevoke');
   if (needsAdoption(image, await readEvaluation(engine)))
-    throw refuseRecovery(name, 'Its family accepts only the build that was promoted or built, so adopt a copy instead').suggest(
-      `template-hub template adopt ${copy.vmid} --cluster ${copy.clusterId} --as-original`,
-    );
+    throw refuseRecovery(
+      name,
+      'Its family accepts only the build that was promoted or built, so adopt a copy instead',
+    ).suggest(`template-hub template adopt ${copy.vmid} --cluster ${copy.clusterId} --as-original`);
 }
 
 interface Recovery {
@@ -141,20 +184,30 @@ async function chooseDraft(
   for (const copy of copies) {
     const draft = draftRecovery(copy, target, { ...known, facts });
     if ('reason' in draft) reasons.add(draft.reason.message);
-    else if (await hasForeignTask({ client, store }, { clusterId }, { node: copy.node ?? '', vmid: copy.vmid }))
-      reasons.add(`Another user has run a task that may have changed ${formatTemplate(copy)}. If you trust that copy, clone it in Proxmox`);
+    else if (
+      await hasForeignTask({ client, store }, { clusterId }, { node: copy.node ?? '', vmid: copy.vmid })
+    )
+      reasons.add(
+        `Another user has run a task that may have changed ${formatTemplate(copy)}. If you trust that copy, clone it in Proxmox`,
+      );
     else return draft;
   }
   throw refuseRecovery(target.name, [...reasons].join('. '));
 }
 
-async function checkVmid({ engine, cluster }: ScanOptions, { image, target }: Recovery, { guests }: ClusterObservation): Promise<void> {
+async function checkVmid(
+  { engine, cluster }: ScanOptions,
+  { image, target }: Recovery,
+  { guests }: ClusterObservation,
+): Promise<void> {
   const { name, vmid } = target;
   if (await isVmidFree(cluster.client, vmid)) return;
   const { replicationStep, template } = engine.store.prisma;
   const key = { clusterId: cluster.id, vmid };
   const row = (await template.findFirst({ where: { ...key, state: { not: 'MISSING' } } })) ?? undefined;
-  const failed = await replicationStep.findFirst({ where: { ...key, kind: 'RECOVER', phase: { not: 'DONE' } } });
+  const failed = await replicationStep.findFirst({
+    where: { ...key, kind: 'RECOVER', phase: { not: 'DONE' } },
+  });
   if (failed && !row) {
     const reason = `Run ${failed.runId} has left an incomplete guest with VMID ${vmid}, which the next replication run removes`;
     throw refuseRecovery(name, reason, 'vmid').suggest(`template-hub replicate run --cluster ${cluster.id}`);

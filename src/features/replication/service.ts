@@ -6,12 +6,12 @@ import { recordDelivery } from './deliveries.ts';
 import { readPolicies } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
+import { recoverTemplate } from './recover.ts';
 import { removeReplicas } from './removal-requests.ts';
 import { requestReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { readSchedule } from './timers.ts';
 import type { Replicator } from './types.ts';
-import { recoverTemplate } from './recover.ts';
 
 /** Creates the replication service. `parts` contains what other features implement. */
 export function createReplicator(

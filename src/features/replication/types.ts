@@ -1,11 +1,11 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import type { Reason } from '../../domain/reason.ts';
 import type { OriginalBlockerCode } from '../../guests/index.ts';
+import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { ClusterScanned, GuestKind, RunRow, RunTrigger } from '../../jobs/index.ts';
 import type { EffectivePolicy, PlacementStatus } from '../placements/index.ts';
 import type { DeferralCode, PlannedRemoval, PlanRequest } from './plan/types.ts';
-import type { KeptImage } from '../../inventory/kept-images.ts';
 
 /** A replication request. Without filters, it covers all templates and nodes that the policies select. */
 export interface ReplicationRequest extends PlanRequest {

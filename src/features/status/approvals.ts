@@ -4,12 +4,12 @@ import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { findConfirmationError } from '../../guests/index.ts';
+import { readLostName } from '../../inventory/lineage/adoption.ts';
 import { parseProfile } from '../../inventory/lineage/profile.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { adoptAsOriginal } from './template-remedies.ts';
-import { readLostName } from '../../inventory/lineage/adoption.ts';
 
 const common = { kind: 'PENDING_APPROVAL', subject: 'removals', title: 'Removal needs approval' } as const;
 

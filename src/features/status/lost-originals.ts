@@ -6,6 +6,7 @@ import {
   whereActsAsOriginal,
   whereReplica,
 } from '../../domain/template-role.ts';
+import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import { readLostName, readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle, type StandInObstacle } from '../../inventory/lineage/successors.ts';
@@ -23,9 +24,8 @@ import {
 } from '../placements/index.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
-import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
-import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import { suggestRecovery } from './recoveries.ts';
+import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
 
 const orphanColumns = {
   ...profileColumns,

@@ -4,7 +4,9 @@ import { onNode } from '../../domain/host-commands.ts';
 import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { nameRefusal } from '../../domain/state-names.ts';
+import { getTemplateRole } from '../../domain/template-role.ts';
 import { formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
+import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { readPendingApprovals } from './approvals.ts';
@@ -14,8 +16,7 @@ import { readFirstScans } from './hub.ts';
 import { describeInUse, isInUse } from './in-use.ts';
 import { listCopyProblems } from './placements.ts';
 import { addSentence, formatGuest, type ProblemSource, type Topic } from './problem.ts';
-import { getTemplateRole } from '../../domain/template-role.ts';
-import { formatTemplate } from '../../inventory/assigned-name.ts';
+import { readRecoveryLeftovers } from './recoveries.ts';
 
 /** Reports unavailable clusters and nodes. */
 const readClusterProblems: ProblemSource = async (store, clusterIds, clock) => {
@@ -53,14 +54,19 @@ const maxNamedOriginals = 10;
 
 /** Names the originals that would be lost with a node. Returns undefined if it has none. */
 function describeOriginalsOn(node: string, originals: ClusterEvaluation['originals']): string | undefined {
-  const names = originals.filter((row) => row.node === node && getTemplateRole(row) === 'original').map(formatTemplate);
+  const names = originals
+    .filter((row) => row.node === node && getTemplateRole(row) === 'original')
+    .map(formatTemplate);
   if (names.length === 0) return undefined;
   const more = names.length > maxNamedOriginals ? ` and ${names.length - maxNamedOriginals} more` : '';
   const list = `${names.length === 1 ? 'original' : 'originals'} ${names.slice(0, maxNamedOriginals).join(', ')}${more}`;
   return `It holds the ${list}. If the node is gone for good, see docs/guides/recover-a-template.md`;
 }
 
-function describeAvailability(cluster: Cluster & { nodes: Node[] }, evaluation?: ClusterEvaluation): Problem[] {
+function describeAvailability(
+  cluster: Cluster & { nodes: Node[] },
+  evaluation?: ClusterEvaluation,
+): Problem[] {
   const { policy, originals = [] } = evaluation ?? {};
   const { id: clusterId, status, lastErrorMessage } = cluster;
   const lastErrorCode = cluster.lastErrorCode === null ? null : parseProblemCode(cluster.lastErrorCode);
@@ -114,7 +120,10 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }, evaluation?:
         title: state === 'OFFLINE' ? 'Node offline' : 'Node state unknown',
         message:
           state === 'OFFLINE'
-            ? addSentence(`Node ${name} is offline (${count}). Start it, unless it is off on purpose`, describeOriginalsOn(name, originals))
+            ? addSentence(
+                `Node ${name} is offline (${count}). Start it, unless it is off on purpose`,
+                describeOriginalsOn(name, originals),
+              )
             : `Node ${name} does not report its state (${count}). Check its network and services`,
         nodes: [name],
         remedy:
@@ -359,6 +368,7 @@ export const operationTopic: Topic = {
     readFailedRuns,
     readClassProblems,
     readLeftoverGuests,
+    readRecoveryLeftovers,
     readPendingRemovals,
     readPendingApprovals,
   ],

@@ -1,13 +1,14 @@
-/** Advises on recovering a deleted original from its replicas. */
+/** Advises on recovering a deleted original from its replicas, and reports what a failed recovery has left. */
 import { formatDestroyCommand } from '../../domain/host-commands.ts';
-import type { Remedy } from '../../domain/problem.ts';
+import { createProblem, type Remedy } from '../../domain/problem.ts';
 import { describeRecovery } from '../../domain/recovery.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import type { Evaluation } from '../placements/index.ts';
 import { isRecoverable, needsAdoption } from '../replication/index.ts';
-import { createRemedy } from './causes.ts';
+import { createRemedy, createRunRemedy } from './causes.ts';
+import { addSentence, type ProblemSource } from './problem.ts';
 
 /** How to recover an original. `advice` completes "To get it back,". */
 interface RecoveryAdvice {
@@ -28,7 +29,8 @@ export function suggestRecovery(
 ): RecoveryAdvice | undefined {
   const cluster = evaluation.clusters.find(({ id }) => id === orphan.clusterId);
   const image = images.find(({ copies }) => copies.some(({ vmid }) => vmid === orphan.vmid));
-  const isOnline = (node: string | null) => cluster?.nodes.some(({ name, state }) => name === node && state === 'ONLINE');
+  const isOnline = (node: string | null) =>
+    cluster?.nodes.some(({ name, state }) => name === node && state === 'ONLINE');
   const copy = image?.copies.find((row) => isRecoverable(row) && isOnline(row.node));
   if (!cluster || !image || !copy || needsAdoption(image, evaluation)) return undefined;
   const { name, isEstimate } = image.original;
@@ -57,3 +59,32 @@ export function suggestRecovery(
   };
   return { advice, remedy: createRemedy(command, action) };
 }
+
+/** Reports the guests that failed recoveries have left. Each replication run tries to remove them. */
+export const readRecoveryLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
+  const steps = await prisma.replicationStep.findMany({
+    where: {
+      clusterId: { in: clusterIds },
+      kind: 'RECOVER',
+      phase: { in: ['FAILED', 'CANCELLED'] },
+      vmid: { not: null },
+    },
+    select: { clusterId: true, name: true, vmid: true, errorMessage: true },
+  });
+  return steps.map(({ clusterId, name, vmid, errorMessage }) =>
+    createProblem(
+      { clusterId, vmid },
+      {
+        kind: 'BLOCKED',
+        code: 'LEFTOVER_GUEST',
+        subject: 'leftovers',
+        title: 'Guest left behind',
+        message: addSentence(
+          `The recovery of ${name} has left the incomplete guest ${vmid}`,
+          errorMessage ?? undefined,
+        ),
+        remedy: createRunRemedy(clusterId, 'Retry removal'),
+      },
+    ),
+  );
+};

@@ -1,10 +1,10 @@
 /** The remedies that several problems with templates share. */
 import { formatDestroyCommand } from '../../domain/host-commands.ts';
 import type { Remedy } from '../../domain/problem.ts';
+import { describeAdoption } from '../../domain/recovery.ts';
 import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createRemedy } from './causes.ts';
-import { describeAdoption } from '../../domain/recovery.ts';
 
 type Replica = Pick<TemplateRow, 'node' | 'kind' | 'vmid' | 'sourceGeneration' | 'hasLostMarker'>;
 
@@ -40,7 +40,10 @@ export function createDeleteRemedy(template: Pick<TemplateRow, 'node' | 'kind' |
 }
 
 /** @param name - The name that the template will have as an original, if that is another. */
-export function adoptAsOriginal({ clusterId, vmid, node }: Pick<TemplateRow, 'clusterId' | 'vmid' | 'node'>, name?: string): Remedy {
+export function adoptAsOriginal(
+  { clusterId, vmid, node }: Pick<TemplateRow, 'clusterId' | 'vmid' | 'node'>,
+  name?: string,
+): Remedy {
   return createRemedy(`template-hub template adopt ${vmid} --cluster ${clusterId} --as-original`, {
     label: 'Adopt as original',
     mutation: 'adoptTemplate',

@@ -59,7 +59,8 @@ const codes = {
   PROBLEM_NOT_FOUND: 'No open problem has that key.',
   PROXMOX_FAILURE: 'A Proxmox request failed or was rejected. No work was started.',
   PUBLISH_BLOCKED: 'The class has no teacher VM, or that VM is locked.',
-  RECOVERY_NOT_POSSIBLE: 'The original cannot be recovered from that image, or under that VMID, node or pool.',
+  RECOVERY_NOT_POSSIBLE:
+    'The original cannot be recovered from that image, or under that VMID, node or pool.',
   REMOVAL_NOT_ALLOWED: 'The template cannot currently be removed.',
   RESET_BLOCKED:
     'No VM was reset, because a reset recreates each VM and one of the VMs cannot currently be deleted.',

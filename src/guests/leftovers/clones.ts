@@ -141,7 +141,8 @@ async function findAbandonedClones(
     // A guest is abandoned once its step has ended. The exception is a replica step that still has its `vmid` set: a
     // later run reopens that step, which then deals with the guest.
     return (
-      finalPhases.some((phase) => phase === step.phase) && (!reopenedKinds.has(marker.kind) || step.vmid === null)
+      finalPhases.some((phase) => phase === step.phase) &&
+      (!reopenedKinds.has(marker.kind) || step.vmid === null)
     );
   });
 }
@@ -149,7 +150,11 @@ async function findAbandonedClones(
 function isMarkedClone(guest: GuestInspection | undefined): guest is MarkedClone {
   if (guest?.state !== 'present' || guest.marker === undefined) return false;
   const { template, name, disks } = guest.config;
-  return !template || guest.marker.kind === 'recovery' || (isIncompleteName(name) && listPlainDisks(disks).length > 0);
+  return (
+    !template ||
+    guest.marker.kind === 'recovery' ||
+    (isIncompleteName(name) && listPlainDisks(disks).length > 0)
+  );
 }
 
 export function isTransferClone(guest: GuestInspection): guest is TransferClone {

@@ -20,7 +20,14 @@ import { computeBytesAfterClone } from '../copy-progress.ts';
 import { getOwnGuestLookup } from '../expected-address.ts';
 import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../inspection.ts';
 import { readClassKey } from '../marked-class.ts';
-import { awaitUnlock, classifyOwnership, ensureMarked, fingerprintGuest, isComplete } from '../ownership.ts';
+import {
+  awaitUnlock,
+  classifyOwnership,
+  ensureMarked,
+  fingerprintGuest,
+  isComplete,
+  mayOwnUnmarkedGuest,
+} from '../ownership.ts';
 import { referencesBase } from '../removal/linked-clones.ts';
 import { canReplaceSource } from '../source-selection.ts';
 import { usesLinkedClone, formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
@@ -81,6 +88,7 @@ async function recordUnmarkedClone(
   inspection: PresentGuest,
 ): Promise<StepRow> {
   if (inspection.marker !== undefined || inspection.config.lock !== undefined) return step;
+  if (!mayOwnUnmarkedGuest(step)) return step;
   const { name } = inspection.config;
   if (name !== step.name && !isIncompleteNameOf(name, step.name, step.remoteVmid ?? requireVmid(step)))
     return step;

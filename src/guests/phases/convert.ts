@@ -36,7 +36,11 @@ const convertTypes = ['qmtemplate', 'vztemplate'];
  *
  * @param options.keepsName - Whether the temporary name stays, because a later phase replaces it.
  */
-export async function convertPhase(context: StepContext & Naming, step: StepRow, { keepsName = false } = {}): Promise<StepRow> {
+export async function convertPhase(
+  context: StepContext & Naming,
+  step: StepRow,
+  { keepsName = false } = {},
+): Promise<StepRow> {
   const { recipe } = readCloneState(step);
   const done = { phase: nextPhase('CONVERTING', recipe), upid: null, attempts: 0 };
   if (!recipe.convert) return context.journal.writeStep(step, done);

@@ -1,6 +1,7 @@
 import { isMarkedFor } from '../../inventory/lineage/marker.ts';
 import {
-  finalPhases, findPredecessorError,
+  finalPhases,
+  findPredecessorError,
   startedColumns,
   StepFailure,
   type ConcurrencyGroup,
@@ -145,9 +146,15 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
 async function checkNotBeingCloned({ store }: StepContext, step: StepRow): Promise<void> {
   const vmid = requireVmid(step);
   const cloningStep = await store.prisma.replicationStep.findFirst({
-    where: { clusterId: step.clusterId, cloneSourceVmid: vmid, OR: [{ phase: { in: ['CLONING', 'PREPARING'] } },
-// A recovery has no other source, and may have to start again.
-{ kind: 'RECOVER', phase: { notIn: [...finalPhases] } }] },
+    where: {
+      clusterId: step.clusterId,
+      cloneSourceVmid: vmid,
+      OR: [
+        { phase: { in: ['CLONING', 'PREPARING'] } },
+        // A recovery has no other source, and may have to start again.
+        { kind: 'RECOVER', phase: { notIn: [...finalPhases] } },
+      ],
+    },
   });
   if (cloningStep === null) return;
   const message = `Cannot remove guest ${vmid} while it is being copied. Try again after run ${cloningStep.runId} has finished.`;

@@ -1,6 +1,14 @@
 import { createHash } from 'node:crypto';
 
-const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'link-copy', 'original', 'recovery'] as const;
+const markerKinds = [
+  'replica',
+  'class-base',
+  'teacher',
+  'student',
+  'link-copy',
+  'original',
+  'recovery',
+] as const;
 
 /**
  * The role of a guest that has a lineage marker. `link-copy` is a copy transferred from another cluster.

@@ -68,7 +68,10 @@ function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile): bool
   if (candidate.isEstimate || other.isEstimate || candidate.pool === other.pool) return false;
   // Deleting a guest removes it from its pool (`remove_vm_access` in pve-access-control), and few scripts add it again.
   // A recovery does add it again.
-  return !(hasSameVmid(candidate, other) && (candidate.pool === undefined || isRecoveredAfter(candidate, other)));
+  return !(
+    hasSameVmid(candidate, other) &&
+    (candidate.pool === undefined || isRecoveredAfter(candidate, other))
+  );
 }
 
 /**

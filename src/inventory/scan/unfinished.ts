@@ -1,9 +1,9 @@
 /** Recognizes the guests that have the template flag, but that Template Hub has not finished. Scans omit them. */
 import { findUnconvertedDisk } from '../lineage/conversion.ts';
 import { toRegularName } from '../lineage/incomplete-name.ts';
+import { parseMarker } from '../lineage/marker.ts';
 import type { TemplateDetails } from '../observation.ts';
 import { isUnsignedBuild } from '../proof/provenance.ts';
-import { parseMarker } from '../lineage/marker.ts';
 
 /**
  * Returns whether a template that is still named as incomplete is really unfinished: a disk is not yet a base volume,

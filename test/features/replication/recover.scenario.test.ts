@@ -8,8 +8,12 @@ import { familyOf, labToEdge, openScenario } from '../../support/environment/sce
 const hour = 3_600_000;
 const nodes = ['pve1', 'pve2', 'pve3'];
 const commands = z.array(z.string());
-const problemsSchema = z.array(z.object({ code: z.string(), severity: z.string(), message: z.string(), commands }));
-const errorSchema = z.object({ error: z.object({ code: z.string(), message: z.string(), commands: commands.default([]) }) });
+const problemsSchema = z.array(
+  z.object({ code: z.string(), severity: z.string(), message: z.string(), commands }),
+);
+const errorSchema = z.object({
+  error: z.object({ code: z.string(), message: z.string(), commands: commands.default([]) }),
+});
 
 interface LabOptions extends NonNullable<Parameters<typeof openScenario>[1]> {
   readonly world?: string;
@@ -25,8 +29,31 @@ interface BuildOptions {
   readonly disks?: number;
 }
 
-async function openLab({ world = 'three-nodes', storage = 'lvmthin', type = 'qemu', ...options }: LabOptions = {}) {
-  const lab = await openScenario(world, { ...options, change: (item) => ({ ...item, version: '9.2.11', guests: [], nodes: item.nodes.length > 1 ? item.nodes : item.nodes.flatMap((first) => nodes.map((name, index) => ({ ...first, name, ip: `10.0.0.1${index + 1}`, host: `127.0.0.1${index + 1}` }))) }) });
+async function openLab({
+  world = 'three-nodes',
+  storage = 'lvmthin',
+  type = 'qemu',
+  ...options
+}: LabOptions = {}) {
+  const lab = await openScenario(world, {
+    ...options,
+    change: (item) => ({
+      ...item,
+      version: '9.2.11',
+      guests: [],
+      nodes:
+        item.nodes.length > 1
+          ? item.nodes
+          : item.nodes.flatMap((first) =>
+              nodes.map((name, index) => ({
+                ...first,
+                name,
+                ip: `10.0.0.1${index + 1}`,
+                host: `127.0.0.1${index + 1}`,
+              })),
+            ),
+    }),
+  });
   const cluster = 'lab';
   await lab.apply({ do: 'set-role', cluster, role: { id: 'TemplateHub', privileges: roles.TemplateHub } });
   await lab.apply({ do: 'set-storage', cluster, storage: { id: 'data', ...storages[storage] } });
@@ -34,10 +61,16 @@ async function openLab({ world = 'three-nodes', storage = 'lvmthin', type = 'qem
   const find = (vmid: number | null) => lab.guests().find((guest) => guest.vmid === vmid);
   const destroy = (vmid = 500) => lab.apply({ do: 'remove-guest', cluster, vmid, task: true });
   const readImage = (vmid: number | null, id = cluster) =>
-    lab.simulator.state().clusters.find((item) => item.id === id)?.volumes.find((volume) => volume.vmid === vmid)?.image;
+    lab.simulator
+      .state()
+      .clusters.find((item) => item.id === id)
+      ?.volumes.find((volume) => volume.vmid === vmid)?.image;
   let builds = 0;
   /** What the user's script does, an hour later. */
-  const build = async (image: string, { vmid = 500, name = 'noble', node = 'pve1', disks = 1, pool }: BuildOptions = {}) => {
+  const build = async (
+    image: string,
+    { vmid = 500, name = 'noble', node = 'pve1', disks = 1, pool }: BuildOptions = {},
+  ) => {
     lab.clock.skip(hour);
     if (find(vmid)) await destroy(vmid);
     builds += 1;
@@ -54,8 +87,10 @@ async function openLab({ world = 'three-nodes', storage = 'lvmthin', type = 'qem
     await lab.advance(20_000);
     await lab.run();
   };
-  const request = (...args: string[]) => lab.hub('template', 'recover', '--cluster', cluster, '--yes', ...args);
-  const listProblems = async () => problemsSchema.parse(JSON.parse((await lab.hub('status', '--json')).stdout));
+  const request = (...args: string[]) =>
+    lab.hub('template', 'recover', '--cluster', cluster, '--yes', ...args);
+  const listProblems = async () =>
+    problemsSchema.parse(JSON.parse((await lab.hub('status', '--json')).stdout));
   const expectServed = async (image: string, { on = nodes, name = 'noble' } = {}) => {
     for (const node of on) expect(readImage(await lab.resolve(name, node)), node).toBe(image);
   };
@@ -68,9 +103,14 @@ async function openLab({ world = 'three-nodes', storage = 'lvmthin', type = 'qem
     readImage,
     listProblems,
     expectServed,
-    findCopy: (image: string) => lab.guests().find(({ vmid }) => vmid !== 500 && readImage(vmid) === image)?.vmid ?? 0,
-    recover: async (...args: string[]) => expect(await request('noble', ...args)).toMatchObject({ code: 0, stderr: '' }),
-    refuse: async (...args: string[]) => errorSchema.parse(JSON.parse((await request(...args, '--json')).stderr)).error,
+    listGold: async () =>
+      z.object({ members: z.array(z.unknown()) }).parse(await lab.admin('GET', '/pools/gold')).members,
+    findCopy: (image: string) =>
+      lab.guests().find(({ vmid }) => vmid !== 500 && readImage(vmid) === image)?.vmid ?? 0,
+    recover: async (...args: string[]) =>
+      expect(await request('noble', ...args)).toMatchObject({ code: 0, stderr: '' }),
+    refuse: async (...args: string[]) =>
+      errorSchema.parse(JSON.parse((await request(...args, '--json')).stderr)).error,
     /** Expects the image on every node, and no problem now or after the waiting period. */
     expectSettled: async (image: string, on = nodes) => {
       await expectServed(image, { on });
@@ -79,7 +119,8 @@ async function openLab({ world = 'three-nodes', storage = 'lvmthin', type = 'qem
       await lab.run();
       expect(await listProblems()).toEqual([]);
     },
-    paste: async (command = '') => expect(await lab.hub(...command.split(' ').slice(1), '--yes')).toMatchObject({ code: 0 }),
+    paste: async (command = '') =>
+      expect(await lab.hub(...command.split(' ').slice(1), '--yes')).toMatchObject({ code: 0, stderr: '' }),
     readRemedy: async () => {
       await lab.hub('scan');
       return (await listProblems()).find(({ code }) => code === 'ORIGINAL_MISSING')?.commands ?? [];
@@ -96,20 +137,31 @@ async function openAfterBadBuild(options?: LabOptions, good?: BuildOptions, bad 
 }
 
 describe.each(['qemu', 'lxc'] as const)('a %s template', (type) => {
-  test.each(['lvmthin', 'zfs', 'directory', 'shared'] as const)('on %s storage comes back as it was', async (storage) => {
-    const lab = await openAfterBadBuild({ type, storage }, { pool: 'gold' });
-    const before = lab.find(lab.kept);
-    expect((await lab.refuse('noble')).commands).toEqual([`${type === 'lxc' ? 'pct' : 'qm'} destroy 500 # as root on pve1`]);
-    await lab.destroy();
-    await lab.recover(...lab.from);
+  test.each(['lvmthin', 'zfs', 'directory', 'shared'] as const)(
+    'on %s storage comes back as it was',
+    async (storage) => {
+      const lab = await openAfterBadBuild({ type, storage }, { pool: 'gold' });
+      const before = lab.find(lab.kept);
+      expect((await lab.refuse('noble')).commands).toEqual([
+        `${type === 'lxc' ? 'pct' : 'qm'} destroy 500 # as root on pve1`,
+      ]);
+      await lab.destroy();
+      await lab.recover(...lab.from);
 
-    expect(lab.find(500)).toMatchObject({ name: 'noble', node: 'pve1', pool: 'gold', template: true, config: { tags: 'web' } });
-    expect(lab.find(500)?.config['description']?.trim()).toBe('Made by Packer');
-    await lab.expectSettled('good');
-    expect(lab.find(lab.kept)).toEqual(before);
-    await lab.build('next', { pool: 'gold' });
-    await lab.expectSettled('next');
-  });
+      expect(lab.find(500)).toMatchObject({
+        name: 'noble',
+        node: 'pve1',
+        template: true,
+        config: { tags: 'web' },
+      });
+      expect(await lab.listGold()).toContainEqual(expect.objectContaining({ vmid: 500 }));
+      expect(lab.find(500)?.config['description']?.trim()).toBe('Made by Packer');
+      await lab.expectSettled('good');
+      expect(lab.find(lab.kept)).toEqual(before);
+      await lab.build('next', { pool: 'gold' });
+      await lab.expectSettled('next');
+    },
+  );
 
   test('that was deleted by mistake comes back with the first remedy', async () => {
     const lab = await openLab({ type });
@@ -129,8 +181,10 @@ describe.each(['qemu', 'lxc'] as const)('a %s template', (type) => {
     await lab.destroy();
     expect(await lab.refuse('noble', ...lab.from)).toMatchObject({ code: 'RECOVERY_NOT_POSSIBLE' });
     await lab.recover(...lab.from, '--node', 'pve1');
-    expect(lab.find(500)).toMatchObject({ name: 'noble', pool: 'gold' });
-    await lab.expectSettled('good');
+    expect(await lab.listGold()).toContainEqual(expect.objectContaining({ vmid: 500 }));
+    await lab.expectServed('good');
+    // A new database removes no replica unasked.
+    expect(await lab.listProblems()).toMatchObject([{ code: 'DATABASE_RECOVERED' }]);
   });
 });
 
@@ -144,36 +198,53 @@ test.each([
   await lab.expectSettled('good');
 });
 
-test.each(['pve1', 'pve3'])('an original that is recovered on %s beside the bad build displaces it', async (node) => {
-  const lab = await openAfterBadBuild();
-  await lab.recover('--vmid', '501', '--node', node);
-  await lab.expectServed('good', { on: [node, 'pve2'] });
-  expect(lab.readImage(500)).toBe('bad');
-  await lab.destroy();
-  await lab.run();
-  await lab.expectSettled('good');
-  await lab.build('next');
-  await lab.expectServed('next', { on: ['pve1', 'pve2'] });
-});
+test.each(['pve1', 'pve3'])(
+  'an original that is recovered on %s beside the bad build displaces it',
+  async (node) => {
+    const lab = await openAfterBadBuild();
+    await lab.recover('--vmid', '501', '--node', node);
+    await lab.expectServed('good', { on: [node, 'pve2'] });
+    expect(lab.readImage(500)).toBe('bad');
+    await lab.destroy();
+    await lab.run();
+    await lab.expectSettled('good');
+    await lab.build('next');
+    await lab.expectServed('next', { on: ['pve1', 'pve2'] });
+  },
+);
 
-test.each(['lvmthin', 'zfs'] as const)('a copy on the same node and %s storage is cloned in full', async (storage) => {
-  const lab = await openAfterBadBuild({ storage });
-  await lab.destroy();
-  const { stdout } = await lab.request('noble', ...lab.from, '--node', lab.find(lab.kept)?.node ?? '', '--json');
-  expect(JSON.parse(stdout)).toContainEqual(
-    expect.objectContaining({ kind: 'RECOVERY', steps: [expect.objectContaining({ method: 'FULL_CLONE' })] }),
-  );
-  lab.clock.skip(8 * 24 * hour);
-  await lab.run();
-  expect(lab.find(lab.kept)).toBeUndefined();
-  await lab.expectSettled('good');
-});
+test.each(['lvmthin', 'zfs'] as const)(
+  'a copy on the same node and %s storage is cloned in full',
+  async (storage) => {
+    const lab = await openAfterBadBuild({ storage });
+    await lab.destroy();
+    const { stdout } = await lab.request(
+      'noble',
+      ...lab.from,
+      '--node',
+      lab.find(lab.kept)?.node ?? '',
+      '--json',
+    );
+    expect(JSON.parse(stdout)).toContainEqual(
+      expect.objectContaining({
+        kind: 'RECOVERY',
+        steps: [expect.objectContaining({ method: 'FULL_CLONE' })],
+      }),
+    );
+    lab.clock.skip(8 * 24 * hour);
+    await lab.run();
+    expect(lab.find(lab.kept)).toBeUndefined();
+    await lab.expectSettled('good');
+  },
+);
 
 test('a linked cluster follows', async () => {
   const lab = await openLab({ world: 'link', links: [labToEdge] });
+  await lab.apply({ do: 'set-storage', cluster: 'edge', storage: { id: 'data', ...storages.lvmthin } });
   await lab.build('good', { pool: 'gold' });
   await lab.build('bad', { disks: 2 });
-  expect(lab.readImage(await lab.resolve('noble', 'edge2'), 'edge')).toBe('bad');
+  expect(await lab.listProblems()).toEqual([]);
+  expect(lab.guests('edge').map(({ vmid }) => lab.readImage(vmid, 'edge'))).toEqual(['bad', 'bad']);
   await lab.destroy();
   await lab.recover('--from', String(lab.findCopy('good')));
   await lab.run();
@@ -228,10 +299,15 @@ test.each(['an edit', "another user's task"])('a copy is refused after %s', asyn
 test('an interrupted recovery keeps its source beyond the last day', async () => {
   const lab = await openAfterBadBuild();
   await lab.destroy();
-  await lab.apply({ do: 'fault-on', id: 'busy', fault: { kind: 'storage-locked', storage: 'data' } });
+  await lab.apply({
+    do: 'fault-on',
+    id: 'busy',
+    fault: { kind: 'storage-locked', storage: 'data', node: 'pve1' },
+  });
   expect(await lab.request('noble', ...lab.from, '--timeout=2s')).toMatchObject({ code: 1 });
   lab.clock.skip(8 * 24 * hour);
-  await lab.hub('replicate', 'remove', String(lab.kept), '--yes', '--timeout=20s');
+  const removal = await lab.hub('replicate', 'remove', String(lab.kept), '--yes', '--timeout=2m', '--json');
+  expect(removal.stdout).toContain('BEING_COPIED');
   expect(lab.find(lab.kept)).toBeDefined();
   await lab.apply({ do: 'fault-off', id: 'busy' });
   await lab.run();
@@ -241,10 +317,13 @@ test('an interrupted recovery keeps its source beyond the last day', async () =>
 test('the guest of a recovery that a lost database interrupts is removed', async () => {
   const lab = await openAfterBadBuild();
   await lab.destroy();
-  await lab.request('noble', ...lab.from, '--timeout=1s');
+  await lab.apply({
+    do: 'fault-on',
+    fault: { kind: 'daemon-hung', node: 'pve1', path: '/template', times: 1 },
+  });
+  await lab.request('noble', ...lab.from, '--timeout=25s');
   await lab.advance(60_000);
-  expect(lab.find(500)?.name).toBe('incomplete-500-noble');
-  await lab.admin('POST', `/nodes/${lab.find(500)?.node}/qemu/500/template`);
+  expect(lab.find(500)).toMatchObject({ name: 'incomplete-500-noble', template: true });
   lab.loseDatabase();
   await lab.run();
   expect(lab.find(500)).toBeUndefined();
@@ -254,7 +333,12 @@ test('the guest of a recovery that a lost database interrupts is removed', async
 
 test('rollback and restore point to recover', async () => {
   const lab = await openAfterBadBuild();
-  for (const command of ['rollback', 'family rollback noble latest --yes', 'template restore 500', 'template restore noble'])
+  for (const command of [
+    'rollback',
+    'family rollback noble latest --yes',
+    'template restore 500',
+    'template restore noble',
+  ])
     expect((await lab.hub(...command.split(' '))).stderr, command).toMatch(/template\s+recover/);
 });
 
@@ -277,10 +361,13 @@ describe("a family's deleted version", () => {
     expect((await lab.listProblems()).filter(({ severity }) => severity !== 'INFO')).toEqual([]);
   });
 
-  test.each(['revoke web 1 --reason unsafe --yes', 'promote web 1 stable'])('is refused after %s', async (command) => {
-    const lab = await openFamily(...command.split(' '));
-    expect(await lab.refuse('web-1')).toMatchObject({ code: 'RECOVERY_NOT_POSSIBLE' });
-  });
+  test.each(['revoke web 1 --reason unsafe', 'promote web 1 stable'])(
+    'is refused after %s',
+    async (command) => {
+      const lab = await openFamily(...command.split(' '));
+      expect(await lab.refuse('web-1')).toMatchObject({ code: 'RECOVERY_NOT_POSSIBLE' });
+    },
+  );
 });
 
 test('the original of a node that is gone comes back on another', async () => {
@@ -289,9 +376,13 @@ test('the original of a node that is gone comes back on another', async () => {
   await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
   await lab.advance(60_000);
   await lab.hub('scan');
-  expect((await lab.listProblems()).find(({ code }) => code === 'NODE_OFFLINE')?.message).toContain('noble (500)');
+  expect((await lab.listProblems()).find(({ code }) => code === 'NODE_OFFLINE')?.message).toContain(
+    'noble (500)',
+  );
   await lab.delete(500);
   await lab.paste((await lab.readRemedy())[0]);
   await lab.expectServed('good', { on: ['pve1', 'pve2'] });
-  expect((await lab.listProblems()).filter(({ severity }) => severity !== 'INFO')).toMatchObject([{ code: 'NODE_OFFLINE' }]);
+  expect((await lab.listProblems()).filter(({ severity }) => severity !== 'INFO')).toMatchObject([
+    { code: 'NODE_OFFLINE' },
+  ]);
 });

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
+import { describeAdoption } from '../../../domain/recovery.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
 import type { LineageRow } from './lineage-tree.ts';
-import { describeAdoption } from '../../../domain/recovery.ts';
 
 const adoptDocument = graphql(mutation('adoptTemplate', '__typename'));
 

@@ -10,19 +10,39 @@ import { canActAs } from '../../live/session.ts';
 import { formatBytes, formatDateTime } from '../../texts/format.ts';
 
 export const keptImageFields = graphql(`
-  fragment KeptImageRow on KeptImage { name since until keptUntil copy { vmid node pool diskBytes } }
+  fragment KeptImageRow on KeptImage {
+    name
+    since
+    until
+    keptUntil
+    copy {
+      vmid
+      node
+      pool
+      diskBytes
+    }
+  }
 `);
 
 export type KeptImage = ResultOf<typeof keptImageFields>;
 
 const recoverDocument = graphql(
-  mutation('recoverTemplate', 'plan { source { vmid node } name vmid node pool tags warnings } run { databaseId }'),
+  mutation(
+    'recoverTemplate',
+    'plan { source { vmid node } name vmid node pool tags warnings } run { databaseId }',
+  ),
 );
 
 const columns: readonly Column<KeptImage>[] = [
-  { name: 'Copy', render: ({ copy: { vmid, node, pool } }) => `${vmid} on ${node}${pool ? `, pool ${pool}` : ''}` },
+  {
+    name: 'Copy',
+    render: ({ copy: { vmid, node, pool } }) => `${vmid} on ${node}${pool ? `, pool ${pool}` : ''}`,
+  },
   { name: 'In use since', render: ({ since }) => formatMoment(since) || 'Unknown' },
-  { name: 'Until', render: ({ until, keptUntil }) => `${keptUntil ? 'Replaced' : 'Deleted'} ${formatMoment(until)}` },
+  {
+    name: 'Until',
+    render: ({ until, keptUntil }) => `${keptUntil ? 'Replaced' : 'Deleted'} ${formatMoment(until)}`,
+  },
   { name: 'Size', isNumeric: true, render: ({ copy }) => formatBytes(copy.diskBytes ?? 0) },
   { name: 'Kept until', isNumeric: true, render: ({ keptUntil }) => formatMoment(keptUntil) },
 ];
@@ -48,7 +68,12 @@ export function KeptImages({ clusterId, images }: { clusterId: string; images: r
   return (
     <Card title="Previous images">
       {caution && <p class="notice warn">{caution}</p>}
-      <DataTable label="Previous images" rows={images} columns={canActAs('ADMIN') ? [...columns, actions] : columns} getKey={({ copy }) => copy.vmid} />
+      <DataTable
+        label="Previous images"
+        rows={images}
+        columns={canActAs('ADMIN') ? [...columns, actions] : columns}
+        getKey={({ copy }) => copy.vmid}
+      />
       {chosen && <RecoverSheet clusterId={clusterId} image={chosen} onClose={() => choose(undefined)} />}
     </Card>
   );
@@ -66,8 +91,16 @@ function RecoverSheet({ clusterId, image: { name, copy }, onClose }: RecoverShee
   const [pool, setPool] = useState('');
   const [checks, setChecks] = useState(0);
   const submit = async ({ dryRun }: ActionRequest) => {
-    if (!/^\d{0,9}$/.test(vmid)) return { plan: null, userErrors: [{ message: 'A VMID is a number of up to nine digits.', field: null }] };
-    const place = { vmid: vmid ? Number(vmid) : null, node: node || null, pool: pool === "''" ? '' : pool || null };
+    if (!/^\d{0,9}$/.test(vmid))
+      return {
+        plan: null,
+        userErrors: [{ message: 'A VMID is a number of up to nine digits.', field: null }],
+      };
+    const place = {
+      vmid: vmid ? Number(vmid) : null,
+      node: node || null,
+      pool: pool === "''" ? '' : pool || null,
+    };
     const input = { clusterId, name, from: copy.vmid, ...place, dryRun };
     const { plan, run, userErrors } = await mutate(recoverDocument, input);
     return { plan, userErrors, runNumber: run?.databaseId };
@@ -84,10 +117,16 @@ function RecoverSheet({ clusterId, image: { name, copy }, onClose }: RecoverShee
         plan ? (
           <>
             <p>{describeRecovery(plan.source, plan)}</p>
-            {plan.warnings.map((warning) => (<p key={warning} class="notice warn">{warning}</p>))}
+            {plan.warnings.map((warning) => (
+              <p key={warning} class="notice warn">
+                {warning}
+              </p>
+            ))}
           </>
         ) : (
-          <button type="button" onClick={() => setChecks(checks + 1)}>Check again</button>
+          <button type="button" onClick={() => setChecks(checks + 1)}>
+            Check again
+          </button>
         )
       }
     >

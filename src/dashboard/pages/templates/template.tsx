@@ -17,11 +17,11 @@ import { osLabels } from '../../texts/states.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
 import { hasReplicas, lacksCopies } from './filter.ts';
+import { keptImageFields, KeptImages, type KeptImage } from './kept-images.tsx';
 import { Lineage } from './lineage.tsx';
 import { sortPlacements } from './originals.ts';
 import { RemoveSheet, ReplicateSheet, RestoreSheet } from './replica-sheets.tsx';
 import { TemplateTag } from './template-tag.tsx';
-import { keptImageFields, KeptImages, type KeptImage } from './kept-images.tsx';
 
 const templateDocument = graphql(
   `
@@ -52,7 +52,9 @@ const templateDocument = graphql(
           ...ChangeRow
         }
       }
-      keptImages(clusterId: $clusterId, vmid: $vmid) { ...KeptImageRow }
+      keptImages(clusterId: $clusterId, vmid: $vmid) {
+        ...KeptImageRow
+      }
     }
   `,
   [templateFields, changeFields, keptImageFields],
@@ -146,7 +148,9 @@ function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
       </Card>
       {dialog === 'replicate' && <ReplicateSheet templates={[template]} onClose={close} />}
       {dialog === 'restore' && <RestoreSheet name={name} clusterId={clusterId} vmid={vmid} onClose={close} />}
-      {dialog === 'adopt' && <AdoptSheet template={template} originalName={images[0]?.name} onClose={close} />}
+      {dialog === 'adopt' && (
+        <AdoptSheet template={template} originalName={images[0]?.name} onClose={close} />
+      )}
       {dialog === 'remove' && (
         <RemoveSheet
           clusterId={clusterId ?? ''}

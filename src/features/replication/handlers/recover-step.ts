@@ -3,7 +3,23 @@
  * last request removes the marker and sets the name and tags, so that it becomes an ordinary original at once.
  */
 import type { Reason } from '../../../domain/reason.ts';
-import { allocatePhase, cloneStepPhases, cloneStepTraits, completeStep, convertPhase, findConflictingVolumes, findOwnGuest, getOwnGuestLookup, inspectVmid, isPlannedGuest, isVmidFree, readCloneState, recordCreatedOriginal, requireVmid, type PresentGuest } from '../../../guests/index.ts';
+import {
+  allocatePhase,
+  cloneStepPhases,
+  cloneStepTraits,
+  completeStep,
+  convertPhase,
+  findConflictingVolumes,
+  findOwnGuest,
+  getOwnGuestLookup,
+  inspectVmid,
+  isPlannedGuest,
+  isVmidFree,
+  readCloneState,
+  recordCreatedOriginal,
+  requireVmid,
+  type PresentGuest,
+} from '../../../guests/index.ts';
 import { writeNameNote } from '../../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { stripMarkers } from '../../../inventory/lineage/marker.ts';
@@ -61,7 +77,9 @@ async function publishPhase(context: StepContext, step: StepRow): Promise<StepRo
 
 function isPublished(guest: PresentGuest, step: StepRow): boolean {
   const { identity } = readCloneState(step);
-  return !guest.marker && guest.config.name === step.name && isPlannedGuest(guest, { identity, isTemplate: true });
+  return (
+    !guest.marker && guest.config.name === step.name && isPlannedGuest(guest, { identity, isTemplate: true })
+  );
 }
 
 async function checkNotRevoked(database: Database, { clusterId, sourceVmid: vmid }: StepRow): Promise<void> {
@@ -72,9 +90,16 @@ async function checkNotRevoked(database: Database, { clusterId, sourceVmid: vmid
 }
 
 /** Returns a warning if the datacenter restricts the tags (`assert_tag_permissions` in pve-guest-common). */
-async function publish({ client, signal }: StepContext, step: StepRow, { address, config }: PresentGuest): Promise<Reason[]> {
+async function publish(
+  { client, signal }: StepContext,
+  step: StepRow,
+  { address, config }: PresentGuest,
+): Promise<Reason[]> {
   const { name } = step;
-  const unmarked = writeBaselineNote(stripMarkers(config.description), undefined).replace(omittedScriptNote, '');
+  const unmarked = writeBaselineNote(stripMarkers(config.description), undefined).replace(
+    omittedScriptNote,
+    '',
+  );
   const description = writeNameNote(unmarked, { vmid: address.vmid, regular: name, assigned: null });
   const update = (tags: string) => {
     const set = {
@@ -96,14 +121,23 @@ async function publish({ client, signal }: StepContext, step: StepRow, { address
   }
 }
 
-function recordOriginal(context: StepContext, step: StepRow, { address, config }: PresentGuest, warnings: readonly Reason[] = []): Promise<StepRow> {
+function recordOriginal(
+  context: StepContext,
+  step: StepRow,
+  { address, config }: PresentGuest,
+  warnings: readonly Reason[] = [],
+): Promise<StepRow> {
   const { advice, recipe } = readCloneState(step);
   const buildId = fingerprintGeneration(address.kind, config);
   return completeStep(context, step, {
     advice,
     warnings,
     write: async (database, done, now) => {
-      await recordCreatedOriginal(database, done, { now, buildId, detail: `recovered from ${step.sourceVmid}` });
+      await recordCreatedOriginal(database, done, {
+        now,
+        buildId,
+        detail: `recovered from ${step.sourceVmid}`,
+      });
       await database.template.updateMany({
         where: { clusterId: step.clusterId, vmid: address.vmid, state: 'PRESENT' },
         // A container without a network card has the generation of its predecessor, whose replicas must not look current.

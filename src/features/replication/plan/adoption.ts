@@ -123,7 +123,8 @@ function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: Adoption
 
 function replaceOriginal({ row, claim, rows, now }: AdoptionInput): Adoption {
   const { vmid, sourceVmid: source, sourceGeneration, buildId } = row;
-  if (row.state === 'PREVIOUS') rejectAdoption(row, 'It is a previous image. Use "template recover" to make it the original again.');
+  if (row.state === 'PREVIOUS')
+    rejectAdoption(row, 'It is a previous image. Use "template recover" to make it the original again.');
   if (getTemplateRole(row) !== 'replica' || row.classId !== null || source === null)
     rejectAdoption(
       row,

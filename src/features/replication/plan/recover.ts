@@ -4,7 +4,16 @@ import type { Reason } from '../../../domain/reason.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { isTrusted } from '../../../domain/trust.ts';
 import { vmidSchema } from '../../../domain/vmid.ts';
-import { blockedBy, createStorageMap, digestContent, findBlocker, planPreparation, resolveCopySource, type CloneStepSpec, type CopyPreparation } from '../../../guests/index.ts';
+import {
+  blockedBy,
+  createStorageMap,
+  digestContent,
+  findBlocker,
+  planPreparation,
+  resolveCopySource,
+  type CloneStepSpec,
+  type CopyPreparation,
+} from '../../../guests/index.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { KeptImage } from '../../../inventory/kept-images.ts';
@@ -17,14 +26,22 @@ import { toRowKind, type TemplateRow } from '../../../inventory/template-rows.ts
 import { JobError } from '../../../jobs/index.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import { getTargetStorage, isOwnTag, latestChannel, type Evaluation, type ReplicationPolicy } from '../../placements/index.ts';
+import {
+  getTargetStorage,
+  isOwnTag,
+  latestChannel,
+  type Evaluation,
+  type ReplicationPolicy,
+} from '../../placements/index.ts';
 import type { RecoveryChoice, RecoveryTarget } from '../types.ts';
-import { findRoute, toRouteOptions, type CopyRoute } from './routes.ts';
 import type { ObservedPlanTemplate } from './cluster-model.ts';
+import { findRoute, toRouteOptions, type CopyRoute } from './routes.ts';
 
 /** Builds the error for a recovery that cannot be made. `field` names the input that would change that. */
 export function refuseRecovery(name: string, reason: string, field?: keyof RecoveryChoice): JobError {
-  return new JobError('RECOVERY_NOT_POSSIBLE', `Cannot recover ${name}. ${reason}.`, { field: field && [field] });
+  return new JobError('RECOVERY_NOT_POSSIBLE', `Cannot recover ${name}. ${reason}.`, {
+    field: field && [field],
+  });
 }
 
 /**
@@ -35,16 +52,26 @@ export function refuseRecovery(name: string, reason: string, field?: keyof Recov
 export function chooseImage(all: readonly KeptImage[], { name, from }: RecoveryChoice): KeptImage {
   const images = all.filter(({ original }) => original.name === name);
   if (images.length === 0) {
-    const suggestion = didYouMean(name, all.map(({ original }) => original.name));
-    const advice = '. Replicas count once Proxmox no longer lists their original. See docs/guides/recover-a-template.md.';
-    throw new JobError('TEMPLATE_NOT_FOUND', `No image of ${name} is kept${suggestion || advice}`, { field: ['name'] });
+    const suggestion = didYouMean(
+      name,
+      all.map(({ original }) => original.name),
+    );
+    const advice =
+      '. Replicas count once Proxmox no longer lists their original. See docs/guides/recover-a-template.md.';
+    throw new JobError('TEMPLATE_NOT_FOUND', `No image of ${name} is kept${suggestion || advice}`, {
+      field: ['name'],
+    });
   }
-  const [chosen, other] = images.filter(({ copies }) => from === undefined || copies.some(({ vmid }) => vmid === from));
+  const [chosen, other] = images.filter(
+    ({ copies }) => from === undefined || copies.some(({ vmid }) => vmid === from),
+  );
   if (chosen && !other) return chosen;
   const choices = `Choose one with --from: ${images.map(({ copy }) => copy.vmid).join(', ')}.`;
   throw chosen
     ? new JobError('IMAGE_AMBIGUOUS', `Several images of ${name} are kept. ${choices}`, { field: ['from'] })
-    : new JobError('TEMPLATE_NOT_FOUND', `${from} is not a kept copy of ${name}. ${choices}`, { field: ['from'] });
+    : new JobError('TEMPLATE_NOT_FOUND', `${from} is not a kept copy of ${name}. ${choices}`, {
+        field: ['from'],
+      });
 }
 
 /**
@@ -54,7 +81,9 @@ export function chooseImage(all: readonly KeptImage[], { name, from }: RecoveryC
 export function needsAdoption({ copies }: KeptImage, { built, families }: Evaluation): boolean {
   const promoted = families.flatMap(({ channels }) => channels).filter(({ name }) => name !== latestChannel);
   return copies.some(
-    ({ buildId, versionId }) => built.has(buildId ?? '') || (versionId !== null && promoted.some((channel) => channel.versionId === versionId)),
+    ({ buildId, versionId }) =>
+      built.has(buildId ?? '') ||
+      (versionId !== null && promoted.some((channel) => channel.versionId === versionId)),
   );
 }
 
@@ -71,13 +100,20 @@ export interface RecoveryFacts {
  *
  * @throws {JobError} `RECOVERY_NOT_POSSIBLE`
  */
-export function chooseTarget({ original, copy, copies }: KeptImage, choice: RecoveryChoice, facts: RecoveryFacts): RecoveryTarget {
+export function chooseTarget(
+  { original, copy, copies }: KeptImage,
+  choice: RecoveryChoice,
+  facts: RecoveryFacts,
+): RecoveryTarget {
   const { name, isEstimate } = original;
-  const marked = facts.observation.templates.find((item) => item.details?.marker && copies.some((row) => row.vmid === item.vmid));
+  const marked = facts.observation.templates.find(
+    (item) => item.details?.marker && copies.some((row) => row.vmid === item.vmid),
+  );
   const vmid = choice.vmid ?? (isEstimate ? marked?.details?.marker?.source : original.vmid);
   const node = choice.node ?? copy.sourceNode;
   const recordedPool = isEstimate && original.pool === facts.policy.pool ? undefined : original.pool;
-  if (vmid === undefined) throw refuseRecovery(name, 'Its VMID is not recorded. Choose one with --vmid', 'vmid');
+  if (vmid === undefined)
+    throw refuseRecovery(name, 'Its VMID is not recorded. Choose one with --vmid', 'vmid');
   if (node === null) throw refuseRecovery(name, 'Its node is not recorded. Choose one with --node', 'node');
   const pool = (choice.pool ?? recordedPool) || undefined;
   const target = { name, vmid, node, pool, tags: isEstimate ? [] : original.tags.filter(isOwnTag) };
@@ -85,17 +121,26 @@ export function chooseTarget({ original, copy, copies }: KeptImage, choice: Reco
   return target;
 }
 
-function checkTarget({ name, vmid, node, pool }: RecoveryTarget, { observation, pools }: RecoveryFacts): void {
-  if (!vmidSchema.safeParse(vmid).success) throw refuseRecovery(name, 'A VMID must be between 100 and 999999999', 'vmid');
+function checkTarget(
+  { name, vmid, node, pool }: RecoveryTarget,
+  { observation, pools }: RecoveryFacts,
+): void {
+  if (!vmidSchema.safeParse(vmid).success)
+    throw refuseRecovery(name, 'A VMID must be between 100 and 999999999', 'vmid');
   const online = listOnlineNodes(observation);
   if (!online.includes(node))
-    throw refuseRecovery(name, `No node ${node} is online. Choose one with --node: ${online.join(', ')}`, 'node');
+    throw refuseRecovery(
+      name,
+      `No node ${node} is online. Choose one with --node: ${online.join(', ')}`,
+      'node',
+    );
   if (pool !== undefined && !pools.includes(pool)) {
     const reason = `Pool ${pool} does not exist, or the Proxmox account lacks ${requiredTo.readPools} on it. Choose another with --pool, or none with --pool ''`;
     throw refuseRecovery(name, reason, 'pool');
   }
   if (!isTrusted(observation.trust, { vmid, pool })) {
-    const reason = "It would be outside the cluster's trusted pools and VMID ranges. Choose a trusted place with --pool or --vmid";
+    const reason =
+      "It would be outside the cluster's trusted pools and VMID ranges. Choose a trusted place with --pool or --vmid";
     throw refuseRecovery(name, reason, 'pool');
   }
 }
@@ -117,10 +162,16 @@ export function draftRecovery(
   const template = formatTemplate(source);
   const observed = observation.templates.find(({ vmid, isRead }) => vmid === source.vmid && isRead);
   if (!observed?.details)
-    return blockedBy('SOURCE_UNAVAILABLE', `${template} cannot be read. Check that node ${source.node} is online`);
+    return blockedBy(
+      'SOURCE_UNAVAILABLE',
+      `${template} cannot be read. Check that node ${source.node} is online`,
+    );
   const { kind, vmid, node, details } = observed;
   if (!isRecoverable(source))
-    return blockedBy('SOURCE_CHANGED', `${template} is not an unchanged copy. ${source.integrityDetail ?? 'It was edited in Proxmox'}`);
+    return blockedBy(
+      'SOURCE_CHANGED',
+      `${template} is not an unchanged copy. ${source.integrityDetail ?? 'It was edited in Proxmox'}`,
+    );
   const storages = createStorageMap(observation.storages);
   const layout = resolveCopySource({ kind, node, disks: details.disks }, storages);
   if ('reason' in layout) return layout;
@@ -138,12 +189,24 @@ export function draftRecovery(
   const request = { node: target.node, guest: details };
   const location = { pool: target.pool, vmidRange: { first: target.vmid, last: target.vmid } };
   const migrates = route.migrate !== undefined;
-  const reason = findBlocker(cluster, { ...request, purpose: 'copy', source: { vmid, node, migrates, location } });
+  const reason = findBlocker(cluster, {
+    ...request,
+    purpose: 'copy',
+    source: { vmid, node, migrates, location },
+  });
   if (reason) return { reason };
   const migration = migrates ? 'local' : 'none';
-  const { prepare, warnings } = planPreparation({ ...cluster, ...request, template, origin: { node, facts }, migration });
+  const { prepare, warnings } = planPreparation({
+    ...cluster,
+    ...request,
+    template,
+    origin: { node, facts },
+    migration,
+  });
   const step = toStep({ ...observed, details }, target, { route, prepare, policy });
-  const lostScript = details.description.includes(omittedScriptNote) ? [`${template} lacks the original's hook script`] : [];
+  const lostScript = details.description.includes(omittedScriptNote)
+    ? [`${template} lacks the original's hook script`]
+    : [];
   return { source, step, route, warnings: [...warnings.map(({ message }) => message), ...lostScript] };
 }
 
@@ -200,15 +263,22 @@ export function refuseOccupiedVmid(
     const reason = `VMID ${vmid} is in use by its rebuild on ${row.node}. Delete that and try again with --from ${copy.vmid}, or ${otherwise}`;
     return Object.assign(refuseRecovery(name, reason, 'vmid'), { commands: [formatDestroyCommand(row)] });
   }
-  const occupant = guest ? `${guest.name ?? 'a guest'} on ${guest.node}` : 'a guest that the Proxmox account cannot see';
+  const occupant = guest
+    ? `${guest.name ?? 'a guest'} on ${guest.node}`
+    : 'a guest that the Proxmox account cannot see';
   const detail = row?.history === 'RECOVERED' ? ', which has been recovered already' : '';
-  return refuseRecovery(name, `VMID ${vmid} is in use by ${occupant}${detail}. To go on, ${otherwise}`, 'vmid');
+  return refuseRecovery(
+    name,
+    `VMID ${vmid} is in use by ${occupant}${detail}. To go on, ${otherwise}`,
+    'vmid',
+  );
 }
 
 /** A script that deletes a template and makes it again often leaves it outside its pool. */
 function isRebuild(row: TemplateRow, { original, copy }: Pick<KeptImage, 'original' | 'copy'>): boolean {
   if (getTemplateRole(row) !== 'original' || row.history === 'RECOVERED') return false;
-  const isNamesake = row.name === original.name && row.kind === copy.kind && (row.pool ?? original.pool) === original.pool;
+  const isNamesake =
+    row.name === original.name && row.kind === copy.kind && (row.pool ?? original.pool) === original.pool;
   const isLater = original.isEstimate === true || readProfile(row).discoveredAt >= original.discoveredAt;
   return isNamesake && isLater;
 }
@@ -218,10 +288,18 @@ function isRebuild(row: TemplateRow, { original, copy }: Pick<KeptImage, 'origin
  *
  * @param others - The cluster's originals, including the deleted ones that still have replicas.
  */
-export function listRecoveryWarnings({ original }: KeptImage, { name, vmid, pool }: RecoveryTarget, others: readonly TemplateProfile[]): string[] {
+export function listRecoveryWarnings(
+  { original }: KeptImage,
+  { name, vmid, pool }: RecoveryTarget,
+  others: readonly TemplateProfile[],
+): string[] {
   const rivals = others
     .filter((other) => other.name === name && other.vmid !== vmid && other.pool !== pool && !other.isEstimate)
-    .map((other) => `It does not replace ${formatTemplate(other)}, which is not in the same pool. If it should, add --pool ${other.pool ?? "''"}`);
-  const unrecorded = 'The database has no record of the original. Check the pool, and add its tags afterwards';
+    .map(
+      (other) =>
+        `It does not replace ${formatTemplate(other)}, which is not in the same pool. If it should, add --pool ${other.pool ?? "''"}`,
+    );
+  const unrecorded =
+    'The database has no record of the original. Check the pool, and add its tags afterwards';
   return original.isEstimate ? [unrecorded, ...rivals] : rivals;
 }

@@ -39,7 +39,10 @@ const ProblemAction = builder.objectRef<NonNullable<Remedy['action']>>('ProblemA
     label: t.exposeString('label', { description: 'Text for a button, such as `Retry`.' }),
     mutation: t.exposeString('mutation', { description: 'Name of the mutation.' }),
     input: t.expose('input', { type: 'JSON', description: "Value of the mutation's `input` argument." }),
-    confirmation: t.exposeString('confirmation', { nullable: true, description: "What exactly the mutation does. Null if the problem's message says that." }),
+    confirmation: t.exposeString('confirmation', {
+      nullable: true,
+      description: "What exactly the mutation does. Null if the problem's message says that.",
+    }),
     isDestructive: t.boolean({
       description: 'Whether the mutation deletes a guest, or discards edits or work in progress.',
       resolve: ({ isDestructive = false }) => isDestructive,

@@ -14,10 +14,25 @@ const KeptImageRef = builder.objectRef<KeptImage>('KeptImage').implement({
   description: 'An image that only copies still hold: a previous image, or that of a deleted original.',
   fields: (t) => ({
     name: t.string({ description: 'Name of its original.', resolve: ({ original }) => original.name }),
-    copy: t.expose('copy', { type: TemplateRef, description: 'A copy that holds it. Pass its VMID to `recoverTemplate` as `from`.' }),
-    since: t.expose('since', { type: 'DateTime', nullable: true, description: 'When it came into use. Null if unknown.' }),
-    until: t.expose('until', { type: 'DateTime', nullable: true, description: 'When it was replaced, or its original was found deleted. Null if unknown.' }),
-    keptUntil: t.expose('keptUntil', { type: 'DateTime', nullable: true, description: 'When a previous image expires. Null for the image of a deleted original.' }),
+    copy: t.expose('copy', {
+      type: TemplateRef,
+      description: 'A copy that holds it. Pass its VMID to `recoverTemplate` as `from`.',
+    }),
+    since: t.expose('since', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When it came into use. Null if unknown.',
+    }),
+    until: t.expose('until', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When it was replaced, or its original was found deleted. Null if unknown.',
+    }),
+    keptUntil: t.expose('keptUntil', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When a previous image expires. Null for the image of a deleted original.',
+    }),
   }),
 });
 
@@ -28,12 +43,17 @@ builder.queryField('keptImages', (t) =>
     args: {
       clusterId: t.arg.string({ required: true, description: 'Cluster ID.' }),
       name: t.arg.string({ description: 'Lists only the images of originals with this name.' }),
-      vmid: t.arg.int({ description: 'Lists only the images with the name of this template or, for a copy, of its original.' }),
+      vmid: t.arg.int({
+        description: 'Lists only the images with the name of this template or, for a copy, of its original.',
+      }),
     },
-    description: 'Lists the images from which `recoverTemplate` can make an original again, the newest first.',
+    description:
+      'Lists the images from which `recoverTemplate` can make an original again, the newest first.',
     resolve: async (_parent, { clusterId, name, vmid }, { prisma }) => {
       await requireCluster(prisma, { clusterId });
-      const images = (await readKeptImages(prisma, clusterId)).filter(({ original }) => !isDefined(name) || original.name === name);
+      const images = (await readKeptImages(prisma, clusterId)).filter(
+        ({ original }) => !isDefined(name) || original.name === name,
+      );
       if (!isDefined(vmid)) return images;
       const rows = await prisma.template.findMany({ where: { clusterId, vmid } });
       const names = new Set(rows.map((row) => (row.isReplica ? readLostName(row) : row.name)));
@@ -68,8 +88,18 @@ const RecoverInput = defineInput('recoverTemplate', (t) => ({
 
 const RecoverPayload = definePayload<RecoveryResult>('RecoverTemplatePayload', {
   fields: (t) => ({
-    plan: t.field({ type: RecoveryPlanRef, nullable: true, description: 'What the recovery does. Null on error.', resolve: ({ result }) => result?.plan }),
-    run: t.field({ type: ReplicationRunRef, nullable: true, description: 'The queued run. Null on error, and for a dry run.', resolve: ({ result }) => result?.run }),
+    plan: t.field({
+      type: RecoveryPlanRef,
+      nullable: true,
+      description: 'What the recovery does. Null on error.',
+      resolve: ({ result }) => result?.plan,
+    }),
+    run: t.field({
+      type: ReplicationRunRef,
+      nullable: true,
+      description: 'The queued run. Null on error, and for a dry run.',
+      resolve: ({ result }) => result?.run,
+    }),
   }),
 });
 

@@ -1,5 +1,6 @@
 /** The operations of the sweep: how each begins, and what users must get from it. */
 import { z } from 'zod';
+import { defaultVmidRange } from '../../../../src/domain/defaults.ts';
 import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
@@ -20,7 +21,6 @@ import {
   type Images,
   type StorageKind,
 } from './world.ts';
-import { defaultVmidRange } from '../../../../src/domain/defaults.ts';
 
 /** A guest that the API gives to users. */
 export type Offer = Address;
@@ -142,12 +142,16 @@ function recover(): Operation {
   const rebuild = replace();
   const keptCopy = { clusterId: 'lab', vmid: defaultVmidRange.first };
   const resolve = (lab: Lab, node: string) =>
-    lab.query(`{ result: resolveTemplate(family: "${original.name}", clusterId: "lab", node: "${node}") { vmid } }`, vmidShape);
+    lab.query(
+      `{ result: resolveTemplate(family: "${original.name}", clusterId: "lab", node: "${node}") { vmid } }`,
+      vmidShape,
+    );
   const request = async (lab: Lab) => {
     if ((await resolve(lab, 'pve1')).vmid !== null) return;
     const state = lab.simulator.state();
     const occupant = findGuest(state, { clusterId: 'lab', vmid: original.vmid });
-    const isTaken = occupant && listDisks(state, occupant).some(({ volume }) => volume?.image?.startsWith('successor'));
+    const isTaken =
+      occupant && listDisks(state, occupant).some(({ volume }) => volume?.image?.startsWith('successor'));
     const input = `clusterId: "lab", name: "${original.name}", vmid: ${isTaken ? original.vmid + 1 : null}`;
     await lab.query(`mutation { result: recoverTemplate(input: { ${input} }) { __typename } }`, z.unknown());
     await lab.settle();

@@ -124,7 +124,8 @@ export class Person implements Observer {
     this.#acted = Promise.all(steps.map((step) => lab.simulator.control(step))).then(() => guest);
     const isReplaced = steps.some((step) => step.do === 'add-guest');
     if (isOriginal(guest) || isReplaced || operation.keptCopy) oracle.recordStranger(guest);
-    if (operation.keptCopy) oracle.expect({ isKeptCopyLost: action !== 'replace-ours' && action !== 'move-source' });
+    if (operation.keptCopy)
+      oracle.expect({ isKeptCopyLost: action !== 'replace-ours' && action !== 'move-source' });
     else if (isOriginal(guest)) oracle.expect(consequence);
     else if (action !== 'replace-ours')
       oracle.expect({ nodes: operation.nodes.slice(1), isBaseOptional: true });

@@ -79,7 +79,10 @@ test('a transfer says that it waits for a hung deletion in the target cluster', 
   expect(findings).toEqual({});
 });
 
-test.each(['CLONING', 'REGISTERING'])('a guest that takes the VMID of a recovery in %s is left alone', async (phase) => {
-  const item = { operation: 'recover', phase: `RECOVER.${phase}`, action: 'replace-ours' } as const;
-  expect(await executeCase(item)).toEqual({ findings: {}, remedies: [] });
-});
+test.each(['CLONING', 'REGISTERING'])(
+  'a guest that takes the VMID of a recovery in %s is left alone',
+  async (phase) => {
+    const item = { operation: 'recover', phase: `RECOVER.${phase}`, action: 'replace-ours' } as const;
+    expect(await executeCase(item)).toEqual({ findings: {}, remedies: [] });
+  },
+);
