@@ -52,15 +52,16 @@ function describeFirstScan(clusterId: string): Problem {
 
 const maxNamedOriginals = 10;
 
-/** Names the originals that would be lost with a node. Returns undefined if it has none. */
-function describeOriginalsOn(node: string, originals: ClusterEvaluation['originals']): string | undefined {
+/** Says that a node is offline, and names the originals that would be lost with it. */
+function describeOfflineNode(node: string, count: string, originals: ClusterEvaluation['originals']): string {
+  const outage = `Node ${node} is offline (${count}). Start it, unless it is off on purpose`;
   const names = originals
     .filter((row) => row.node === node && getTemplateRole(row) === 'original')
     .map(formatTemplate);
-  if (names.length === 0) return undefined;
+  if (names.length === 0) return outage;
   const more = names.length > maxNamedOriginals ? ` and ${names.length - maxNamedOriginals} more` : '';
   const list = `${names.length === 1 ? 'original' : 'originals'} ${names.slice(0, maxNamedOriginals).join(', ')}${more}`;
-  return `It holds the ${list}. If the node is gone for good, see docs/guides/recover-a-template.md`;
+  return `${outage}. It holds the ${list}. If the node is gone for good, see docs/guides/recover-a-template.md`;
 }
 
 function describeAvailability(
@@ -120,10 +121,7 @@ function describeAvailability(
         title: state === 'OFFLINE' ? 'Node offline' : 'Node state unknown',
         message:
           state === 'OFFLINE'
-            ? addSentence(
-                `Node ${name} is offline (${count}). Start it, unless it is off on purpose`,
-                describeOriginalsOn(name, originals),
-              )
+            ? describeOfflineNode(name, count, originals)
             : `Node ${name} does not report its state (${count}). Check its network and services`,
         nodes: [name],
         remedy:
