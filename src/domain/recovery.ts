@@ -29,5 +29,5 @@ export function describeDeletedImages(
   images: readonly { readonly keptUntil: string | null }[],
 ): string | undefined {
   if (images.length < 2 || images.every(({ keptUntil }) => keptUntil !== null)) return undefined;
-  return '"Deleted" marks the image of a deleted original. If you deleted it because it was broken, choose an earlier image.';
+  return '"Deleted" marks what the nodes had when the original was deleted. That may be a bad build, so check the dates.';
 }

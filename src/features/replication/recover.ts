@@ -118,7 +118,7 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
     facts,
   );
   // Nobody must be told to delete the rebuild for a recovery that is then refused. Only space depends on that deletion.
-  await checkVmid(options, { image, target }, observation);
+  await checkVmid(options, { image, target }, facts);
   const space = createSpaceLedger(observation.storages, policy).reserve(route);
   if ('reason' in space) throw refuseRecovery(target.name, space.reason.message);
   const originals = await prisma.template.findMany({
@@ -198,7 +198,7 @@ async function chooseDraft(
 async function checkVmid(
   { engine, cluster }: ScanOptions,
   { image, target }: Recovery,
-  { guests }: ClusterObservation,
+  { observation: { guests }, policy }: RecoveryFacts,
 ): Promise<void> {
   const { name, vmid } = target;
   if (await isVmidFree(cluster.client, vmid)) return;
@@ -212,5 +212,10 @@ async function checkVmid(
     const reason = `Run ${failed.runId} has left an incomplete guest with VMID ${vmid}, which the next replication run removes`;
     throw refuseRecovery(name, reason, 'vmid').suggest(`template-hub replicate run --cluster ${cluster.id}`);
   }
-  throw refuseOccupiedVmid(image, target, { row, guest: guests.find((guest) => guest.vmid === vmid) });
+  throw refuseOccupiedVmid(
+    image,
+    target,
+    { row, guest: guests.find((guest) => guest.vmid === vmid) },
+    policy,
+  );
 }

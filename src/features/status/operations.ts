@@ -66,9 +66,8 @@ function describeOfflineNode(node: string, count: string, originals: ClusterEval
 
 function describeAvailability(
   cluster: Cluster & { nodes: Node[] },
-  evaluation?: ClusterEvaluation,
+  { policy, originals = [] }: Partial<ClusterEvaluation> = {},
 ): Problem[] {
-  const { policy, originals = [] } = evaluation ?? {};
   const { id: clusterId, status, lastErrorMessage } = cluster;
   const lastErrorCode = cluster.lastErrorCode === null ? null : parseProblemCode(cluster.lastErrorCode);
   const report = (code: ProblemCode, details: Pick<Problem, 'title' | 'message'> & Partial<Problem>) =>

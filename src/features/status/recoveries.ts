@@ -18,7 +18,7 @@ interface RecoveryAdvice {
 
 /**
  * Returns undefined if the command would be refused: the image needs adoption, or its VMID belongs to a template that
- * has content.
+ * must not be deleted.
  *
  * @param images - The kept images of the orphan's cluster.
  */
@@ -37,6 +37,8 @@ export function suggestRecovery(
   const vmid = (isEstimate ? copy.sourceVmid : null) ?? image.original.vmid;
   const occupant = cluster.originals.find((row) => row.vmid === vmid);
   if (occupant && (occupant.name !== name || occupant.integrityCode !== 'EMPTY')) return undefined;
+  // Only that template keeps a run from removing the copies.
+  if (occupant && cluster.policy.orphans === 'remove') return undefined;
 
   const node = isOnline(copy.sourceNode) ? copy.sourceNode : copy.node;
   const place = node === copy.sourceNode ? '' : ` --node ${quoteShell(node ?? '')}`;

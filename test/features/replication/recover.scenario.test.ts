@@ -271,6 +271,18 @@ test('the remedy for an empty rebuild deletes it and recovers the original', asy
   await lab.expectSettled('good');
 });
 
+test('under orphans: remove, deleting an empty rebuild is offered only during a pause', async () => {
+  const lab = await openAfterBadBuild({ policy: { orphans: 'remove' } }, {}, { disks: 0 });
+  expect((await lab.refuse('noble')).commands).toEqual([]);
+  await lab.hub('replicate', 'pause', 'lab');
+  expect((await lab.refuse('noble')).commands).toHaveLength(1);
+  await lab.destroy();
+  expect(await lab.request('noble')).toMatchObject({ code: 0 });
+  await lab.hub('replicate', 'resume', 'lab');
+  await lab.run();
+  await lab.expectSettled('good');
+});
+
 test('refusals and dry runs change nothing, and offer to delete only the rebuild', async () => {
   const lab = await openAfterBadBuild();
   await lab.add(600, 'noble', { template: false });

@@ -200,7 +200,7 @@ test('a channel whose original exists only in another cluster is an error where 
 });
 
 test.each([
-  { vmid: 100, name: 'other', mutations: ['removeReplicas', 'adoptTemplate'] },
+  { vmid: 100, name: 'other', mutations: ['recoverTemplate', 'removeReplicas'] },
   { vmid: 100, name: 'deb-100', mutations: ['adoptTemplate', 'removeReplicas'] },
   { vmid: 200, name: 'deb-200', mutations: ['adoptTemplate', 'removeReplicas'] },
 ])(

@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { openScenario } from '../../support/environment/scenario.ts';
 
 test.each([
-  { answer: 'first', index: 0, nodes: [] },
-  { answer: 'second', index: 1, nodes: ['pve1', 'pve2'] },
+  // The copy from which it is recovered stays as a previous image.
+  { answer: 'first', index: 0, nodes: ['pve1', 'pve2', 'pve2'] },
+  { answer: 'second', index: 1, nodes: [] },
 ])('the $answer answer to a deleted original leaves templates on $nodes', async ({ index, nodes }) => {
   const lab = await openScenario('one-template');
   await lab.run();

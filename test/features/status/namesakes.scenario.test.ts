@@ -120,7 +120,7 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     expect(lab.listVmids('edge')).toEqual(expect.arrayContaining(copies));
   });
 
-  test('under orphans: remove, deleting an empty template is offered only once a copy is adopted', async () => {
+  test('under orphans: remove, deleting an empty template is offered only once the original is back', async () => {
     const lab = await openLab({ policy: { orphans: 'remove' } });
     await lab.add(500, 'web');
     await lab.settle();
@@ -137,7 +137,8 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.delete(vmid);
     await lab.settle();
 
-    expect(lab.guests()).toHaveLength(2);
+    // If its VMID is free, the original is recovered, and the copy stays as a previous image.
+    expect(lab.guests()).toHaveLength(vmid === 500 ? 2 : 3);
     expect(await lab.listWarnings()).toEqual([]);
   });
 

@@ -179,7 +179,9 @@ test('the input of each action is valid for its mutation', async () => {
     ],
   });
   const schema = buildSchema(readFileSync(new URL('../../../schema.graphql', import.meta.url), 'utf8'));
-  const actions = (await listProblems(store, clock)).flatMap(({ remedy }) => remedy?.action ?? []);
+  const actions = (await listProblems(store, clock))
+    .flatMap(({ remedy }) => [remedy, remedy?.alternative])
+    .flatMap((answer) => answer?.action ?? []);
   for (const { mutation, input } of actions) {
     // The dashboard derives the type from the mutation's name.
     const name = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input`;
@@ -188,6 +190,7 @@ test('the input of each action is valid for its mutation', async () => {
   expect([...new Set(actions.map(({ mutation }) => mutation))].sort()).toEqual([
     'adoptTemplate',
     'approveRemovals',
+    'recoverTemplate',
     'removeReplicas',
     'replicate',
     'restoreTemplate',

@@ -35,6 +35,8 @@ beforeAll(async () => {
     await prisma.replicationRun.update({ where: { id }, data: { classId } });
     const { versionId } = await prisma.template.findUniqueOrThrow({ where: { id: templateId } });
     await prisma.template.create({ data: { name: 'source', vmid: 4713, clusterId, versionId } });
+    const previous = { state: 'PREVIOUS', isReplica: true, sourceGeneration: 'g' } as const;
+    await prisma.template.create({ data: { ...previous, name: 'source', vmid: 4714, clusterId } });
   }
   const url = 'https://example.org/cluster1';
   await hub.store.prisma.webhook.create({ data: { url, secret: 'of the receiver', clusterId: 'cluster1' } });

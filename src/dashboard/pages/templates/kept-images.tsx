@@ -7,7 +7,7 @@ import { Card } from '../../components/page.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { canActAs } from '../../live/session.ts';
-import { formatBytes, formatDateTime } from '../../texts/format.ts';
+import { formatBytes } from '../../texts/format.ts';
 
 export const keptImageFields = graphql(`
   fragment KeptImageRow on KeptImage {
@@ -47,8 +47,15 @@ const columns: readonly Column<KeptImage>[] = [
   { name: 'Kept until', isNumeric: true, render: ({ keptUntil }) => formatMoment(keptUntil) },
 ];
 
+const momentFormat = new Intl.DateTimeFormat(undefined, {
+  month: 'short',
+  day: 'numeric',
+  hour: 'numeric',
+  minute: 'numeric',
+});
+
 function formatMoment(time: string | null): string {
-  return time === null ? '' : formatDateTime(Date.parse(time));
+  return time === null ? '' : momentFormat.format(Date.parse(time));
 }
 
 /** Lists the images from which a template can be recovered, if there are any. */

@@ -254,12 +254,17 @@ function toStep(
  * @param occupant.row - The guest's row, if it is a template.
  */
 export function refuseOccupiedVmid(
-  { original, copy }: KeptImage,
+  { original, copy, keptUntil }: KeptImage,
   { name, vmid }: RecoveryTarget,
   { guest, row }: { guest: { name?: string; node: string } | undefined; row: TemplateRow | undefined },
+  { orphans, paused }: ReplicationPolicy,
 ): JobError {
   const otherwise = 'choose a free VMID with --vmid';
   if (row && isRebuild(row, { original, copy })) {
+    if (keptUntil === null && orphans === 'remove' && !paused) {
+      const danger = `VMID ${vmid} is in use by its rebuild, whose deletion would let a run remove the last copies (orphans: remove). Pause replication and try again, or ${otherwise}`;
+      return refuseRecovery(name, danger, 'vmid').suggest(`template-hub replicate pause ${row.clusterId}`);
+    }
     const reason = `VMID ${vmid} is in use by its rebuild on ${row.node}. Delete that and try again with --from ${copy.vmid}, or ${otherwise}`;
     return Object.assign(refuseRecovery(name, reason, 'vmid'), { commands: [formatDestroyCommand(row)] });
   }
