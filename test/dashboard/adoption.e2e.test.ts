@@ -91,7 +91,7 @@ test("a deleted original's page lists its image and recovers it", async () => {
   const dashboard = await openDashboard({
     world: worldSchema.parse(buildWorld({ storage: 'data', nodes: 2, shared: 0 })),
     speed: 200,
-    config: { scanInterval: 1000 },
+    config: { scanInterval: 1000, replicationInterval: 3_600_000 },
   });
   onTestFinished(() => dashboard.close());
   await dashboard.hub().jobs?.settled();

@@ -121,12 +121,14 @@ export async function lookUp(
 
 /**
  * Waits until lookups return an image on each online node of each cluster. They ask for the VMID of each template that
- * has the image, and for the name or family, if one is given.
+ * has the image, except a previous image, and for the name or family, if one is given.
  */
 export async function expectLookups(lab: Lab, { label }: Template, name?: string): Promise<void> {
   const findDefect = async () => {
     for (const cluster of listClusters(lab)) {
-      const vmids = (await listTemplates(cluster)).flatMap((item) => (item.label === label ? item.vmid : []));
+      const vmids = (await listTemplates(cluster)).flatMap((item) =>
+        item.label === label && !item.name.startsWith(`previous-${item.vmid}-`) ? item.vmid : [],
+      );
       if (vmids.length === 0) return `${cluster.id} has no copy of ${label}`;
       for (const node of await listOnlineNodes(cluster))
         for (const key of name === undefined ? vmids : [name, ...vmids]) {
