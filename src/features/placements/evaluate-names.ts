@@ -1,0 +1,113 @@
+/** Applies the rules of `names.ts` and `alias-rules.ts` to a cluster whose originals are evaluated. It is pure. */
+import { hasUnknownOrigin, namesakePattern } from '../../inventory/assigned-name.ts';
+import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
+import { getBuildKey } from '../../inventory/revocations.ts';
+import {
+  inheritObstacle,
+  listVersionAliases,
+  placeAlias,
+  type ClusterAlias,
+  type NamedTemplate,
+} from './alias-rules.ts';
+import { expandAlias } from './aliases.ts';
+import type { ClusterEvaluation, EvaluatedOriginal } from './evaluate.ts';
+import { avoidAliases, computeNames, findCreator, type NamedGuest } from './names.ts';
+import type { findYields } from './shared-names.ts';
+import type { Catalog, ClusterSnapshot } from './snapshot.ts';
+
+/** Derives the name that each template should have, and the state of each alias on each node. */
+export function evaluateNames(
+  { policy, nodes, templates, profiles, recorded, isReplicating }: ClusterSnapshot,
+  { built, revoked }: Catalog,
+  facts: Pick<ClusterEvaluation, 'aliases' | 'originals' | 'updating'> & ReturnType<typeof findYields>,
+): Pick<ClusterEvaluation, 'names' | 'reservedNames' | 'aliasHolders' | 'aliasPlacements'> {
+  const { aliases, originals, updating, yieldedNames, yielding } = facts;
+  const expand = (some: readonly ClusterAlias[]) =>
+    new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
+  const reserved = expand(aliases);
+  const sources = new Map(originals.map((original) => [original.vmid, original]));
+  const guests = templates.flatMap((row) => {
+    const { node } = row;
+    if (node === null || row.generation === null || hasUnknownOrigin(row)) return [];
+    const source = inheritsVersion(row) ? sources.get(row.sourceVmid ?? 0) : undefined;
+    const versionId = (source ?? row).versionId;
+    const pattern =
+      source && yieldedNames.get(source.vmid)?.includes(node) ? namesakePattern : policy.namePattern;
+    // A previous image takes its original's name as its regular one, so that its notes record that name.
+    const formerName = row.state === 'PREVIOUS' ? profiles?.get(row.id)?.name : undefined;
+    const guest: NamedGuest = {
+      ...row,
+      node,
+      creator: findCreator(row, built),
+      policyName: source ? avoidAliases(pattern, { ...source, node }, reserved) : formerName,
+      isRevoked: revoked.has(getBuildKey(source ?? row)),
+      aliases: listVersionAliases(aliases, versionId),
+      mustYield: yielding.has(row.id),
+      hasSharedName: source?.standing !== undefined,
+      isUpdating: updating.has(row.id),
+      isRecorded: recorded.has(`${row.vmid} ${row.generation}`),
+    };
+    return { row, versionId, guest };
+  });
+  const desiredNames = computeNames(
+    guests.map(({ guest }) => guest),
+    {
+      reserved,
+      followed: expand(
+        aliases.filter(
+          ({ pointer, family, channel }) => pointer ?? !family.confirmedChannels?.includes(channel),
+        ),
+      ),
+      isShared: (name, node) =>
+        aliases.some(
+          (alias) =>
+            alias.pattern === name &&
+            findAliasPlacement(alias, node, originals)?.exclusion?.code === 'SHARED_STORAGE',
+        ),
+      isReplicating,
+    },
+  );
+  const named = guests.flatMap(({ row, versionId }): NamedTemplate | [] => {
+    const desired = desiredNames.get(row.vmid);
+    const isPlain = desired?.role === 'regular' && desired.regular === row.name && !desired.assigned;
+    return !desired || (isPlain && row.assignedName === null) ? [] : { row, versionId, desired };
+  });
+  const byNode = Map.groupBy(named, ({ row }) => row.node);
+  return {
+    names: new Map(named.map(({ row, desired }) => [row.id, desired])),
+    reservedNames: reserved,
+    aliasHolders: new Set(
+      named.flatMap(({ row, desired }) =>
+        desired.role === 'alias' || reserved.has(row.assignedName ?? '') ? row.vmid : [],
+      ),
+    ),
+    aliasPlacements: aliases
+      .flatMap((alias) =>
+        nodes.flatMap(
+          ({ name }) =>
+            placeAlias(alias, name, {
+              onNode: byNode.get(name) ?? [],
+              placement: findAliasPlacement(alias, name, originals),
+            }) ?? [],
+        ),
+      )
+      .map(inheritObstacle),
+  };
+}
+
+/**
+ * Finds the placement of an alias's version on a node. If the version has several originals, verified ones are
+ * preferred. Among originals that `sameName: merge` treats as one, the original that serves the node is
+ * preferred.
+ */
+function findAliasPlacement(
+  { pointer }: ClusterAlias,
+  node: string,
+  originals: readonly EvaluatedOriginal[],
+) {
+  const placements = originals
+    .filter(({ versionId }) => versionId !== null && versionId === pointer?.versionId)
+    .sort((a, b) => Number(b.integrity === 'VERIFIED') - Number(a.integrity === 'VERIFIED'))
+    .flatMap((original) => original.placements.filter((placement) => placement.node === node));
+  return placements.find(({ servedBy }) => servedBy === undefined) ?? placements[0];
+}
