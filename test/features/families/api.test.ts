@@ -34,6 +34,8 @@ beforeEach(async () => {
       { ...place, vmid: 7105, name: 'twin-replica', node: 'pve2', isReplica: true, sourceVmid: 7005 },
       { ...place, vmid: 7008, name: 'double', node: 'pve2' },
       { ...place, vmid: 7009, name: 'double', node: 'pve2' },
+      { ...place, vmid: 7010, name: 'both-types', node: 'pve2' },
+      { ...place, vmid: 7011, name: 'both-types', node: 'pve2', kind: 'LXC' },
       { ...place, vmid: 7007, name: 'edited', node: 'pve2', integrity: 'MODIFIED' },
     ],
   });
@@ -178,7 +180,8 @@ test.each([
   ['arch', 404, { code: 'FAMILY_NOT_FOUND' }],
   ['alpine-1.0', 404, { code: 'NOT_ON_NODE' }],
   ['twin', 200, { vmid: 7105 }],
-  ['double', 409, { code: 'NAME_AMBIGUOUS' }],
+  ['double', 200, { vmid: 7008 }],
+  ['both-types', 409, { code: 'NAME_AMBIGUOUS' }],
   ['alpine-1.1', 410, { code: 'REVOKED' }],
   ['copy', 410, { code: 'REVOKED' }],
 ])('the REST lookup of the template name %s returns status %i', async (name, status, body) => {

@@ -15,7 +15,10 @@ test.each([
     data: ['pve1', 'pve2'].map((name) => ({ clusterId, name, state: 'ONLINE' as const })),
   });
   await prisma.template.createMany({
-    data: [1, 2].map((index) => original(index, { name: 'deb', node: `pve${index}`, versionId: null })),
+    // A generation other than the build ID would make them adopted replicas, which are no copies made by hand.
+    data: [1, 2].map((index) =>
+      original(index, { name: 'deb', node: `pve${index}`, versionId: null, generation: `build-${index}` }),
+    ),
   });
   await prisma.templateChange.create({
     data: { at: new Date(0), kind: 'REBUILT', templateId: 100, clusterId, vmid: 100, name: 'deb' },

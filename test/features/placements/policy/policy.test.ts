@@ -15,6 +15,7 @@ describe('replicationPolicySchema', () => {
     expect(defaultPolicy).toEqual({
       paused: false,
       reservePercent: 10,
+      keepPreviousDays: 7,
       sameName: 'merge',
       mode: 'ALL_NODES',
       templates: { exclude: { names: [], tags: [], pools: [], vmids: [] } },
