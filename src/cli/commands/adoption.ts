@@ -109,13 +109,14 @@ async function adoptTemplate(vmid: number, options: AdoptOptions, context: CliCo
     const { template, userErrors } = response.adoptTemplate;
     throwOnUserErrors(userErrors);
     if (options.json || !template) return writeJson(context.stdout, template);
-    const { name, sourceVmid, integrityDetail } = template;
+    const { name, isReplica, sourceVmid, integrityDetail } = template;
     const { problems } = await api.request(problemsDocument, { clusterId });
     const warnings = problems
       .filter((problem) => isCode(problem.code, 'ADOPTED_NOT_SELECTED') && problem.vmid === vmid)
       .map(({ message }) => message);
     if (integrityDetail !== null) warnings.push(`${name} (${vmid}) cannot be cloned yet. ${integrityDetail}`);
-    const role = sourceVmid === null ? 'an original' : `a copy of ${sourceVmid}`;
+    const isCopy = isReplica || sourceVmid !== null;
+    const role = isCopy ? `a copy of ${sourceVmid ?? 'a previous image'}` : 'an original';
     writeBlocks(context, [
       `Adopted ${name} (${vmid}) as ${role}.`,
       ...warnings.map((warning) => createNote(styled('yellow', '!'), warning)),

@@ -53,7 +53,7 @@ async function readTemplateFacts(
   const { prisma } = store;
   const { family: name, node } = request;
   const named = await prisma.template.findMany({
-    where: { ...whereListed, name, state: { not: 'MISSING' } },
+    where: { ...whereListed, name, state: { notIn: ['MISSING', 'PREVIOUS'] } },
   });
   if (named.length === 0) return { pointer: undefined, clusterIds, instances: [] };
   // Teachers get no evaluation. The templates are limited to the caller's scope.

@@ -70,10 +70,14 @@ export async function removeReplicas(
   });
   const targets = await resolveMarkerSources(cluster, selected, templates);
   const { remove, keep } = await checkRemovals(cluster, targets, dryRun);
-  const warnings = listLostNames(templates, new Set(remove.map(({ vmid }) => vmid))).map(
-    ({ name, nodes }) =>
-      `This deletes the name ${name} on ${nodes.join(', ')}. Tools that clone this name there will fail.`,
-  );
+  const removed = new Set(remove.map(({ vmid }) => vmid));
+  const warnings = [
+    ...listLostNames(templates, removed).map(
+      ({ name, nodes }) =>
+        `This deletes the name ${name} on ${nodes.join(', ')}. Tools that clone this name there will fail.`,
+    ),
+    ...describePreviousImages(request, templates, removed),
+  ];
   const preview = { ...describeRemovals({ remove, keep: [...keep, ...unverified] }), warnings };
   if (dryRun) return preview;
   const unconfirmed = findConfirmationError({ count: targets.length, name: clusterId, confirm });
@@ -88,6 +92,24 @@ export async function removeReplicas(
   });
   if (excludeSources) await excludeTemplates(engine, clusterId, listSources(selection, selected, templates));
   return { ...preview, run };
+}
+
+/** Warns about the previous images that a removal deletes, or that `all` leaves because only their VMIDs select them. */
+function describePreviousImages(
+  { clusterId, all }: RemovalRequest,
+  templates: readonly Template[],
+  removed: ReadonlySet<number>,
+): string[] {
+  const images = templates.filter(({ state }) => state === 'PREVIOUS').toSorted((a, b) => a.vmid - b.vmid);
+  if (all && images.length > 0) {
+    const vmids = images.map(({ vmid }) => vmid).join(' ');
+    return [
+      `Previous images are kept. To remove them too, run: template-hub replicate remove ${vmids} --cluster ${clusterId}`,
+    ];
+  }
+  return images
+    .filter(({ vmid }) => removed.has(vmid))
+    .map((row) => `${formatTemplate(row)} is a previous image, and cannot be made again.`);
 }
 
 /**

@@ -1,7 +1,9 @@
 /** One copy of each replaced image stays. The three nodes have 500 GiB each, and the policy is the default. */
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { familyOf, openScenario } from '../../support/environment/scenario.ts';
+import { familyOf, labToEdge, openScenario } from '../../support/environment/scenario.ts';
 
 const hour = 3_600_000;
 const day = 24 * hour;
@@ -10,10 +12,11 @@ const problemsSchema = z.array(
 );
 
 async function openLab({
+  world = 'three-nodes',
   size = '1G',
   ...options
-}: Parameters<typeof openScenario>[1] & { size?: string } = {}) {
-  const lab = await openScenario('three-nodes', options);
+}: Parameters<typeof openScenario>[1] & { world?: string; size?: string } = {}) {
+  const lab = await openScenario(world, options);
   for (const { vmid } of lab.guests()) await lab.delete(vmid);
   const listPrevious = () => lab.guests().filter(({ name }) => name.startsWith('previous-'));
   const runAfter = async (ms: number) => {
@@ -151,3 +154,111 @@ test.each([{ policy: { keepPreviousDays: 0 } }, { families: [familyOf('web')] }]
     expect(lab.guests().map(({ config }) => config['cpuunits'])).toEqual(['2', '2', '2']);
   },
 );
+
+test('none is kept if a change of settings needs new copies', async () => {
+  const lab = await openLab();
+  const before = await lab.resolve('web-1', 'pve2');
+  await lab.set(500, { bios: 'ovmf', machine: 'q35' });
+  await lab.runAfter(day);
+  expect(await lab.resolve('web-1', 'pve2')).not.toBe(before);
+  expect(lab.guests().map(({ config }) => config['machine'])).toEqual(['q35', 'q35', 'q35']);
+});
+
+test("a link's target keeps none", async () => {
+  const lab = await openLab({ world: 'link', links: [labToEdge] });
+  const listBuilds = () => lab.guests('edge').map(({ config }) => config['cpuunits']);
+  expect(listBuilds()).toEqual(['1', '1']);
+  await lab.rebuild();
+  await lab.runAfter(hour);
+  expect(listBuilds()).toEqual(['2', '2']);
+});
+
+test('after a restored backup, all replicas wait for approval, which then removes them all', async () => {
+  const lab = await openLab();
+  await lab.delete(500);
+  await lab.add(500, 'web-1', { config: { meta: 'ctime=1600000000', cpuunits: '9' } });
+  await lab.logRestore(500, 'pve1');
+  await lab.runAfter(hour);
+  await lab.runAfter(8 * day);
+  const held = { reasonCode: 'MAY_BE_NEWER', needsApproval: true };
+  expect(await lab.hubJson('removal', 'list')).toMatchObject([held, held]);
+  expect(lab.listPrevious()).toEqual([]);
+
+  await lab.hub('removal', 'approve', '--cluster', 'lab', '--yes');
+  await lab.runAfter(hour);
+  expect(lab.guests().map(({ config }) => config['cpuunits'])).toEqual(['9', '9', '9']);
+});
+
+test('a replica whose node returns after the deadline does not start the days again', async () => {
+  const lab = await openLab();
+  await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
+  await lab.rebuild();
+  expect(lab.listPrevious()).toMatchObject([{ node: 'pve2' }]);
+  await lab.runAfter(8 * day);
+  await lab.apply({ do: 'fault-off' });
+  await lab.runAfter(hour);
+  expect(lab.guests().map(({ config }) => config['cpuunits'])).toEqual(['2', '2', '2']);
+  expect(await lab.listProblems()).toEqual([]);
+});
+
+test.each(['before', 'after'])(
+  'with a database from %s the rebuild, its days start again',
+  async (backup) => {
+    const lab = await openLab();
+    await lab.hub('backup', 'before.db');
+    await lab.rebuild();
+    await lab.hub('backup', 'after.db');
+    lab.loseDatabase();
+    copyFileSync(join(lab.folder, `${backup}.db`), join(lab.folder, 'data', 'template-hub.db'));
+    await lab.runAfter(8 * day);
+    await lab.runAfter(hour);
+    await lab.runAfter(6 * day);
+    expect(lab.listKeptBuilds()).toEqual([1]);
+    expect(await lab.listProblems()).toEqual([]);
+    await lab.runAfter(2 * day);
+    expect(lab.guests()).toHaveLength(3);
+  },
+);
+
+test('the removal of all replicas gives the command for the previous images', async () => {
+  const lab = await openLab();
+  await lab.rebuild();
+  const { stdout } = await lab.hub('replicate', 'remove', '--all', '--yes');
+  const [command = ''] = /replicate remove .*/.exec(stdout) ?? [];
+  expect(await lab.hub(...command.split(' '), '--yes')).toMatchObject({ code: 0 });
+  expect(lab.guests()).toMatchObject([{ vmid: 500 }]);
+});
+
+test('a name that only a previous image has is looked up like an unknown one', async () => {
+  const lab = await openLab({ policy: { orphans: 'remove' } });
+  await lab.rebuild();
+  await lab.delete(500);
+  await lab.runAfter(hour);
+  await lab.runAfter(3 * hour);
+  const lookUp = async (name: string) =>
+    (await lab.hub('template', 'resolve', name, '--node', 'pve2')).stderr.replaceAll(name, '');
+  expect(await lookUp('web-1')).toBe(await lookUp('never-built'));
+});
+
+test('one that has lost its disk is no problem, and expires', async () => {
+  const lab = await openLab();
+  await lab.rebuild();
+  const { vmid, node } = lab.listPrevious()[0] ?? {};
+  await lab.apply({ do: 'remove-volume', node, storage: 'local-lvm', name: `base-${vmid}-disk-0` });
+  await lab.runAfter(day);
+  expect(await lab.listProblems()).toEqual([]);
+  await lab.runAfter(7 * day);
+  expect(lab.guests()).toHaveLength(3);
+});
+
+test('one that was edited expires only once the edit is accepted', async () => {
+  const lab = await openLab();
+  await lab.rebuild();
+  const vmid = lab.listPrevious()[0]?.vmid ?? 0;
+  await lab.set(vmid, { memory: '777' });
+  await lab.runAfter(8 * day);
+  expect(lab.listKeptBuilds()).toEqual([1]);
+  expect((await lab.hub('template', 'adopt', String(vmid))).stdout).toContain('as a copy');
+  await lab.runAfter(hour);
+  expect(lab.guests()).toHaveLength(3);
+});

@@ -93,7 +93,7 @@ export function registerRemove(group: Command, context: CliContext): void {
     .argument('[vmid...]', 'VMIDs of the replicas to remove', collectVmids)
     .option('--source <vmid...>', 'remove every replica of these originals', collectVmids)
     .option('--excluded', 'remove the replicas that the policy excludes')
-    .option('--all', 'remove every replica in the cluster')
+    .option('--all', 'remove every replica except previous images')
     .option(
       '--exclude-sources',
       'also exclude the originals in the policy, so that they are no longer copied to any node',

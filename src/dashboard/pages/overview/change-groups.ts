@@ -105,7 +105,7 @@ function isDetail(change: RecentChange, changes: readonly RecentChange[]): boole
     case 'RENAMED':
       return findOriginal(change, changes) !== undefined;
     case 'REMOVED':
-      return change.step?.removalCause === 'REPLACED';
+      return change.step?.removalCause === 'REPLACED' || change.step?.removalCause === 'EXPIRED';
     case 'DISCOVERED':
       // A scan can discover a new copy just before its run records it.
       return ofSameGuest.some(({ kind, name }) => kind === 'REPLICATED' && name === change.name);

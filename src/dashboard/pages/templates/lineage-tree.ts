@@ -52,7 +52,8 @@ export function buildLineage(rows: readonly LineageRow[]): Branch[] {
     return branch;
   };
   for (const row of rows.filter(isSource)) create(row.clusterId, row.vmid).template = row;
-  for (const row of rows.filter((candidate) => !isSource(candidate))) {
+  // A previous image follows no original, although it has the build ID of one that was reopened.
+  for (const row of rows.filter((candidate) => !isSource(candidate) && candidate.state !== 'PREVIOUS')) {
     const { clusterId } = row;
     // The source of a class replica is the base template, which is itself a copy.
     const base = rows.find(

@@ -137,7 +137,7 @@ function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
         actions={actions}
       />
       {integrityDetail && <p class="notice warn">{integrityDetail}</p>}
-      <Lineage template={template} />
+      {template.state !== 'PREVIOUS' && <Lineage template={template} />}
       <KeptImages clusterId={clusterId ?? ''} images={images} />
       <div class="grid">
         <Facts template={template} />

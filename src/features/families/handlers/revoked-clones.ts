@@ -97,7 +97,7 @@ async function readRevokedTemplates(
   const where = { clusterId, version: { revokedFrom: { not: null } } };
   const revoked = await database.template.findMany({ where, select, orderBy: { vmid: 'asc' } });
   const all = await database.template.findMany({ where: { clusterId }, select, orderBy: { vmid: 'asc' } });
-  const originals = all.filter(({ sourceVmid }) => sourceVmid === null);
+  const originals = all.filter(({ sourceVmid, state }) => sourceVmid === null && state !== 'PREVIOUS');
   const found = revoked.flatMap(({ vmid, versionId, builtAt }): RevokedTemplate[] => {
     const isShared = originals.some(
       (other) => other.vmid !== vmid && other.builtAt?.getTime() === builtAt?.getTime(),

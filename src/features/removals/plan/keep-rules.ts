@@ -180,7 +180,7 @@ function keepPreviousImage(candidate: RemovalCandidate): Hold | undefined {
     return { code: 'STILL_WANTED', because: 'its days as a previous image are not over' };
   if (!candidate.lacksPreviousImage || approvalRules.some((rule) => rule(candidate))) return undefined;
   const because =
-    'one replica of its image stays as the previous image, and a run has yet to secure that copy';
+    'a run has yet to choose or check the one replica that stays as the previous image. That run removes the others';
   return { code: 'PREVIOUS_IMAGE_PENDING', because };
 }
 

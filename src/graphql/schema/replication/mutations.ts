@@ -130,7 +130,8 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
         'Removes the replicas that the replication policy no longer requires, because their template or node is excluded, the original is on shared storage, or another original with the same name is used on the node.',
     }),
     all: t.boolean({
-      description: 'Removes every replica in the cluster, except the base templates of classes.',
+      description:
+        'Removes every replica in the cluster, except previous images and the base templates of classes.',
     }),
     excludeSources: t.boolean({
       description:
@@ -166,7 +167,8 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
       resolve: ({ result }) => result?.keep ?? [],
     }),
     warnings: t.stringList({
-      description: 'One message for each name that tools clone and that the removal deletes from a node.',
+      description:
+        'Messages about the names that tools clone and that the removal deletes from a node, and about previous images.',
       resolve: ({ result }) => result?.warnings ?? [],
     }),
   }),

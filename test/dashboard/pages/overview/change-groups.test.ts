@@ -66,6 +66,12 @@ test.each<[string, Partial<RecentChange>]>([
   expect(summarize([missing], [{ ...successor, ...overrides }])).toHaveLength(2);
 });
 
+test('the expiry of a previous image is no event', () => {
+  expect(summarize([{ ...replaced, step: { ...step, kind: 'REMOVE', removalCause: 'EXPIRED' } }])).toEqual(
+    [],
+  );
+});
+
 test('a template that comes and goes was not rebuilt', () => {
   expect(summarize([{ kind: 'DISCOVERED' }], [missing])).toEqual([
     'web is new on pve1',

@@ -22,6 +22,11 @@ function createRow(clusterId: string, vmid: number, overrides: Partial<LineageRo
 }
 
 describe('buildLineage', () => {
+  it('shows no unknown original for a previous image', () => {
+    const rows = [createRow('north', 9000), createRow('north', 100, { isReplica: true, state: 'PREVIOUS' })];
+    expect(buildLineage(rows)).toMatchObject([{ vmid: 9000, replicas: [] }]);
+  });
+
   it('nests cross-cluster copies, replicas and classes under their source templates', () => {
     const base = { isClassTemplate: true, class: { databaseId: 1, name: 'Linux' } };
     const roots = buildLineage([

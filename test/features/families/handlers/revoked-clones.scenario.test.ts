@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { createFamilyService } from '../../../../src/features/families/service.ts';
 import { createTestEnvironment } from '../../../support/environment/environment.ts';
 import { cloneLinked, linkedVmid } from '../../replication/support/clone-linked.ts';
@@ -47,4 +47,24 @@ test('the list of clones of a revoked version is refreshed hourly', async () => 
   } finally {
     await environment.close();
   }
+});
+
+test('a previous image with the same creation time does not hide the full clones', async () => {
+  const environment = await createTestEnvironment({ world: buildWorld({ nodes: 2, shared: 0 }) });
+  onTestFinished(() => environment.close());
+  const { simulator, store } = environment;
+  await environment.settle(environment.boot());
+  for (const template of [null, '1']) {
+    await simulator.control({ do: 'set-guest', vmid: 9000, config: { template } });
+    await environment.drive(environment.clock.sleep(60_000));
+    await environment.settle(environment.boot());
+  }
+  expect(await store.prisma.template.count({ where: { state: 'PREVIOUS' } })).toBe(1);
+
+  const service = createFamilyService(environment);
+  const version = { pattern: 'template-(?<version>.+)' };
+  await service.save({ family: { name: 'template', originals: { names: ['template-*'] }, version } });
+  await service.revoke({ family: 'template', version: '9000', reason: 'a key leaked', actor: 'anna' });
+  await environment.settle(environment.boot());
+  expect(await store.prisma.versionClone.findMany()).toMatchObject([{ vmid: 200, linked: false }]);
 });
