@@ -1,5 +1,11 @@
 /** Stores the choices of `plan/previous-images.ts`, and checks the kept copy before each of its siblings is deleted. */
-import { getReserveBytes, getStorageKey, inspectVmid, isPlannedGuest } from '../../guests/index.ts';
+import {
+  getReserveBytes,
+  getStorageKey,
+  hasForeignTask,
+  inspectVmid,
+  isPlannedGuest,
+} from '../../guests/index.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { formatProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
@@ -9,6 +15,7 @@ import { hasLostDisk } from '../../inventory/scan/volumes.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { StepFailure, type StepContext } from '../../jobs/index.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { partitionPlannedRemovals, type PreviousImageInput } from '../replication/index.ts';
 import {
   choosePreviousImage,
@@ -112,14 +119,28 @@ async function choose(input: PreviousImageInput, { replacement, siblings, previo
       ? []
       : [[getStorageKey(storage), available - getReserveBytes(total, policy.reservePercent)] as const],
   );
+  const doubtful = await listDoubtfulCopies(input, replicas);
   return choosePreviousImage(
-    replicas.map((row) => describe({ ...row, ...times })),
+    replicas.map((row) => ({ ...describe({ ...row, ...times }), isDoubtful: doubtful.has(row.vmid) })),
     {
       previous: previous.map(describe),
       free: new Map(free),
       rebuildBytes: sum(measureDisks(observation, replacement.vmid).values()),
     },
   );
+}
+
+/** Returns the VMIDs of the replicas that fail a recovery's check for foreign tasks, or whose tasks cannot be read. */
+async function listDoubtfulCopies(
+  input: PreviousImageInput,
+  replicas: readonly TemplateRow[],
+): Promise<Set<number>> {
+  const doubtful = new Set<number>();
+  for (const { vmid, node } of replicas) {
+    const check = hasForeignTask(input, input.observation, { vmid, node: node ?? '' });
+    if ((await ignoreProxmoxError(check)) ?? true) doubtful.add(vmid);
+  }
+  return doubtful;
 }
 
 /**

@@ -134,6 +134,19 @@ test('a protected replica is the one that stays', async () => {
   expect(lab.guests()).toHaveLength(4);
 });
 
+test('a replica that recovery would refuse is not the one that stays', async () => {
+  const lab = await openLab();
+  const vmid = (await lab.resolve('web-1', 'pve2')) ?? 0;
+  await lab.set(vmid, { template: null });
+  await lab.admin('POST', `/nodes/pve2/qemu/${vmid}/status/start`);
+  await lab.apply({ do: 'set-guest', vmid, running: false, config: { template: '1' } });
+  await lab.rebuild();
+  expect(lab.listPrevious()).toMatchObject([{ node: 'pve3' }]);
+  expect(await lab.hub('template', 'recover', 'web-1', '--vmid', '501', '--dry-run')).toMatchObject({
+    code: 0,
+  });
+});
+
 test('each reopening of an original keeps an image', async () => {
   const lab = await openLab();
   for (const cpuunits of ['2', '3']) {

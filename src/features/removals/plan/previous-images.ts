@@ -45,6 +45,8 @@ export interface ImageCopy {
   readonly replacedAt: number;
   /** Whether it cannot be deleted anyway, for example because linked clones depend on it. */
   readonly mustStay: boolean;
+  /** Whether another user may have changed it in a way that scans miss, so that a recovery would refuse it. */
+  readonly isDoubtful?: boolean;
   /** The bytes that it occupies, by storage key. */
   readonly bytes: ReadonlyMap<string, number>;
 }
@@ -58,16 +60,25 @@ export interface ChoiceFacts {
   readonly rebuildBytes: number;
 }
 
+interface Choice {
+  readonly kept: ImageCopy;
+  readonly dropped: readonly ImageCopy[];
+}
+
 /**
  * Chooses the replica of an image that stays, and the previous images that it displaces. A replica that must stay anyway
  * is preferred, and then the one with the most room. Returns undefined if each would leave no room for the next rebuild.
  *
+ * A doubtful replica stays only if no other can, because it can still be cloned by hand.
+ *
  * A name keeps three images, or as many as fit. A failed attempt never takes another image's space.
  */
-export function choosePreviousImage(
-  replicas: readonly ImageCopy[],
-  facts: ChoiceFacts,
-): { kept: ImageCopy; dropped: ImageCopy[] } | undefined {
+export function choosePreviousImage(replicas: readonly ImageCopy[], facts: ChoiceFacts): Choice | undefined {
+  const recoverable = replicas.filter(({ isDoubtful }) => !isDoubtful);
+  return chooseAmong(recoverable, facts) ?? chooseAmong(replicas, facts);
+}
+
+function chooseAmong(replicas: readonly ImageCopy[], facts: ChoiceFacts): Choice | undefined {
   const expendable = sortByExpendability(facts.previous);
   const overLimit = expendable.slice(0, Math.max(0, expendable.length + 1 - maxPreviousImages));
   const others = replicas.some(isFailedAttempt) ? [] : expendable.slice(overLimit.length);

@@ -21,6 +21,8 @@ const held = { mustStay: true };
 test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped: number[]] | undefined]>([
   ['the storage with the most room is chosen', pair, room(200, 300), [11]],
   ['a replica that must stay needs no room', [copy(10, 'a', held), copy(11, 'b')], room(0, 300), [10]],
+  ['a doubtful replica is passed over', [copy(10, 'a', { ...held, isDoubtful: true }), copy(11)], {}, [11]],
+  ['unless no other has room', [copy(10, 'a', { isDoubtful: true }), copy(11, 'b')], room(100, 0), [10]],
   ['the next rebuild may just fit', pair, room(100, 99), [10]],
   ['nothing is kept if it would not', pair, room(99, 99), undefined],
   ['a larger rebuild needs more', pair, { ...room(150, 150), rebuildBytes: 200 }, undefined],
