@@ -29,7 +29,8 @@ test('a rebuild under a new VMID replaces the link copy', async () => {
     '{ result: templates { nodes { state } } }',
     z.object({ nodes: z.array(z.object({ state: z.string() })) }),
   );
-  expect(left.nodes.filter(({ state }) => state !== 'MISSING')).toHaveLength(4);
+  const states = left.nodes.flatMap(({ state }) => (state === 'MISSING' ? [] : state));
+  expect(states.toSorted()).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'PRESENT', 'PREVIOUS']);
   expect(await cluster.readWarnings()).toEqual([]);
 });
 

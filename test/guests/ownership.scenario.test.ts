@@ -62,7 +62,7 @@ const rebuilt = {
 // These tests simulate half an hour of polling.
 describe('a replica whose removal waits for quiet hours to end', () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 20 * 2 ** 30 });
-  const policy = { quietHours: [{ from: '00:20', to: '00:50' }] };
+  const policy = { quietHours: [{ from: '00:20', to: '00:50' }], keepPreviousDays: 0 };
 
   /** Starts a replacement just before quiet hours, so that the removal of replica 100 must wait. */
   async function holdRemoval() {
@@ -184,7 +184,7 @@ test('restoring an old database does not undo the manual conversion of a replica
 
 test('a removal step from a restored database does not remove a newer copy with the same VMID', async () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 });
-  const { lab, server } = await open(world, { vmidRange: { first: 100, last: 101 } });
+  const { lab, server } = await open(world, { vmidRange: { first: 100, last: 101 }, keepPreviousDays: 0 });
   // Replica 100 is replaced by 101. The range then wraps around, so 101 is replaced by a new 100.
   for (const [round, ctime] of [1_720_000_001, 1_720_000_002].entries()) {
     await change(lab, 9500, { meta: `creation-qemu=9.0.2,ctime=${ctime}` });
@@ -211,6 +211,9 @@ test('a replica is not deleted if a user has run it as a VM', async () => {
   await lab.simulator.control({ do: 'set-guest', vmid: 100, running: false, config: { template: '1' } });
   await change(lab, 9500, rebuilt);
   await waitUntil(lab, 20);
+  await replicate(lab, server);
+  // It is the only replica, so it first stays as the previous image.
+  lab.clock.skip(8 * 86_400_000);
   await replicate(lab, server);
   expect(find(lab, 100)).toMatchObject({ template: true, name: 'golden' });
   const [plan] = (await lab.drive(server.replicator.plan({}))) ?? [];

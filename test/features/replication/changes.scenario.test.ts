@@ -39,10 +39,12 @@ test('replicas are replaced when their original is rebuilt', async () => {
     // A scan can take up to ten minutes to reread a template that appears unchanged.
     await environment.clock.advance(700_000);
     const run = await runOnce(environment, server);
-    expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 2, stepsDone: 2 });
+    expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 1, stepsDone: 1 });
     const guests = environment.simulator.state().clusters[0]?.guests ?? [];
-    expect(guests.some(({ vmid }) => vmid === old.vmid)).toBe(false);
-    expect(guests.filter(({ node, template }) => node === 'pve2' && template)).toHaveLength(1);
+    expect(await prisma.template.findMany({ where: { state: 'PREVIOUS' } })).toMatchObject([
+      { vmid: old.vmid },
+    ]);
+    expect(guests.filter(({ node, template }) => node === 'pve2' && template)).toHaveLength(2);
   });
 });
 
@@ -62,7 +64,7 @@ test('replicas are replaced after their original is temporarily converted to a V
     await setFlag('1');
     await environment.clock.advance(60_000);
     const run = await runOnce(environment, server);
-    expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 2, stepsDone: 2 });
+    expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 1, stepsDone: 1 });
     const rows = await environment.store.prisma.template.findMany({ where: { isReplica: true } });
     expect(rows.filter(({ state }) => state === 'PRESENT').map(({ vmid }) => vmid)).not.toContain(old.vmid);
     const clones = () => environment.simulator.state().clusters[0]?.counts.clones;
@@ -87,13 +89,17 @@ test('an outdated replica that has linked clones is kept after its replacement i
         .map(({ vmid, state }) => [vmid === old.vmid, state])
         .sort(([, a], [, b]) => (String(a) < String(b) ? 1 : -1)),
     ).toEqual([
+      [true, 'PREVIOUS'],
       [false, 'PRESENT'],
-      [true, 'OUTDATED'],
     ]);
     // Two replicas and the linked clone.
     const clones = () => environment.simulator.state().clusters[0]?.counts.clones;
     expect(clones()).toBe(3);
+    environment.clock.skip(8 * 86_400_000);
     await runOnce(environment, server);
+    expect(await environment.drive(server.replicator.plan({}))).toMatchObject([
+      { keep: [{ vmid: old.vmid, cause: 'EXPIRED', reasonCode: 'HAS_LINKED_CLONES' }] },
+    ]);
     expect(clones()).toBe(3);
   });
 });

@@ -83,6 +83,7 @@ test('completed replicas are used as sources for further clones', async () => {
   expect(steps[2]?.cloneSourceVmid).toBe(steps[0]?.vmid);
   const replica = { sourceVmid: 9000, sourceNode: 'pve1', state: 'PRESENT', integrity: 'VERIFIED' };
   expect(await lab.store.prisma.template.findMany({ where: { isReplica: true } })).toMatchObject([
+    { state: 'PREVIOUS' },
     replica,
     replica,
     replica,
@@ -186,6 +187,7 @@ test("a replica takes over if the original's node goes offline during the only c
 test('a replaced replica is kept and reported while a possible linked clone cannot be read', async () => {
   let isUnreadable = true;
   const lab = await open(2, {
+    policy: { keepPreviousDays: 0 },
     // Only a guest on the replica's node can be a linked clone of it.
     world: buildWorld({ storage: 'data', nodes: 2, shared: 0, foreign: [machine(200, 'pve2')] }),
     injectFaults: (transport) => (request) =>
@@ -222,7 +224,7 @@ test('the time estimate for a run assumes that new replicas become clone sources
 });
 
 test('a replica is not removed while a step of another run clones it', async () => {
-  const lab = await open(2);
+  const lab = await open(2, { policy: { keepPreviousDays: 0 } });
   await lab.run();
   const { replicationStep } = lab.store.prisma;
   await replicationStep.create({

@@ -6,7 +6,7 @@ import { openCliEnvironment, type CliEnvironment } from '../../support/environme
 let scenario: CliEnvironment;
 
 beforeEach(async () => {
-  scenario = await openCliEnvironment('class-privileges');
+  scenario = await openCliEnvironment('class-privileges', { policy: { keepPreviousDays: 0 } });
   await scenario.hub('replicate', 'run');
 });
 afterEach(() => scenario.close());

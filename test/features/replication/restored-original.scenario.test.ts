@@ -31,8 +31,10 @@ test('replicas are recreated after their original container is restored from a b
   await simulator.control({ do: 'remove-guest', cluster: clusterId, vmid: 9001 });
   expect(await pass()).toMatchObject({ stepsTotal: 0 });
   await simulator.control({ do: 'add-guest', cluster: clusterId, guest: container });
-  expect(await pass()).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 2 });
+  expect(await pass()).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
   const replicas = simulator.state().clusters[0]?.guests.filter(({ vmid }) => vmid !== 9001);
-  expect(replicas).toMatchObject([{ vmid: 101, node: 'pve2', template: true }]);
+  expect(replicas).toMatchObject([{ vmid: 100 }, { vmid: 101, node: 'pve2', template: true }]);
+  const previous = await environment.store.prisma.template.findMany({ where: { state: 'PREVIOUS' } });
+  expect(previous).toMatchObject([{ vmid: 100 }]);
   expect(await pass()).toMatchObject({ stepsTotal: 0 });
 });

@@ -110,12 +110,11 @@ test.each(['between two scans', 'after a scan found it free', 'after the databas
       await rebuild(lab, 'windows');
       await run(lab);
       // The first build existed when the database was lost, so the removal of its replica needs approval.
-      const held = when === 'after the database was lost' && build > 0 ? ['windows-replica OUTDATED'] : [];
-      expect(await listReplicas(lab)).toEqual([
-        'debian-1-replica ORPHANED',
-        ...held,
-        'windows-replica PRESENT',
-      ]);
+      const state = when === 'after the database was lost' ? 'OUTDATED' : 'PREVIOUS';
+      const held = build > 0 ? [`windows-replica ${state}`] : [];
+      expect(await listReplicas(lab)).toEqual(
+        ['debian-1-replica ORPHANED', ...held, 'windows-replica PRESENT'].toSorted(),
+      );
     }
   },
 );

@@ -58,6 +58,8 @@ async function openLab(options: Parameters<typeof openScenario>[1] = {}, world =
 describe.each([500, 501])('after original 500 is lost, and %i takes its name', (vmid) => {
   test.each(['qemu', 'lxc'] as const)('adopting a kept %s copy undoes a restore', async (kind) => {
     const lab = await openLab({ policy: { namePattern: '<name>' } }, 'three-nodes');
+    // The world's role cannot rename containers.
+    await lab.admin('PUT', '/access/acl', { path: '/', users: 'hub@pve', roles: 'PVEVMAdmin' });
     await lab.add(400, 'earlier');
     await lab.hub('scan');
     await lab.delete(400);
@@ -75,7 +77,12 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.settle();
 
     expect([await lab.resolve('web', 'pve2'), await lab.resolve('web', 'pve3')]).toEqual(copies);
-    expect(lab.guests().map(({ name }) => name)).toEqual(['web', 'web', 'web']);
+    expect(
+      lab
+        .guests()
+        .map(({ name }) => name)
+        .toSorted(),
+    ).toEqual(['previous-102-web', 'web', 'web', 'web']);
     expect(await lab.listWarnings()).toEqual([]);
   });
 
@@ -297,6 +304,9 @@ describe('the last copy stays', () => {
     test('but not once the history shows a rebuild', async () => {
       const { lab, replace } = await openContainer();
       const copy = await replace('rebuild', { isReadable: false });
+      // The copy stays as the previous image, and then goes without approval.
+      lab.clock.skip(8 * 86_400_000);
+      await lab.run();
 
       expect(lab.listVmids()).not.toContain(copy);
       expect(await lab.listWarnings()).toEqual([]);

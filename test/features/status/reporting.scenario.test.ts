@@ -52,7 +52,7 @@ describe('status reporting', () => {
   });
 
   it('prints the VMID of a removed template and the reason for the removal', async () => {
-    const lab = await openScenario('one-template');
+    const lab = await openScenario('one-template', { policy: { keepPreviousDays: 0 } });
     await lab.run();
     await lab.delete(9000);
     await lab.add(9000, 'debian-1.0.0');
