@@ -9,18 +9,45 @@ import {
   type ClusterAlias,
   type NamedTemplate,
 } from './alias-rules.ts';
-import { expandAlias } from './aliases.ts';
-import type { ClusterEvaluation, EvaluatedOriginal } from './evaluate.ts';
-import { avoidAliases, computeNames, findCreator, type NamedGuest } from './names.ts';
+import { expandAlias, type AliasPlacement } from './aliases.ts';
+import type { Standing } from './current-original.ts';
+import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
+import type { NodePlacement } from './placement.ts';
 import type { findYields } from './shared-names.ts';
-import type { Catalog, ClusterSnapshot } from './snapshot.ts';
+import type { Catalog, ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
+
+export interface NameEvaluation {
+  /**
+   * The names that templates should have, by template ID. Omits the templates that already have their regular name
+   * and should keep it.
+   */
+  readonly names: ReadonlyMap<number, DesiredName>;
+  /** The template names that the aliases expand to on any node. */
+  readonly reservedNames: ReadonlySet<string>;
+  /** The VMIDs of the templates that have been given one of the `reservedNames`, or are about to be given one. */
+  readonly aliasHolders: ReadonlySet<number>;
+  /** Sorted by alias, then by node. */
+  readonly aliasPlacements: readonly AliasPlacement[];
+}
+
+interface PlacedOriginal extends SnapshotTemplate {
+  readonly standing?: Standing;
+  readonly placements: readonly NodePlacement[];
+}
+
+interface NameFacts extends ReturnType<typeof findYields> {
+  readonly aliases: readonly ClusterAlias[];
+  readonly originals: readonly PlacedOriginal[];
+  /** The IDs of the copies whose update or replacement is running or about to start. */
+  readonly updating: ReadonlySet<number>;
+}
 
 /** Derives the name that each template should have, and the state of each alias on each node. */
 export function evaluateNames(
   { policy, nodes, templates, profiles, recorded, isReplicating }: ClusterSnapshot,
   { built, revoked }: Catalog,
-  facts: Pick<ClusterEvaluation, 'aliases' | 'originals' | 'updating'> & ReturnType<typeof findYields>,
-): Pick<ClusterEvaluation, 'names' | 'reservedNames' | 'aliasHolders' | 'aliasPlacements'> {
+  facts: NameFacts,
+): NameEvaluation {
   const { aliases, originals, updating, yieldedNames, yielding } = facts;
   const expand = (some: readonly ClusterAlias[]) =>
     new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
@@ -100,11 +127,7 @@ export function evaluateNames(
  * preferred. Among originals that `sameName: merge` treats as one, the original that serves the node is
  * preferred.
  */
-function findAliasPlacement(
-  { pointer }: ClusterAlias,
-  node: string,
-  originals: readonly EvaluatedOriginal[],
-) {
+function findAliasPlacement({ pointer }: ClusterAlias, node: string, originals: readonly PlacedOriginal[]) {
   const placements = originals
     .filter(({ versionId }) => versionId !== null && versionId === pointer?.versionId)
     .sort((a, b) => Number(b.integrity === 'VERIFIED') - Number(a.integrity === 'VERIFIED'))

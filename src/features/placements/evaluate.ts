@@ -12,11 +12,11 @@ import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { AbandonedBuild } from './abandoned.ts';
 import { findAliasDemand, listClusterAliases, type ClusterAlias } from './alias-rules.ts';
-import { latestChannel, type AliasDemand, type AliasPlacement } from './aliases.ts';
+import { latestChannel, type AliasDemand } from './aliases.ts';
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
 import { createDueFinder } from './due-work.ts';
-import { evaluateNames } from './evaluate-names.ts';
-import { findCreator, type DesiredName } from './names.ts';
+import { evaluateNames, type NameEvaluation } from './evaluate-names.ts';
+import { findCreator } from './names.ts';
 import { computePlacement, listUpdatingCopies, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
@@ -58,18 +58,21 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly transfersTo: readonly string[];
 }
 
-export interface ClusterEvaluation extends Pick<
-  ClusterSnapshot,
-  | 'id'
-  | 'policy'
-  | 'isAvailable'
-  | 'nodes'
-  | 'isReplicating'
-  | 'isPaused'
-  | 'newWork'
-  | 'dueWork'
-  | 'changesAt'
-> {
+export interface ClusterEvaluation
+  extends
+    NameEvaluation,
+    Pick<
+      ClusterSnapshot,
+      | 'id'
+      | 'policy'
+      | 'isAvailable'
+      | 'nodes'
+      | 'isReplicating'
+      | 'isPaused'
+      | 'newWork'
+      | 'dueWork'
+      | 'changesAt'
+    > {
   /** The IDs of the outdated replicas and link copies whose update or replacement is running or about to start. */
   readonly updating: ReadonlySet<number>;
   /** The names of the storages on any node, sorted. */
@@ -95,21 +98,10 @@ export interface ClusterEvaluation extends Pick<
   readonly surplus: readonly SnapshotTemplate[];
   /** The outdated replicas whose nodes already have the new template. */
   readonly replaced: readonly SnapshotTemplate[];
-  /**
-   * The names that templates should have, by template ID. Omits the templates that already have their regular name
-   * and should keep it.
-   */
-  readonly names: ReadonlyMap<number, DesiredName>;
   readonly sharedNames: readonly SharedName[];
   /** The nodes on which an original's replicas yield their name, by its VMID (see `mustYield`). */
   readonly yieldedNames: ReadonlyMap<number, readonly string[]>;
   readonly aliases: readonly ClusterAlias[];
-  /** The template names that `aliases` expand to on any node. */
-  readonly reservedNames: ReadonlySet<string>;
-  /** The VMIDs of the templates that have been given one of the `reservedNames`, or are about to be given one. */
-  readonly aliasHolders: ReadonlySet<number>;
-  /** Sorted by alias, then by node. */
-  readonly aliasPlacements: readonly AliasPlacement[];
   /** The new value for the cluster's `usedAliases` column. Undefined unless an alias is used for the first time. */
   readonly newUsedAliases: readonly string[] | undefined;
   /**
