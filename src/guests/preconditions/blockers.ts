@@ -46,6 +46,8 @@ export interface NodeRequest {
     facts?: ClusterFacts;
   };
   disks?: DiskRequest;
+  /** Whether the guest can have only one VMID, so that Proxmox itself prevents a duplicate. */
+  hasFixedVmid?: boolean;
 }
 
 interface RuleInput extends NodeRequest {
@@ -70,8 +72,8 @@ export const findMaintenance: Rule = ({ node, facts }) => {
   return [{ code: 'NODE_IN_MAINTENANCE', message: `Node ${node} is in HA maintenance mode` }];
 };
 
-export const findUnlistedTemplates: Rule = ({ node, status }) => {
-  if (status?.listed !== false) return [];
+export const findUnlistedTemplates: Rule = ({ node, status, hasFixedVmid }) => {
+  if (hasFixedVmid || status?.listed !== false) return [];
   const detail = status.failure ? `: ${status.failure.message}` : '';
   return [{ code: 'NODE_NOT_LISTED', message: `Some templates on node ${node} could not be read${detail}` }];
 };

@@ -398,3 +398,14 @@ test('the original of a node that is gone comes back on another', async () => {
     { code: 'NODE_OFFLINE' },
   ]);
 });
+
+test('a new template that cannot be read does not prevent a recovery on its node', async () => {
+  const lab = await openAfterBadBuild();
+  await lab.destroy();
+  await lab.apply({ do: 'add-guest', guest: { vmid: 600, node: 'pve1', name: 'other', template: true } });
+  const reason = "Configuration file 'nodes/pve1/qemu-server/600.conf' does not exist";
+  await lab.apply({ do: 'fault-on', fault: { kind: 'refuse', status: 500, reason, path: '/600/config' } });
+  // The replication run that follows still reports that template.
+  await lab.request('noble', ...lab.from);
+  await lab.expectServed('good');
+});

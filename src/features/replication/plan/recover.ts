@@ -192,6 +192,7 @@ export function draftRecovery(
   const reason = findBlocker(cluster, {
     ...request,
     purpose: 'copy',
+    hasFixedVmid: true,
     source: { vmid, node, migrates, location },
   });
   if (reason) return { reason };
