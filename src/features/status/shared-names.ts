@@ -116,7 +116,7 @@ function describePools({ name, current, namesakes }: SharedName): Problem | unde
   const places = others.map(describePlace).join(', and ');
   if (current?.missing) {
     const alternative = createCleanupRemedy(clusterId, current);
-    const message = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}, but ${places}. The old copies therefore keep the name. If ${vmid} should replace them, move it or remove them. Either gives up their image`;
+    const message = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}, but ${places}. The old copies therefore keep the name. If ${vmid} should replace them, move it, which makes it their rebuild, or remove them, which gives up their image`;
     return report({ severity: 'WARNING', message, remedy: { ...move, alternative } });
   }
   const effect = current
