@@ -25,8 +25,8 @@ interface Creation {
 const creationParameters = new Set(['node', 'vmid', 'ostemplate', 'rootfs', 'restore', 'storage']);
 
 /**
- * Handles `POST /nodes/{node}/lxc` for a container with a new root file system and no further mount points, which may
- * be a backup that is restored under a free VMID. It follows `create_vm` in pve-container's `API2/LXC.pm`.
+ * Handles `POST /nodes/{node}/lxc` for a container with new volumes, or for the backup of a root file system
+ * that is restored under a free VMID. It follows `create_vm` in pve-container's `API2/LXC.pm`.
  * No recording covers it.
  */
 export function createContainer(call: ApiCall): Promise<string> {
@@ -45,7 +45,7 @@ export function createContainer(call: ApiCall): Promise<string> {
   const archive = parameters.require('ostemplate');
   const creation = isRestore
     ? readRestore(call, { archive, options })
-    : { ...readRootFileSystem(call), archive, options };
+    : { ...parseNewVolume('rootfs', parameters.text('rootfs') ?? ''), archive, options };
   checkStorage(call, creation.storage);
   const guest = createGuest({ vmid, type: 'lxc', node }, [['lock', 'create']]);
   cluster.guests.add(guest);
@@ -60,11 +60,11 @@ export function createContainer(call: ApiCall): Promise<string> {
   });
 }
 
-/** Parses `rootfs`, which has the form `<storage>:<GiB>`. */
-function readRootFileSystem({ parameters }: ApiCall) {
-  const id = parseVolumeId(parseDrive('rootfs', parameters.text('rootfs') ?? '').volume);
+/** Parses `rootfs` or a mount point, whose volume has the form `<storage>:<GiB>`. */
+function parseNewVolume(key: string, value: string) {
+  const id = parseVolumeId(parseDrive(key, value).volume);
   const gibibytes = Number(id?.name);
-  if (!id || !(gibibytes > 0)) throw parameterError({ rootfs: 'the simulator needs <storage>:<GiB>' });
+  if (!id || !(gibibytes > 0)) throw parameterError({ [key]: 'the simulator needs <storage>:<GiB>' });
   return { storage: id.storage, size: Math.floor(gibibytes * 1024) * 1024 ** 2 };
 }
 
@@ -91,11 +91,10 @@ function checkStorage({ cluster, identity, node }: ApiCall, storage: string): vo
 
 async function extractArchive(call: StorageCall, guest: Guest, creation: Creation): Promise<void> {
   const { cluster, node } = call;
-  const { storage, size, options } = creation;
+  const { size, options } = creation;
   const archive = cluster.volumes.findById(creation.archive, node);
   if (!archive) throw serverError(`volume '${creation.archive}' does not exist`);
-  const format = cluster.requireStorage(storage).type === 'zfspool' ? 'subvol' : 'raw';
-  const volume = await allocateVolume(call, { storage, vmid: guest.vmid, size, format });
+  const volume = await allocateFileSystem(call, guest, creation);
   volume.data = archive.size;
   volume.image = archive.image;
   const defaults = { arch: 'amd64', hostname: `CT${guest.vmid}`, memory: '512', swap: '512' };
@@ -104,5 +103,19 @@ async function extractArchive(call: StorageCall, guest: Guest, creation: Creatio
     config.set(key, /^net\d+$/.test(key) ? renewMac(cluster, 'lxc', value, true) : value);
   const root = archive.backup?.config['template'] === '1' ? await convertToBase(call, volume) : volume;
   config.set('rootfs', `${describeVolume(root)},size=${formatSize(size)}`);
+  for (const [key, value] of options) {
+    if (archive.backup || !/^mp\d+$/.test(key)) continue;
+    const mounted = await allocateFileSystem(call, guest, parseNewVolume(key, value));
+    config.set(key, `${value.replace(/^[^,]+/, describeVolume(mounted))},size=${formatSize(mounted.size)}`);
+  }
   cluster.guests.replaceConfig(guest, config);
+}
+
+function allocateFileSystem(
+  call: StorageCall,
+  { vmid }: Guest,
+  { storage, size }: Pick<Creation, 'storage' | 'size'>,
+) {
+  const format = call.cluster.requireStorage(storage).type === 'zfspool' ? 'subvol' : 'raw';
+  return allocateVolume(call, { storage, vmid, size, format });
 }
