@@ -6,6 +6,7 @@ import {
   expectLookups,
   expectNoSubstitute,
   expectRemoved,
+  expectReplaced,
   expectSurvival,
   followWarnings,
   listHolders,
@@ -57,9 +58,7 @@ async function backUpAndRebuild(admin: Administrator, chooseVmid: ChooseVmid) {
   const backup = await admin.backUp(old);
   await admin.delete(old);
   const good = await publish(admin, { name, vmid: chooseVmid(old) });
-  await admin.waitUntil(async () =>
-    (await listHolders(admin.lab, old.label)).length > 0 ? `${old.label} is left` : undefined,
-  );
+  await expectReplaced(admin, old);
   return { old, backup, good };
 }
 
@@ -90,7 +89,7 @@ function tenantAndRebuild(moment: 'before' | 'while'): Accident {
       await expectLookups(lab, rebuilt);
       ok(other);
       await expectLookups(lab, other);
-      await expectRemoved(lab, good, 'Our rebuild must replace our copies');
+      await expectReplaced(admin, good);
     },
   };
 }

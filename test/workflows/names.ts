@@ -4,6 +4,7 @@ import type { Administrator } from './support/administrator.ts';
 import {
   expectCopy,
   expectRemoved,
+  expectReplaced,
   listClusters,
   listHolders,
   listWarnings,
@@ -22,6 +23,7 @@ import {
   passHours,
 } from './support/meaning.ts';
 import type { Template } from './support/observer.ts';
+import { paste } from './support/printed-commands.ts';
 import { alsoOverLink, markAsAccident, type Workflow } from './support/workflow.ts';
 
 const minute = 60_000;
@@ -81,7 +83,6 @@ async function retire(
   await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, older.vmid), verb);
   await expectName(admin, built);
   await expectCalm(admin, built);
-  if (verb === 'destroy') await expectRemoved(admin.lab, older, 'The copies must go with their original');
 }
 
 const onAnotherNode: Workflow = {
@@ -112,6 +113,7 @@ const onOneNode: Workflow = {
     await admin.wait(4 * minute);
     await passHours(admin, 24);
     await retire(admin, await rebuild(rebuilt), forgotten, 'destroy');
+    await expectRemoved(admin.lab, forgotten, 'The copies must go with their original');
   },
 };
 
@@ -124,13 +126,15 @@ const afterAdoption: Workflow = {
     await admin.delete(lost);
     await admin.wait(minute);
     await expectMeaning(admin, lost);
-    await applyRemedy(admin, await expectProblem(admin, 'WARNING', name), 'adopt');
+    const [replica] = await listHolders(lab, lost.label);
+    await paste(admin, `template-hub template adopt ${replica?.vmid} --cluster ${clusterId} --as-original`);
     await admin.wait(minute);
     const adopted = (await listHolders(lab, lost.label)).find((copy) => copy.name === lost.name);
     ok(adopted, 'The adopted replica must have the name of the original');
     await expectName(admin, lost);
     await passHours(admin, 24);
     await retire(admin, await admin.make({ name }), { ...lost, ...adopted }, 'destroy');
+    await expectReplaced(admin, lost);
   },
 };
 
@@ -278,6 +282,8 @@ async function changePool(
   await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, built.vmid, ours.pool), verb);
   await expectName(admin, built);
   await expectCalm(admin, built);
+  if (verb === 'modify') await expectReplaced(admin, old);
+  else await expectRemoved(lab, old, 'The remedy must remove the old replicas');
 }
 
 const poolChanges = (['modify', 'remove'] as const).flatMap((verb): Workflow[] => {

@@ -1,8 +1,8 @@
-/** The ways in which people make and renew a template. Each renews it twice, which must leave no more guests than once. */
+/** The ways in which people make and renew a template. Each renews it twice, which must leave nothing but previous images. */
 import { deepEqual, match } from 'node:assert/strict';
 import { getGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import type { Administrator } from './support/administrator.ts';
-import { expectLookups } from './support/aftermath.ts';
+import { expectLookups, expectReplaced } from './support/aftermath.ts';
 import { listOwnGuests } from './support/diagnosis.ts';
 import type { Template } from './support/observer.ts';
 import type { Workflow } from './support/workflow.ts';
@@ -189,9 +189,11 @@ const overLink: Workflow = {
     await editMemory(admin, template, '1024');
     for (const vmid of [template.vmid, admin.takeVmid()]) {
       await admin.wait(minute);
-      await admin.delete(template);
+      const old = template;
+      await admin.delete(old);
       template = await admin.make({ name, vmid, installMs: minute });
       await expectLookups(admin.lab, template, name);
+      await expectReplaced(admin, old);
     }
     await admin.wait(2 * minute);
   },

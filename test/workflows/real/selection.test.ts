@@ -13,6 +13,11 @@ test('a cluster without storage for containers runs the VMs, and says that the c
   expect(omissions).toEqual([expect.stringContaining('containers')]);
 });
 
+test('the recovery from a bad rebuild runs with VMs and containers, also under orphans: remove', () => {
+  const { cases } = selectCases({ only: 'does not boot', hasContainers: true, hasBackups: false });
+  expect(cases.map(({ variant }) => variant.kind)).toEqual(['qemu', 'lxc', 'qemu', 'lxc']);
+});
+
 test.each([
   ['another pool', false, ['qemu', 'lxc', 'qemu', 'lxc']],
   ['an older backup', true, ['lxc', 'lxc']],

@@ -3,6 +3,7 @@ import { accidents } from '../accidents.ts';
 import { core } from '../core.ts';
 import { housekeeping, nightly } from '../housekeeping.ts';
 import { sharedNames } from '../names.ts';
+import { recovering } from '../recovering.ts';
 import { cloning, linking, rebuilding, slow, updating } from '../renewing.ts';
 import { listVariants, type Variant, type Workflow } from '../support/workflow.ts';
 
@@ -15,6 +16,7 @@ export interface TestCase {
 /** The longest come first, so that the run does not end with one of them alone. */
 const workflows = [
   ...updating,
+  ...recovering,
   ...accidents,
   ...sharedNames,
   ...rebuilding,

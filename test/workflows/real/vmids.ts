@@ -7,7 +7,7 @@ export interface VmidRange {
   readonly last: number;
 }
 
-/** The VMIDs of a workflow's own guests, followed by twelve for their replicas. */
+/** The VMIDs of a workflow's own guests, followed by twelve for their replicas and previous images. */
 export const vmidsPerLab = vmidsPerWorkflow + 12;
 
 /** Each lab has a server process, and more of them would mostly wait for the storage's lock. */

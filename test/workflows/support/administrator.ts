@@ -20,10 +20,18 @@ import type { Backup, Lab } from './lab.ts';
 import { Observer, type Outcome, type Template } from './observer.ts';
 import { retryWhileLocked, runTask, type TaskContext } from './tasks.ts';
 
-/** 32 MiB. Proxmox takes the size of a new disk in GiB. */
-const diskGib = 1 / 32;
+/** The hardware of a guest that is made from scratch. */
+interface Hardware {
+  /** Defaults to the lab's storage. */
+  readonly storage?: string;
+  /** The size of each disk. Defaults to 32. */
+  readonly sizeMib?: number;
+  readonly hasSecondDisk?: boolean;
+  /** A VM's `boot` option. */
+  readonly boot?: string;
+}
 
-interface NewTemplate {
+export interface NewTemplate extends Hardware {
   /** The name without the lab's prefix. */
   readonly name: string;
   /** Defaults to a VMID that the workflow has not used yet. */
@@ -39,8 +47,6 @@ interface NewTemplate {
   readonly whileInstalling?: () => Promise<void>;
   /** The pool's name without the lab's prefix. It is created if it does not exist. */
   readonly pool?: string;
-  /** Where a guest that is made from scratch has its disk. Defaults to the lab's storage. */
-  readonly storage?: string;
 }
 
 interface Habits {
@@ -84,7 +90,6 @@ export class Administrator {
     from,
     tags,
     pool,
-    storage,
     installMs = 0,
     whileInstalling,
     ...chosen
@@ -95,7 +100,7 @@ export class Administrator {
     const label = this.#observer.createLabel();
     const guest = { kind: this.#kind, node: from?.node ?? chosen.node ?? nodes[0], vmid };
     if (from) await this.#run(() => cloneGuest(client, from, { newid: vmid, name, full: true }));
-    else await this.#create(guest, name, storage);
+    else await this.#create(guest, name, chosen);
     if (pool !== undefined) await this.#addToPool(guest, this.lab.poolPrefix + pool);
     if (tags !== undefined) await this.edit(guest, { tags });
     await this.lab.writeLabel(guest, label);
@@ -155,7 +160,6 @@ export class Administrator {
 
   async rename(template: Template, newName: string): Promise<Template> {
     const name = this.lab.namePrefix + newName;
-    this.#observer.remove(template);
     this.abandon(template.name);
     await this.edit(template, { [template.kind === 'lxc' ? 'hostname' : 'name']: name });
     return this.#observer.add({ ...template, name });
@@ -174,12 +178,22 @@ export class Administrator {
   async replaceDisk(template: Template): Promise<Template> {
     await this.edit(template, {}, ['scsi0']);
     await this.edit(template, {}, ['unused0']);
-    await this.edit(template, { scsi0: `${this.lab.storage}:${diskGib}` });
+    await this.edit(template, { scsi0: this.#formatNewDisk({}) });
     // Detaching the disk has removed it from the boot order.
     await this.edit(template, { boot: 'order=scsi0;net0' });
-    const label = this.#observer.createLabel();
-    await this.lab.writeLabel(template, label);
-    return this.#observer.add({ ...template, label });
+    return this.#relabel(template);
+  }
+
+  /** Deletes one of two disks: a VM's system disk, or the mount point of a container, which must keep its root. */
+  async deleteOneDisk(template: Template): Promise<Template> {
+    await this.edit(template, {}, [template.kind === 'lxc' ? 'mp0' : 'scsi0']);
+    await this.edit(template, {}, ['unused0']);
+    return this.#relabel(template);
+  }
+
+  /** Says that a command has made a deleted original again. */
+  noteRecovered(template: Template): void {
+    this.#observer.add(template);
   }
 
   async edit(
@@ -242,6 +256,19 @@ export class Administrator {
     return runTask(this.#tasks, start);
   }
 
+  /** Gives an original whose disks have changed a new label. */
+  async #relabel(template: Template): Promise<Template> {
+    const label = this.#observer.createLabel();
+    await this.lab.writeLabel(template, label);
+    this.#observer.remove(template);
+    return this.#observer.add({ ...template, label });
+  }
+
+  /** Proxmox takes the size of a new disk in GiB. */
+  #formatNewDisk({ storage = this.lab.storage, sizeMib = 32 }: Hardware): string {
+    return `${storage}:${sizeMib / 1024}`;
+  }
+
   async #addToPool({ vmid }: GuestAddress, poolid: string): Promise<void> {
     const { client } = this.lab;
     if (!(await listPools(client)).includes(poolid))
@@ -255,21 +282,29 @@ export class Administrator {
   }
 
   /** On a real cluster, only the first node has the archive, so a container is created there and then moved. */
-  async #create(guest: GuestAddress, name: string, storage: string | undefined): Promise<void> {
+  async #create(guest: GuestAddress, name: string, hardware: Hardware): Promise<void> {
     const { client, nodes, simulation } = this.lab;
     const created = guest.kind === 'lxc' && !simulation ? { ...guest, node: nodes[0] } : guest;
-    await this.#run(() => this.#startCreation(created, name, storage));
+    await this.#run(() => this.#startCreation(created, name, hardware));
     if (created.node !== guest.node)
       await this.#run(() => migrateGuest(client, created, { target: guest.node }));
   }
 
   /** Starts creating a guest with a blank disk, and returns the UPID. */
-  #startCreation(guest: GuestAddress, name: string, storage = this.lab.storage): Promise<string> {
+  #startCreation(guest: GuestAddress, name: string, hardware: Hardware): Promise<string> {
     const { client, bridge, containerArchive } = this.lab;
-    const disk = `${storage}:${diskGib}`;
+    const { hasSecondDisk, boot } = hardware;
+    const disk = this.#formatNewDisk(hardware);
     if (guest.kind === 'qemu')
       return createVm(client, guest, {
-        set: { name, memory: 512, scsi0: disk, net0: `virtio,bridge=${bridge}` },
+        set: {
+          name,
+          memory: 512,
+          scsi0: disk,
+          net0: `virtio,bridge=${bridge}`,
+          ...(hasSecondDisk && { scsi1: disk }),
+          ...(boot && { boot }),
+        },
       });
     const parameters = {
       vmid: guest.vmid,
@@ -280,6 +315,7 @@ export class Administrator {
       arch: 'amd64',
       unprivileged: true,
       rootfs: disk,
+      ...(hasSecondDisk && { mp0: `${disk},mp=/srv` }),
       net0: `name=eth0,bridge=${bridge}`,
     };
     const path = buildPath('nodes', guest.node, 'lxc');

@@ -7,6 +7,7 @@ import type { Administrator } from './administrator.ts';
 import { listOwnGuests, listProblems, type Guest, type Problem } from './diagnosis.ts';
 import { clusterId, type Cluster, type Lab } from './lab.ts';
 import type { Template } from './observer.ts';
+import { findExposure, isPreviousImage } from './previous-images.ts';
 import { paste } from './printed-commands.ts';
 
 const minuteMs = 60_000;
@@ -72,6 +73,17 @@ export function expectRemoved(lab: Lab, { label }: Template, message: string): P
   return withSlack(lab, async () => deepEqual(await listHolders(lab, label), [], message));
 }
 
+/** Waits until all that is left of an image is one previous image, in the cluster of its original. */
+export function expectReplaced(admin: Administrator, { name, label }: Template): Promise<void> {
+  const { lab } = admin;
+  return admin.waitUntil(async () => {
+    const [copy, ...others] = await listHolders(lab, label);
+    if (!copy) return `No previous image of ${name} has ${label}`;
+    const left = isPreviousImage(copy, name) && lab.nodes.includes(copy.node) ? others[0] : copy;
+    return left ? `${left.name} with ${label} is left on ${left.node}` : findExposure(lab, copy);
+  });
+}
+
 /** Throws an error with the code `imageLost` unless each cluster has a copy of the image. */
 export async function expectCopy(lab: Lab, good: Template): Promise<void> {
   for (const cluster of listClusters(lab))
@@ -127,7 +139,7 @@ export async function expectLookups(lab: Lab, { label }: Template, name?: string
   const findDefect = async () => {
     for (const cluster of listClusters(lab)) {
       const vmids = (await listTemplates(cluster)).flatMap((item) =>
-        item.label === label && !item.name.startsWith(`previous-${item.vmid}-`) ? item.vmid : [],
+        item.label === label && !isPreviousImage(item) ? item.vmid : [],
       );
       if (vmids.length === 0) return `${cluster.id} has no copy of ${label}`;
       for (const node of await listOnlineNodes(cluster))

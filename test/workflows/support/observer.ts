@@ -5,6 +5,7 @@ import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import { listOwnGuests, listProblems, type Guest } from './diagnosis.ts';
 import type { HeadlineWatch } from './headline-watch.ts';
 import type { Lab } from './lab.ts';
+import { isPreviousImage, PreviousImages } from './previous-images.ts';
 
 /** An original, and the label on its disk. */
 export interface Template extends GuestAddress {
@@ -12,7 +13,7 @@ export interface Template extends GuestAddress {
   readonly label: string;
 }
 
-/** What may remain besides the originals and their replicas. */
+/** What may remain besides the originals, their replicas and the previous images. */
 export interface Outcome {
   /** The deleted originals whose replicas must stay. */
   readonly kept?: readonly Template[];
@@ -37,6 +38,7 @@ export class Observer {
   readonly #lab: Lab;
   readonly #replicaSuffix: string;
   readonly #headline: HeadlineWatch | undefined;
+  readonly #previous: PreviousImages;
   /** The existing originals, oldest first. */
   #originals: Template[] = [];
   /** The names that the nodes need. A name is still needed while its original is being rebuilt. */
@@ -52,6 +54,7 @@ export class Observer {
   constructor(lab: Lab, replicaSuffix: string, headline?: HeadlineWatch) {
     this.#headline = headline;
     this.#lab = lab;
+    this.#previous = new PreviousImages(lab);
     this.#replicaSuffix = replicaSuffix;
   }
 
@@ -72,7 +75,10 @@ export class Observer {
     return template;
   }
 
+  /** Records that people have deleted an original, or its disk. */
   remove(template: GuestAddress): void {
+    const original = this.#originals.find(({ vmid }) => vmid === template.vmid);
+    if (original) this.#previous.noteGivenUp(original);
     this.#originals = this.#originals.filter(({ vmid }) => vmid !== template.vmid);
   }
 
@@ -92,6 +98,7 @@ export class Observer {
 
   abandon(name: string): void {
     this.#names.delete(name);
+    this.#previous.abandon(name);
   }
 
   async resolve(name: string, node: string): Promise<number | undefined> {
@@ -125,15 +132,20 @@ export class Observer {
 
   /**
    * Waits until every node has exactly one template under each expected name, with the newest label; lookups agree;
-   * no other guest is left; and there is no unexpected warning. Throws if that takes too long.
+   * each replaced image has its one copy; no other guest is left; and there is no unexpected warning. Throws if that
+   * takes too long.
    */
-  expectServed(outcome: Outcome = {}): Promise<void> {
-    return this.waitUntil(
+  async expectServed(outcome: Outcome = {}): Promise<void> {
+    await this.waitUntil(
       async (guests) =>
         this.#findGuestDefect(guests, outcome) ??
         (await this.#findApiDefect(guests, outcome)) ??
-        (await this.#findLabelDefect(guests, outcome)),
+        (await this.#findLabelDefect(guests, outcome)) ??
+        (await this.#previous.findDefect(guests, this.#originals)),
       { extraMs: outcome.extraMs },
+    );
+    this.#previous.noteSettled(
+      this.#listExpected(outcome).flatMap(({ node, source }) => (source.node === node ? [] : source)),
     );
   }
 
@@ -214,7 +226,7 @@ export class Observer {
       if (holder.name !== expectedName) return `${node} has ${holder.name} instead of ${expectedName}`;
       accounted.add(holder.vmid);
     }
-    const leftover = guests.find(({ vmid }) => !accounted.has(vmid));
+    const leftover = guests.find((guest) => !accounted.has(guest.vmid) && !isPreviousImage(guest));
     return leftover && `${leftover.name} (${leftover.vmid}) is left on ${leftover.node}`;
   }
 

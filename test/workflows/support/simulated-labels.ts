@@ -14,27 +14,27 @@ export interface SimulatorControl {
   state(): Promise<{ clusters: readonly ClusterState[] }>;
 }
 
-function nameFirstDisk({ kind }: GuestAddress): string {
-  return kind === 'lxc' ? 'rootfs' : 'scsi0';
+const diskKeys = ['rootfs', 'scsi0', 'scsi1'];
+
+async function findFirstDisk(simulator: SimulatorControl, guest: GuestAddress) {
+  const { clusters } = await simulator.state();
+  const cluster = clusters.find(({ guests }) => guests.some(({ node }) => node === guest.node));
+  const found = cluster?.guests.find(({ vmid, node }) => vmid === guest.vmid && node === guest.node);
+  const key = diskKeys.find((option) => found?.config[option] !== undefined) ?? '';
+  const [id] = found?.config[key]?.split(',') ?? [];
+  // A volume on shared storage has no node.
+  const volume = cluster?.volumes.find(({ volid, node = guest.node }) => volid === id && node === guest.node);
+  if (!volume) throw new Error(`Guest ${guest.vmid} has no disk on ${guest.node}`);
+  return { key, volume };
 }
 
 /** Accesses the simulator's disks. Only those of the first cluster can be written. */
 export function createSimulatedLabels(simulator: SimulatorControl): Labels {
   return {
     writeLabel: async (guest, image) => {
-      await simulator.control({ do: 'write-data', vmid: guest.vmid, disk: nameFirstDisk(guest), image });
+      const { key } = await findFirstDisk(simulator, guest);
+      await simulator.control({ do: 'write-data', vmid: guest.vmid, disk: key, image });
     },
-    readLabel: async (guest) => {
-      const { clusters } = await simulator.state();
-      const cluster = clusters.find(({ guests }) => guests.some(({ node }) => node === guest.node));
-      const found = cluster?.guests.find(({ vmid, node }) => vmid === guest.vmid && node === guest.node);
-      const [id] = found?.config[nameFirstDisk(guest)]?.split(',') ?? [];
-      // A volume on shared storage has no node.
-      const volume = cluster?.volumes.find(
-        ({ volid, node = guest.node }) => volid === id && node === guest.node,
-      );
-      if (!volume) throw new Error(`Guest ${guest.vmid} has no disk on ${guest.node}`);
-      return volume.image ?? '';
-    },
+    readLabel: async (guest) => (await findFirstDisk(simulator, guest)).volume.image ?? '',
   };
 }

@@ -15,7 +15,7 @@ export interface Workflow extends LabSettings, Expectations {
   readonly needsSimulatorFor?: string;
   /** Whether it makes a backup, which on a real cluster it does only with a container. */
   readonly hasBackup?: boolean;
-  /** Whether it must cause warnings, so that the headline is not watched. */
+  /** Whether the headline is checked only once things have settled, usually because it must cause warnings. */
   readonly isAccident?: boolean;
   /** Whether each installation and test takes 45 minutes. */
   readonly isSlow?: boolean;
