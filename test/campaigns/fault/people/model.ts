@@ -1,4 +1,5 @@
 /** Records what people did and intended. The model uses no product code and never parses a lineage marker. */
+import { isPreviousImage, keptMs, maxPerName } from '../../../workflows/support/previous-images.ts';
 import {
   alias,
   dayMs,
@@ -18,7 +19,7 @@ export interface Build {
   /** Every name that the original has had, the current one first. */
   readonly names: [string, ...string[]];
   /** The guest ID of the original, which may have been deleted. */
-  readonly originalId: string;
+  originalId: string;
   /** Every VMID that the original has had. */
   readonly vmids: number[];
   /** The original's cloud-init user, which stands for all settings that clones inherit. */
@@ -71,6 +72,8 @@ export interface Model {
   readonly awaitingApproval: Set<string>;
   /** Images that existed when the database was replaced. They stay until an approval or a promotion. */
   readonly recovered: Set<string>;
+  /** The name of the original that an administrator has asked to recover, until it exists. */
+  recovering?: string;
   /** Source of unique numbers. */
   serial: number;
 }
@@ -117,6 +120,22 @@ export function recordRollback(model: Model, version: string): void {
     .map((image) => findBuild(model, image))
     .findLast((item) => item?.names.some((name) => readVersion(name) === version));
   if (build && !build.revoked) recordStable(model, build.image);
+}
+
+/** Records and returns the requested original, once a template has the name, the VMID and the image of the deleted one. */
+export function recordRecovery(model: Model, guests: readonly Guest[]): Guest | undefined {
+  for (const guest of guests) {
+    const { id, clusterId, vmid, name, image, template, config } = guest;
+    const build = name === model.recovering && clusterId === 'lab' ? findBuild(model, image) : undefined;
+    if (!build?.vmids.includes(vmid) || !template || id === build.originalId) continue;
+    build.originalId = id;
+    build.vmids.push(vmid);
+    // An edit that had not reached the copies is lost with the original.
+    build.user = config['ciuser'] ?? build.user;
+    model.recovering = undefined;
+    return guest;
+  }
+  return undefined;
 }
 
 /** Returns the version in a name such as `debian-3.0.0`, or undefined if the name is outside the family. */
@@ -206,6 +225,16 @@ export function isUnconfirmed(model: Model, guests: readonly Guest[]): boolean {
   );
 }
 
+/** Returns whether people are promised a previous image of a build. Removals after a replaced database are approved. */
+function isUndoable(build: Build, model: Model, now: number): boolean {
+  const later = listNamesakes(model, build).filter(
+    (other) => model.builds.indexOf(other) > model.builds.indexOf(build),
+  );
+  const [rebuild] = later;
+  if (!rebuild || rank(build) > 0 || model.wasDatabaseReplaced) return false;
+  return later.length <= maxPerName && now < rebuild.graceFrom + keptMs;
+}
+
 /** Returns the reason why Template Hub must not delete a guest, or undefined if the deletion is safe. */
 export function checkRemoval(
   guest: Guest,
@@ -223,11 +252,15 @@ export function checkRemoval(
   const isOriginal = guest.id === build.originalId;
   const hasWantedEdits = model.edited.has(guest.id) && !model.restored.has(guest.id);
   if (!isOriginal && !hasWantedEdits && isOnNode(build)) return undefined;
+  if (isPreviousImage(guest) && now >= build.graceFrom + keptMs && !isUndoable(build, model, now))
+    return undefined;
   if (model.recovered.has(build.image)) return 'nobody has decided since the database was replaced';
   if (isOriginal && now < build.graceFrom + dayMs) return 'the grace period has not ended';
   if (build.discarded) return undefined;
   if (build.image === model.stable && !model.isPromotionWaived) return 'stable points to the build';
   const isInCluster = (other: Build) => others.some(({ image }) => image === other.image);
+  if (!isInCluster(build) && isUndoable(build, model, now))
+    return 'it was the last copy from which a rebuild could be undone';
   // `outdated: replace` covers copies whose original was rebuilt, under the same name or within the family.
   const rebuilds = model.builds.filter(
     (other) =>

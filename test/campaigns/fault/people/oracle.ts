@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { broadcastInterval } from '../../../../src/simulator/engine/statistics.ts';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
+import { isPreviousImage } from '../../../workflows/support/previous-images.ts';
 import { tampered } from '../sources/disruption.ts';
 import { listAliasDefects, listAliasEvents, listHolders } from './aliases.ts';
 import { listSilentLookups, listUnreported } from './health.ts';
@@ -129,7 +130,13 @@ export class Oracle {
     const guest = listGuests(this.#simulator).find((item) => hasAddress(item, address));
     const build = findBuild(this.#model, guest?.image);
     const message = `${subject} is ${guest ? describeGuest(guest) : `the missing guest ${address.vmid}`}`;
-    if (!guest || !build || isTampered(this.#model, guest) || !isExpected(build, guest))
+    if (
+      !guest ||
+      !build ||
+      isTampered(this.#model, guest) ||
+      isPreviousImage(guest) ||
+      !isExpected(build, guest)
+    )
       this.report('wrong_image', message);
     else if (guest.config['ciuser'] === tampered)
       this.report('wrong_image', `${message}, a copy of an edited source`);

@@ -38,6 +38,8 @@ test.each([
   ['an everyday workflow works after a lost database', 'zfs lose-database workflow:1'],
   ["another pool's template under our VMID and name costs no image", 'accident:4'],
   ['a build beside a template with linked clones gets its name', 'zfs share-name:0'],
+  ['the printed remedies recover deleted originals', 'delete-original:3 delete-original:2 run-remedies run'],
+  ['a rebuild leaves a previous image', 'rebuild:3 run wait run'],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
 });

@@ -17,7 +17,7 @@ export function listRootCommands(commands: readonly string[]): { command: string
   });
 }
 
-/** The campaign deletes originals by accident, so where the status asks, its administrator adopts a replica. */
+/** The campaign deletes originals by accident, so its administrator recovers them or, where the status asks, adopts a replica. */
 function chooseAnswer({ commands, alternative }: Problem): string[] {
   return alternative?.commands.some((command) => command.includes(' adopt '))
     ? alternative.commands
@@ -86,6 +86,7 @@ export async function execute(session: Session, command: string) {
     ({ id, vmid, clusterId }) => vmid === Number(original) && clusterId === cluster && !model.adopted.has(id),
   );
   if (adopted) model.adopted.add(adopted.id);
+  model.recovering = /^template-hub template recover (\S+)/.exec(command)?.[1];
   const outcome = await withServer(session.hub, async (url) => {
     if (command === 'template-hub family rollback debian stable') {
       // The preview lets the model record the decision before the resulting work acts on it.
@@ -95,6 +96,7 @@ export async function execute(session: Session, command: string) {
     }
     return confirmCommand(command, url);
   });
+  model.recovering = undefined;
   if (adopted && outcome.code !== 0) model.adopted.delete(adopted.id);
   for (const { id, config, image } of session.guests) {
     // A copy whose settings the command reset in place is intact again.

@@ -10,7 +10,7 @@ import type { DatabaseFiles } from '../support/installation.ts';
 import { stripWithdrawal } from '../sweep/world.ts';
 import { isWaiting } from './health.ts';
 import { Hub } from './hub.ts';
-import { checkRemoval, isPeoples, type Model } from './model.ts';
+import { checkRemoval, isPeoples, recordRecovery, type Model } from './model.ts';
 import { Oracle } from './oracle.ts';
 import { checkScannedStatus, checkStatus } from './status.ts';
 import { readMarker } from './view.ts';
@@ -77,6 +77,7 @@ export class Session {
     this.simulator = createSimulator({ world, clock, random });
     const handle = async (request: RawRequest) => {
       const response = await this.#handle(request);
+      if (this.model.recovering !== undefined) await this.#noticeRecovery();
       await this.oracle.checkSelectors(request.cluster ?? 'lab', request.method !== 'GET');
       return response;
     };
@@ -294,6 +295,16 @@ export class Session {
     }
     await simulator.control({ do: 'broadcast', cluster });
     await this.scan();
+  }
+
+  /** Treats a recovered original like one that people have added, which the resource list shows at once. */
+  async #noticeRecovery(): Promise<void> {
+    const guest = recordRecovery(this.model, this.guests);
+    if (!guest) return;
+    // Without a record of the original, the command tells the administrator to add its tags.
+    if (this.model.wasDatabaseReplaced && !guest.config['tags'])
+      await this.edit(guest, { tags: [...listTags(guest.image ?? ''), selectedTag].toSorted().join(';') });
+    else await this.simulator.control({ do: 'broadcast', cluster: guest.clusterId });
   }
 
   /** Forwards a request from Template Hub to the simulator, and checks it if it deletes a guest. */

@@ -19,7 +19,7 @@ import { Lab, Unbounded, type Log } from './lab.ts';
 import { change, operations, type Operation } from './operations.ts';
 import { describeProblems, listRemainders, Oracle, type Outcome } from './oracle.ts';
 import { listActions, Person, type Intervention } from './people.ts';
-import { buildTemplate, bystander, isOriginal, locations } from './world.ts';
+import { buildTemplate, bystander, isOriginal } from './world.ts';
 
 interface Setting {
   readonly operation: string;
@@ -71,6 +71,8 @@ export function nameCase(item: Case): string {
 export async function listCases(operation: string): Promise<Case[]> {
   const { steps, hasBothRefusals } = getOperation(operation);
   const clean = await record(operation);
+  const absent = steps.find((kind) => !clean.points.values().some(({ phase }) => phase.startsWith(kind)));
+  if (absent !== undefined) throw new Error(`${operation} has no ${absent} step to disturb`);
   const points = new Map<string, Setting & { point: Point }>();
   const phases = new Map<string, Setting & { step: Step }>();
   for (const [key, point] of clean.points) points.set(key, { operation, point });
@@ -305,7 +307,8 @@ async function runRootCommands(
     ...[...message.matchAll(cleanupCommandPattern)].map(([, command = '', node = '']) => ({ command, node })),
   ]);
   for (const { command, node } of printed) {
-    const cluster = locations.find((location) => location.node === node)?.clusterId ?? '';
+    const cluster =
+      simulator.state().clusters.find(({ nodes }) => nodes.some(({ name }) => name === node))?.id ?? '';
     await runCommand({ cluster, control: simulator.control, state: () => simulator.state() }, command, node);
     if (!remedies.includes(command)) remedies.push(command);
   }

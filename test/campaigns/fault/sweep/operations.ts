@@ -47,6 +47,8 @@ export interface Operation {
   listFailures?(lab: Lab): Promise<string[]>;
   /** What each offered guest must hold, by disk. */
   readonly images: Images;
+  /** What the original held before its rebuild. One replica of that must stay. */
+  readonly replacedImages?: Images;
   /** Settings that each offered guest must have. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Whether finished guests stay as they are when the original changes. */
@@ -132,8 +134,25 @@ function replace(): Operation {
   const guest = { ...rebuilt, config: { ...rebuilt.config, ...otherIdentity } };
   return {
     ...changeOriginal({ do: 'remove-guest', vmid: original.vmid, task: true }, { do: 'add-guest', guest }),
-    steps: ['REPLICA', 'REMOVE'],
     images: listImages(guest),
+    replacedImages: listImages(buildTemplate(original)),
+  };
+}
+
+/** The only replica of a replaced image stays, so a removal needs a third node. */
+function removeSibling(): Operation {
+  const cluster = buildCluster('lab', 'lvmthin', [buildTemplate(original)]);
+  const rebuild = replace();
+  return {
+    ...rebuild,
+    world: { clusters: [{ ...cluster, nodes: [...cluster.nodes, { name: 'pve3' }] }] },
+    steps: ['REMOVE'],
+    listOffers: async (lab) => [
+      ...(await rebuild.listOffers(lab)),
+      ...(await findNearest(lab, { clusterId: 'lab', vmid: original.vmid }, 'pve3')),
+    ],
+    nodes: ['pve2', 'pve3'],
+    nodesAfterMove: ['pve1', 'pve3'],
   };
 }
 
@@ -296,6 +315,7 @@ export const operations: Readonly<Record<string, Operation>> = {
   container: replicate('lvmthin', { type: 'lxc' }),
   update: update(),
   replacement: replace(),
+  removal: removeSibling(),
   recover: recover(),
   class: deployClass(),
   build: build(),

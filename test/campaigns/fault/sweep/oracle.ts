@@ -1,6 +1,7 @@
 /** Judges a case by the simulator's state and by what the API tells users. */
 import { z } from 'zod';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
+import { isPreviousImage } from '../../../workflows/support/previous-images.ts';
 import { findOrphanedVolumes } from '../support/audit.ts';
 import type { Request } from './faults.ts';
 import type { Lab } from './lab.ts';
@@ -14,6 +15,7 @@ import {
   isOriginal,
   listDisks,
   listGuests,
+  original,
   type Address,
   type Guest,
   type Images,
@@ -137,6 +139,7 @@ export class Oracle {
       const guest = findGuest(state, offer);
       const defect = guest ? this.#findDefect(state, guest) : 'does not exist';
       if (defect !== undefined) this.report('wrong', `${offer.vmid} is offered, but ${defect}`);
+      if (guest && isPreviousImage(guest)) this.report('wrong', `${describeGuest(guest)} is offered`);
       return guest ?? [];
     });
   }
@@ -197,9 +200,10 @@ export class Oracle {
     );
     const isOrphan = ({ template, vmid }: Guest) =>
       template && orphanWarnings.some(({ message }) => message.includes(String(vmid)));
+    const needed = [...offered, ...this.#checkPreviousImages(state)];
     const unused = listGuests(state).filter(
       (guest) =>
-        !offered.some((other) => isSame(guest, other)) && !this.#isSomeoneElses(guest) && !isOrphan(guest),
+        !needed.some((other) => isSame(guest, other)) && !this.#isSomeoneElses(guest) && !isOrphan(guest),
     );
     const replaced = unused.filter((guest) => this.#existedBefore(guest));
     const unserved = this.#listUnserved(state, offered);
@@ -218,6 +222,19 @@ export class Oracle {
       isServed: unserved.length === 0,
       hasOpenRun: openRuns.length > 0,
     };
+  }
+
+  /** Checks that an image that had a replica survives its rebuild. Returns one previous image of each replaced image. */
+  #checkPreviousImages(state: SimulatorState): Guest[] {
+    const { images, replacedImages, keepsContent } = this.#operation;
+    const replaced = [replacedImages, this.#consequence.images && !keepsContent ? images : undefined];
+    return replaced.flatMap((content) => {
+      if (!content) return [];
+      const copies = listCopies(state, content);
+      if (copies.length === 0 && listCopies(this.#before, content).length > 0)
+        this.report('wrong', `no copy of ${Object.values(content).join(' and ')} is left`);
+      return copies.find((guest) => isPreviousImage(guest, original.name)) ?? [];
+    });
   }
 
   /** Without an original, nothing has to be offered. */
@@ -322,6 +339,13 @@ export function listRemainders({ missing, leftovers, warnings }: Outcome): strin
 
 export function describeProblems(problems: readonly Problem[]): string {
   return `problems: ${problems.map(({ code, message, commands }) => `${code} "${message}" [${commands.join('; ')}]`).join(', ') || 'none'}`;
+}
+
+/** Lists the intact copies of an image in the cluster of its original. */
+function listCopies(state: SimulatorState, images: Images): Guest[] {
+  return listGuests(state)
+    .filter((guest) => guest.clusterId === 'lab' && guest.template && !isOriginal(guest))
+    .filter((guest) => findDefect(state, guest, { images }) === undefined);
 }
 
 function findDefect(

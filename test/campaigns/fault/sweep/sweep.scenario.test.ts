@@ -54,6 +54,11 @@ test("a VM that replaces a student's just before it is recorded does not become 
   expect(await executeCase(item)).toEqual({ findings: {}, remedies: [] });
 });
 
+test('a second rebuild during a removal does not cost the previous image', async () => {
+  const item = { operation: 'removal', phase: 'REMOVE.PLANNED', action: 'source-becomes-template' } as const;
+  expect(await executeCase(item)).toEqual({ findings: {}, remedies: [] });
+});
+
 test('a copy that a scan has recorded is no longer offered after its rollback', async () => {
   const point = { phase: 'REPLICA.CONVERTING', request: 'completion' };
   const fault = { point, kind: 'throw', isLasting: true } as const;
