@@ -8,7 +8,7 @@ import {
 } from '../../guests/index.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
-import { formatProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
+import { formatProfile, readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { computeKeptUntil, getImageKey, hasExpired, isIntactCopy } from '../../inventory/previous-images.ts';
 import { hasLostDisk } from '../../inventory/scan/volumes.ts';
@@ -19,8 +19,10 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { partitionPlannedRemovals, type PreviousImageInput } from '../replication/index.ts';
 import {
   choosePreviousImage,
+  dateImage,
   findKeptCopy,
   readFormerProfile,
+  sharesLimit,
   sum,
   type ImageCopy,
 } from './plan/previous-images.ts';
@@ -33,7 +35,7 @@ interface ReplacedImage {
   /** All of its replicas, including those whose nodes still need them or are off. */
   readonly siblings: readonly TemplateRow[];
   readonly times: { readonly currentSince: Date; readonly replacedAt: Date; readonly keptUntil: Date };
-  /** The other previous images with its name. */
+  /** The previous images that it may displace. */
   readonly previous: readonly TemplateRow[];
 }
 
@@ -74,21 +76,23 @@ function describeImage(
   const siblings = rows.filter(
     (row) => row.state === 'OUTDATED' && getImageKey(row) === getImageKey(replica),
   );
-  const firstCopiedAt = Math.min(...siblings.map((row) => Number(row.discoveredAt ?? row.createdAt)));
-  const times = {
-    currentSince: replica.currentSince ?? new Date(firstCopiedAt),
-    replacedAt: replica.replacedAt ?? new Date(at),
-    keptUntil: replica.keptUntil ?? computeKeptUntil(at, policy.keepPreviousDays),
-  };
   const previous = rows
     .filter((row) => row.state === 'PREVIOUS' && isIntactCopy(row) && !hasExpired(row, at))
-    .filter((row) => sharesLimit(readLostProfile(row), profile));
+    // Without its dates, which a lost database takes along, a good image looks like a failed attempt. Both stay.
+    .filter((row) => row.replacedAt !== null && sharesLimit(profile, readLostProfile(row)));
+  const { currentSince, replacedAt } = dateImage({
+    original: profile,
+    replacement: readProfile(replacement),
+    earlier: previous.map(readLostProfile),
+    copiedAt: Math.min(...siblings.map((row) => Number(row.discoveredAt ?? row.createdAt))),
+    now: at,
+  });
+  const times = {
+    currentSince: replica.currentSince ?? new Date(currentSince),
+    replacedAt: replica.replacedAt ?? new Date(replacedAt),
+    keptUntil: replica.keptUntil ?? computeKeptUntil(at, policy.keepPreviousDays),
+  };
   return { replacement, profile, siblings, times, previous };
-}
-
-/** Another pool's template with the same name is unrelated, so its rebuilds must not push an image out. */
-function sharesLimit(a: TemplateProfile, b: TemplateProfile): boolean {
-  return a.name === b.name && a.kind === b.kind && (a.pool === b.pool || a.vmid === b.vmid);
 }
 
 async function choose(input: PreviousImageInput, { replacement, siblings, previous, times }: ReplacedImage) {
@@ -106,11 +110,10 @@ async function choose(input: PreviousImageInput, { replacement, siblings, previo
   const lasting = keep.filter(
     ({ reason }) => reason.code === 'HAS_LINKED_CLONES' || reason.code === 'PROTECTED',
   );
-  const describe = ({ vmid, currentSince, replacedAt, builtAt }: TemplateRow): ImageCopy => ({
+  const describe = ({ vmid, currentSince, replacedAt }: TemplateRow): ImageCopy => ({
     vmid,
-    // A new database knows neither time. The image then counts as a good one, of the age of its build.
-    currentSince: currentSince?.getTime() ?? -Infinity,
-    replacedAt: (replacedAt ?? builtAt)?.getTime() ?? 0,
+    currentSince: Number(currentSince),
+    replacedAt: Number(replacedAt),
     mustStay: lasting.some((target) => target.vmid === vmid),
     bytes: measureDisks(observation, vmid),
   });
@@ -192,11 +195,10 @@ function storeChoice(
         integrityDetail: null,
       },
     });
-    for (const { id, vmid, buildId, replacedAt } of previous) {
+    for (const { vmid, buildId, replacedAt } of previous) {
       if (!choice.dropped.some((image) => image.vmid === vmid)) continue;
       // Siblings that linked clones or an outage have kept must not bring the image back.
-      const where = replacedAt ? { clusterId, buildId, replacedAt } : { id };
-      await template.updateMany({ where, data: { keptUntil: now } });
+      await template.updateMany({ where: { clusterId, buildId, replacedAt }, data: { keptUntil: now } });
     }
   });
 }

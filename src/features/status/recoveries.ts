@@ -5,7 +5,7 @@ import { describeRecovery } from '../../domain/recovery.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { quoteShell } from '../../lib/shell.ts';
-import type { Evaluation } from '../placements/index.ts';
+import type { ClusterEvaluation, Evaluation } from '../placements/index.ts';
 import { isRecoverable, needsAdoption } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { addSentence, type ProblemSource } from './problem.ts';
@@ -17,7 +17,7 @@ interface RecoveryAdvice {
 }
 
 /**
- * Returns undefined if the command would be refused: the image needs adoption, or its VMID belongs to a template that
+ * Returns undefined if the command would be refused: the image needs adoption, or its VMID belongs to a namesake that
  * must not be deleted.
  *
  * @param images - The kept images of the orphan's cluster.
@@ -34,25 +34,30 @@ export function suggestRecovery(
   const copy = image?.copies.find((row) => isRecoverable(row) && isOnline(row.node));
   if (!cluster || !image || !copy || needsAdoption(image, evaluation)) return undefined;
   const { name, isEstimate } = image.original;
-  const vmid = (isEstimate ? copy.sourceVmid : null) ?? image.original.vmid;
-  const occupant = cluster.originals.find((row) => row.vmid === vmid);
-  if (occupant && (occupant.name !== name || occupant.integrityCode !== 'EMPTY')) return undefined;
+  const formerVmid = (isEstimate ? copy.sourceVmid : null) ?? image.original.vmid;
+  const holder = cluster.originals.find((row) => row.vmid === formerVmid);
+  const isReused = holder !== undefined && holder.name !== name;
+  const vmid = isReused ? suggestVmid(formerVmid, cluster) : formerVmid;
+  const occupant = isReused ? undefined : holder;
+  if (occupant && occupant.integrityCode !== 'EMPTY') return undefined;
   // Only that template keeps a run from removing the copies.
   if (occupant && cluster.policy.orphans === 'remove') return undefined;
 
   const node = isOnline(copy.sourceNode) ? copy.sourceNode : copy.node;
   const place = node === copy.sourceNode ? '' : ` --node ${quoteShell(node ?? '')}`;
-  const command = `template-hub template recover ${quoteShell(name)} --cluster ${cluster.id}${place}`;
+  const command = `template-hub template recover ${quoteShell(name)} --cluster ${cluster.id}${place}${isReused ? ` --vmid ${vmid}` : ''}`;
   const deletion = occupant ? [formatDestroyCommand(occupant)] : [];
   const first = occupant ? 'delete the empty template and ' : '';
+  const where = isReused ? ` under any free VMID, because ${holder.name} now has ${formerVmid}` : '';
   // The original may have been deleted because it was broken, so no remedy chooses among several images.
   if (images.some((other) => other !== image && other.original.name === name))
     return {
-      advice: `${first}recover it. Several images are kept, so choose an earlier one if this one was broken`,
+      advice: `${first}recover it${where}. Several images are kept, so choose an earlier one if this one was broken`,
       remedy: { commands: [...deletion, command] },
     };
-  const advice = `${first}recover it from a copy`;
-  if (occupant) return { advice, remedy: { commands: [...deletion, command] } };
+  const advice = `${first}recover it from a copy${where}`;
+  // A button can neither delete a template nor ask for another VMID.
+  if (holder) return { advice, remedy: { commands: [...deletion, command] } };
   const action = {
     label: 'Recover',
     mutation: 'recoverTemplate',
@@ -60,6 +65,15 @@ export function suggestRecovery(
     confirmation: describeRecovery(copy, { name, vmid, node }),
   };
   return { advice, remedy: createRemedy(command, action) };
+}
+
+/** Returns the next VMID that no original or replica has. Other guests are not recorded, so the command checks it. */
+function suggestVmid(former: number, { originals, orphans, previousImages }: ClusterEvaluation): number {
+  const replicas = originals.flatMap(({ placements }) => placements);
+  const used = new Set([...originals, ...replicas, ...orphans, ...previousImages].map(({ vmid }) => vmid));
+  let vmid = former;
+  while (used.has(vmid)) vmid += 1;
+  return vmid;
 }
 
 /** Reports the guests that failed recoveries have left. Each replication run tries to remove them. */

@@ -64,7 +64,8 @@ export function findStandInObstacle(
   return candidate.isSelected ? undefined : 'NOT_SELECTED';
 }
 
-function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile): boolean {
+/** Returns whether its pool shows that `candidate` is unrelated to the earlier template `other`. */
+export function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile): boolean {
   if (candidate.isEstimate || other.isEstimate || candidate.pool === other.pool) return false;
   // Deleting a guest removes it from its pool (`remove_vm_access` in pve-access-control), and few scripts add it again.
   // A recovery does add it again.
@@ -167,7 +168,8 @@ function isRecoveredAfter(candidate: TemplateProfile, other: TemplateProfile): b
   return candidate.history === 'RECOVERED' && candidate.discoveredAt > other.discoveredAt;
 }
 
-function isSameGuest(a: TemplateProfile, b: TemplateProfile): boolean {
+/** Returns whether two profiles describe one guest, which may have been changed in place. */
+export function isSameGuest(a: TemplateProfile, b: TemplateProfile): boolean {
   return hasSameVmid(a, b) && a.discoveredAt === b.discoveredAt;
 }
 

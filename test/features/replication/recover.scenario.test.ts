@@ -271,6 +271,61 @@ test('the remedy for an empty rebuild deletes it and recovers the original', asy
   await lab.expectSettled('good');
 });
 
+test('if an unrelated template has the VMID, the first remedy recovers under another', async () => {
+  const lab = await openLab();
+  await lab.build('good');
+  await lab.build('neighbour', { name: 'jammy', vmid: 501 });
+  await lab.build('unrelated', { name: 'rocky' });
+  await lab.paste((await lab.readRemedy())[0]);
+  await lab.expectSettled('good');
+  await lab.expectServed('unrelated', { name: 'rocky' });
+});
+
+describe('the good image is not pushed out', () => {
+  test('by failed attempts, if its replicas were copied again just before', async () => {
+    const lab = await openLab();
+    for (const image of ['monday', 'tuesday', 'good']) {
+      await lab.build(image);
+      lab.clock.skip(24 * hour);
+    }
+    await lab.set(500, { bios: 'ovmf', machine: 'q35' });
+    await lab.run();
+    await lab.build('bad');
+    await lab.build('worse');
+    expect(lab.findCopy('good')).not.toBe(0);
+  });
+
+  test('by failed attempts beside it, whose originals are deleted a day later', async () => {
+    const lab = await openLab();
+    await lab.build('good');
+    lab.clock.skip(24 * hour);
+    for (const vmid of [501, 502, 503, 504]) await lab.build('bad', { vmid });
+    lab.clock.skip(24 * hour);
+    for (const vmid of [500, 501, 502, 503]) await lab.destroy(vmid);
+    await lab.run();
+    expect(lab.guests().filter(({ name }) => name.startsWith('previous-'))).toHaveLength(3);
+    expect(lab.findCopy('good')).not.toBe(0);
+  });
+
+  test('by failed attempts before and after the loss of the database', async () => {
+    const lab = await openAfterBadBuild();
+    for (const image of ['second', 'third']) await lab.build(image);
+    lab.loseDatabase();
+    await lab.run();
+    for (const image of ['fourth', 'fifth']) await lab.build(image);
+    expect(lab.readImage(lab.kept)).toBe('good');
+  });
+
+  test('by another pool that has taken its name and VMID', async () => {
+    const lab = await openLab();
+    for (const pool of [undefined, undefined, 'gold', 'gold', 'gold', 'gold']) {
+      await lab.build(lab.find(500) ? 'later' : 'good', { pool });
+      lab.clock.skip(24 * hour);
+    }
+    expect(lab.findCopy('good')).not.toBe(0);
+  });
+});
+
 test('under orphans: remove, deleting an empty rebuild is offered only during a pause', async () => {
   const lab = await openAfterBadBuild({ policy: { orphans: 'remove' } }, {}, { disks: 0 });
   expect((await lab.refuse('noble')).commands).toEqual([]);

@@ -1,7 +1,7 @@
 /** Decides which replaced images keep a copy, which replica that is, and which earlier ones give way. It is pure. */
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { parseProfile, readProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
-import type { FamilyLookup } from '../../../inventory/lineage/successors.ts';
+import { isInOtherPool, isSameGuest, type FamilyLookup } from '../../../inventory/lineage/successors.ts';
 import { getImageKey, hasExpired, isIntactCopy } from '../../../inventory/previous-images.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 
@@ -36,6 +36,34 @@ export function findKeptCopy(replica: TemplateRow, rows: readonly TemplateRow[])
   return rows.find(
     (row) => row.state === 'PREVIOUS' && isIntactCopy(row) && getImageKey(row) === getImageKey(replica),
   );
+}
+
+/** Another pool's template with the same name is unrelated, so its rebuilds must not push an image out. */
+export function sharesLimit(later: TemplateProfile, earlier: TemplateProfile): boolean {
+  return later.name === earlier.name && later.kind === earlier.kind && !isInOtherPool(later, earlier);
+}
+
+/** What is known about the age of a replaced image. Times are in epoch milliseconds. */
+export interface ImageHistory {
+  readonly original: TemplateProfile;
+  readonly replacement: TemplateProfile;
+  /** The originals of the name's previous images. */
+  readonly earlier: readonly TemplateProfile[];
+  /** When the oldest of its remaining replicas was made. */
+  readonly copiedAt: number;
+  readonly now: number;
+}
+
+/**
+ * Returns when an image was current: from the discovery of its original to that of the replacement. Replicas are a poor
+ * measure, because they are made late, made again and removed late. They date only a change in place, which is no discovery.
+ */
+export function dateImage({ original, replacement, earlier, copiedAt, now }: ImageHistory): Pick<ImageCopy, 'currentSince' | 'replacedAt'> {
+  const wasChangedInPlace = earlier.some((other) => isSameGuest(other, original));
+  return {
+    currentSince: wasChangedInPlace ? copiedAt : Math.min(copiedAt, original.discoveredAt),
+    replacedAt: replacement.discoveredAt > original.discoveredAt ? replacement.discoveredAt : now,
+  };
 }
 
 /** A replica of a replaced image. Times are in epoch milliseconds. */

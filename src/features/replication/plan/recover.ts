@@ -57,7 +57,7 @@ export function chooseImage(all: readonly KeptImage[], { name, from }: RecoveryC
       all.map(({ original }) => original.name),
     );
     const advice =
-      '. Replicas count once Proxmox no longer lists their original. See docs/guides/recover-a-template.md.';
+      '. Replicas count once Proxmox no longer lists their original or its rebuild. Under orphans: remove, pause replication before you delete either. See docs/guides/recover-a-template.md.';
     throw new JobError('TEMPLATE_NOT_FOUND', `No image of ${name} is kept${suggestion || advice}`, {
       field: ['name'],
     });

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import {
   choosePreviousImage,
+  dateImage,
+  type ImageHistory,
   type ChoiceFacts,
   type ImageCopy,
 } from '../../../../src/features/removals/plan/previous-images.ts';
@@ -46,4 +48,16 @@ test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped:
     ...facts,
   });
   expect(choice && [choice.kept, ...choice.dropped].map(({ vmid }) => vmid)).toEqual(expected);
+});
+
+const discovered = (discoveredAt: number) =>
+  ({ vmid: 500, name: 'noble', tags: [], kind: 'qemu', dataDisks: 1, history: 'CONVERTED', discoveredAt }) as const;
+
+test.each<[string, Partial<ImageHistory>, currentSince: number, replacedAt: number]>([
+  ['an image is dated by its original and the replacement', {}, 10, 30],
+  ['one that a change in place has made begins with its copies', { earlier: [discovered(10)] }, 20, 30],
+  ['one that a change in place has replaced ends now', { replacement: discovered(10) }, 10, 40],
+])('%s', (_title, change, currentSince, replacedAt) => {
+  const history = { original: discovered(10), replacement: discovered(30), earlier: [discovered(1)] };
+  expect(dateImage({ ...history, copiedAt: 20, now: 40, ...change })).toEqual({ currentSince, replacedAt });
 });
