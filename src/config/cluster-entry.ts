@@ -141,5 +141,5 @@ export function listNodeEndpoints({
 export function findPortConflict({ host, port }: Pick<ClusterEntry, 'host' | 'port'>): string | undefined {
   const other = host.find((endpoint) => endpoint.port !== undefined && endpoint.port !== port);
   if (port === undefined || other === undefined) return undefined;
-  return `is ${port}, but the host specifies port ${other.port}; remove one of them`;
+  return 'must be the same as the port in "host"; remove one of them';
 }

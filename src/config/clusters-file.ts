@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { basename, extname, resolve } from 'node:path';
-import { LineCounter, parseDocument, type Document, type ErrorCode } from 'yaml';
+import { isNode, LineCounter, parseDocument, visit, type Alias, type Document, type ErrorCode } from 'yaml';
 import { z } from 'zod';
 import { rereadCloudConfigs } from '../lib/cloud-config.ts';
 import { describeError, isAccessDenied } from '../lib/hub-error.ts';
 import { clusterEntryKeys } from './cluster-entry.ts';
 import type { Environment } from './environment.ts';
 import type { ConfigIssue } from './errors.ts';
+import { findOffset, formatPath, type Locate } from './locations.ts';
 import { readTextFile } from './text-file.ts';
 
 /**
@@ -29,50 +30,75 @@ export function isYamlFile(file: string): boolean {
   return /^\.ya?ml$/i.test(extname(file));
 }
 
-/** Unvalidated cluster entries, or undefined if the file is missing or unreadable. */
-export type RawEntries = readonly unknown[] | undefined;
+/** A parsed clusters file, whose content is not validated yet. */
+export interface ClustersFile {
+  readonly path: string;
+  /** The top-level keys. A file that is only a list has the key `clusters`. */
+  readonly sections: Readonly<Record<string, unknown>>;
+  /** The top-level keys whose value has a YAML anchor, so that they can be in use under any name. */
+  readonly anchorKeys: readonly string[];
+  /** Takes a path that starts with a key of `sections`. */
+  readonly where: Locate;
+}
 
 /**
- * Reads a JSON or YAML clusters file that contains an array of entries or `{ clusters: [...] }`. A missing
- * file is an error only if `required` is set.
+ * Reads a JSON or YAML clusters file. Returns undefined if it is missing or unreadable. A missing file is an error
+ * only if `required` is set.
  */
 export function readClustersFile(
   options: { file: string; required: boolean },
   issues: ConfigIssue[],
-): RawEntries {
-  const content = readFileContent(options, issues);
-  return content === undefined ? undefined : pickEntries(content, options.file, issues);
-}
-
-/**
- * Reads the optional `families` or `links` section of the clusters file. If the section is not a list,
- * reports an issue that shows `example` as the expected format.
- */
-export function readSection(
-  { file, issues }: { file: string; issues: ConfigIssue[] },
-  section: 'families' | 'links',
-  example: string,
-): readonly unknown[] {
-  // File-level issues were already reported while reading the clusters.
-  const content = readFileContent({ file, required: false }, []);
-  const value = z.object({ [section]: z.unknown() }).safeParse(content).data?.[section];
-  const list = z.array(z.unknown()).safeParse(value ?? []);
-  if (list.success) return list.data;
-  issues.push({ where: `${basename(file)}: ${section}`, message: `must be a list: ${example}` });
-  return [];
-}
-
-/** Parses a clusters file. Returns undefined if it is missing or unreadable. */
-function readFileContent(options: { file: string; required: boolean }, issues: ConfigIssue[]): unknown {
+): ClustersFile | undefined {
+  const { file } = options;
   const text = readText(options, issues);
   if (text === undefined) return undefined;
-  const parsed = isYamlFile(options.file) ? parseYamlText(text) : parseJsonText(text);
+  const parsed = isYamlFile(file) ? parseYamlText(text) : parseJsonText(text);
   if ('error' in parsed) {
-    issues.push({ where: options.file, message: parsed.error });
+    issues.push({ where: file, message: parsed.error });
     return undefined;
   }
-  issues.push(...findDuplicateKeys(text, options.file));
-  return parsed.content ?? null;
+  issues.push(...findDuplicateKeys(text, file));
+  // JSON is also YAML, so one parser finds the lines of both.
+  const { document, lineOf } = readYaml(text);
+  const mapping = z.record(z.string(), z.unknown()).safeParse(parsed.content).data;
+  const where: Locate = (...path) => {
+    const line = lineOf(findOffset(document, mapping ? path : path.slice(1)));
+    const isEntry = path[0] === 'clusters' && path.length > 1;
+    return `${basename(file)}: line ${line}: ${formatPath(...(isEntry ? path.slice(1) : path))}`;
+  };
+  const anchorKeys = Object.keys(mapping ?? {}).filter((key) => hasAnchor(document.get(key, true)));
+  return { path: file, sections: mapping ?? { clusters: parsed.content }, anchorKeys, where };
+}
+
+function hasAnchor(value: unknown): boolean {
+  let isFound = false;
+  visit(isNode(value) ? value : null, {
+    Value: (_key, { anchor }) => {
+      isFound ||= anchor !== undefined;
+    },
+  });
+  return isFound;
+}
+
+const sectionExamples = {
+  clusters: '[{"id": …, "name": …, "host": …}, …]',
+  families: '[{"name": …, "originals": …, "version": …}, …]',
+  links: '[{"from": …, "to": …, "token": …}, …]',
+};
+
+/** Returns the unvalidated entries of a section, and reports one that is not a list. Only `clusters` is required. */
+export function readSection(
+  { sections, where }: ClustersFile,
+  section: keyof typeof sectionExamples,
+  issues: ConfigIssue[],
+): readonly unknown[] {
+  const list = z.array(z.unknown()).safeParse(sections[section] ?? (section === 'clusters' ? null : []));
+  if (list.success) return list.data;
+  issues.push({
+    where: where(section),
+    message: `must be a list of ${section}: ${sectionExamples[section]}`,
+  });
+  return [];
 }
 
 function readText(options: { file: string; required: boolean }, issues: ConfigIssue[]): string | undefined {
@@ -89,17 +115,11 @@ function readText(options: { file: string; required: boolean }, issues: ConfigIs
   }
 }
 
-function pickEntries(content: unknown, file: string, issues: ConfigIssue[]): RawEntries {
-  const list = z
-    .union([z.array(z.unknown()), z.object({ clusters: z.array(z.unknown()) })])
-    .safeParse(content);
-  if (list.success) {
-    const entries = Array.isArray(list.data) ? list.data : list.data.clusters;
-    const locate = (index: number) => `${basename(file)}: [${index}].hosts`;
-    return entries.map((entry, index) => renameHosts(entry, locate(index), issues));
-  }
-  issues.push({ where: file, message: 'must be a list of clusters: [{"id": …, "name": …, "host": …}, …]' });
-  return undefined;
+/** Returns the unvalidated cluster entries. */
+export function readClusterEntries(file: ClustersFile, issues: ConfigIssue[]): readonly unknown[] {
+  return readSection(file, 'clusters', issues).map((entry, index) =>
+    renameHosts(entry, file.where('clusters', index, 'hosts'), issues),
+  );
 }
 
 /** Normalizes the `hosts` alias to `host`. Specifying both is an error. */
@@ -115,7 +135,7 @@ function renameHosts(entry: unknown, where: string, issues: ConfigIssue[]): unkn
 }
 
 /** Parsed content or an error message. Messages never quote the input, which may contain passwords. */
-export type ParseResult = { readonly content: unknown } | { readonly error: string };
+type ParseResult = { readonly content: unknown } | { readonly error: string };
 
 const yamlErrorMessages: Partial<Record<ErrorCode, string>> = {
   BAD_ALIAS: 'invalid alias ("*")',
@@ -134,7 +154,7 @@ const yamlErrorMessages: Partial<Record<ErrorCode, string>> = {
 function parseYamlText(text: string): ParseResult {
   const { document, errors, lineOf } = readYaml(text, { uniqueKeys: false });
   const [error] = errors;
-  if (!error) return readContent(document, text);
+  if (!error) return readContent(document, text, lineOf);
   return { error: `is not valid YAML: line ${lineOf(error.pos[0])}: ${describeCode(error.code)}` };
 }
 
@@ -156,7 +176,7 @@ function parseJsonText(text: string): ParseResult {
   } catch (error) {
     const line = /\(line (\d+) column \d+\)/.exec(describeError(error))?.[1] ?? findLine(text);
     const reason = 'check for missing or extra quotes, commas and brackets';
-    return { error: `is not valid JSON: ${line === undefined ? '' : `line ${line}: `}${reason}` };
+    return { error: `is not valid JSON: line ${line}: ${reason}` };
   }
 }
 
@@ -174,13 +194,16 @@ function findDuplicateKeys(text: string, file: string): ConfigIssue[] {
 }
 
 /** Converts a YAML document to plain values. Only aliases and merge keys can make that fail. */
-function readContent(document: Document, text: string): ParseResult {
+function readContent(document: Document, text: string, lineOf: (offset: number) => number): ParseResult {
   try {
     return { content: rereadCloudConfigs(document.toJS(), text) };
   } catch {
+    const aliases: Alias[] = [];
+    visit(document, { Alias: (_key, alias) => void aliases.push(alias) });
+    const suspect = aliases.find((alias) => !alias.resolve(document)) ?? aliases[0];
+    const line = lineOf(suspect?.range?.[0] ?? text.indexOf('<<'));
     return {
-      error:
-        'is not valid YAML: an alias ("*") is undefined or used too often, or "<<" does not name a mapping; quote values that start with "*"',
+      error: `is not valid YAML: line ${line}: an alias ("*") is undefined or used too often, or "<<" does not name a mapping; quote values that start with "*"`,
     };
   }
 }
@@ -189,9 +212,26 @@ function describeCode(code: ErrorCode): string {
   return yamlErrorMessages[code] ?? `syntax error (${code}); quote values that contain special characters`;
 }
 
-/** Uses the YAML parser to find the line of a JSON syntax error. Returns undefined if none is found. */
-function findLine(text: string): string | undefined {
-  const { errors, lineOf } = readYaml(text);
-  const offset = errors[0]?.pos[0];
-  return offset === undefined ? undefined : String(lineOf(offset));
+/**
+ * Finds the line of a JSON error for which Node gives no position: an unexpected token, or the end of the text. Bisects
+ * to the shortest beginning of the text that has such a token.
+ */
+function findLine(text: string): number {
+  const lines = text.trimEnd().split('\n');
+  let [first, last] = [1, lines.length];
+  while (first < last) {
+    const middle = Math.floor((first + last) / 2);
+    if (hasUnexpectedToken(`${lines.slice(0, middle).join('\n')}\n`)) last = middle;
+    else first = middle + 1;
+  }
+  return first;
+}
+
+function hasUnexpectedToken(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return false;
+  } catch (error) {
+    return describeError(error).startsWith('Unexpected token');
+  }
 }

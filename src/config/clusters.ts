@@ -4,9 +4,7 @@ import { z } from 'zod';
 import { includesTrustedLocation } from '../domain/trust.ts';
 import { formatEndpoint, type TlsTrust } from '../lib/endpoint.ts';
 import { isAccessDenied } from '../lib/hub-error.ts';
-import { findSimilar, didYouMean } from '../lib/suggestions.ts';
 import {
-  clusterEntryKeys,
   clusterEntrySchema,
   findPortConflict,
   listNodeEndpoints,
@@ -14,23 +12,20 @@ import {
 } from './cluster-entry.ts';
 import type { ClusterConfig } from './config.ts';
 import type { Environment } from './environment.ts';
-import { toConfigIssues, type ConfigIssue } from './errors.ts';
+import type { ConfigIssue } from './errors.ts';
+import { formatPath, locateWithin, type Locate, type PathPart } from './locations.ts';
 import { Secret } from './secret.ts';
 import { describeFileError, readTextFile } from './text-file.ts';
+import { reportUnknownKeys } from './unknown-keys.ts';
+import { validate, type IssueContext } from './validation.ts';
 
 const maxCertificateBytes = 1_000_000;
 
-/** Maximum edit distance from a valid key at which an unknown key is considered a typo and safe to print. */
-const maxTypoDistance = 2;
-
-export interface ClusterEntryContext {
+export interface ClusterEntryContext extends IssueContext {
   /** Base directory for a relative `ca_file`. */
   readonly folder: string;
   /** Schema that validates the `replication` policy. Without a schema, the policy is not validated. */
   readonly replication?: z.ZodType;
-  /** Formats a key's location for error messages. */
-  readonly where: (key: string) => string;
-  readonly issues: ConfigIssue[];
   readonly warnings: string[];
   /** Whether offline mode is enabled, in which case credentials are optional. */
   readonly offline?: boolean;
@@ -69,13 +64,11 @@ export function readCluster(raw: unknown, context: ClusterEntryContext): Cluster
 
 /** Returns the valid fields of a cluster entry and records an issue for each invalid field. */
 function readEntry(raw: unknown, context: ClusterEntryContext): Partial<ClusterEntry> {
-  const result = clusterEntrySchema.safeParse(raw);
+  const result = validate(clusterEntrySchema, raw, context);
   const where = context.where;
-  if (!result.success)
-    context.issues.push(...toConfigIssues(result.error, { schema: clusterEntrySchema, where }));
   const input = z.record(z.string(), z.unknown()).safeParse(raw).data;
   if (!input) return {};
-  reportUnknownKeys(input, context);
+  reportUnknownKeys(input, 'cluster', context);
   checkCredentials(input, context);
   const invalidKeys = new Set(result.error?.issues.map((issue) => issue.path[0]));
   const validFields = Object.entries(input).filter(([key]) => !invalidKeys.has(key));
@@ -83,12 +76,12 @@ function readEntry(raw: unknown, context: ClusterEntryContext): Partial<ClusterE
   const conflict = entry.host && findPortConflict({ host: entry.host, port: entry.port });
   if (conflict) context.issues.push({ where: where('port'), message: conflict });
   const { trust, teachers } = entry;
-  const trusted = trust && teachers?.pools.find((pool) => includesTrustedLocation(trust, { pool }));
-  if (trusted)
-    context.issues.push({
-      where: where('teachers.pools'),
-      message: `must not include the trusted pool "${trusted}"`,
-    });
+  for (const [index, pool] of (teachers?.pools ?? []).entries())
+    if (trust && includesTrustedLocation(trust, { pool }))
+      context.issues.push({
+        where: where('teachers', 'pools', index),
+        message: 'must not be a trusted pool',
+      });
   return entry;
 }
 
@@ -100,11 +93,7 @@ function readPolicy(raw: unknown, context: ClusterEntryContext): unknown {
   const input = typeof raw === 'object' && raw !== null && 'replication' in raw ? raw.replication : undefined;
   const schema = context.replication ?? z.unknown();
   if (input === undefined || input === null) return undefined;
-  const result = schema.safeParse(input);
-  if (result.success) return result.data;
-  const where = (key: string) => context.where(key ? `replication.${key}` : 'replication');
-  context.issues.push(...toConfigIssues(result.error, { schema, where }));
-  return undefined;
+  return validate(schema, input, { ...context, where: locateWithin(context.where, 'replication') }).data;
 }
 
 /** Wraps the header values as secrets, and reports a header that would replace the Proxmox credentials. */
@@ -130,20 +119,6 @@ function checkCredentials(input: RawEntry, { offline, issues, where }: ClusterEn
   issues.push({ where: where(user ? 'password' : 'user'), message });
 }
 
-/**
- * Warns about unknown keys. A key is printed only if it resembles a valid key, because it could otherwise be
- * a misplaced password.
- */
-function reportUnknownKeys(input: RawEntry, { where, warnings }: ClusterEntryContext): void {
-  for (const [index, key] of Object.keys(input).entries()) {
-    if (clusterEntryKeys.includes(key)) continue;
-    const isTypo = findSimilar(key, clusterEntryKeys, maxTypoDistance) !== undefined;
-    const location = isTypo ? where(key) : `${where('')}: key number ${index + 1}`;
-    const suggestion = isTypo ? didYouMean(key, clusterEntryKeys) : '';
-    warnings.push(`${location} is not recognized and was ignored${suggestion}`);
-  }
-}
-
 /** Selects the TLS mode. The precedence is `fingerprint`, then `ca_file`, then `verify_ssl`. */
 function chooseTrust(entry: Partial<ClusterEntry>, context: ClusterEntryContext): TlsTrust {
   if (entry.fingerprint) return { mode: 'fingerprint', sha256: entry.fingerprint };
@@ -162,7 +137,7 @@ function readCaFile(file: string, context: ClusterEntryContext): string {
     if (containsCertificates(pem)) return pem;
     context.issues.push({
       where: context.where('ca_file'),
-      message: `${file} does not contain a valid PEM certificate`,
+      message: 'the file does not contain a valid PEM certificate',
     });
   } catch (error) {
     context.issues.push({
@@ -199,22 +174,20 @@ const { id: idSchema, host: hostSchema, port: portSchema } = clusterEntrySchema.
  * Reports cluster entries that share an ID or a host and port. Entries that failed validation are checked
  * too. Two clusters may share a host if their ports differ.
  */
-export function findDuplicateClusters(
-  entries: readonly unknown[],
-  nameEntry: (index: number) => string,
-): ConfigIssue[] {
+export function findDuplicateClusters(entries: readonly unknown[], where: Locate): ConfigIssue[] {
   const seen = new Map<string, number>();
   return entries.flatMap((entry, index) =>
     [...new Set(listIdentifiers(entry))].flatMap((name): ConfigIssue[] => {
       const first = seen.get(name);
       if (first === undefined) seen.set(name, index);
       if (first === undefined || first === index) return [];
-      return [{ where: nameEntry(index), message: `has the same ${name} as ${nameEntry(first)}` }];
+      const [key] = name.split(' ');
+      return [{ where: where(index), message: `must not have the same ${key} as ${where(first)}` }];
     }),
   );
 }
 
-/** Lists the ID and endpoints of a cluster entry, for duplicate detection. */
+/** Lists the ID and endpoints of a cluster entry, each as `<key> <value>`. */
 function listIdentifiers(entry: unknown): string[] {
   if (typeof entry !== 'object' || entry === null) return [];
   const id = idSchema.safeParse('id' in entry ? entry.id : undefined);
@@ -256,6 +229,7 @@ export function readSingleCluster(environment: Environment): Record<string, stri
 }
 
 /** Returns the name of the `PVE_*` variable that corresponds to a clusters file key. */
-export function variableForEntryKey(key: string): string {
+export function variableForEntryKey(...path: PathPart[]): string {
+  const key = formatPath(...path);
   return Object.entries(entryKeysByVariable).find(([, name]) => name === key)?.[0] ?? key;
 }

@@ -1,13 +1,15 @@
-import { basename, dirname, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { aliasClashAdvice, findAliasClash, type AliasedFamily } from '../domain/alias-scope.ts';
 import { findMissingTrust } from '../domain/trust.ts';
 import { isAccessDenied } from '../lib/hub-error.ts';
 import { didYouMean } from '../lib/suggestions.ts';
-import { readSection } from './clusters-file.ts';
+import { readSection, type ClustersFile } from './clusters-file.ts';
 import type { ClusterConfig } from './config.ts';
-import { toConfigIssues, type ConfigIssue } from './errors.ts';
+import type { ConfigIssue } from './errors.ts';
+import { locateWithin } from './locations.ts';
 import { describeFileError, readTextFile } from './text-file.ts';
+import { validate } from './validation.ts';
 
 const withName = z.object({ name: z.string() });
 const withAliases = withName.extend({
@@ -40,7 +42,7 @@ export function inlineCloudConfig(definition: unknown, folder: string): unknown 
 }
 
 interface FamiliesContext {
-  readonly file: string;
+  readonly file: ClustersFile;
   readonly schema: z.ZodType | undefined;
   readonly clusters: readonly ClusterConfig[];
   readonly issues: ConfigIssue[];
@@ -50,15 +52,11 @@ interface FamiliesContext {
 export function readFamilies({ file, schema, clusters, issues }: FamiliesContext): readonly unknown[] {
   // An invalid cluster entry is missing from `clusters` and must not also be reported as unknown.
   const clusterIds = issues.length > 0 ? undefined : clusters.map(({ id }) => id);
-  const families = readSection(
-    { file, issues },
-    'families',
-    '[{"name": …, "originals": …, "version": …}, …]',
-  ).map((family, index) => {
+  const families = readSection(file, 'families', issues).map((family, index) => {
     try {
-      return inlineCloudConfig(family, dirname(file));
+      return inlineCloudConfig(family, dirname(file.path));
     } catch (error) {
-      const where = `${basename(file)}: families[${index}].source.cloudConfig.file`;
+      const where = file.where('families', index, 'source', 'cloudConfig', 'file');
       issues.push({ where, message: describeFileError(error), isDenied: isAccessDenied(error) });
       return undefined;
     }
@@ -67,35 +65,39 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
   const earlier: AliasedFamily[] = [];
   for (const [index, family] of families.entries()) {
     if (family === undefined) continue;
-    const checked = schema?.safeParse(family);
-    const locate = (key: string) => `${basename(file)}: families[${index}]${key ? `.${key}` : ''}`;
-    if (schema && checked?.error) issues.push(...toConfigIssues(checked.error, { schema, where: locate }));
+    const locate = locateWithin(file.where, 'families', index);
+    const checked = schema && validate(schema, family, { where: locate, issues });
     const scope = withRemovalScope.safeParse(family).data;
     const missingTrust = scope && findMissingTrust(scope, clusters);
     if (missingTrust) issues.push({ where: locate('removeOriginals'), message: missingTrust });
-    for (const [key, id] of listClusterReferences(family)) {
+    for (const [path, id] of listClusterReferences(family)) {
       if (clusterIds === undefined || clusterIds.includes(id)) continue;
-      const message = `"${id}" is not a configured cluster${didYouMean(id, clusterIds)}`;
-      issues.push({ where: locate(key), message });
+      const message = `is not a configured cluster${didYouMean(id, clusterIds)}`;
+      issues.push({ where: locate(...path), message });
     }
     const { name } = withName.safeParse(family).data ?? {};
     if (name === undefined) continue;
-    if (names.has(name)) issues.push({ where: locate('name'), message: `duplicate family name ${name}` });
+    if (names.has(name))
+      issues.push({ where: locate('name'), message: 'must differ from the names of the other families' });
     const aliased = withAliases.safeParse(checked?.data).data;
     const clash = aliased && findAliasClash(aliased, earlier);
-    if (clash) issues.push({ where: locate('aliases'), message: `${clash}. ${aliasClashAdvice}` });
+    if (clash)
+      issues.push({
+        where: locate('aliases'),
+        message: `an earlier family has one of these aliases in the same cluster. ${aliasClashAdvice}`,
+      });
     if (aliased) earlier.push(aliased);
     names.add(name);
   }
   return families;
 }
 
-/** Lists the cluster IDs that a family definition names, each with the key that holds it. */
-function listClusterReferences(family: unknown): (readonly [key: string, id: string])[] {
+/** Lists the cluster IDs that a family definition names, each with its path. */
+function listClusterReferences(family: unknown): (readonly [path: readonly string[], id: string])[] {
   const ids = withClusters.safeParse(family).data?.originals.clusters ?? [];
   const source = withSource.safeParse(family).data?.source;
   return [
-    ...ids.map((id) => ['originals.clusters', id] as const),
-    ...(source ? [['source.cluster', source.cluster] as const] : []),
+    ...ids.map((id) => [['originals', 'clusters'], id] as const),
+    ...(source ? [[['source', 'cluster'], source.cluster] as const] : []),
   ];
 }

@@ -1,14 +1,15 @@
-import { basename } from 'node:path';
 import { z } from 'zod';
 import { listEndpoints, type NodeEndpoint } from '../lib/endpoint.ts';
 import { didYouMean } from '../lib/suggestions.ts';
 import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';
-import { readSection } from './clusters-file.ts';
+import { readSection, type ClustersFile } from './clusters-file.ts';
 import type { ClusterConfig, LinkConfig } from './config.ts';
 import type { Environment } from './environment.ts';
-import { toConfigIssues, type ConfigIssue } from './errors.ts';
+import type { ConfigIssue } from './errors.ts';
+import { locateWithin, type Locate } from './locations.ts';
 import { linkSecretVariable } from './secret-sources.ts';
 import { Secret } from './secret.ts';
+import { validate } from './validation.ts';
 
 const { id, host, token, fingerprint } = clusterEntrySchema.shape;
 
@@ -31,7 +32,7 @@ export const linkEntrySchema = z.strictObject({
 export type LinkEntry = z.output<typeof linkEntrySchema>;
 
 interface LinksContext {
-  readonly file: string;
+  readonly file: ClustersFile;
   readonly environment: Environment;
   readonly clusters: readonly ClusterConfig[];
   /** Whether earlier validation found configuration errors, in which case `clusters` may be incomplete. */
@@ -46,14 +47,15 @@ const withClusterIds = z.looseObject({ from: z.string(), to: z.string() });
 /** Reads and validates the `links` section of the clusters file. */
 export function readLinks(context: LinksContext): readonly LinkConfig[] {
   const { file, issues } = context;
-  const links = readSection(context, 'links', '[{"from": …, "to": …, "token": …}, …]');
+  const links = readSection(file, 'links', issues);
   const seen = new Set<string>();
   return links.flatMap((raw, index) => {
-    const locate = (key: string) => `${basename(file)}: links[${index}]${key ? `.${key}` : ''}`;
+    const locate = locateWithin(file.where, 'links', index);
     const link = readLink(addToken(raw, context.environment), { ...context, locate });
     if (link === undefined) return [];
     const pair = `${link.from} → ${link.to}`;
-    if (seen.has(pair)) issues.push({ where: locate(''), message: `duplicate link ${pair}` });
+    if (seen.has(pair))
+      issues.push({ where: locate(), message: 'must differ from the other links in "from" or "to"' });
     seen.add(pair);
     return [link];
   });
@@ -67,16 +69,13 @@ function addToken(raw: unknown, environment: Environment): unknown {
   return token ? { ...data, token } : raw;
 }
 
-type LinkEntryContext = LinksContext & { readonly locate: (key: string) => string };
+type LinkEntryContext = LinksContext & { readonly locate: Locate };
 
 function readLink(raw: unknown, context: LinkEntryContext): LinkConfig | undefined {
   const { issues, locate, rules } = context;
   const schema = rules ? linkEntrySchema.extend(rules.shape) : linkEntrySchema.loose();
-  const result = schema.safeParse(raw);
-  if (!result.success) {
-    issues.push(...toConfigIssues(result.error, { schema, where: locate }));
-    return undefined;
-  }
+  const result = validate(schema, raw, { where: locate, issues });
+  if (!result.success) return undefined;
   const before = issues.length;
   const link = linkEntrySchema.strip().parse(raw);
   const [, target] = [findCluster('from', link, context), findCluster('to', link, context)];

@@ -2,7 +2,12 @@ import { basename, dirname } from 'node:path';
 import type { z } from 'zod';
 import { describeWorldReadable, isWorldReadable } from '../lib/file-permissions.ts';
 import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';
-import { chooseClustersFile, readClustersFile } from './clusters-file.ts';
+import {
+  chooseClustersFile,
+  readClusterEntries,
+  readClustersFile,
+  type ClustersFile,
+} from './clusters-file.ts';
 import {
   findDuplicateClusters,
   readCluster,
@@ -18,12 +23,15 @@ import {
   type Environment,
   type Settings,
 } from './environment.ts';
-import { ConfigError, toConfigIssues, type ConfigIssue } from './errors.ts';
+import { ConfigError, type ConfigIssue } from './errors.ts';
 import { readFamilies } from './families.ts';
 import { readLinks } from './links.ts';
+import { locateWithin } from './locations.ts';
 import { buildOidcConfig } from './oidc.ts';
 import { addClusterSecrets, findUnusedSecrets, listSecretSettings, withSecrets } from './secret-sources.ts';
 import { readServerTls } from './server-tls.ts';
+import { reportUnknownKeys } from './unknown-keys.ts';
+import { validate, type IssueContext } from './validation.ts';
 
 export interface LoadOptions {
   readonly environment: Environment;
@@ -59,18 +67,13 @@ export function loadConfig(options: LoadOptions): Config {
   const warnings = findUnknownSettings(options.environment, others);
   const context: LoadContext = { ...options, environment, folder, issues, openFiles, warnings };
   const settings = readSettings(environment, issues);
-  const clusters = readClusters({ ...context, offline: settings?.OFFLINE ?? false });
-  const { file } = chooseClustersFile(environment, folder);
-  const families = readFamilies({ file, schema: options.family, clusters, issues });
+  const file = openClustersFile(context);
+  const clusters = readClusters(file, { ...context, offline: settings?.OFFLINE ?? false });
+  const families = file ? readFamilies({ file, schema: options.family, clusters, issues }) : [];
   const hasEarlierIssues = issues.length > 0;
-  const links = readLinks({
-    file,
-    environment,
-    clusters,
-    hasEarlierIssues,
-    rules: options.linkRules,
-    issues,
-  });
+  const links = file
+    ? readLinks({ file, environment, clusters, hasEarlierIssues, rules: options.linkRules, issues })
+    : [];
   const certificate = settings && readServerTls(settings, context);
   if (!settings || issues.length > 0) throw new ConfigError(issues, warnings);
   warnings.push(...openFiles.map(describeWorldReadable));
@@ -114,32 +117,43 @@ function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: st
   };
 }
 
-/** Reads the clusters. As in the legacy application, the clusters file takes precedence over `PVE_HOST`. */
-function readClusters(context: LoadContext): ClusterConfig[] {
-  const single = readSingleCluster(context.environment);
+/** Reads the clusters file, if there is one, and checks its top-level keys. */
+function openClustersFile(context: LoadContext): ClustersFile | undefined {
   const { file, required, ignored } = chooseClustersFile(context.environment, context.folder);
   if (ignored)
     context.warnings.push(
       `${basename(ignored)} is ignored because ${basename(file)} exists; merge the files or set CLUSTERS_FILE`,
     );
-  const entries = readClustersFile({ file, required }, context.issues);
-  if (entries && single)
-    context.warnings.push(`PVE_HOST is ignored because ${basename(file)} defines the clusters`);
-  if (!entries && single) {
+  const parsed = readClustersFile({ file, required }, context.issues);
+  if (!parsed) return undefined;
+  if (isWorldReadable(file)) context.openFiles.push(file);
+  const { sections, anchorKeys, where } = parsed;
+  const checked = Object.entries(sections).filter(([key]) => !anchorKeys.includes(key));
+  reportUnknownKeys(Object.fromEntries(checked), 'file', { ...context, where });
+  return parsed;
+}
+
+/** Reads the clusters. As in the legacy application, the clusters file takes precedence over `PVE_HOST`. */
+function readClusters(file: ClustersFile | undefined, context: LoadContext): ClusterConfig[] {
+  const single = readSingleCluster(context.environment);
+  if (!file && single) {
     const cluster = readCluster(single, { ...context, where: variableForEntryKey });
     return cluster ? [cluster] : [];
   }
-  if (isWorldReadable(file)) context.openFiles.push(file);
-  const nameEntry = (index: number) => `${basename(file)}: [${index}]`;
-  const clusters = (entries ?? []).map((entry, index) =>
+  const entries = file ? readClusterEntries(file, context.issues) : [];
+  context.warnings.push(...findUnusedSecrets(entries, context.environment));
+  if (!file) return [];
+  if (single)
+    context.warnings.push(`PVE_HOST is ignored because ${basename(file.path)} defines the clusters`);
+  const where = locateWithin(file.where, 'clusters');
+  const clusters = entries.map((entry, index) =>
     readCluster(addClusterSecrets(entry, context.environment), {
       ...context,
-      folder: dirname(file),
-      where: (key) => (key ? `${nameEntry(index)}.${key}` : nameEntry(index)),
+      folder: dirname(file.path),
+      where: locateWithin(where, index),
     }),
   );
-  context.warnings.push(...findUnusedSecrets(entries ?? [], context.environment));
-  context.issues.push(...findDuplicateClusters(entries ?? [], nameEntry));
+  context.issues.push(...findDuplicateClusters(entries, where));
   return clusters.filter((cluster) => cluster !== undefined);
 }
 
@@ -196,25 +210,17 @@ function readNamedClusters(
   options: { environment: Environment; folder: string },
   issues: ConfigIssue[],
 ): readonly NamedCluster[] {
-  const { file, required } = chooseClustersFile(options.environment, options.folder);
+  const file = readClustersFile(chooseClustersFile(options.environment, options.folder), issues);
   const single = readSingleCluster(options.environment);
-  const entries = readClustersFile({ file, required }, issues);
-  if (!entries) return single ? readNamedCluster(single, variableForEntryKey, issues) : [];
-  return entries.flatMap((entry, index) =>
-    readNamedCluster(entry, (key) => `${basename(file)}: [${index}].${key}`, issues),
+  if (!file) return single ? readNamedCluster(single, { where: variableForEntryKey, issues }) : [];
+  return readClusterEntries(file, issues).flatMap((entry, index) =>
+    readNamedCluster(entry, { where: locateWithin(file.where, 'clusters', index), issues }),
   );
 }
 
-function readNamedCluster(
-  entry: unknown,
-  where: (key: string) => string,
-  issues: ConfigIssue[],
-): NamedCluster[] {
-  const result = namedClusterSchema.safeParse(entry);
-  if (!result.success) {
-    issues.push(...toConfigIssues(result.error, { schema: namedClusterSchema, where }));
-    return [];
-  }
+function readNamedCluster(entry: unknown, context: IssueContext): NamedCluster[] {
+  const result = validate(namedClusterSchema, entry, context);
+  if (!result.success) return [];
   const { id, name = id } = result.data;
   const [endpoint, ...alternatives] = listNodeEndpoints(result.data);
   return [{ id, name, ...endpoint, alternatives }];

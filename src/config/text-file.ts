@@ -40,7 +40,11 @@ export function checkFile(stats: Stats, { file, limit }: { file: string; limit: 
 
 /** Describes a file system error without the path, which could be a misplaced password. */
 export function describeFileError(error: unknown): string {
-  if (error instanceof HubError || !(error instanceof Error && 'code' in error)) return describeError(error);
+  if (error instanceof HubError)
+    return error.code === 'FILE_TOO_LARGE'
+      ? 'must name a smaller file; check the path'
+      : 'must name a regular file, not a directory, pipe or device';
+  if (!(error instanceof Error && 'code' in error)) return describeError(error);
   const code = String(error.code);
   if (code === 'ENOENT')
     return `${code}: no such file (relative paths are resolved from the clusters file's directory)`;

@@ -75,12 +75,14 @@ describe('the cluster entry parser', () => {
       { id: 'lab', token, hosts, host: 'pve3' },
       { id: 'two', token, hosts: ['pve2'] },
     ]);
-    expect(findIssues()).toMatch(/clusters\.json: \[0\]\.hosts: is an alias of "host", which is also set/);
+    expect(findIssues()).toMatch(
+      /clusters\.json: line 1: \[0\]\.hosts: is an alias of "host", which is also set/,
+    );
   });
 
   it('rejects a host whose port conflicts with the "port" setting', () => {
     write([{ id: 'lab', token, host: 'pve1:443', port: 8006 }]);
-    expect(findIssues()).toContain('[0].port: is 8006, but the host specifies port 443');
+    expect(findIssues()).toContain('[0].port: must be the same as the port in "host"');
   });
 
   it('parses a host list from PVE_HOST', () => {
@@ -111,7 +113,7 @@ describe('loadConfig', () => {
       { id: 'one', token, host: 'PVE1' },
       { id: 'two', token, host: ['pve2', 'pve1:8006'] },
     ]);
-    expect(findIssues()).toContain('[1]: has the same host pve1:8006 as clusters.json: [0]');
+    expect(findIssues()).toContain('[1]: must not have the same host as clusters.json: line 1: [0]');
   });
 });
 
@@ -141,10 +143,10 @@ describe('configuration validation', () => {
       /\[1\]\.user: is missing/,
       /\[1\]\.replication\.mod: is not recognized; did you mean "mode"\?/,
       /\[1\]\.replication\.limits\.perNode: is not recognized/,
-      /\[1\]: has the same id "lab" as clusters\.json: \[0\]/,
+      /\[1\]: must not have the same id as clusters\.json: line 1: \[0\]/,
       /and \d+ warnings:\n/,
-      /\[0\]\.hots is not recognized and was ignored; did you mean "host"\?/,
-      /\[0\]\.fingerprnt is not recognized and was ignored; did you mean "fingerprint"\?/,
+      /\[0\]\.hots: is not recognized; did you mean "host"\?/,
+      /\[0\]\.fingerprnt: is not recognized; did you mean "fingerprint"\?/,
       /PVE_TOKN is not recognized and was ignored; did you mean "PVE_TOKEN"\?/,
       /DATABASE_URI is not recognized and was ignored; did you mean "DATABASE_URL"\?/,
     ])

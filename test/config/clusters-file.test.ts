@@ -52,7 +52,7 @@ it.each([
   ['an unquoted string', 'lab.json', '[{"id": "a", "password": hunter2}]', 'is not valid JSON'],
   ['a missing comma', 'lab.json', '[{"id": "a",\n "password": "hunter2" "host": "h"}]', 'line 2'],
   ['trailing text', 'lab.json', '[{"id": "a", "password": "x"}] hunter2', 'is not valid JSON'],
-  ['the password as a key', 'lab.yaml', '- id: a\n  hunter2: x\n', 'key number 2 is not recognized'],
+  ['the password as a key', 'lab.yaml', '- id: a\n  hunter2: x\n', 'line 2: [0].<a key> is not recognized'],
   ['the password as a key, twice', 'lab.yaml', '- id: a\n  hunter2: x\n  hunter2: y\n', 'is duplicated'],
   ['the password in a list', 'lab.json', '[{"id": "a", "password": ["hunter2"]}]', '[0].password'],
   ['the password as a path', 'lab.json', '[{"id": "a", "ca_file": "hunter2"}]', '[0].ca_file: ENOENT'],
@@ -74,7 +74,7 @@ it.each([
 
 it('the configuration loader reports a misspelled key without revealing its value', () => {
   const messages = readMessages('[{"id": "a", "passwort": "hunter2", "host": "h"}]', 'lab.json');
-  expect(messages).toMatch(/\[0\]\.passwort is not recognized and was ignored; did you mean "password"\?/);
+  expect(messages).toMatch(/\[0\]\.passwort: is not recognized; did you mean "password"\?/);
   expect(messages).not.toMatch(/hunter2/);
 });
 

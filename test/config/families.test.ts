@@ -36,13 +36,13 @@ test('families of different clusters may have the same alias', () => {
 });
 
 test.each([
-  [{}, /clusters\.json: families: must be a list/],
+  [{}, /clusters\.json: line 1: families: must be a list/],
   [[{ ...family, keeps: {} }], /families\[0\]\.keeps: is not recognized; did you mean "keep"/],
   [
     [{ ...family, version: { pattern: 'x' } }],
     /families\[0\]\.version\.pattern: must contain the named group/,
   ],
-  [[family, family], /families\[1\]\.name: duplicate family name x/],
+  [[family, family], /families\[1\]\.name: must differ/],
   [['x', 'y'].map((name) => ({ ...family, name, aliases: { stable: 'base' } })), /families\[1\]\.aliases: /],
 ])('the configuration loader rejects the invalid family configuration %j', (families, message) => {
   const output = (() => {

@@ -73,7 +73,7 @@ test('a link can read its token from the environment', () => {
 });
 
 test.each([
-  [{}, /clusters\.json: links: must be a list/],
+  [{}, /clusters\.json: line 1: links: must be a list/],
   [[{ ...link, password: 'x' }], /links\[0\]\.password: is not supported.*Create an API token/],
   [[{ ...link, user: 'root@pam' }], /links\[0\]\.user: is not supported/],
   [[{ ...link, to: 'egde' }], /links\[0\]\.to: is not a configured cluster; did you mean "edge"/],
@@ -89,7 +89,7 @@ test.each([
     /links\[0\]\.fingerprint: is required because cluster unpinned has no pinned/,
   ],
   [[{ from: 'lab', to: 'edge' }], /links\[0\]\.token: is missing/],
-  [[link, link], /links\[1\]: duplicate link lab → edge/],
+  [[link, link], /links\[1\]: must differ from the other links/],
 ])(
   'the configuration loader rejects the invalid link configuration %j without leaking the token',
   (links, message) => {

@@ -127,9 +127,9 @@ describe('the clusters file loader', () => {
   });
 
   it('warns about unknown keys', () => {
-    writeClusters([{ ...legacy, verify_ssl: true, fingerprnt: 'ab' }]);
+    writeClusters([{ ...legacy, verify_ssl: true, comment: 'ab' }]);
     expect(load({}).warnings).toEqual([
-      'clusters.json: [0].fingerprnt is not recognized and was ignored; did you mean "fingerprint"?',
+      'clusters.json: line 1: [0].<a key> is not recognized and was ignored',
     ]);
   });
 
@@ -145,7 +145,7 @@ describe('the clusters file loader', () => {
     writeClusters([{ ...legacy, replication: { mode: 'none' } }]);
     expect(load({}, { replication }).clusters[0]?.replication).toEqual({ mode: 'none' });
     writeClusters([{ ...legacy, replication: { mode: 'some' } }]);
-    expect(findIssues({}, { replication })[0]).toMatch(/^clusters\.json: \[0\]\.replication\.mode: /);
+    expect(findIssues({}, { replication })[0]).toMatch(/^clusters\.json: line 1: \[0\]\.replication\.mode: /);
   });
 });
 
@@ -205,15 +205,15 @@ describe('configuration validation', () => {
       'OFFLINE',
       'SCAN_INTERVAL',
       'LOG_LEVEL',
-      'clusters.json: [0].id',
-      'clusters.json: [0].host',
-      'clusters.json: [1].user',
-      'clusters.json: [2].token',
-      'clusters.json: [2].fingerprint',
-      'clusters.json: [2].ca_file',
-      'clusters.json: [3]',
-      'clusters.json: [2]',
-      'clusters.json: [2]',
+      'clusters.json: line 1: [0].id',
+      'clusters.json: line 1: [0].host',
+      'clusters.json: line 1: [1].user',
+      'clusters.json: line 1: [2].token',
+      'clusters.json: line 1: [2].fingerprint',
+      'clusters.json: line 1: [2].ca_file',
+      'clusters.json: line 1: [3]',
+      'clusters.json: line 1: [2]',
+      'clusters.json: line 1: [2]',
     ];
     expect(issues).toEqual(locations.map((location) => expect.stringMatching(`^${RE2JS.quote(location)}: `)));
   });
@@ -250,8 +250,8 @@ describe('configuration validation', () => {
     const entry = { ...legacy, verify_ssl: true };
     writeClusters([entry, { ...entry, id: 'other' }, { ...entry, host: '10.0.0.7' }]);
     expect(findIssues({})).toEqual([
-      'clusters.json: [1]: has the same host 10.220.15.249:8006 as clusters.json: [0]',
-      'clusters.json: [2]: has the same id "cluster1" as clusters.json: [0]',
+      'clusters.json: line 1: [1]: must not have the same host as clusters.json: line 1: [0]',
+      'clusters.json: line 1: [2]: must not have the same id as clusters.json: line 1: [0]',
     ]);
   });
 
@@ -262,7 +262,7 @@ describe('configuration validation', () => {
     writeClusters('a: [', 'a.yaml');
     expect(findIssues({ CLUSTERS_FILE: 'a.yaml' })[0]).toMatch(/a\.yaml: is not valid YAML/);
     writeClusters({ cluster1: legacy });
-    expect(findIssues({})[0]).toMatch(/must be a list of clusters/);
+    expect(findIssues({}).at(-1)).toMatch(/must be a list of clusters/);
   });
 
   it('rejects a missing or invalid CA file', () => {

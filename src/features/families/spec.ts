@@ -37,7 +37,7 @@ function compile(pattern: string): { expression?: RE2JS; error?: string } {
       : { error: 'must contain the named group "(?<version>…)"' };
   } catch (error) {
     if (!(error instanceof RE2JSSyntaxException)) throw error;
-    return { error: `must be a regular expression in RE2 syntax (${error.message})` };
+    return { error: `must be a regular expression in RE2 syntax (${error.getDescription()})` };
   }
 }
 

@@ -4,6 +4,7 @@ import { clusterEntrySchema, listNodeEndpoints } from '../../../config/cluster-e
 import { readCluster } from '../../../config/clusters.ts';
 import type { ClusterConfig } from '../../../config/config.ts';
 import { ConfigError, type ConfigIssue } from '../../../config/errors.ts';
+import { formatPath } from '../../../config/locations.ts';
 import { addClusterSecrets, requireSecrets } from '../../../config/secret-sources.ts';
 import { Secret } from '../../../config/secret.ts';
 import { parseToken } from '../../../domain/account.ts';
@@ -231,7 +232,7 @@ export function toClusterConfig(context: SetupContext, entry: ConnectionEntry): 
   const cluster = readCluster(addClusterSecrets(entry, requireSecrets(context)), {
     folder: context.folder,
     replication: replicationPolicySchema,
-    where: (key) => key,
+    where: formatPath,
     issues,
     warnings: [],
   });

@@ -35,7 +35,7 @@ export const replicaTagsSchema = z
         context.addIssue({
           code: 'custom',
           path: ['add', index],
-          message: `${name} cannot be in both "add" and "remove"`,
+          message: 'cannot be in both "add" and "remove"',
         });
   });
 

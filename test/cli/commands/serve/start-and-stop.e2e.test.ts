@@ -252,6 +252,9 @@ describe('signal handling', () => {
     expect(await queryClusters(url)).toEqual(['lab', 'second']);
     write([{ ...entry, ca_file: 'missing.pem' }]);
     await hangUp(/Failed to reload the configuration/);
+    write([{ ...entry, replicaton: { paused: true } }]);
+    await hangUp(/replicaton.*Failed to reload the configuration/);
+    expect(await queryClusters(url)).toEqual(['lab', 'second']);
     write([{ ...entry, password: 'second-5ecret', ca_file: 'ca.pem' }]);
     await hangUp(/"changes":1/);
     expect(started.written()).toContain('cluster second was removed from the configuration');

@@ -38,7 +38,7 @@ describe('the replica tag policy', () => {
     [{ add: ['two words'] }, /^tags\.add\.0: must start with a letter/],
     [{ remove: ['-x'] }, /^tags\.remove\.0: must start with a letter/],
     [{ add: ['ok', 'Channel-stable'] }, /^tags\.add\.1: must not start with "channel-", which is reserved/],
-    [{ add: ['Gold'], remove: ['gold'] }, /^tags\.add\.0: Gold cannot be in both "add" and "remove"/],
+    [{ add: ['Gold'], remove: ['gold'] }, /^tags\.add\.0: cannot be in both "add" and "remove"/],
     [{ keep: ['gold'] }, /^tags: /],
   ])('rejects the invalid settings %o and explains why', (tags, pattern) => {
     expect(findIssues(tags)).toEqual([expect.stringMatching(pattern)]);
