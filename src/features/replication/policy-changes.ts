@@ -57,19 +57,19 @@ export async function setPolicy(
   };
 }
 
-/** Stores the effective policy with the given originals added to `templates.exclude`. */
+/** Stores the effective policy with the given names added to `templates.exclude`. */
 export async function excludeTemplates(
   engine: ReplicationRuntime,
   clusterId: string,
-  added: readonly number[],
+  added: readonly string[],
 ): Promise<void> {
   const policy = (await readPolicies(engine, [clusterId])).get(clusterId)?.policy;
-  if (!policy || added.every((vmid) => policy.templates.exclude.vmids.includes(vmid))) return;
+  if (!policy || added.every((name) => policy.templates.exclude.names.includes(name))) return;
   const { include, exclude } = policy.templates;
-  const vmids = [...new Set([...exclude.vmids, ...added])];
+  const names = [...new Set([...exclude.names, ...added])];
   await setPolicy(engine, {
     clusterId,
-    policy: { ...policy, templates: { include, exclude: { ...exclude, vmids } } },
+    policy: { ...policy, templates: { include, exclude: { ...exclude, names } } },
   });
 }
 

@@ -25,6 +25,7 @@ import { listLostNames } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { readPlanInput } from './plan-input.ts';
 import { buildClusterModel } from './plan/cluster-model.ts';
+import { planExclusion } from './plan/exclusion.ts';
 import { listExcludedReplicas } from './plan/placement-rules.ts';
 import { excludeTemplates } from './policy-changes.ts';
 import { describeRemovals, partitionRemovals, type PartitionedRemovals } from './removals.ts';
@@ -71,7 +72,10 @@ export async function removeReplicas(
   const targets = await resolveMarkerSources(cluster, selected, templates);
   const { remove, keep } = await checkRemovals(cluster, targets, dryRun);
   const removed = new Set(remove.map(({ vmid }) => vmid));
+  const sources = excludeSources ? listSources(selection, selected, templates) : [];
+  const exclusion = planExclusion(sources, templates.filter(actsAsOriginal));
   const warnings = [
+    ...exclusion.warnings,
     ...listLostNames(templates, removed).map(
       ({ name, nodes }) =>
         `This deletes the name ${name} on ${nodes.join(', ')}. Tools that clone this name there will fail.`,
@@ -90,7 +94,7 @@ export async function removeReplicas(
     request: { ...selection, ...(excludeSources && { excludeSources }) },
     steps: targets.map((replica) => toNewStep(toRemoveStepSpec(replica, createToken(engine.random)))),
   });
-  if (excludeSources) await excludeTemplates(engine, clusterId, listSources(selection, selected, templates));
+  if (excludeSources) await excludeTemplates(engine, clusterId, exclusion.names);
   return { ...preview, run };
 }
 
@@ -113,18 +117,16 @@ function describePreviousImages(
 }
 
 /**
- * Lists the VMIDs of the originals whose replicas are being removed, so that the policy can exclude them. A deleted
- * original is omitted, because the exclusion would apply to the next template that gets its VMID.
+ * Lists the VMIDs of the originals whose replicas are being removed, so that the policy can exclude them. An orphan's
+ * source is omitted, because another template may have its VMID by now.
  */
 function listSources(
   { sourceVmids }: ReplicaSelection,
   selected: readonly RequestedRemoval[],
   templates: readonly Template[],
-): number[] {
+): readonly number[] {
   const orphans = new Set(templates.flatMap(({ vmid, state }) => (state === 'ORPHANED' ? vmid : [])));
-  const wanted =
-    sourceVmids ?? selected.flatMap(({ vmid, sourceVmid }) => (orphans.has(vmid) ? [] : sourceVmid));
-  return wanted.filter((vmid) => templates.some((row) => row.vmid === vmid && actsAsOriginal(row)));
+  return sourceVmids ?? selected.flatMap(({ vmid, sourceVmid }) => (orphans.has(vmid) ? [] : sourceVmid));
 }
 
 /**
@@ -215,8 +217,12 @@ async function findMatchingReplicas(
   if (sourceVmids) {
     const known = new Set(rows.map((row) => (actsAsOriginal(row) ? row.vmid : row.sourceVmid)));
     const unknown = sourceVmids.find((vmid) => !known.has(vmid));
+    // An orphan is unrelated to an original that has reused its source's VMID, and cannot be made again.
+    const existing = new Set(rows.filter(actsAsOriginal).map(({ vmid }) => vmid));
+    const isReplicaOf = (vmid: number, { sourceVmid, state }: Template) =>
+      sourceVmid === vmid && !(state === 'ORPHANED' && existing.has(vmid));
     if (unknown === undefined)
-      return replicas.filter((row) => sourceVmids.some((vmid) => vmid === row.sourceVmid));
+      return replicas.filter((row) => sourceVmids.some((vmid) => isReplicaOf(vmid, row)));
     const message = `Cluster ${clusterId} has no original template with VMID ${unknown}.`;
     throw new JobError('TEMPLATE_NOT_FOUND', message, { field: ['sourceVmids'] }).suggest(
       'template-hub template list --role original',

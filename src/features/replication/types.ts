@@ -111,7 +111,7 @@ export interface ReplicaSelection {
 
 export interface RemovalRequest extends ReplicaSelection {
   clusterId: string;
-  /** Whether to exclude the replicas' originals in the policy, so that no run recreates the replicas. */
+  /** Whether to exclude the names of the replicas' originals in the policy, so that no run recreates the replicas. */
   excludeSources?: boolean;
   trigger: RunTrigger;
   /** The cluster ID, required as confirmation to remove more than `maxUnconfirmedRemovals` replicas. */

@@ -38,6 +38,13 @@ export function hasReplicas({ placements }: Pick<TemplateRow, 'placements'>): bo
   return placements.some((placement) => findReplica(placement) !== undefined);
 }
 
+/** Returns whether the policy has a template copied to another node, at least on request. */
+export function isCopied({ placements }: Pick<TemplateRow, 'placements'>): boolean {
+  return placements.some(
+    ({ original, required, reasonCode }) => !original && (required || isCode(reasonCode, 'ON_DEMAND')),
+  );
+}
+
 const copyableStates: readonly DisplayState[] = [
   'MISSING',
   'FAILED',

@@ -104,10 +104,16 @@ interface RemoveSheetProps {
   onClose(): void;
 }
 
-/** Renders a dialog that previews and starts removal of the given replicas. */
-export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps) {
-  const [excludeSources, setExclude] = useState(false);
-  const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
+type RemovalPreview = ResultOf<typeof removeDocument>['payload'];
+
+const policyNotice = 'This saves a replication policy, which overrides the policy in the clusters file.';
+
+function createRemoval({ clusterId, selection }: Omit<RemoveSheetProps, 'onClose'>, excludeSources: boolean) {
+  return async ({
+    dryRun,
+    idempotencyKey,
+    confirm,
+  }: ActionRequest): Promise<ActionResult<RemovalPreview>> => {
     const input = {
       clusterId,
       ...selection,
@@ -120,34 +126,75 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
     const { userErrors, run } = payload;
     return { plan: payload, userErrors, runNumber: run?.databaseId };
   };
+}
+
+function findNameToConfirm({ remove, keep }: RemovalPreview, clusterId: string): string | undefined {
+  return remove.length + keep.length > confirmationThreshold ? clusterId : undefined;
+}
+
+function describeRemoval({ remove, keep, warnings }: RemovalPreview) {
+  return (
+    <>
+      <p>
+        {remove.length > 0
+          ? `${pluralize(remove.length, 'replica')} would be removed:`
+          : 'There are no replicas that can be removed.'}
+      </p>
+      <Lines items={remove.map(formatGuest)} />
+      {warnings.map((text) => (
+        <p key={text}>
+          <strong>{text}</strong>
+        </p>
+      ))}
+      {keep.length > 0 && <p>{pluralize(keep.length, 'replica')} would be kept:</p>}
+      <Lines items={keep.map(({ name, node, reason }) => formatReason(name, node, reason))} />
+    </>
+  );
+}
+
+interface StopCopyingSheetProps {
+  readonly clusterId: string;
+  readonly vmid: number;
+  readonly name: string;
+  onClose(): void;
+}
+
+/** Renders a dialog that excludes an original's name from replication, and removes its replicas if it has any. */
+export function StopCopyingSheet({ clusterId, vmid, name, onClose }: StopCopyingSheetProps) {
+  return (
+    <ActionSheet
+      title={`Stop copying ${name}`}
+      start="Stop copying"
+      isDestructive
+      success={`${name} is no longer copied.`}
+      submit={createRemoval({ clusterId, selection: { sourceVmids: [vmid] } }, true)}
+      nameToConfirm={(preview) => findNameToConfirm(preview, clusterId)}
+      describe={describeRemoval}
+      onClose={onClose}
+    >
+      <p>
+        The original stays, and its replicas are deleted with their disks. No template with this name is
+        copied to other nodes, even after a rebuild.
+      </p>
+      <p>{policyNotice} To copy it again, remove the name from the policy’s exclusions.</p>
+    </ActionSheet>
+  );
+}
+
+/** Renders a dialog that previews and starts removal of the given replicas. */
+export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps) {
+  const [excludeSources, setExclude] = useState(false);
   return (
     <ActionSheet
       title="Remove replicas"
       start={excludeSources ? 'Remove and exclude' : 'Remove replicas'}
       warning="The replicas listed below will be deleted with their disks. The original templates are kept."
       success="Removal started."
-      submit={submit}
+      inputs={[excludeSources]}
+      submit={createRemoval({ clusterId, selection }, excludeSources)}
       hasWork={({ remove }) => remove.length > 0}
-      nameToConfirm={({ remove, keep }) =>
-        remove.length + keep.length > confirmationThreshold ? clusterId : undefined
-      }
-      describe={({ remove, keep, warnings }) => (
-        <>
-          <p>
-            {remove.length > 0
-              ? `${pluralize(remove.length, 'replica')} would be removed:`
-              : 'There are no replicas that can be removed.'}
-          </p>
-          <Lines items={remove.map(formatGuest)} />
-          {warnings.map((text) => (
-            <p key={text}>
-              <strong>{text}</strong>
-            </p>
-          ))}
-          {keep.length > 0 && <p>{pluralize(keep.length, 'replica')} would be kept:</p>}
-          <Lines items={keep.map(({ name, node, reason }) => formatReason(name, node, reason))} />
-        </>
-      )}
+      nameToConfirm={(preview) => findNameToConfirm(preview, clusterId)}
+      describe={describeRemoval}
       onClose={onClose}
     >
       {!('excluded' in selection) && (
@@ -156,7 +203,7 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
           label="Exclude these templates from replication to all nodes"
           hint={
             excludeSources
-              ? 'Excluding the templates saves a replication policy, which overrides the policy in the clusters file.'
+              ? `They are excluded by name, so their rebuilds are too. ${policyNotice}`
               : 'Replicas whose original was deleted cannot be made again. Others come back if the policy requires them, unless you exclude their templates.'
           }
           value={excludeSources}

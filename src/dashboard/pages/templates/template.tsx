@@ -2,6 +2,7 @@ import { ExternalLink } from 'lucide-preact';
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { nameState } from '../../../domain/state-names.ts';
+import { actsAsOriginal } from '../../../domain/template-role.ts';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { ChangeList } from '../../components/change-line.tsx';
 import { Fact } from '../../components/fact.tsx';
@@ -16,11 +17,11 @@ import { formatBytes } from '../../texts/format.ts';
 import { osLabels } from '../../texts/states.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
-import { hasReplicas, lacksCopies } from './filter.ts';
+import { hasReplicas, isCopied, lacksCopies } from './filter.ts';
 import { keptImageFields, KeptImages, type KeptImage } from './kept-images.tsx';
 import { Lineage } from './lineage.tsx';
 import { sortPlacements } from './originals.ts';
-import { RemoveSheet, ReplicateSheet, RestoreSheet } from './replica-sheets.tsx';
+import { RemoveSheet, ReplicateSheet, RestoreSheet, StopCopyingSheet } from './replica-sheets.tsx';
 import { TemplateTag } from './template-tag.tsx';
 
 const templateDocument = graphql(
@@ -83,20 +84,12 @@ export function TemplatePage() {
   );
 }
 
-interface TemplateDetailsProps {
-  readonly template: Template;
-  readonly images: readonly KeptImage[];
-  refetch(): Promise<void>;
-}
+type Dialog = 'replicate' | 'remove' | 'stop' | 'adopt' | 'restore';
 
-function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
-  const [dialog, open] = useState<'replicate' | 'remove' | 'adopt' | 'restore'>();
-  const { name, vmid, clusterId, cluster, kind, isReplica, isClassTemplate, integrityDetail } = template;
-  const close = () => {
-    open(undefined);
-    void refetch();
-  };
-  const actions = (
+function Actions({ template, open }: { template: Template; open: (dialog: Dialog) => void }) {
+  const { vmid, cluster, kind, isReplica, isClassTemplate } = template;
+  const canStop = actsAsOriginal(template) && template.state !== 'MISSING' && isCopied(template);
+  return (
     <>
       {cluster && (
         <a
@@ -116,6 +109,11 @@ function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
           {isReplica ? 'Remove replica' : 'Remove replicas'}
         </button>
       )}
+      {canActAs('ADMIN') && canStop && (
+        <button type="button" class="danger" onClick={() => open('stop')}>
+          Stop copying
+        </button>
+      )}
       {canActAs('ADMIN') && template.integrity === 'MODIFIED' && template.state === 'PRESENT' && (
         <button type="button" class="danger" onClick={() => open('restore')}>
           Restore from original
@@ -128,13 +126,28 @@ function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
       )}
     </>
   );
+}
+
+interface TemplateDetailsProps {
+  readonly template: Template;
+  readonly images: readonly KeptImage[];
+  refetch(): Promise<void>;
+}
+
+function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
+  const [dialog, open] = useState<Dialog>();
+  const { name, vmid, clusterId, isReplica, integrityDetail } = template;
+  const close = () => {
+    open(undefined);
+    void refetch();
+  };
   return (
     <>
       <PageHeader
         title={name}
         breadcrumbs={[{ name: 'Templates', href: '/templates' }]}
         badges={<TemplateTag template={template} />}
-        actions={actions}
+        actions={<Actions template={template} open={open} />}
       />
       {integrityDetail && <p class="notice warn">{integrityDetail}</p>}
       {template.state !== 'PREVIOUS' && <Lineage template={template} />}
@@ -150,6 +163,14 @@ function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
       {dialog === 'restore' && <RestoreSheet name={name} clusterId={clusterId} vmid={vmid} onClose={close} />}
       {dialog === 'adopt' && (
         <AdoptSheet template={template} originalName={images[0]?.name} onClose={close} />
+      )}
+      {dialog === 'stop' && (
+        <StopCopyingSheet
+          clusterId={clusterId ?? ''}
+          vmid={vmid}
+          name={template.versionedName}
+          onClose={close}
+        />
       )}
       {dialog === 'remove' && (
         <RemoveSheet
