@@ -5,8 +5,25 @@ import { parseDuration } from '../config/fields.ts';
 export function addRequestOptions(command: Command): Command {
   return command
     .option('--cluster <id>', 'include only the cluster with this ID')
-    .option('--vmid <number...>', 'include only the original templates with these VMIDs', collectVmids)
+    .option('--vmid <template...>', 'include only the originals with these names or VMIDs', collectTemplates)
     .option('--node <name...>', 'include only these target nodes');
+}
+
+/** A VMID, or the name of an original. `resolveOriginal` converts it to a VMID. */
+export type TemplateReference = number | string;
+
+/** Parses a name or a VMID. Digits alone are always a VMID. */
+export function parseTemplateArgument(text: string): TemplateReference {
+  if (text.trim() === '') throw new InvalidArgumentError('Expected a name or a VMID.');
+  return /^\d+$/.test(text) ? parseVmidArgument(text) : text;
+}
+
+/** Accumulates the values of a variadic argument that takes names and VMIDs. */
+export function collectTemplates(
+  text: string,
+  before: readonly TemplateReference[] | undefined,
+): TemplateReference[] {
+  return [...(before ?? []), parseTemplateArgument(text)];
 }
 
 /** Accumulates the values of a variadic VMID argument. */

@@ -3,6 +3,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { commandGroups } from './commands/index.ts';
 import type { CliContext } from './context.ts';
 import { exitCodes } from './errors.ts';
+import { groupItems } from './help.ts';
 import { defaultWidth, flush } from './output/streams.ts';
 import type { SettingOptions } from './settings.ts';
 
@@ -63,7 +64,7 @@ export async function createProgram(context: CliContext, args?: readonly string[
       getOutHelpWidth: () => Math.min(defaultWidth, context.stdout.columns ?? defaultWidth),
       getErrHelpWidth: () => Math.min(defaultWidth, context.stderr.columns ?? defaultWidth),
     })
-    .configureHelp({ minWidthToWrap: 30 })
+    .configureHelp({ minWidthToWrap: 30, groupItems })
     .showHelpAfterError('(run with --help for usage)')
     .exitOverride()
     .hook('preAction', async (_program, command) => {

@@ -11,6 +11,7 @@ import { urlContainsSecret } from '../lib/url-redaction.ts';
 import { DatabaseUrlError, parseDatabaseUrl, type DatabaseLocation } from '../store/database-url.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, noClustersError, UsageError } from './errors.ts';
+import { createConnectionOption } from './help.ts';
 
 /** Maps common options to the environment variables that they override. */
 const overrides = {
@@ -39,12 +40,16 @@ export type SettingOptions = { readonly [Name in keyof typeof overrides]?: strin
 const passwordInUrlMessage = `--database must not contain a password, because it is visible in the process list.\nSet DATABASE_URL or DATABASE_URL_FILE instead.`;
 
 export function addDatabaseOption(command: Command): Command {
-  return command.option('--database <url>', 'database URL (overrides DATABASE_URL)');
+  return command.addOption(
+    createConnectionOption('--database <url>', 'database URL (overrides DATABASE_URL)'),
+  );
 }
 
 /** Adds the `--database` and `--clusters` options to a command. */
 export function addStoreOptions(command: Command): Command {
-  return addDatabaseOption(command).option('--clusters <file>', 'clusters file (overrides CLUSTERS_FILE)');
+  return addDatabaseOption(command).addOption(
+    createConnectionOption('--clusters <file>', 'clusters file (overrides CLUSTERS_FILE)'),
+  );
 }
 
 /**

@@ -46,6 +46,38 @@ describe('the CLI', () => {
     expect(stderr.match(/template-hub demo|--server/g) ?? []).toEqual(hints);
   });
 
+  it.each(['class edit', 'template show', 'restore', 'init'])(
+    'lists the connection options of `%s` after its own',
+    async (command) => {
+      const { stdout } = await runHubInProcess([...command.split(' '), '--help'], { folder: '/' });
+      const [own, connection] = stdout.split('\nConnection options:\n');
+      expect(own).toContain('--help');
+      expect(own).not.toMatch(/^ {2}--(server|plain-http|database|clusters) /m);
+      expect(connection).toMatch(/^ {2}--(database|clusters) /m);
+    },
+  );
+
+  it.each([
+    'init',
+    'serve',
+    'status',
+    'doctor',
+    'scan',
+    'config check',
+    'template list',
+    'template show',
+    'template recover',
+    'replicate plan',
+    'replicate run',
+    'replicate status',
+    'replicate remove',
+    'family show',
+    'family build',
+  ])('gives an example of `%s`', async (command) => {
+    const { stdout } = await runHubInProcess([...command.split(' '), '--help'], { folder: '/' });
+    expect(stdout).toMatch(new RegExp(`^Examples?:\\n  template-hub ${command}`, 'm'));
+  });
+
   it.each(all.map((args) => [args.join(' '), args] as const))(
     'fits the help text of `template-hub %s` in 80 columns',
     async (name, args) => {

@@ -5,6 +5,7 @@ import { requireSecrets } from '../../config/secret-sources.ts';
 import { Secret } from '../../config/secret.ts';
 import { createAddressRule } from '../../lib/address-rule.ts';
 import type { CliContext } from '../context.ts';
+import { createConnectionOption } from '../help.ts';
 import { addStoreOptions, loadSettings, overrideEnvironment, type SettingOptions } from '../settings.ts';
 import type { ApiClient } from './client.ts';
 import { connectRemoteApi } from './remote.ts';
@@ -23,11 +24,15 @@ export interface ClusterOptions extends ApiOptions {
 /** Adds the options shared by all API commands, such as `--server`, `--database` and `--json`. */
 export function addApiOptions(command: Command): Command {
   command
-    .option(
-      '--server <url>',
-      'send the command to a running server instead of opening the database (authenticates with API_TOKEN)',
+    .addOption(
+      createConnectionOption(
+        '--server <url>',
+        'send the command to a running server instead of opening the database (authenticates with API_TOKEN)',
+      ),
     )
-    .option('--plain-http', 'allow sending the token to a remote host without HTTPS');
+    .addOption(
+      createConnectionOption('--plain-http', 'allow sending the token to a remote host without HTTPS'),
+    );
   return addStoreOptions(command).option('--json', 'print JSON');
 }
 

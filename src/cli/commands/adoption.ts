@@ -3,12 +3,14 @@ import { isCode } from '../../domain/problem-codes.ts';
 import { mutate, throwOnUserErrors } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, mutation } from '../api/graphql.ts';
-import { parseVmidArgument } from '../arguments.ts';
+import { parseTemplateArgument, parseVmidArgument, type TemplateReference } from '../arguments.ts';
 import { confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
+import { formatExamples } from '../help.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { selectCluster } from './clusters/view.ts';
+import { resolveOriginal } from './originals.ts';
 import { runFields } from './replication/run-view.ts';
 import {
   addWatchOptions,
@@ -86,18 +88,25 @@ export function registerAdopt(group: Command, context: CliContext): void {
   const adopt = group
     .command('adopt')
     .description('make a template an original or a copy, or accept the edits to a copy')
-    .argument('<vmid>', 'VMID', parseVmidArgument)
+    .argument('<template>', "a VMID, or an original's name", parseTemplateArgument)
     .option('--cluster <id>', 'cluster that hosts the template')
     .option('--as-original', 'make the template an original')
     .option('--as-copy', 'make an unverified template a replica, which is used and deleted like any other')
     .option('--yes', 'skip confirmation (required without a terminal)')
-    .addHelpText('after', '\nExample:\n  template-hub template adopt 100 --as-original\n');
-  addApiOptions(adopt).action((vmid: number, options: AdoptOptions) => adoptTemplate(vmid, options, context));
+    .addHelpText('after', formatExamples('template adopt 100 --as-original'));
+  addApiOptions(adopt).action((reference: TemplateReference, options: AdoptOptions) =>
+    adoptTemplate(reference, options, context),
+  );
 }
 
-async function adoptTemplate(vmid: number, options: AdoptOptions, context: CliContext): Promise<void> {
+async function adoptTemplate(
+  reference: TemplateReference,
+  options: AdoptOptions,
+  context: CliContext,
+): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const { clusterId } = await selectCluster(api, options.cluster);
+    const { vmid } = await resolveOriginal(api, reference, { cluster: clusterId, scan: true });
     const input = { clusterId, vmid, asOriginal: options.asOriginal, asCopy: options.asCopy };
     let response = await api.request(adoptDocument, { input });
     if (response.adoptTemplate.userErrors[0]?.code === 'CONFIRMATION_NEEDED') {

@@ -12,13 +12,17 @@ import { formatEndpoint, listEndpoints } from '../../lib/endpoint.ts';
 import { redactUrl } from '../../lib/url-redaction.ts';
 import type { CliContext } from '../context.ts';
 import { noClustersError } from '../errors.ts';
+import { formatExamples } from '../help.ts';
 import { pluralize } from '../output/format.ts';
 import { writeJson, writeLine } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
 import { createStoreReader, readStoredPolicies } from './doctor.ts';
 
 export function registerConfig(group: Command, context: CliContext): void {
-  const check = group.command('check').description('validate the environment and the clusters file');
+  const check = group
+    .command('check')
+    .description('validate the environment and the clusters file')
+    .addHelpText('after', formatExamples('config check', 'config check --clusters new-clusters.yaml'));
   addStoreOptions(check)
     .option('--json', 'print JSON')
     .action((options: SettingOptions) => checkConfig(options, context));

@@ -28,6 +28,7 @@ import { openApplication, withApi } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
+import { formatExamples } from '../help.ts';
 import { createTable } from '../output/table.ts';
 import { describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
@@ -50,7 +51,10 @@ const levels = { OK: 'ok', INFO: 'ok', WARNING: 'warn', ERROR: 'fail' } as const
 const marks = { ok: styled('green', '✓'), warn: styled('yellow', '!'), fail: styled('red', '✗') } as const;
 
 export function registerDoctor(command: Command, context: CliContext): void {
-  command.option('--cluster <id>', 'check only the cluster with this ID').option('--json', 'print JSON');
+  command
+    .option('--cluster <id>', 'check only the cluster with this ID')
+    .option('--json', 'print JSON')
+    .addHelpText('after', formatExamples('doctor', 'doctor --cluster lab'));
   addStoreOptions(command).action((options: DoctorOptions) => runDoctor(options, context));
 }
 

@@ -7,6 +7,7 @@ import { parseVmidArgument } from '../arguments.ts';
 import { ask, confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
+import { formatExamples } from '../help.ts';
 import { formatBytes } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
@@ -66,11 +67,10 @@ const recoverDocument = graphql(
   [imageFields, runFields],
 );
 
-const examples = `
-Examples:
-  template-hub template recover noble
-  template-hub template recover noble --from 90002 --vmid 9001 --yes
-`;
+const examples = formatExamples(
+  'template recover noble',
+  'template recover noble --from 90002 --vmid 9001 --yes',
+);
 
 /** Registers `template-hub template recover`. */
 export function registerRecover(group: Command, context: CliContext): void {

@@ -2,13 +2,14 @@ import type { Command } from 'commander';
 import { mutate } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
-import { collectVmids } from '../arguments.ts';
+import { collectTemplates, type TemplateReference } from '../arguments.ts';
 import { confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize } from '../output/format.ts';
 import { createNote } from '../output/text.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
 import { selectCluster } from './clusters/view.ts';
+import { resolveOriginals } from './originals.ts';
 import { removalCauses } from './replication/removal.ts';
 
 interface RemovalOptions extends ClusterOptions {
@@ -24,11 +25,11 @@ export function registerRemoval(group: Command, context: CliContext): void {
   const approve = group
     .command('approve')
     .description('approve pending removals')
-    .argument('[vmid...]', 'VMIDs to approve (default: all in the cluster)', collectVmids)
+    .argument('[template...]', 'VMIDs, or names of originals (default: all in the cluster)', collectTemplates)
     .option('--cluster <id>', 'cluster ID (required if there are multiple clusters)')
     .option('--yes', 'skip confirmation (required without a terminal)');
-  addApiOptions(approve).action((vmids: number[], options: RemovalOptions) =>
-    approveRemovals(vmids, options, context),
+  addApiOptions(approve).action((references: TemplateReference[], options: RemovalOptions) =>
+    approveRemovals(references, options, context),
   );
 }
 
@@ -81,11 +82,15 @@ async function listRemovals(options: RemovalOptions, context: CliContext): Promi
   });
 }
 
-async function approveRemovals(vmids: number[], options: RemovalOptions, context: CliContext): Promise<void> {
+async function approveRemovals(
+  references: TemplateReference[],
+  options: RemovalOptions,
+  context: CliContext,
+): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const { clusterId } = await selectCluster(api, options.cluster);
-    const selected = vmids.length > 0 ? vmids : undefined;
-    const { removals } = await mutate(api, approveDocument, { clusterId, vmids: selected, dryRun: true });
+    const { vmids } = await resolveOriginals(api, references, { cluster: clusterId, scan: true });
+    const { removals } = await mutate(api, approveDocument, { clusterId, vmids, dryRun: true });
     const subject = `the removal of ${pluralize(removals.length, 'template or replica', 'templates or replicas')} from cluster ${clusterId}`;
     if (removals.length > 0) {
       if (!options.json) writeBlocks(context, describe(removals));

@@ -11,6 +11,7 @@ import { explainStoreError } from '../../store/errors.ts';
 import { createLogger, type Logger } from '../../telemetry/logger.ts';
 import { waitForAbort, type CliContext } from '../context.ts';
 import { noClustersError } from '../errors.ts';
+import { formatExamples } from '../help.ts';
 import { writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
 
@@ -23,7 +24,8 @@ export function registerServe(command: Command, context: CliContext): void {
       `port to listen on, or 0 for any free port (default: PORT or ${defaultServerPort})`,
     )
     .option('--log-level <level>', 'log level (default: LOG_LEVEL or info)')
-    .option('--json', 'log as JSON and print {"url": …} when listening');
+    .option('--json', 'log as JSON and print {"url": …} when listening')
+    .addHelpText('after', formatExamples('serve', 'serve --port 8081 --log-level debug'));
   addStoreOptions(command).action((options: SettingOptions) => serve(options, context));
 }
 

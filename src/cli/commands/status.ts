@@ -4,12 +4,15 @@ import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.t
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
+import { formatExamples } from '../help.ts';
 import { formatRelative, formatSeconds, getStateLabel, pluralize } from '../output/format.ts';
 import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 export function registerStatus(command: Command, context: CliContext): void {
-  command.option('--cluster <id>', 'filter by cluster');
+  command
+    .option('--cluster <id>', 'filter by cluster')
+    .addHelpText('after', formatExamples('status', 'status --server http://127.0.0.1:8080'));
   addApiOptions(command).action(async (options: ClusterOptions) => {
     const { headline, problems } = await withApi(options, context, (api) =>
       api.request(statusDocument, { clusterId: options.cluster }),

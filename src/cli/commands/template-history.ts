@@ -1,12 +1,18 @@
 import type { Command } from 'commander';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
-import { parseDurationArgument, parsePositiveInt, parseVmidArgument } from '../arguments.ts';
+import {
+  parseDurationArgument,
+  parsePositiveInt,
+  parseTemplateArgument,
+  type TemplateReference,
+} from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { formatEnum } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
+import { resolveOriginal } from './originals.ts';
 
 interface HistoryOptions extends ClusterOptions {
   readonly limit: number;
@@ -18,12 +24,12 @@ export function registerHistory(group: Command, context: CliContext): void {
   const command = group
     .command('history')
     .description('show changes to templates, newest first')
-    .argument('[vmid]', 'VMID (default: all templates)', parseVmidArgument)
+    .argument('[template]', "an original's name, or any VMID (default: all)", parseTemplateArgument)
     .option('--cluster <id>', 'filter by cluster')
     .option('--since <duration>', 'maximum age of the changes, such as 12h or 30d', parseDurationArgument)
     .option('--limit <number>', 'number of changes to show, up to 100', parsePositiveInt, 20);
-  addApiOptions(command).action((vmid: number | undefined, options: HistoryOptions) =>
-    printHistory(vmid, options, context),
+  addApiOptions(command).action((reference: TemplateReference | undefined, options: HistoryOptions) =>
+    printHistory(reference, options, context),
   );
 }
 
@@ -47,14 +53,19 @@ const historyDocument = graphql(`
 `);
 
 async function printHistory(
-  vmid: number | undefined,
+  reference: TemplateReference | undefined,
   options: HistoryOptions,
   context: CliContext,
 ): Promise<void> {
   const since =
     options.since === undefined ? undefined : new Date(context.clock.now() - options.since).toISOString();
-  const variables = { first: Math.min(options.limit, 100), clusterId: options.cluster, vmid, since };
   const changes = await withApi(options, context, async (api) => {
+    const { cluster, limit } = options;
+    const filter =
+      reference === undefined
+        ? { clusterId: cluster }
+        : await resolveOriginal(api, reference, { cluster, includeDeleted: true });
+    const variables = { ...filter, first: Math.min(limit, 100), since };
     const { nodes } = (await api.request(historyDocument, variables)).templateChanges;
     if (nodes.length === 0) await assertClusterAndNodeExist(api, options);
     return nodes;

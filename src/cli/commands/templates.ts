@@ -4,9 +4,10 @@ import { compareStrings } from '../../lib/compare.ts';
 import { collectPages, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf, type VariablesOf } from '../api/graphql.ts';
-import { parseVmidArgument } from '../arguments.ts';
+import { parseTemplateArgument, parseVmidArgument, type TemplateReference } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed, UsageError } from '../errors.ts';
+import { formatExamples } from '../help.ts';
 import {
   formatBytes,
   formatRelative,
@@ -18,6 +19,7 @@ import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
 import { registerAdopt, registerRestore } from './adoption.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
+import { resolveOriginal } from './originals.ts';
 import { describeKeptImages, keptImagesDocument, registerRecover } from './recovery.ts';
 import { registerHistory } from './template-history.ts';
 
@@ -39,20 +41,25 @@ export function registerTemplate(group: Command, context: CliContext): void {
     .option('--name <name>', 'filter by exact name')
     .option('--vmid <number>', 'filter by VMID', parseVmidArgument)
     .option('--role <role>', 'filter by role: original, replica or class', parseRole)
-    .addHelpText('after', '\nExample:\n  template-hub template list --node pve1 --role replica\n');
+    .addHelpText('after', formatExamples('template list --node pve1 --role replica'));
   addApiOptions(list).action((options: ListOptions) => printList(options, context));
   const show = group
     .command('show')
-    .description('show details of every template with the given VMID')
-    .argument('<vmid>', 'VMID', parseVmidArgument)
-    .option('--cluster <id>', 'filter by cluster');
-  addApiOptions(show).action((vmid: number, options: ListOptions) => printTemplate(vmid, options, context));
+    .description('show details of a template')
+    .argument('<template>', "an original's name, or any template's VMID", parseTemplateArgument)
+    .option('--cluster <id>', 'filter by cluster')
+    .addHelpText('after', formatExamples('template show noble', 'template show 9000 --cluster lab'));
+  addApiOptions(show).action((reference: TemplateReference, options: ListOptions) =>
+    printTemplate(reference, options, context),
+  );
   const nodes = group
     .command('nodes')
     .description('list the nodes that store an original template or one of its replicas')
-    .argument('<vmid>', "the original's VMID", parseVmidArgument)
+    .argument('<template>', "the original's name or VMID", parseTemplateArgument)
     .option('--cluster <id>', 'filter by cluster');
-  addApiOptions(nodes).action((vmid: number, options: ListOptions) => printNodes(vmid, options, context));
+  addApiOptions(nodes).action((reference: TemplateReference, options: ListOptions) =>
+    printNodes(reference, options, context),
+  );
   registerHistory(group, context);
   registerResolve(group, context);
   registerRecover(group, context);
@@ -91,13 +98,21 @@ function buildFilter(options: ListOptions): TemplateFilter {
   };
 }
 
-async function printTemplate(vmid: number, options: ListOptions, context: CliContext): Promise<void> {
+async function printTemplate(
+  reference: TemplateReference,
+  options: ListOptions,
+  context: CliContext,
+): Promise<void> {
   const templates = await withApi(options, context, async (api) => {
-    const found = await findTemplates(api, { ...options, vmid, includeDeleted: true });
+    const { clusterId, vmid } = await resolveOriginal(api, reference, {
+      cluster: options.cluster,
+      includeDeleted: true,
+    });
+    const found = await findTemplates(api, { cluster: clusterId, vmid, includeDeleted: true });
     return Promise.all(found.map((template) => addKeptImages(api, template)));
   });
   if (templates.length === 0)
-    throw new CommandFailed('TEMPLATE_NOT_FOUND', `No template found with VMID ${vmid}.`);
+    throw new CommandFailed('TEMPLATE_NOT_FOUND', `No template found with VMID ${reference}.`);
   if (options.json) return writeJson(context.stdout, templates);
   const now = context.clock.now();
   writeBlocks(
@@ -149,16 +164,18 @@ const distributionDocument = graphql(`
   }
 `);
 
-async function printNodes(vmid: number, options: ListOptions, context: CliContext): Promise<void> {
-  const variables = { vmid, clusterId: options.cluster };
-  const result = await withApi(options, context, async (api) => {
-    const found = await api.request(distributionDocument, variables);
-    if (!found.nodeDistribution) await assertClusterAndNodeExist(api, options);
-    return found;
+async function printNodes(
+  reference: TemplateReference,
+  options: ListOptions,
+  context: CliContext,
+): Promise<void> {
+  const distribution = await withApi(options, context, async (api) => {
+    const original = await resolveOriginal(api, reference, { cluster: options.cluster });
+    const { nodeDistribution } = await api.request(distributionDocument, original);
+    if (nodeDistribution) return nodeDistribution;
+    await assertClusterAndNodeExist(api, options);
+    throw new CommandFailed('TEMPLATE_NOT_FOUND', `No original template found with VMID ${original.vmid}.`);
   });
-  const distribution = result.nodeDistribution;
-  if (!distribution)
-    throw new CommandFailed('TEMPLATE_NOT_FOUND', `No original template found with VMID ${vmid}.`);
   if (options.json) return writeJson(context.stdout, distribution);
   const where = distribution.clusterId ?? distribution.clusterIp ?? 'no cluster';
   const rows = distribution.nodes.map((entry) => [
@@ -173,10 +190,10 @@ async function printNodes(vmid: number, options: ListOptions, context: CliContex
     createTable(['node', 'vmid', 'name', 'role', 'seen'], rows),
   ]);
   const others = distribution.otherClusters.join(', ');
-  if (others)
+  if (others && typeof reference === 'number')
     writeLine(
       context.stderr,
-      `Other clusters also have an original with VMID ${vmid}: ${others} (select one with --cluster)`,
+      `Other clusters also have an original with VMID ${reference}: ${others} (select one with --cluster)`,
     );
 }
 

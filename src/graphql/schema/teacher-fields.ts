@@ -11,7 +11,7 @@ const teacherTypes = `Activity AddStudentsPayload CancelReplicationRunPayload Cl
 
 /** The permitted fields of the root types and of the types that also describe resources other than classes. */
 const teacherFields: Readonly<Partial<Record<string, string>>> = {
-  Query: `class classes cluster clusters families family node rosterPreview replicationRun
+  Query: `class classes cluster clusters currentOriginals families family node rosterPreview replicationRun
     replicationRuns server template templates viewer`,
   Mutation: `addStudents cancelReplicationRun createClass deleteClass deployClass publishClass removeStudents
     resetStudent retryReplicationRun setClassPower updateClass updateStudent`,
@@ -19,6 +19,7 @@ const teacherFields: Readonly<Partial<Record<string, string>>> = {
   Cluster: `clusterId configured host id lastErrorCode lastErrorMessage lastScanAt name nodes paused pausedAt port
     quorate scanOverdue status statusSince templateCount version`,
   ClusterNode: 'cluster id name state',
+  CurrentOriginal: 'handMadeVmids original',
   Family: 'channels id name versions',
   FamilyChannel: 'alias movedAt name version',
   FamilyVersion: 'family id name originals state',

@@ -24,6 +24,40 @@ test('replicas that are removed with --exclude-sources are not recreated', async
   expect(scenario.names()).toEqual(['alpine-3-replica', 'alpine-3-replica']);
 });
 
+test('--exclude-sources survives a rebuild under a new VMID, and does not exclude the old VMID', async () => {
+  const scenario = await openReplicated();
+  await scenario.remove('--all', '--exclude-sources');
+  await scenario.delete(9001);
+  await scenario.add(9002, 'alpine-3');
+  await scenario.add(9001, 'firewall');
+  await scenario.run();
+  expect(scenario.names()).toEqual(['firewall-replica', 'firewall-replica']);
+});
+
+test('--exclude-sources says beforehand which other templates it excludes', async () => {
+  const scenario = await openReplicated();
+  await scenario.add(9002, 'alpine-3', { node: 'pve2' });
+  const { stdout } = await scenario.remove('--source', '9001', '--exclude-sources', '--dry-run');
+  expect(stdout).toContain('alpine-3 (9002)');
+});
+
+test('--exclude-sources excludes an original that has no replica yet', async () => {
+  const scenario = await openReplicated();
+  await scenario.add(9002, 'firewall');
+  expect(await scenario.remove('--source', '9002', '--exclude-sources')).toMatchObject({ code: 0 });
+  await scenario.run();
+  expect(scenario.names()).not.toContain('firewall-replica');
+});
+
+test('--source keeps the last copies of a deleted original that had the same VMID', async () => {
+  const scenario = await openReplicated();
+  await scenario.delete(9001);
+  await scenario.add(9001, 'firewall');
+  await scenario.run();
+  await scenario.remove('--source', '9000', '9001');
+  expect(scenario.names()).toEqual(['alpine-3-replica', 'alpine-3-replica']);
+});
+
 test('the --excluded option removes replicas that the policy excludes', async () => {
   const scenario = await openReplicated();
   const changes = ['mode=ON_DEMAND', 'templates.exclude.names=debian-*', 'nodes.exclude=pve2'];

@@ -39,6 +39,8 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
     `{ node(id: "${globalId('Template', templateId)}") { ... on Template ${templateFields} } }`,
   nodeDistribution: ({ vmid }) =>
     `{ nodeDistribution(vmid: ${vmid}) { clusterId nodes { node name cloneable } otherClusters original ${templateFields} } }`,
+  currentOriginals: () =>
+    `{ currentOriginals(name: "same-name") { handMadeVmids original ${templateFields} } }`,
   keptImages: ({ clusterId }) => `{ keptImages(clusterId: "${clusterId}") { name copy { clusterId node } } }`,
   pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
   problems: () => '{ problems { kind code clusterId nodes vmid message commands } }',

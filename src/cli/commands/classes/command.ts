@@ -1,11 +1,17 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { toPrintable } from '../../../telemetry/printable.ts';
-import { mutate } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation } from '../../api/graphql.ts';
-import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
+import {
+  parsePositiveInt,
+  parseTemplateArgument,
+  parseVmidArgument,
+  type TemplateReference,
+} from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { resolveOriginal } from '../originals.ts';
 import { addClassCommand, dhcpOption, teacherAccessOption, withClass } from './arguments.ts';
 import { registerClassAttachments, registerClassEditing } from './editing.ts';
 import { registerClassOperations } from './operations.ts';
@@ -15,7 +21,7 @@ import { classPlanFields, describeClasses, describeClassPlan, listClasses, print
 
 interface CreateOptions extends RosterFlags {
   readonly cluster: string;
-  readonly source: { source: string } | { sourceVmid: number };
+  readonly source: TemplateReference;
   readonly description?: string;
   readonly storage?: string;
   readonly snapshot?: string;
@@ -36,7 +42,7 @@ interface CreateOptions extends RosterFlags {
 
 const createExample = `
 Example:
-  template-hub class create "Rust 101" --cluster lab --source 9000 \\
+  template-hub class create "Rust 101" --cluster lab --source noble \\
     --roster students.csv
   template-hub class deploy "Rust 101" --teacher-only
   template-hub class publish "Rust 101"
@@ -58,7 +64,11 @@ export function registerClass(group: Command, context: CliContext): void {
     .description('create a class without deploying its VMs')
     .argument('<name>', 'class name')
     .requiredOption('--cluster <id>', 'cluster to deploy to')
-    .requiredOption('--source <template>', 'VMID of an original template, or family@channel', parseSource);
+    .requiredOption(
+      '--source <template>',
+      'name or VMID of an original, or family@channel',
+      parseTemplateArgument,
+    );
   addRosterOptions(create)
     .option('--description <text>', 'description of the class')
     .option('--teacher <name>', 'teacher name to display; gives no access')
@@ -107,10 +117,11 @@ async function exportClass(reference: string, options: ApiOptions, context: CliC
     context.stdout.write(`${toPrintable(line)}\n`);
 }
 
-function parseSource(text: string): CreateOptions['source'] {
-  if (text.includes('@')) return { source: text };
-  if (/^\d+$/.test(text)) return { sourceVmid: parseVmidArgument(text) };
-  throw new InvalidArgumentError('Expected a VMID or family@channel.');
+async function resolveSource(api: ApiClient, { source, cluster, server }: CreateOptions) {
+  if (typeof source === 'string' && source.includes('@')) return { source };
+  // A server's caller may be a teacher, who cannot scan.
+  const { vmid } = await resolveOriginal(api, source, { cluster, scan: server === undefined });
+  return { sourceVmid: vmid };
 }
 
 function parseRange(text: string): CreateOptions['vmids'] {
@@ -124,15 +135,16 @@ const createDocument = graphql(mutation('createClass', 'class { databaseId } pla
 ]);
 
 async function createClass(name: string, options: CreateOptions, context: CliContext): Promise<void> {
-  const { cluster, source, teacher, students, node, pool, pattern, teacherMachine, start } = options;
+  const { cluster, teacher, students, node, pool, pattern, teacherMachine, start } = options;
   const settings = { teacher, students, nodes: node, pool, namePattern: pattern, teacherMachine, start };
   const { description, storage, snapshot, tag: tags, vmids, fullClones: allowFullClones, dryRun } = options;
   const { dhcp, teacherAccess } = options;
   const cloning = { storage, snapshot, tags, vmids, allowFullClones, dhcp, teacherAccess };
-  const input = { name, description, clusterId: cluster, dryRun, ...source, ...settings, ...cloning };
+  const input = { name, description, clusterId: cluster, dryRun, ...settings, ...cloning };
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
+    const source = await resolveSource(api, options);
     const { class: created, plan } = await withRoster({ api, flags: options, context }, (roster) =>
-      mutate(api, createDocument, { ...input, ...roster }),
+      mutate(api, createDocument, { ...input, ...source, ...roster }),
     );
     if (created) await printClass(api, created.databaseId, options, context);
     else if (options.json) writeJson(context.stdout, { plan });

@@ -2,9 +2,15 @@ import type { Command } from 'commander';
 import { mutate } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation } from '../../api/graphql.ts';
-import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
+import {
+  parsePositiveInt,
+  parseTemplateArgument,
+  parseVmidArgument,
+  type TemplateReference,
+} from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { resolveOriginal } from '../originals.ts';
 import { addClassCommand, dhcpOption, teacherAccessOption, withClass } from './arguments.ts';
 import { printClass } from './view.ts';
 
@@ -30,11 +36,20 @@ interface StudentOptions extends ApiOptions {
 interface TemplateOptions extends ApiOptions {
   readonly cluster?: string;
   readonly node?: string;
-  readonly source: number;
+  readonly source: TemplateReference;
   readonly writeMarker?: boolean;
   readonly dryRun?: boolean;
 }
 
+const clusterDocument = graphql(`
+  query ($id: ID!) {
+    class(id: $id) {
+      cluster {
+        clusterId
+      }
+    }
+  }
+`);
 const classDocument = graphql(mutation('updateClass', '__typename'));
 const studentDocument = graphql(mutation('updateStudent', '__typename'));
 const attachDocument = graphql(mutation('attachClassMachine', '__typename'));
@@ -100,12 +115,19 @@ export function registerClassAttachments(group: Command, context: CliContext): v
     .argument('<vmid>', 'VMID of the template', parseVmidArgument)
     .option('--cluster <id>', "cluster of the template (default: the class's)")
     .option('--node <name>', 'node of the template (default: look it up)')
-    .requiredOption('--source <vmid>', 'original that the template was cloned from', parseVmidArgument)
+    .requiredOption(
+      '--source <template>',
+      'name or VMID of the original that the template was cloned from',
+      parseTemplateArgument,
+    )
     .option('--write-marker', "record the template's origin in its notes")
     .option('--dry-run', 'validate without making changes')
     .action((reference: string, vmid: number, options: TemplateOptions) =>
       withClass(reference, options, context, async (api, id) => {
-        const { cluster: clusterId, node, source: sourceVmid, writeMarker, dryRun } = options;
+        const { cluster: clusterId, node, source, writeMarker, dryRun } = options;
+        const { class: found } = await api.request(clusterDocument, { id: String(id) });
+        const cluster = clusterId ?? found?.cluster?.clusterId;
+        const { vmid: sourceVmid } = await resolveOriginal(api, source, { cluster, scan: true });
         const input = { classId: id, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
         const payload = await mutate(api, templateDocument, input);
         if (options.json) return writeJson(context.stdout, payload.registration);

@@ -5,6 +5,7 @@ import { addApiOptions, withApi, type ApiOptions, type ClusterOptions } from '..
 import { graphql, mutation } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
+import { formatExamples } from '../../help.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { clusterFields, describeClusters, listClusters, type ClusterView } from './view.ts';
 
@@ -20,7 +21,9 @@ export interface ScanOutcome {
 }
 
 export function registerScan(command: Command, context: CliContext): void {
-  command.option('--cluster <id>', 'scan only the cluster with this ID');
+  command
+    .option('--cluster <id>', 'scan only the cluster with this ID')
+    .addHelpText('after', formatExamples('scan --cluster lab'));
   addApiOptions(command).action(async (options: ClusterOptions) => {
     const outcomes = await withApi(options, { ...context, needsClusters: true }, (api) =>
       scanClusters(api, options.cluster),

@@ -16,6 +16,7 @@ import { graphql, mutation, type InputOf } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
+import { formatExamples } from '../../help.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { readSshKeys } from '../../ssh-keys.ts';
 import { selectCluster } from '../clusters/view.ts';
@@ -99,7 +100,8 @@ export function registerBuildCommands(group: Command, context: CliContext): void
     .command('build')
     .description("build a new version if a family's image or settings have changed")
     .argument('<family>', 'family name')
-    .option('--force', 'build even if the image and settings are unchanged or have failed before');
+    .option('--force', 'build even if the image and settings are unchanged or have failed before')
+    .addHelpText('after', formatExamples('family build debian-13', 'family build debian-13 --force'));
   addBuildOptions(build).action(async (name: string, options: BuildOptions) => {
     const runs = await withApi(options, { ...context, runsJobs: options.wait, needsClusters: true }, (api) =>
       buildFamily(api, name, { options, context }),

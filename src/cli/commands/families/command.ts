@@ -9,6 +9,7 @@ import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
+import { formatExamples } from '../../help.ts';
 import { formatEnum } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../../output/writer.ts';
@@ -40,7 +41,8 @@ export function registerFamily(group: Command, context: CliContext): void {
     .command('show')
     .description("show a family's versions, channels and builds")
     .argument('<family>', 'family name')
-    .option('--definition', 'print only the settings, as YAML that "family save" accepts');
+    .option('--definition', 'print only the settings, as YAML that "family save" accepts')
+    .addHelpText('after', formatExamples('family show debian-13'));
   addApiOptions(show).action((name: string, options: ApiOptions & { definition?: boolean }) =>
     (options.definition ? printDefinition : printFamily)(name, options, context),
   );

@@ -2,6 +2,7 @@ import { Option, type Command } from 'commander';
 import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { imagePresetNames } from '../../../features/families/index.ts';
 import type { CliContext } from '../../context.ts';
+import { createConnectionOption } from '../../help.ts';
 import type { InitOptions } from './prompts.ts';
 
 const help = `
@@ -63,7 +64,7 @@ export function registerInit(command: Command, context: CliContext): void {
     .option('--network', 'let the packaged service accept connections from the network')
     .option('--yes', 'accept the defaults and the plan')
     .option('--paused', 'accept the defaults, but pause replication')
-    .option('--clusters <file>', 'clusters file (overrides CLUSTERS_FILE)')
+    .addOption(createConnectionOption('--clusters <file>', 'clusters file (overrides CLUSTERS_FILE)'))
     .addHelpText('after', help)
     .action(async (options: InitOptions) => {
       // Imported lazily so that other commands do not load the prompt library.

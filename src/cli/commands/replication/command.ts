@@ -2,10 +2,18 @@ import type { Command } from 'commander';
 import { addApiOptions, withApi, type ClusterOptions } from '../../api/connection.ts';
 import { addRequestOptions, parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
+import { formatExamples } from '../../help.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { describeStatus, fetchProblems, selectProblems, type ProblemView } from '../status.ts';
 import { registerPause, registerRunControl } from './control.ts';
-import { describePlan, fetchPlans, registerPlan, type PlanView, type PlanOptions } from './plan.ts';
+import {
+  describePlan,
+  fetchPlans,
+  registerPlan,
+  toRunRequest,
+  type PlanView,
+  type PlanOptions,
+} from './plan.ts';
 import { registerPolicy } from './policy.ts';
 import { registerRemove } from './removal.ts';
 import { fetchRun, listRuns, describeRunDetails, describeRuns, type RunView } from './run-view.ts';
@@ -26,12 +34,11 @@ interface StatusOptions extends ClusterOptions {
   readonly limit: number;
 }
 
-const runExamples = `
-Examples:
-  template-hub replicate run
-  template-hub replicate run --vmid 9000 --node pve2 --retry
-  template-hub replicate run --vmid 9000 --server http://127.0.0.1:8080
-`;
+const runExamples = formatExamples(
+  'replicate run',
+  'replicate run --vmid noble --node pve2 --retry',
+  'replicate run --vmid 9000 --server http://127.0.0.1:8080',
+);
 
 export function registerReplicate(group: Command, context: CliContext): void {
   registerPlan(group, context);
@@ -45,7 +52,8 @@ export function registerReplicate(group: Command, context: CliContext): void {
     .description("list recent runs, or show a run's steps")
     .argument('[run]', 'run ID', parsePositiveInt)
     .option('--cluster <id>', 'filter by cluster')
-    .option('--limit <number>', 'number of runs to show, up to 100', parsePositiveInt, 10);
+    .option('--limit <number>', 'number of runs to show, up to 100', parsePositiveInt, 10)
+    .addHelpText('after', formatExamples('replicate status', 'replicate status 1'));
   addApiOptions(status).action((runId: number | undefined, options: StatusOptions) =>
     runId === undefined ? printLatest(options, context) : printRun(runId, options, context),
   );
@@ -56,12 +64,11 @@ export function registerReplicate(group: Command, context: CliContext): void {
 }
 
 async function startRun(options: RunOptions, context: CliContext): Promise<void> {
-  const { cluster: clusterId, vmid: vmids, node: nodes, retry } = options;
-  const request = { clusterId, vmids, nodes, retry };
   const { runs, plans } = await withApi(
     options,
     { ...context, runsJobs: options.wait, needsClusters: true },
     async (api) => {
+      const request = await toRunRequest(api, options);
       const queued = await requestRuns(api, request);
       if (!options.wait) return { runs: queued, plans: [] };
       const finished = await followReplication(api, queued, { options, context });

@@ -5,13 +5,15 @@ import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
-import { addRequestOptions } from '../../arguments.ts';
+import { addRequestOptions, type TemplateReference } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
+import { formatExamples } from '../../help.ts';
 import { formatBytes, getStateLabel, formatTemplateState } from '../../output/format.ts';
 import { createTable, type Cell } from '../../output/table.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
+import { resolveOriginals } from '../originals.ts';
 import {
   describeProblems,
   fetchProblems,
@@ -23,7 +25,7 @@ import { describeRemovals, deferredRemovalFields, removalFields } from './remova
 import type { RunRequest } from './run-watcher.ts';
 
 export interface PlanOptions extends ClusterOptions {
-  readonly vmid?: number[];
+  readonly vmid?: TemplateReference[];
   readonly node?: string[];
   readonly all?: boolean;
   readonly retry?: boolean;
@@ -36,14 +38,22 @@ export function registerPlan(group: Command, context: CliContext): void {
       .description('show what a replication run would do and which replicas cannot be created'),
   )
     .option('--all', 'also list replicas that are already synced or are excluded from replication')
-    .option('--retry', 'include failed copies that are still waiting');
+    .option('--retry', 'include failed copies that are still waiting')
+    .addHelpText('after', formatExamples('replicate plan', 'replicate plan --vmid noble --all'));
   addApiOptions(command).action((options: PlanOptions) => printPlan(options, context));
 }
 
+/** Converts the options of `plan` and `run` to a request. Throws like `resolveOriginals`. */
+export async function toRunRequest(
+  api: ApiClient,
+  { cluster, vmid, node, retry }: PlanOptions,
+): Promise<RunRequest> {
+  return { ...(await resolveOriginals(api, vmid, { cluster, scan: true })), nodes: node, retry };
+}
+
 async function printPlan(options: PlanOptions, context: CliContext): Promise<void> {
-  const { cluster: clusterId, vmid: vmids, node: nodes, retry } = options;
-  const plans = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    fetchPlans(api, { clusterId, vmids, nodes, retry }),
+  const plans = await withApi(options, { ...context, needsClusters: true }, async (api) =>
+    fetchPlans(api, await toRunRequest(api, options)),
   );
   if (options.json) writeJson(context.stdout, plans);
   else {

@@ -3,14 +3,16 @@ import { isCode } from '../../../domain/problem-codes.ts';
 import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
-import { collectVmids } from '../../arguments.ts';
+import { collectTemplates, collectVmids, type TemplateReference } from '../../arguments.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
+import { formatExamples } from '../../help.ts';
 import { pluralize } from '../../output/format.ts';
 import { createNote, styled, type Note } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { selectCluster } from '../clusters/view.ts';
+import { resolveOriginals } from '../originals.ts';
 import { runFields } from './run-view.ts';
 import {
   addWatchOptions,
@@ -71,7 +73,7 @@ export const removalCauses: Readonly<Record<string, string>> = {
 
 interface RemoveOptions extends ApiOptions, WatchOptions {
   readonly cluster?: string;
-  readonly source?: number[];
+  readonly source?: TemplateReference[];
   readonly excluded?: boolean;
   readonly all?: boolean;
   readonly excludeSources?: boolean;
@@ -79,24 +81,27 @@ interface RemoveOptions extends ApiOptions, WatchOptions {
   readonly yes?: boolean;
 }
 
-const examples = `
-Examples:
-  template-hub replicate remove 20001 20002
-  template-hub replicate remove --source 9000 --exclude-sources
-  template-hub replicate remove --all --dry-run
-`;
+const examples = formatExamples(
+  'replicate remove 90000 90001',
+  'replicate remove --source noble --exclude-sources',
+  'replicate remove --all --dry-run',
+);
 
 export function registerRemove(group: Command, context: CliContext): void {
   const command = group
     .command('remove')
     .description('remove managed replicas (never originals)')
     .argument('[vmid...]', 'VMIDs of the replicas to remove', collectVmids)
-    .option('--source <vmid...>', 'remove every replica of these originals', collectVmids)
+    .option(
+      '--source <template...>',
+      'remove every replica of the originals with these names or VMIDs',
+      collectTemplates,
+    )
     .option('--excluded', 'remove the replicas that the policy excludes')
     .option('--all', 'remove every replica except previous images')
     .option(
       '--exclude-sources',
-      'also exclude the originals in the policy, so that they are no longer copied to any node',
+      'stop copying the originals and their rebuilds, by excluding their names in the policy',
     )
     .option('--cluster <id>', 'cluster ID (required if there are multiple clusters)')
     .option('--dry-run', 'show which replicas would be removed or kept, without removing any')
@@ -116,15 +121,17 @@ const removeDocument = graphql(
 );
 
 async function removeReplicas(vmids: number[], options: RemoveOptions, context: CliContext): Promise<void> {
-  const { source: sourceVmids, excluded, all, excludeSources } = options;
-  const selection = { vmids: vmids.length > 0 ? vmids : undefined, sourceVmids, excluded, all };
-  if (Object.values(selection).filter(Boolean).length !== 1)
+  const { source, excluded, all, excludeSources } = options;
+  if ([vmids.length > 0, source, excluded, all].filter(Boolean).length !== 1)
     throw new UsageError('Specify exactly one of: replica VMIDs, --source, --excluded or --all.');
   await withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, async (api) => {
     const { clusterId } = await selectCluster(api, options.cluster);
+    const { vmids: sourceVmids } = await resolveOriginals(api, source, { cluster: clusterId, scan: true });
+    const selection = { vmids: vmids.length > 0 ? vmids : undefined, sourceVmids, excluded, all };
     const { remove, keep, warnings } = await mutate(api, removeDocument, {
       clusterId,
       ...selection,
+      excludeSources,
       dryRun: true,
     });
     if (!options.json) writeBlocks(context, describePreview({ remove, keep }, warnings, options));
@@ -132,7 +139,7 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
       if (options.json) writeJson(context.stdout, { remove, keep, warnings });
       return;
     }
-    if (remove.length === 0) {
+    if (remove.length === 0 && !stopsCopying(options)) {
       if (keep.length > 0 || excludeSources || selection.vmids)
         throw new CommandFailed(
           'NOTHING_TO_REMOVE',
@@ -141,14 +148,15 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
       if (options.json) writeJson(context.stdout, []);
       return;
     }
-    const action = `remove ${pluralize(remove.length, 'replica')} from cluster ${clusterId}`;
+    const removal = `remove ${pluralize(remove.length, 'replica')} from cluster ${clusterId}`;
+    const action = stopsCopying(options) ? `stop copying ${source?.join(', ')} and ${removal}` : removal;
     await confirmByName({ options, action, names: [clusterId] }, context);
     // Replicas that appeared after the preview were not confirmed. Blocked removals are reported by the run.
     const previewed = [...remove, ...keep.filter(({ reasonCode }) => !isCode(reasonCode, 'NOT_MANAGED'))];
     const confirmed = selection.vmids ?? previewed.map(({ vmid }) => vmid);
     const { run } = await mutate(api, removeDocument, {
       clusterId,
-      vmids: confirmed,
+      ...(stopsCopying(options) ? { sourceVmids } : { vmids: confirmed }),
       excludeSources,
       confirm: clusterId,
     });
@@ -158,19 +166,22 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
   });
 }
 
-function describePreview(
-  preview: Removals,
-  warnings: readonly string[],
-  { excluded, excludeSources }: RemoveOptions,
-): Block[] {
+/** Returns whether the command is about given originals, which are excluded whatever replicas they have by then. */
+function stopsCopying({ source, excludeSources }: RemoveOptions): boolean {
+  return source !== undefined && excludeSources === true;
+}
+
+function describePreview(preview: Removals, warnings: readonly string[], options: RemoveOptions): Block[] {
+  const { excluded, excludeSources } = options;
   const notes = [
     ...describeRemovals(preview),
     ...warnings.map((text) => createNote(styled('yellow', '!'), text)),
   ];
-  if (notes.length === 0) return ['No matching replicas found.'];
-  if (preview.remove.length === 0 || (excluded && !excludeSources)) return notes;
+  if (preview.remove.length === 0 && !stopsCopying(options))
+    return notes.length > 0 ? notes : ['No matching replicas found.'];
+  if (excluded && !excludeSources) return notes;
   const consequence = excludeSources
-    ? 'The originals of these replicas will be excluded from replication, unless they no longer exist. This saves a policy that overrides the policy in the clusters file.'
+    ? 'The originals that still exist will be excluded by name, so their rebuilds are not copied either. This saves a policy that overrides the policy in the clusters file.'
     : 'Replicas whose original was deleted cannot be made again. Others come back if the policy requires them, unless you add --exclude-sources.';
   return [...notes, createNote(styled('yellow', '!'), consequence)];
 }

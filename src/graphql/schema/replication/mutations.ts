@@ -135,7 +135,7 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
     }),
     excludeSources: t.boolean({
       description:
-        'Whether to exclude the originals of the selected replicas from replication to all nodes. This saves a replication policy, which overrides the policy in the clusters file. Unless the originals are excluded, the next run recreates the replicas that the policy requires.',
+        'Whether to exclude the originals of the selected replicas from replication to all nodes. They are excluded by name, so their rebuilds and namesakes are too; a dry run lists the namesakes in `warnings`. This saves a replication policy, which overrides the policy in the clusters file. Unless the originals are excluded, the next run recreates the replicas that the policy requires.',
     }),
     confirm: t.string({ description: confirmDescription('the cluster') }),
     dryRun: t.boolean({
@@ -168,7 +168,7 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
     }),
     warnings: t.stringList({
       description:
-        'Messages about the names that tools clone and that the removal deletes from a node, and about previous images.',
+        'Messages about the names that tools clone and that the removal deletes from a node, about previous images, and about what else `excludeSources` affects.',
       resolve: ({ result }) => result?.warnings ?? [],
     }),
   }),

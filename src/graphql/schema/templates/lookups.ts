@@ -1,4 +1,8 @@
-import { findDistribution } from '../../../features/placements/index.ts';
+import {
+  findDistribution,
+  findNamedOriginals,
+  type NamedOriginal,
+} from '../../../features/placements/index.ts';
 import {
   chooseNearest,
   findTemplatesByName,
@@ -6,8 +10,10 @@ import {
   type Distribution,
   type ServableTemplate,
 } from '../../../inventory/template-lookup.ts';
+import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster, requireNode } from '../clusters/arguments.ts';
+import { TemplateRef } from './types.ts';
 
 builder.queryFields((t) => ({
   templatesByName: t.prismaField({
@@ -45,6 +51,33 @@ builder.queryFields((t) => ({
     },
   }),
 }));
+
+const CurrentOriginal = builder.objectRef<NamedOriginal>('CurrentOriginal').implement({
+  description: 'An original that a name can mean.',
+  fields: (t) => ({
+    original: t.expose('original', { type: TemplateRef, description: 'The original.' }),
+    handMadeVmids: t.exposeIntList('handMadeVmids', {
+      description: 'VMIDs of the copies of it that were made by hand, which count as the same original.',
+    }),
+  }),
+});
+
+builder.queryField('currentOriginals', (t) =>
+  t.field({
+    type: [CurrentOriginal],
+    complexity: expensiveFieldCost,
+    args: {
+      name: t.arg.string({ required: true, description: 'Exact `name` or `versionedName`. Case-sensitive.' }),
+      clusterId: t.arg.string({ description: 'Filter by cluster ID.' }),
+    },
+    description:
+      'Finds the original that a name means, for the fields that take a VMID. Several results mean that the name is ambiguous. Deleted and untrusted originals are listed only if there is no other. To find a template to clone, use `resolveTemplate`.',
+    resolve: async (_parent, { name, clusterId }, context) => {
+      await requireCluster(context.prisma, { clusterId });
+      return findNamedOriginals(context, { name, clusterId: clusterId ?? undefined });
+    },
+  }),
+);
 
 const NodeInstance = builder.objectRef<ServableTemplate>('NodeInstance').implement({
   description: 'An original template or one of its replicas, together with the node that hosts it.',

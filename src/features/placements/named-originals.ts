@@ -1,0 +1,66 @@
+/** Finds the original that someone means who gives a name in place of a VMID. */
+import type { Template } from '../../../prisma/generated/sqlite/client.ts';
+import { whereActsAsOriginal } from '../../domain/template-role.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { whereListed } from '../../store/clusters.ts';
+import type { Store } from '../../store/store.ts';
+import type { Standing } from './current-original.ts';
+import { readEvaluation } from './current.ts';
+import type { SharedName } from './shared-names.ts';
+
+type Candidate = Pick<Template, 'clusterId' | 'vmid' | 'kind' | 'state' | 'integrity'> & {
+  /** Undefined unless the current original decides between it and its namesakes. */
+  readonly standing?: Standing;
+  /** Whether it is the current original itself, and not a copy of it that was made by hand. */
+  readonly isChosen?: boolean;
+};
+
+export interface NamedOriginal<Row = Template> {
+  readonly original: Row;
+  /** The VMIDs of the originals that count as one with it. */
+  readonly handMadeVmids: number[];
+}
+
+/** Lists the originals that a name can mean, by cluster and VMID. More than one means that it is ambiguous. */
+export async function findNamedOriginals(
+  { store, clock }: { store: Store; clock: Pick<Clock, 'now'> },
+  { name, clusterId }: { name: string; clusterId?: string },
+): Promise<NamedOriginal[]> {
+  const rows = await store.prisma.template.findMany({
+    where: { ...whereListed, ...whereActsAsOriginal, clusterId, OR: [{ name }, { proxmoxName: name }] },
+    orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }],
+  });
+  // A name means the same for a teacher, who has no evaluation. It only narrows the rows that the caller may read.
+  const { clusters } = await readEvaluation({ store: store.unscoped ?? store, clock });
+  return chooseNamedOriginals(
+    rows.map((row) => addStanding(row, clusters.find(({ id }) => id === row.clusterId)?.sharedNames ?? [])),
+  );
+}
+
+function addStanding(template: Template, sharedNames: readonly SharedName[]): Template & Candidate {
+  for (const { current, namesakes } of sharedNames) {
+    const namesake = namesakes.find(({ row }) => row?.id === template.id);
+    if (namesake)
+      return { ...template, standing: namesake.standing, isChosen: current?.row?.id === template.id };
+  }
+  return template;
+}
+
+/**
+ * Narrows the originals that have a name to those that it can mean. One that has lost the name never counts, even while
+ * the current original is missing. Deleted and untrusted ones count only if no other is left.
+ */
+export function chooseNamedOriginals<Row extends Candidate>(rows: readonly Row[]): NamedOriginal<Row>[] {
+  const claimants = rows.filter(({ standing }) => standing !== 'DISPLACED' && standing !== 'OTHER_POOL');
+  const usable = claimants.filter(
+    ({ state, integrity }) => state !== 'MISSING' && integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED',
+  );
+  const groups = Map.groupBy(usable.length > 0 ? usable : claimants, (row) =>
+    row.standing === 'CURRENT' ? `${row.clusterId} ${row.kind}` : row,
+  );
+  return [...groups.values()].flatMap((group) => {
+    const original = group.find(({ isChosen }) => isChosen) ?? group[0];
+    const handMadeVmids = group.filter((row) => row !== original).map(({ vmid }) => vmid);
+    return original ? { original, handMadeVmids } : [];
+  });
+}
