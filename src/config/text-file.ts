@@ -40,10 +40,8 @@ export function checkFile(stats: Stats, { file, limit }: { file: string; limit: 
 
 /** Describes a file system error without the path, which could be a misplaced password. */
 export function describeFileError(error: unknown): string {
-  if (error instanceof HubError)
-    return error.code === 'FILE_TOO_LARGE'
-      ? 'must name a smaller file; check the path'
-      : 'must name a regular file, not a directory, pipe or device';
+  // The messages of `checkFile` start with "<path> is".
+  if (error instanceof HubError) return error.message.replace(/^.* is /s, 'the file is ');
   if (!(error instanceof Error && 'code' in error)) return describeError(error);
   const code = String(error.code);
   if (code === 'ENOENT')

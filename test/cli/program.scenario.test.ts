@@ -45,7 +45,7 @@ describe('the argument parser', () => {
     ['an invalid duration', ['replicate', 'run', '--timeout', 'soon'], /Expected a duration such as 90s/],
     ['an unknown option', ['stats', '--frob'], /unknown option '--frob'/],
     ['a missing argument', ['import'], /missing required argument 'file'/],
-    ['an invalid VMID', ['template', 'show', 'x'], /Expected a VMID/],
+    ['an invalid VMID', ['template', 'list', '--vmid', 'x'], /Expected a VMID/],
     ['an invalid choice', ['template', 'list', '--role', 'king'], /Expected original, replica or class/],
     ['an invalid option combination', ['demo', '--forget-database'], /requires --exit-when-settled/],
     ['an invalid port', ['demo', '--port', '70000'], /Expected a port from 0 to 65535/],

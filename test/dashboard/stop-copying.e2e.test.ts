@@ -9,7 +9,10 @@ test('"Stop copying" warns about a namesake, removes the replicas and excludes t
   const lineage = page.getByRole('region', { name: 'Lineage' });
   await lineage.getByText('2 replicas').waitFor();
   await jobs?.settled();
-  const guest = { vmid: 9500, name: 'debian-12', node: 'pve2', type: 'lxc', template: true } as const;
+  const { name: node } = await store.prisma.node.findFirstOrThrow({
+    where: { clusterId: 'alpha', state: 'ONLINE' },
+  });
+  const guest = { vmid: 9500, name: 'debian-12', node, type: 'lxc', template: true } as const;
   await dashboard.simulator.control({ do: 'add-guest', cluster: 'alpha', guest });
   await dashboard.simulator.control({ do: 'broadcast', cluster: 'alpha' });
   const button = page.locator('.page-header').getByRole('button', { name: 'Stop copying' });
