@@ -96,12 +96,16 @@ test("a deleted original's page lists its image and recovers it", async () => {
   onTestFinished(() => dashboard.close());
   await dashboard.hub().jobs?.settled();
   await dashboard.simulator.control({ do: 'remove-guest', cluster: 'lab', vmid: 9000, task: true });
+  const cluster = await dashboard.open('/clusters/lab');
+  const previousImages = cluster.locator('dt:text-is("Previous images") + dd');
+  await previousImages.getByText(/^0/).waitFor();
   const page = await dashboard.open('/templates/lab/9000');
   await page.getByRole('button', { name: /^Recover from/ }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText('(9000) on pve1').waitFor();
   await dialog.getByRole('button', { name: 'Recover' }).click();
   await page.getByRole('cell', { name: /^Replaced/ }).waitFor();
+  await previousImages.getByText(/^[1-9]/).waitFor();
   const recovered = await dashboard.hub().store.prisma.template.findFirst({ where: { vmid: 9000 } });
   expect(recovered).toMatchObject({ state: 'PRESENT', history: 'RECOVERED', integrity: 'VERIFIED' });
 });

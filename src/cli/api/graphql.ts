@@ -32,6 +32,7 @@ const bigIntFields = new Set([
   'memoryUsed',
   'originalBytes',
   'plannedBytes',
+  'previousImageBytes',
   'replicaBytes',
   'reserveBytes',
   'spaceBytes',

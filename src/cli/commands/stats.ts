@@ -18,6 +18,8 @@ const statsDocument = graphql(`
       classTemplates
       missingTemplates
       totalBytes
+      replicaBytes
+      previousImageBytes
       templatesByNode {
         node
         count
@@ -72,7 +74,15 @@ export function describeStats(stats: StatsView): Block[] {
   return [
     createTable(['node', 'templates and replicas', 'size'], rows),
     `${pluralize(stats.totalTemplates, 'template')} (${parts.join(', ')})${size === null ? '' : `, ${size}`}${missing}`,
+    ...describeReplicaSpace(stats),
     ...stats.clusters.flatMap(describeStatusWarning),
+  ];
+}
+
+function describeReplicaSpace({ replicaBytes, previousImageBytes }: StatsView): Block[] {
+  if (replicaBytes + previousImageBytes === 0n) return [];
+  return [
+    `Provisioned: ${formatBytes(replicaBytes)} for replicas, ${formatBytes(previousImageBytes)} for previous images`,
   ];
 }
 

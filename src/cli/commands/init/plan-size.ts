@@ -38,7 +38,10 @@ function sumBytes(items: readonly { bytes: number }[]): number {
   return items.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-/** Formats the number and the provisioned size of the planned templates, by original and by storage. */
+/**
+ * Formats the number of planned templates and the space that they are expected to occupy, by original and by storage.
+ * Both tables add up to the heading.
+ */
 export function describePlanSize(
   { plan, images }: { plan?: Plan; images: readonly PlannedImage[] },
   observation: Pick<ClusterObservation, 'storages'>,
@@ -50,7 +53,7 @@ export function describePlanSize(
       vmid,
       name: names.get(vmid),
       replicas: copies.length,
-      bytes: sumBytes(copies),
+      bytes: copies.reduce((sum, { expected }) => sum + expected.space, 0),
     })),
     ...images.map(({ name, bytes, storages }) => {
       const replicas = Math.max(0, storages.length - 1);
@@ -68,7 +71,7 @@ export function describePlanSize(
     '',
     [styled('bold', `Plan: ${counts.join(' and ')}, ${formatBytes(sumBytes(rows))}`)],
     createTable(
-      ['vmid', 'template', 'replicas', 'size'],
+      ['vmid', 'template', 'replicas', 'space'],
       rows.map((row) => [row.vmid, row.name, row.replicas, formatBytes(row.bytes)]),
     ),
     '',

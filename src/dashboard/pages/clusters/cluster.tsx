@@ -15,7 +15,7 @@ import { formatBytes, formatDateTime, formatDuration } from '../../texts/format.
 import { Links } from '../links/links.tsx';
 import { PolicyEditor } from '../policy/policy-editor.tsx';
 import { ClusterActions } from './cluster-actions.tsx';
-import { clusterDocument, type ClusterView } from './documents.ts';
+import { clusterDocument, replicaSpaceDocument, type ClusterView } from './documents.ts';
 import { Findings } from './findings.tsx';
 import { PendingRemovals } from './pending-removals.tsx';
 
@@ -134,7 +134,20 @@ function Facts({ cluster }: { cluster: ClusterView }) {
       <Fact name="Templates">
         <a href={`/?cluster=${encodeURIComponent(cluster.clusterId)}`}>{templateCount}</a>, including replicas
       </Fact>
+      <ReplicaSpace clusterId={cluster.clusterId} />
     </dl>
+  );
+}
+
+/** Shows what the replicas cost. The sizes have their own query, because they change with the templates. */
+function ReplicaSpace({ clusterId }: { clusterId: string }) {
+  const { data } = useQuery(replicaSpaceDocument, { clusterId }, { kinds: ['templates'] });
+  if (!data) return null;
+  return (
+    <>
+      <Fact name="Replicas">{formatBytes(data.stats.replicaBytes)} provisioned</Fact>
+      <Fact name="Previous images">{formatBytes(data.stats.previousImageBytes)} provisioned</Fact>
+    </>
   );
 }
 

@@ -63,4 +63,13 @@ export const clusterDocument = graphql(
   [policyFields],
 );
 
+export const replicaSpaceDocument = graphql(`
+  query ReplicaSpace($clusterId: String!) {
+    stats(clusterId: $clusterId) {
+      replicaBytes
+      previousImageBytes
+    }
+  }
+`);
+
 export type ClusterView = NonNullable<ResultOf<typeof clusterDocument>['cluster']>;

@@ -11,7 +11,8 @@ const StorageUsageRef = builder.objectRef<StorageUsage>('StorageUsage').implemen
     }),
     replicaBytes: t.expose('replicaBytes', {
       type: 'BigInt',
-      description: 'Total provisioned size of the replicas.',
+      description:
+        'Total provisioned size of the replicas and previous images. `Stats` has a figure for each.',
     }),
     classBytes: t.expose('classBytes', {
       type: 'BigInt',

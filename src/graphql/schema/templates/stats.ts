@@ -25,6 +25,7 @@ interface TemplateCounts {
 const descriptions = {
   count: 'Number of templates.',
   bytes: 'Total disk size of the templates, in bytes. Templates of unknown size are not included.',
+  thin: 'Thin-provisioned disks may occupy less space.',
 };
 
 const NodeCount = builder.objectRef<TemplateCount & Pick<Template, 'node'>>('NodeCount').implement({
@@ -69,7 +70,7 @@ const StateCount = builder.objectRef<TemplateCount & Pick<Template, 'state'>>('S
 
 const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
   description:
-    'Template statistics. Each template is counted in only one category, so a replica of a class template counts as a class template. Missing templates are counted separately.',
+    'Template statistics. Each template is counted in only one category, so a replica of a class template counts as a class template. Deleted templates are counted separately.',
   fields: (t) => ({
     totalTemplates: t.int({
       description: 'Number of templates, excluding templates that no longer exist in Proxmox.',
@@ -77,25 +78,35 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     }),
     originalTemplates: t.int({
       description: 'Number of templates that are neither class templates nor replicas.',
-      resolve: ({ present }) => countRole(present, 'original'),
+      resolve: ({ present }) => sumCounts(selectRole(present, 'original')).count,
     }),
     replicaTemplates: t.int({
-      description: 'Number of replicas, excluding class templates.',
-      resolve: ({ present }) => countRole(present, 'replica'),
+      description: 'Number of replicas, including previous images and excluding class templates.',
+      resolve: ({ present }) => sumCounts(selectRole(present, 'replica')).count,
     }),
     classTemplates: t.int({
       description: 'Number of class base templates, including their replicas.',
-      resolve: ({ present }) => countRole(present, 'class-base'),
+      resolve: ({ present }) => sumCounts(selectRole(present, 'class-base')).count,
     }),
     missingTemplates: t.int({
-      description:
-        'Number of templates that were marked as missing because a complete scan did not find them in Proxmox.',
+      description: 'Number of deleted templates: those that a complete scan no longer found in Proxmox.',
       resolve: ({ missing }) => sumCounts(missing).count,
     }),
     totalBytes: t.field({
       type: 'BigInt',
       description: descriptions.bytes,
       resolve: ({ present }) => sumCounts(present).bytes,
+    }),
+    replicaBytes: t.field({
+      type: 'BigInt',
+      description: `Provisioned size of the replicas, in bytes, excluding previous images and class templates. ${descriptions.thin}`,
+      resolve: ({ present }) =>
+        sumCounts(selectRole(present, 'replica').filter(({ state }) => state !== 'PREVIOUS')).bytes,
+    }),
+    previousImageBytes: t.field({
+      type: 'BigInt',
+      description: `Provisioned size of the previous images that are kept after rebuilds, in bytes. ${descriptions.thin}`,
+      resolve: ({ present }) => sumCounts(present.filter(({ state }) => state === 'PREVIOUS')).bytes,
     }),
     templatesByNode: t.field({
       type: [NodeCount],
@@ -165,8 +176,10 @@ builder.queryField('stats', (t) =>
   }),
 );
 
-/** Counts the templates that have a role. Link copies count as originals. */
-function countRole(groups: readonly TemplateGroup[], role: Exclude<TemplateRole, 'link-copy'>): number {
-  return sumCounts(groups.filter((group) => getTemplateRole({ ...group, sourceClusterId: null }) === role))
-    .count;
+/** Selects the templates that have a role. Link copies count as originals. */
+function selectRole(
+  groups: readonly TemplateGroup[],
+  role: Exclude<TemplateRole, 'link-copy'>,
+): TemplateGroup[] {
+  return groups.filter((group) => getTemplateRole({ ...group, sourceClusterId: null }) === role);
 }
