@@ -23,14 +23,22 @@ export const stateNames = {
   EXCLUDED: 'Excluded',
   UNKNOWN: 'Unknown',
   PREVIOUS: 'Previous image',
-  ORPHANED: 'Orphaned',
+  ORPHANED: 'Original deleted',
 };
 
-const templateNames: Readonly<Record<string, string>> = stateNames;
+const templateNames: Readonly<Record<string, string>> = { ...stateNames, GONE: 'Deleted' };
 
-/** Names a placement status, template state, integrity or problem kind: `PRESENT` is "Synced". */
+/** Names a placement status, version state, integrity or problem kind: `PRESENT` is "Synced". */
 export function nameState(code: string): string {
   return templateNames[code] ?? spellOut(code);
+}
+
+/**
+ * Names the state of a template itself, or the kind of a change to it. There, `MISSING` means that the template was
+ * deleted, whereas as a placement status it means that a node lacks a copy.
+ */
+export function nameTemplateState(code: string): string {
+  return code === 'MISSING' ? 'Deleted' : nameState(code);
 }
 
 const vmNames: Readonly<Record<string, string>> = { PRESENT: 'Created', PLANNED: 'Not created' };

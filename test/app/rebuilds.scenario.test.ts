@@ -80,7 +80,7 @@ test.each([
     await cluster.wait(3 * minute);
     expect(await readHeadline(cluster)).toEqual({
       state: 'WARNING',
-      text: `Original missing (${original.name})`,
+      text: `Original deleted (${original.name})`,
     });
   },
 );

@@ -75,7 +75,7 @@ test('the replicas of a deleted original stay in the matrix until the problem re
   const overview = await dashboard.open('/');
   await overview.locator('.can-wait > summary').click();
   const answers = overview
-    .locator('.problems li', { hasText: 'Original missing' })
+    .locator('.problems li', { hasText: 'Original deleted' })
     .locator('.actions button');
   await expect.poll(() => answers.allTextContents()).toEqual(['Recover', 'Remove replicas', 'Acknowledge']);
   await answers.nth(1).click();

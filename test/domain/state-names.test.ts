@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nameRefusal, nameState, nameVmState } from '../../src/domain/state-names.ts';
+import { nameRefusal, nameState, nameTemplateState, nameVmState } from '../../src/domain/state-names.ts';
 
 it('a code without a name of its own is spelled out', () => {
   expect(nameState('PENDING_APPROVAL')).toBe('Pending approval');
@@ -7,6 +7,10 @@ it('a code without a name of its own is spelled out', () => {
 
 it('a copy that exists is synced, whereas a VM is created', () => {
   expect([nameState('PRESENT'), nameVmState('PRESENT')]).toEqual(['Synced', 'Created']);
+});
+
+it('a template that no longer exists is deleted, whereas a copy that a node lacks is missing', () => {
+  expect([nameTemplateState('MISSING'), nameState('MISSING')]).toEqual(['Deleted', 'Missing']);
 });
 
 it('only a cluster that answers has refused', () => {

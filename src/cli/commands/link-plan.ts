@@ -1,5 +1,5 @@
 import { graphql, type ResultOf } from '../api/graphql.ts';
-import { formatBytes, getStateLabel, formatTemplateState } from '../output/format.ts';
+import { formatBytes, getStateLabel, formatPlacementStatus } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
 import type { Block } from '../output/writer.ts';
@@ -60,7 +60,7 @@ export function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
       visible.map(({ sourceVmid, sourceName, state, vmid, node, bytes: size }) => [
         sourceVmid,
         sourceName,
-        formatTemplateState(state),
+        formatPlacementStatus(state),
         vmid,
         node,
         size === null ? null : formatBytes(size),

@@ -135,14 +135,20 @@ export function describeStatus(problems: readonly ProblemView[], offersAcknowled
   );
 }
 
+/** The categories that are counted with a noun, which needs a plural. */
+const categoryNouns: Partial<Record<ReturnType<typeof categorize>, string>> = {
+  note: 'note',
+  problem: 'problem',
+  ORPHANED: 'deleted original',
+};
+
 /** Counts problems by kind, as in `2 blocked; 1 outdated`. */
 export function summarizeProblems(problems: readonly ProblemView[]): string {
   return [...Map.groupBy(problems, categorize)]
-    .map(([category, { length }]) =>
-      category === 'note' || category === 'problem'
-        ? pluralize(length, category)
-        : `${length} ${getStateLabel(category)}`,
-    )
+    .map(([category, { length }]) => {
+      const noun = categoryNouns[category];
+      return noun ? pluralize(length, noun) : `${length} ${getStateLabel(category)}`;
+    })
     .join('; ');
 }
 

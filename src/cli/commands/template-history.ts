@@ -8,7 +8,7 @@ import {
   type TemplateReference,
 } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
-import { formatEnum } from '../output/format.ts';
+import { getTemplateStateLabel } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
@@ -77,7 +77,7 @@ async function printHistory(
     change.vmid,
     change.name,
     [change.fromNode, change.node].filter(Boolean).join(' → '),
-    [formatEnum(change.kind), change.detail].filter(Boolean).join(': '),
+    [getTemplateStateLabel(change.kind), change.detail].filter(Boolean).join(': '),
     change.runId,
   ]);
   const headings = ['time', 'cluster', 'vmid', 'name', 'node', 'change', 'run'];

@@ -11,8 +11,9 @@ import { formatExamples } from '../help.ts';
 import {
   formatBytes,
   formatRelative,
-  formatTemplateState,
+  formatState,
   getStateLabel,
+  getTemplateStateLabel,
   pluralize,
 } from '../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../output/table.ts';
@@ -324,7 +325,7 @@ function templateRow(template: TemplateView, hasClusters: boolean): Cell[] {
     hasClusters ? (template.clusterId ?? template.clusterIp) : null,
     template.node ?? 'unknown',
     formatRole(template),
-    problem ? formatTemplateState(problem) : null,
+    problem ? formatState(problem, getTemplateStateLabel(problem)) : null,
     template.diskBytes === null ? null : formatBytes(template.diskBytes),
     toDateCell(template.lastVerifiedAt),
   ];
@@ -364,7 +365,7 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
     ['node', template.node],
     ['role', formatRole(template)],
     ['source node', template.isReplica ? template.sourceNode : null],
-    ['state', getStateLabel(findProblem(template) ?? (template.isReplica ? 'PRESENT' : 'ORIGINAL'))],
+    ['state', getTemplateStateLabel(findProblem(template) ?? (template.isReplica ? 'PRESENT' : 'ORIGINAL'))],
     ['integrity', getStateLabel(template.integrity)],
     ['reason', template.integrityDetail],
     ['kind', template.kind === 'LXC' ? 'container' : 'VM'],
@@ -372,7 +373,7 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
     ['storages', template.storages.join(', ') || null],
     ['linked clones', template.linkedClones === false ? 'not supported' : null],
     ['seen', formatTime(template.lastVerifiedAt)],
-    ['missing since', formatTime(template.missingSince)],
+    ['deleted', formatTime(template.missingSince)],
   ];
   const present = properties.filter(([, value]) => value !== null);
   return [

@@ -10,7 +10,7 @@ import { graphql, mutation, type InputOf, type ResultOf } from '../api/graphql.t
 import { createEnumParser, parsePositiveInt } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed, UsageError } from '../errors.ts';
-import { pluralize, formatState, formatEnum } from '../output/format.ts';
+import { pluralize, formatState, formatEnum, getTemplateStateLabel } from '../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
@@ -219,7 +219,7 @@ function deliverySubjectCells({
   change,
   event,
 }: WebhookDetails['deliveries']['nodes'][number]): [Cell, Cell] {
-  if (change) return [formatEnum(change.kind), change.name];
+  if (change) return [getTemplateStateLabel(change.kind), change.name];
   if (!event) return [null, null];
   return [formatEnum(event.kind), event.runId === null ? event.clusterId : `run ${event.runId}`];
 }

@@ -1,6 +1,6 @@
 import { filesize } from 'filesize';
 import prettyMs from 'pretty-ms';
-import { nameState } from '../../domain/state-names.ts';
+import { nameState, nameTemplateState } from '../../domain/state-names.ts';
 import { styled, type Text } from './text.ts';
 
 /** Formats a count with its noun: `1 step`, `2 steps`. */
@@ -36,12 +36,17 @@ export function formatState(code: string, label = formatEnum(code)): Text {
   return warningStates.has(code) ? styled('yellow', label) : label;
 }
 
-/** Returns the name of a template's state, in lower case. */
+/** Returns the result of `nameState` in lower case. */
 export function getStateLabel(code: string): string {
   return nameState(code).toLowerCase();
 }
 
-export function formatTemplateState(code: string): Text {
+/** Returns the result of `nameTemplateState` in lower case. */
+export function getTemplateStateLabel(code: string): string {
+  return nameTemplateState(code).toLowerCase();
+}
+
+export function formatPlacementStatus(code: string): Text {
   return formatState(code, getStateLabel(code));
 }
 

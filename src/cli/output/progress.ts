@@ -179,7 +179,7 @@ function formatTitle(step: StepView): string {
   if (kind === 'BUILD') return `build ${formatStepRoute(step)}`;
   if (kind === 'RECOVER') return `recover ${formatStepRoute(step)}`;
   if (kind !== 'REMOVE') return formatStepRoute(step);
-  return `${name} (${vmid}) from ${targetNode}${removalCause ? `: ${formatEnum(removalCause)}` : ''}`;
+  return `${name} (${vmid}) from ${targetNode}${removalCause ? `: ${getStateLabel(removalCause)}` : ''}`;
 }
 
 function describeFinishedStep(step: StepView): Line {

@@ -19,6 +19,7 @@ const outlines: Readonly<Record<DisplayState, string>> = {
   UNKNOWN: 'M5.7 5.9a2.3 2.3 0 1 1 3.4 2c-.8.5-1.1 1-1.1 1.9M8 12.4v.2',
   PREVIOUS: 'M5.5 3.5l-3 3 3 3M2.5 6.5H10a3.2 3.2 0 010 6.4H7',
   ORPHANED: 'M2.5 3h11v3h-11zM3.5 6v7h9V6M6.8 9h2.4',
+  DELETED: 'M8 2l6 6-6 6-6-6zM2.5 13.5l11-11',
   MODIFIED: 'M2.5 13.5l.8-3.3L11 2.5 13.5 5l-7.7 7.7z',
   DISK_MISSING: warning,
   UNVERIFIED: warning,

@@ -6,7 +6,7 @@ const phrases: Readonly<Record<ChangeRow['kind'], readonly [event: string, prepo
   DISCOVERED: ['is new', 'on'],
   UNTRACKED_FOUND: ['found as an untracked guest', 'on'],
   MOVED: ['moved', 'to'],
-  ORPHANED: ['orphaned', 'on'],
+  ORPHANED: ['kept after its original was deleted'],
   OUTDATED: ['outdated', 'on'],
   MODIFIED: ['modified', 'on'],
   REVOKED: ['revoked'],
@@ -17,7 +17,7 @@ const phrases: Readonly<Record<ChangeRow['kind'], readonly [event: string, prepo
   RENAMED: ['renamed', 'on'],
   REPLICATED: ['copied', 'to'],
   REAPPEARED: ['reappeared', 'on'],
-  MISSING: ['disappeared', 'from'],
+  MISSING: ['deleted', 'from'],
 };
 
 /** Returns the words that follow a template's name in a list of changes, such as "copied to pve2, pve3". */

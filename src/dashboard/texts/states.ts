@@ -1,9 +1,12 @@
-import { stateNames } from '../../domain/state-names.ts';
+import { nameTemplateState, stateNames } from '../../domain/state-names.ts';
 import type { ChangeKind, RunRow } from '../live/fragments.ts';
 import { formatNumber, pluralize } from './format.ts';
 
-/** The word for each state that is shown for a template on a node. */
-export const placementLabels = stateNames;
+/**
+ * The word for each state that is shown for a template on a node. The row of a deleted original has two kinds of cell:
+ * the nodes that still have a replica, and those that have nothing.
+ */
+export const placementLabels = { ...stateNames, ORPHANED: 'Replica kept', DELETED: stateNames.ORPHANED };
 
 export type DisplayState = keyof typeof placementLabels;
 
@@ -60,7 +63,7 @@ export const changeLabels: Readonly<Record<ChangeKind, string>> = {
   DISCOVERED: 'Discovered',
   UNTRACKED_FOUND: 'Untracked guest found',
   MOVED: 'Moved',
-  ORPHANED: 'Orphaned',
+  ORPHANED: nameTemplateState('ORPHANED'),
   OUTDATED: 'Outdated',
   MODIFIED: 'Modified',
   REVOKED: 'Revoked',
@@ -71,7 +74,7 @@ export const changeLabels: Readonly<Record<ChangeKind, string>> = {
   RENAMED: 'Renamed',
   REPLICATED: 'Replicated',
   REAPPEARED: 'Reappeared',
-  MISSING: 'Missing',
+  MISSING: nameTemplateState('MISSING'),
 };
 
 /** Names a run. A BUILD run has a step only if it builds, and has no family if it only deletes leftover guests. */

@@ -141,7 +141,7 @@ export function listLinkGaps(
       .filter((row) => isWanted(row) && row.sourceClusterId === from.id && !versions.has(row.versionId))
       .filter(({ versionId }) => sourceFamilies.has(familyIds.get(versionId) ?? 0));
     const reason =
-      'The original no longer exists. Rebuild the template, or make a replica the new original with: template-hub template adopt --as-original';
+      'The original was deleted. Rebuild the template, or make a replica the new original with: template-hub template adopt --as-original';
     const locate = ({ id, versionId }: EvaluatedOriginal) => ({ templateId: id, versionId, node: null });
     return [
       ...waiting.map((row): Gap => ({

@@ -218,7 +218,7 @@ function isStuck({ versions }: Family, index: Index): boolean {
 
 const reasons = {
   REVOKED: 'was revoked',
-  GONE: 'has lost its original',
+  GONE: 'has a deleted original',
   UNAVAILABLE: 'has no usable template there',
 };
 

@@ -35,7 +35,7 @@ export interface HeadlineFacts {
 
 /**
  * Returns the first of these that applies:
- * 1. The worst problem that needs action: `Storage full (pve3)` or `Original missing (noble)`.
+ * 1. The worst problem that needs action: `Storage full (pve3)` or `Original deleted (noble)`.
  * 2. The copies in progress: `Copying debian-13 to pve2, pve3`.
  * 3. The planned copies: `debian-13 is waiting to be copied to pve2, pve3`.
  * 4. The inventory, and whatever is lacking: `32 templates on 7 nodes; pve7 is off`. Replicas in their waiting period

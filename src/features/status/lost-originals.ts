@@ -1,4 +1,4 @@
-/** Reports the replicas whose original no longer exists and has not been rebuilt. */
+/** Reports the replicas whose original was deleted and has not been rebuilt. */
 import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
 import {
   getTemplateRole,
@@ -173,8 +173,8 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
       code: 'ORIGINAL_MISSING',
       severity: isReleased ? 'ERROR' : 'WARNING',
       subject: 'templates',
-      title: 'Original missing',
-      message: `Original ${original} no longer exists, so no more copies can be created; what remains is ${remains}${sentences.join('')}`,
+      title: 'Original deleted',
+      message: `Original ${original} was deleted, so no more copies can be created; what remains is ${remains}${sentences.join('')}`,
       ...suggestion,
     },
   );
@@ -230,15 +230,22 @@ function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
     const advice = `The name now means ${formatGuest(current)}. Remove these copies, unless you want their image back`;
     return { advice, remedy: { ...remove, alternative: adopt } };
   }
+  const automation = suggestAutomaticRemoval(build, facts);
   const recovery = suggestRecovery(first, facts.images.get(first.clusterId) ?? [], evaluation);
   if (recovery && !failedSuccessor)
     return {
-      advice: `To get it back, ${recovery.advice}. If nobody needs the template, remove the copies`,
+      advice: addSentence(
+        `To get it back, ${recovery.advice}. If nobody needs the template, remove the copies`,
+        automation,
+      ),
       remedy: { ...recovery.remedy, alternative: remove },
     };
   if (recovery && !failedSuccessor?.isIntact)
     return { advice: `To get the original back, ${recovery.advice}`, remedy: recovery.remedy };
-  if (!failedSuccessor) return offerChoice({ remove, adopt }, released.has(first.buildId));
+  if (!failedSuccessor) {
+    const choice = offerChoice({ remove, adopt }, released.has(first.buildId));
+    return { ...choice, advice: addSentence(choice.advice, automation) };
+  }
   const advice = 'To go on using the image in these copies, adopt one as the original';
   // An attempt to rebuild the template shows that it is still wanted.
   if (rebuildObstacles.has(failedSuccessor.obstacle)) return { advice, remedy: adopt };
@@ -246,6 +253,21 @@ function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
     advice: `${advice}. Remove them only if nobody needs that image`,
     remedy: { ...adopt, alternative: remove },
   };
+}
+
+/**
+ * A script that deletes old nightly builds causes this problem every day, so the advice names the settings that end it.
+ * Returns undefined if one is already set, if they ignore these replicas, or if a channel still needs the build.
+ */
+function suggestAutomaticRemoval({ first }: LostBuild, { evaluation, released }: Facts): string | undefined {
+  const cluster = evaluation.clusters.find(({ id }) => id === first.clusterId);
+  const family = evaluation.families.find(({ versions }) =>
+    versions.some(({ id }) => id === first.versionId),
+  );
+  const isSet = cluster?.policy.orphans === 'remove' || family?.hasRetention;
+  const isLegacy = first.sourceGeneration === null;
+  if (isSet || isLegacy || released.has(first.buildId)) return undefined;
+  return 'To have old builds removed automatically, define a family with a keep rule, or set orphans: remove in the policy';
 }
 
 /** Returns the intact original that has the name of an orphan's lost original now. */
@@ -300,7 +322,10 @@ function describeFailedSuccessor(
 }
 
 /** Only the administrator knows whether an original was deleted on purpose. Removal comes first unless it breaks a channel. */
-function offerChoice({ remove, adopt }: { remove: Remedy; adopt: Remedy }, isReleased: boolean): Suggestion {
+function offerChoice(
+  { remove, adopt }: { remove: Remedy; adopt: Remedy },
+  isReleased: boolean,
+): { advice: string; remedy: Remedy } {
   if (isReleased)
     return {
       advice:

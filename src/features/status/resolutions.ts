@@ -63,7 +63,7 @@ function findNodeDoubt(name: string, { subject, vmid }: EndedProblem, present: P
   if (subject !== 'replicas' || !vmid) return undefined;
   const original = cluster.originals.find((row) => row.vmid === vmid);
   const placement = original?.placements.find(({ node }) => node === name);
-  if (!placement) return `${name} needs no copy, because ${nameTemplate(vmid, present)} is gone`;
+  if (!placement) return `${name} needs no copy, because ${nameTemplate(vmid, present)} was deleted`;
   if (placement.cloneable) return undefined;
   return `${name} cannot clone ${nameTemplate(vmid, present)}: ${placement.reason ?? 'It has no usable copy'}`;
 }

@@ -80,9 +80,9 @@ function listLostLinkCopies({ current, namesakes }: SharedName): Problem[] {
       kind: 'ORPHANED',
       subject: 'templates',
       code: 'ORIGINAL_MISSING',
-      title: 'Original missing',
+      title: 'Original deleted',
       severity: missing === 'WAITING' ? 'INFO' : 'WARNING',
-      message: `The original of ${formatGuest(row)} no longer exists in cluster ${row.sourceClusterId}, and the name now means ${formatGuest(winner)}. Remove this copy and its replicas, unless you want their image back`,
+      message: `The original of ${formatGuest(row)} was deleted in cluster ${row.sourceClusterId}, and the name now means ${formatGuest(winner)}. Remove this copy and its replicas, unless you want their image back`,
       remedy: createCleanupRemedy(row.clusterId, lost),
     });
   });

@@ -209,7 +209,7 @@ function listUnselectedAdoptions({ id, policy, originals }: ClusterEvaluation): 
       code: 'ADOPTED_NOT_SELECTED',
       subject,
       title: 'Adopted original not replicated',
-      message: `${formatGuest(row)} replaces a lost original, but the policy does not select it. Change its tags, its pool or the policy so that they match, or add ${row.vmid} to templates.exclude.vmids if it needs no copies`,
+      message: `${formatGuest(row)} replaces a deleted original, but the policy does not select it. Change its tags, its pool or the policy so that they match, or add ${row.vmid} to templates.exclude.vmids if it needs no copies`,
       remedy: { commands: [`template-hub replicate policy ${id}`] },
     });
   });

@@ -75,7 +75,7 @@ const codes = {
   TEMPLATE_NOT_FOUND: 'The template does not exist.',
   TOKEN_NOT_FOUND: 'The token does not exist.',
   TOKEN_REVOKED: 'The token was permanently revoked.',
-  VERSION_GONE: 'The original templates of the version no longer exist.',
+  VERSION_GONE: 'The original templates of the version were deleted.',
   VERSION_NOT_FOUND: 'The family has no such version.',
   VERSION_NOT_READY: 'The version is retired, a copy of it is pending, or no required node can clone it.',
   VERSION_REVOKED: 'The version was revoked.',

@@ -6,6 +6,8 @@ it.each([
   [{ isReplica: false }, 'original'],
   [{ isReplica: true }, 'synced'],
   [{ isReplica: true, integrity: 'OUTDATED' }, 'outdated'],
+  [{ isReplica: false, state: 'MISSING' }, 'deleted'],
+  [{ isReplica: true, state: 'ORPHANED' }, 'original deleted'],
 ] as const)('`template-hub template show` calls %j %s, and keeps the code in JSON', async (row, name) => {
   const temp = createTempFolder();
   onTestFinished(() => temp.remove());

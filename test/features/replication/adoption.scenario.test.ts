@@ -151,7 +151,7 @@ test("a promoted build stays available after its original's node leaves the clus
   cpSync(join(before.folder, 'data'), join(scenario.folder, 'data'), { recursive: true });
   await scenario.advance(3_600_000);
 
-  expect((await scenario.run()).stdout).toContain('debian-1.0.0 (9000) no longer exists');
+  expect((await scenario.run()).stdout).toContain('debian-1.0.0 (9000) was deleted');
   expect(await scenario.resolve('debian@stable', 'pve2')).toBe(replica);
   expect((await scenario.hub('cluster', 'list')).stdout).toContain('3/3');
   expect(await scenario.hub('template', 'adopt', String(replica), '--as-original')).toMatchObject({

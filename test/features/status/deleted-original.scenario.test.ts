@@ -26,3 +26,19 @@ test.each([
   ).toEqual(nodes);
   expect(await lab.hubJson('status')).toEqual([]);
 });
+
+test('commands have one word for a deleted original, and status names the settings that remove old builds', async () => {
+  const lab = await openScenario('one-template');
+  await lab.run();
+  await lab.delete(9000);
+  await lab.hub('scan');
+
+  for (const command of ['status', 'stats', 'template list --include-deleted', 'template history']) {
+    const { stdout } = await lab.hub(...command.split(' '));
+    expect(stdout, command).toContain('deleted');
+    expect(stdout, command).not.toMatch(/missing|orphaned|disappeared|no longer exists/);
+  }
+  expect(await lab.hubJson('status')).toMatchObject([
+    { code: 'ORIGINAL_MISSING', message: expect.stringMatching(/keep rule.*orphans: remove/) },
+  ]);
+});

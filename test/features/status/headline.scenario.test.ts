@@ -164,7 +164,7 @@ const situations: Situation[] = [
     name: 'the original was deleted two hours ago',
     events: [(lab) => lab.delete(9000), wait(60), skipMinutes(120)],
     state: 'WARNING',
-    text: 'Original missing (debian-1.0.0)',
+    text: 'Original deleted (debian-1.0.0)',
     open: ['ORIGINAL_MISSING'],
   },
   {

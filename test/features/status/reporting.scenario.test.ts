@@ -84,7 +84,7 @@ describe('status reporting', () => {
     await lab.run();
     await lab.hub('family', 'promote', 'debian', '1.0.0', 'stable');
     await lab.delete(9000);
-    const lost = expect.stringContaining('debian-1.0.0 (9000) no longer exists');
+    const lost = expect.stringContaining('debian-1.0.0 (9000) was deleted');
     expect(await lab.run()).toMatchObject({ stdout: lost });
     expect(await lab.hub('doctor')).toMatchObject({ code: 1, stdout: lost });
     expect(await lab.hub('status')).toMatchObject({ code: 1, stdout: lost });

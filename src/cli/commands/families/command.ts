@@ -10,7 +10,7 @@ import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatExamples } from '../../help.ts';
-import { formatEnum } from '../../output/format.ts';
+import { getStateLabel } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../../output/writer.ts';
 import { readRulesFile } from '../../rules.ts';
@@ -270,7 +270,7 @@ function describeVersions({ channels, versions, warnings }: FamilyView): Block[]
   const rows = versions.map(({ name, state, readySince, revokedReason, originals }) => [
     name,
     // A version is also REPLICATING while it waits for the next run.
-    (state === 'REPLICATING' && !originals.some(isCopying) ? 'pending' : formatEnum(state)) +
+    (state === 'REPLICATING' && !originals.some(isCopying) ? 'pending' : getStateLabel(state)) +
       (revokedReason === null ? '' : `: ${revokedReason}`),
     toDateCell(readySince),
     channels.flatMap((channel) => (channel.version === name ? channel.name : [])).join(', '),

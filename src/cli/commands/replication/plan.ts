@@ -9,7 +9,7 @@ import { addRequestOptions, type TemplateReference } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
 import { formatExamples } from '../../help.ts';
-import { formatBytes, getStateLabel, formatTemplateState } from '../../output/format.ts';
+import { formatBytes, getStateLabel, formatPlacementStatus } from '../../output/format.ts';
 import { createTable, type Cell } from '../../output/table.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
@@ -222,7 +222,7 @@ function planRow(line: PlanLine): Cell[] {
     line.sourceVmid,
     line.sourceName,
     line.targetNode,
-    formatTemplateState(line.state),
+    formatPlacementStatus(line.state),
     line.method,
     line.targetStorage,
     line.bytes === null ? null : formatBytes(line.bytes),

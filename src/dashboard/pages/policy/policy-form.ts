@@ -302,7 +302,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   ],
   sameName: ['Original templates with the same name'],
   outdated: ['Outdated replicas'],
-  orphans: ['Orphaned replicas'],
+  orphans: ['Replicas of deleted originals'],
 };
 
 export const outdatedLabels = {

@@ -30,7 +30,7 @@ const hints = {
     'The origin of this template could not be verified. Adopt it only if you trust its contents. A customized clone is an independent original.',
   MODIFIED:
     'The settings of this copy were edited by hand. If you accept the edits, it is used in place of its original again.',
-  ORPHANED: 'The original of this replica no longer exists.',
+  ORPHANED: 'The original of this replica was deleted.',
 };
 
 interface AdoptSheetProps {

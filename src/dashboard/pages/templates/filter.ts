@@ -13,6 +13,7 @@ export type Filter = Partial<Record<FilterName | 'text', string>>;
 /** Returns the state to show for a template on a node. Only what can be cloned is shown as in order. */
 export function getDisplayState(placement: Placement): DisplayState {
   const { original, status, nodeState, integrity, cloneable, required } = placement;
+  if (isCode(placement.reasonCode, 'ORIGINAL_MISSING')) return 'DELETED';
   if (status === 'EXCLUDED') return isCode(placement.reasonCode, 'ON_DEMAND') ? 'ON_DEMAND' : status;
   if (nodeState === 'OFFLINE') return 'OFFLINE';
   if (status !== 'PRESENT' && status !== 'SHARED' && status !== 'OUTDATED') return status;

@@ -8,8 +8,8 @@ const noReplica = {
   required: false,
   original: false,
   vmid: null,
-  reasonCode: null,
-  reason: 'The original no longer exists, so no copy can be created',
+  reasonCode: 'ORIGINAL_MISSING',
+  reason: 'The original was deleted, so no copy can be created',
   step: null,
 } as const satisfies Partial<Placement>;
 

@@ -1,3 +1,4 @@
+import { nameTemplateState } from '../../../domain/state-names.ts';
 import { StateTag } from '../../components/state-tag.tsx';
 import type { LineageRow } from './lineage-tree.ts';
 
@@ -10,7 +11,7 @@ type TaggedTemplate = Pick<LineageRow, 'state' | 'integrity' | 'isReplica' | 've
 /** Renders a badge with a template's state, in the words of the matrix. `isQuiet` omits it if all is well. */
 export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; isQuiet?: boolean }) {
   const { state, integrity, isReplica, version, clusterNode } = template;
-  if (state === 'MISSING') return <StateTag state={state} />;
+  if (state === 'MISSING') return <StateTag state={state} name={nameTemplateState(state)} />;
   if (version?.state === 'REVOKED' || version?.state === 'RETIRED') return <StateTag state={version.state} />;
   if (clusterNode && clusterNode.state !== 'ONLINE') return <StateTag state={clusterNode.state} />;
   if (integrity === 'OUTDATED') return <StateTag state="OUTDATED" />;

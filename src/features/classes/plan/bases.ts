@@ -104,7 +104,7 @@ export interface CopyRoute {
  */
 export function planCopy(source: SourceFacts, capabilities: StorageCapabilities, node: string): CopyRoute {
   if (source.gone) {
-    const message = `Cannot clone the class's original template to node ${node} because the template no longer exists, was revoked or is not verified. Student VMs can still be cloned from the existing base templates.`;
+    const message = `Cannot clone the class's original template to node ${node} because the template was deleted, was revoked or is not verified. Student VMs can still be cloned from the existing base templates.`;
     throw new ClassError('SOURCE_NOT_FOUND', message);
   }
   const localReplica = source.replicas.find((replica) => replica.node === node);

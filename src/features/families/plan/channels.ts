@@ -98,7 +98,7 @@ export function validateChannelMove({
   if (state === 'GONE')
     return {
       code: 'VERSION_GONE',
-      message: `Cannot point a channel to version ${name} because its original templates no longer exist. If the version was rebuilt after a promotion, repeat that promotion with the force option.`,
+      message: `Cannot point a channel to version ${name} because its original templates were deleted. If the version was rebuilt after a promotion, repeat that promotion with the force option.`,
     };
   if (state === 'READY' || force) return undefined;
   const problem = state === 'RETIRED' ? 'was retired' : 'is not ready';

@@ -90,7 +90,7 @@ function explainMissingOriginal(subject: LookupSubject, facts: WaitFacts): strin
       if (subject.needsReadiness && findFamily?.(lost)?.family === subject.family) return true;
       return subject.buildIds.includes(getBuildKey(row));
     });
-  return orphan && 'Its original disappeared less than two hours ago, and a rebuild may be under way.';
+  return orphan && 'Its original was deleted less than two hours ago, and a rebuild may be under way.';
 }
 
 function listPlacements(subject: LookupSubject, facts: WaitFacts) {

@@ -167,10 +167,10 @@ function keepLastCopy(candidate: RemovalCandidate): Hold | undefined {
   if (version.gracePeriod === 'RUNNING')
     return {
       code: 'IN_GRACE_PERIOD',
-      because: 'its original is gone, and the grace period of its version has not ended',
+      because: 'its original was deleted, and the grace period of its version has not ended',
     };
   const because =
-    'it is among the last copies of its version: the original has lost a disk, or it is gone and no newer version replaces it. They are removed only with removeOriginals, after the grace period';
+    'it is among the last copies of its version: the original has lost a disk, or it was deleted and no newer version replaces it. They are removed only with removeOriginals, after the grace period';
   return { code: 'LAST_COPY', because };
 }
 

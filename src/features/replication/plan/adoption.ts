@@ -66,7 +66,7 @@ export function planAdoption(input: AdoptionInput): Adoption {
   if (integrity === 'MODIFIED') return { columns: { editDecision: 'ACCEPTING' } };
   return rejectAdoption(
     row,
-    'The template is neither unverified nor modified, so there is nothing to accept. To replace a lost original, adopt the template as an original.',
+    'The template is neither unverified nor modified, so there is nothing to accept. To replace a deleted original, adopt the template as an original.',
   );
 }
 

@@ -16,7 +16,7 @@ const ResolutionReason = defineEnum('ResolutionReason', {
     NOT_IN_CLUSTER: 'The cluster has no template of the requested version.',
     NOT_ON_NODE: 'The requested node has no up-to-date template of the requested version.',
     NOT_CLONEABLE:
-      'Try again later. A copy or transfer is planned or in progress, or the original disappeared less than two hours ago. Or the template exists, but the last scan found that Proxmox cannot clone it there: the cluster has no quorum, a node is offline, a storage is inactive or the template uses a disk of its host.',
+      'Try again later. A copy or transfer is planned or in progress, or the original was deleted less than two hours ago. Or the template exists, but the last scan found that Proxmox cannot clone it there: the cluster has no quorum, a node is offline, a storage is inactive or the template uses a disk of its host.',
   },
 });
 

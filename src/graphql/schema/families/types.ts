@@ -45,7 +45,7 @@ const FamilyVersionState = defineEnum('FamilyVersionState', {
       'A required node can clone the version, and no copy is pending, including in the target clusters of links. Nodes that are offline or cannot receive the version may lack it.',
     RETIRED: 'The version was retired by a retention rule and is no longer replicated.',
     REVOKED: 'The version was revoked, so `resolveTemplate` no longer returns it.',
-    GONE: 'The original templates of this version no longer exist.',
+    GONE: 'The original templates of this version were deleted.',
   },
 });
 

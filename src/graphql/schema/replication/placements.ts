@@ -28,7 +28,7 @@ export const PlacementStatus = defineEnum('PlacementStatus', {
     UNKNOWN:
       'The status is unknown because the last scan could not reach the cluster or node. The `template` field still returns the template that was last found on the node.',
     ORPHANED:
-      'The node has a replica whose original no longer exists. This status appears in the `placements` field of the replica.',
+      'The node has a replica whose original was deleted. This status appears in the `placements` field of the replica.',
   },
 });
 
@@ -103,7 +103,7 @@ builder.prismaObjectField('Template', 'placements', (t) =>
     // The placements of a page are read together. `Placement.template` carries the cost of nested fields.
     complexity: { field: 1, multiplier: 1 },
     description:
-      'The status of an original on each node of its cluster, sorted by node name. For an orphaned replica, the list contains only the node that hosts the replica. For all other templates, the list is empty.',
+      'The status of an original on each node of its cluster, sorted by node name. For a replica of a deleted original, the list contains only the node that hosts the replica. For all other templates, the list is empty.',
     resolve: ({ id }, _args, { loaders }) => loaders.placements.load(id),
   }),
 );
@@ -130,7 +130,7 @@ builder.queryField('placementCounts', (t) =>
     type: [PlacementCountRef],
     args: { clusterId: t.arg.string({ description: 'Filter by cluster ID.' }) },
     description:
-      'Counts placements (combinations of a template and a node), grouped by cluster and replication status. Includes original templates and orphaned replicas, but not class templates.',
+      'Counts placements (combinations of a template and a node), grouped by cluster and replication status. Includes original templates and the replicas of deleted originals, but not class templates.',
     resolve: async (_parent, args, { prisma, store, clock }) => {
       await requireCluster(prisma, args);
       const { clusters } = await readEvaluation({ store, clock });

@@ -14,7 +14,7 @@ export const RemovalCause = defineEnum('RemovalCause', {
   values: {
     REPLACED: 'The same node has the original, or has or will get a newer replica.',
     EXPIRED: 'It is a previous image whose days are over, or whose place a later one has taken.',
-    ORPHANED: 'The original no longer exists, and the policy removes orphaned replicas.',
+    ORPHANED: 'The original was deleted, and the policy removes its replicas.',
     RETIRED:
       'The replica or cross-cluster copy belongs to a version that was retired by the retention rule of its family.',
     RETIRED_ORIGINAL:

@@ -69,10 +69,10 @@ export const OutdatedRule = defineOptionEnum<ReplicationPolicy['outdated']>('Out
 });
 
 const OrphanRule = defineOptionEnum<ReplicationPolicy['orphans']>('OrphanRule', {
-  description: 'How to handle replicas whose original no longer exists.',
+  description: 'How to handle replicas whose original was deleted.',
   values: {
     keep: 'Keep the replicas and mark them ORPHANED.',
-    remove: 'Remove each orphaned replica unless something, such as a linked clone, depends on it.',
+    remove: 'Remove each such replica unless something, such as a linked clone, depends on it.',
   },
 });
 
@@ -276,7 +276,7 @@ export const policyFields = {
     description:
       'Number of days for which one replica of a replaced image stays, so that the rebuild can be undone. 0 keeps none.',
   },
-  orphans: { type: OrphanRule, description: 'How to handle replicas whose original no longer exists.' },
+  orphans: { type: OrphanRule, description: 'How to handle replicas whose original was deleted.' },
 } satisfies OptionFields<Omit<typeof shape, 'storage'>>;
 
 const storageMapping = z.object({ node: z.string(), storage: z.string() });

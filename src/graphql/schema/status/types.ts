@@ -16,7 +16,7 @@ const ProblemKind = defineEnum('ProblemKind', {
     UNVERIFIED: 'The origin of a template could not be verified or is not trusted.',
     DUPLICATED: 'A node has several replicas of one original.',
     CONFLICT: "Original templates conflict with each other or with their family's rules.",
-    ORPHANED: 'Replicas remain of an original template that no longer exists.',
+    ORPHANED: 'Replicas remain of an original template that was deleted.',
     DEGRADED:
       'Template Hub itself is impaired, a class is incomplete, a cloud image is stale, or a plan has a warning, such as a missing bridge.',
     PENDING_APPROVAL: "A removal requires an administrator's approval.",

@@ -9,7 +9,7 @@ const AdoptInput = defineInput('adoptTemplate', (t) => ({
   vmid: t.int({ required: true, description: 'VMID of the template.' }),
   asOriginal: t.boolean({
     description:
-      'Makes the template an original. A replica takes the place of its lost original; an unverified template becomes an independent original. Defaults to false.',
+      'Makes the template an original. A replica takes the place of its deleted original; an unverified template becomes an independent original. Defaults to false.',
   }),
   asCopy: t.boolean({
     description:

@@ -75,7 +75,7 @@ test('the expiry of a previous image is no event', () => {
 test('a template that comes and goes was not rebuilt', () => {
   expect(summarize([{ kind: 'DISCOVERED' }], [missing])).toEqual([
     'web is new on pve1',
-    'web disappeared from pve1',
+    'web deleted from pve1',
   ]);
 });
 
@@ -110,7 +110,7 @@ test('a lost replica is told under its original, unless another replica has take
   const lost = { ...replica, ...missing };
   expect(summarize([lost], [copied])).toEqual(['web lost its replica on pve2, and was copied to pve2']);
   expect(summarize([{ ...lost, name: 'other', vmid: 901 }], [copied])).toEqual([
-    'other disappeared from pve2',
+    'other deleted from pve2',
     'web copied to pve2',
   ]);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { getDisplayState } from '../../../../src/dashboard/pages/templates/filter.ts';
 import { mergeOrphans } from '../../../../src/dashboard/pages/templates/orphans.ts';
 import { createOriginal, createOrphan } from '../../support/rows.ts';
 
@@ -17,4 +18,10 @@ test('the orphaned replicas of an original share a row that has every node', () 
     [201, null, null],
   ]);
   expect(rows.at(-1)).toBe(original);
+});
+
+test('a node without a replica shows that the original was deleted', () => {
+  const other = createOriginal({ vmid: 9001 }, [{ node: 'lab1' }, { node: 'lab2' }]);
+  const [row] = mergeOrphans([createOrphan(102, 'lab2'), other]);
+  expect(row?.placements.map(getDisplayState)).toEqual(['DELETED', 'ORPHANED']);
 });
