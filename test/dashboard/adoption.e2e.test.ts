@@ -45,7 +45,7 @@ test('an edited replica is modified on every page, and its own page restores it'
   await dashboard.simulator.control({ do: 'set-guest', cluster: 'lab', vmid, config: { memory: '64' } });
   await page.getByRole('button', { name: `Modified, VMID ${vmid}` }).waitFor();
   await page.getByRole('link', { name: 'Activity' }).click();
-  const entry = page.getByRole('row').filter({ has: page.getByRole('cell', { name: /^Modified$/ }) });
+  const entry = page.getByRole('row').filter({ has: page.getByText('Modified', { exact: true }) });
   await entry.getByRole('link').click();
   const badge = page.locator('.page-header .tag');
   await badge.getByText('Modified').waitFor();

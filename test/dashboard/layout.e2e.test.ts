@@ -83,6 +83,41 @@ describe('the dashboard layout', () => {
     expect(page.url()).toBe(`${dashboard.url}/classes/1`);
   });
 
+  test('keeps a name on one line in Activity, even beside a long detail', async () => {
+    const name = 'ubuntu-22.04-template-replica';
+    await dashboard.hub().store.prisma.templateChange.create({
+      data: {
+        at: new Date(),
+        kind: 'DISCOVERED',
+        clusterId: 'alpha',
+        vmid: 777,
+        name,
+        detail: 'long '.repeat(80),
+      },
+    });
+    await go('/changes');
+    const lines = await page.getByRole('rowheader', { name: `${name} 777` }).evaluate((cell) => {
+      const range = document.createRange();
+      range.selectNodeContents(cell.firstChild ?? cell);
+      return range.getClientRects().length;
+    });
+    expect(lines).toBe(1);
+  });
+
+  test('counts the steps of a finished run only if some were not done', async () => {
+    const { prisma } = dashboard.hub().store;
+    const run = { clusterId: 'alpha', trigger: 'COMMAND', status: 'FINISHED', stepsTotal: 7 } as const;
+    await prisma.replicationRun.createMany({
+      data: [
+        { ...run, outcome: 'SUCCEEDED', stepsDone: 7 },
+        { ...run, outcome: 'CANCELLED', stepsDone: 3 },
+      ],
+    });
+    await go('/runs');
+    await page.getByRole('row', { name: /Cancelled.*3 of 7/ }).waitFor();
+    expect(await page.getByRole('row', { name: /Succeeded.*step/ }).count()).toBe(0);
+  });
+
   test('shows idle runs only on request, and no card without active runs', async () => {
     const { id } = await dashboard.hub().store.prisma.replicationRun.create({
       data: { clusterId: 'alpha', trigger: 'TIMER', status: 'FINISHED', outcome: 'SUCCEEDED' },

@@ -12,6 +12,7 @@ import {
   formatTimeRemaining,
   formatTransfer,
   joinParts,
+  getStateLabel,
   pluralize,
   type TransferProgress,
 } from './format.ts';

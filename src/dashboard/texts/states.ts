@@ -89,13 +89,14 @@ export function nameRun({
   return `${stepsTotal === 0 ? 'Image check' : runKindLabels.BUILD} for ${family}`;
 }
 
-/** Formats step counts: "3 of 8 steps done, 1 failed". */
+/** Formats step counts: "3 of 8 steps done, 1 failed", or "8 steps done" if none is left. */
 export function formatSteps({
   stepsTotal,
   stepsDone,
   stepsFailed,
 }: Pick<RunRow, 'stepsTotal' | 'stepsDone' | 'stepsFailed'>): string {
   if (stepsTotal === 0) return 'No steps';
+  if (stepsDone === stepsTotal) return `${pluralize(stepsTotal, 'step')} done`;
   const done = `${formatNumber(stepsDone)} of ${pluralize(stepsTotal, 'step')} done`;
   return stepsFailed === 0 ? done : `${done}, ${formatNumber(stepsFailed)} failed`;
 }

@@ -33,7 +33,7 @@ test('commands have one word for a deleted original, and status names the settin
   await lab.delete(9000);
   await lab.hub('scan');
 
-  for (const command of ['status', 'stats', 'template list --include-deleted', 'template history']) {
+  for (const command of ['status', 'stats', 'template list', 'template show 9000', 'template history']) {
     const { stdout } = await lab.hub(...command.split(' '));
     expect(stdout, command).toContain('deleted');
     expect(stdout, command).not.toMatch(/missing|orphaned|disappeared|no longer exists/);

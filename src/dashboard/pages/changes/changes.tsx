@@ -1,7 +1,7 @@
 import { Download, History } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
-import { ChangedTemplate } from '../../components/change-line.tsx';
+import { ChangedTemplate, useClusterLabel } from '../../components/change-line.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { useListControls, useSearchParams } from '../../components/hooks.ts';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
@@ -10,12 +10,12 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
 import type { ChangeRow } from '../../live/fragments.ts';
 import { useQuery } from '../../live/queries.ts';
-import { useClusterNames } from '../../live/use-clusters.ts';
 import { formatDateTime, formatDay, formatTime, pluralize } from '../../texts/format.ts';
 import { changeLabels } from '../../texts/states.ts';
 import { downloadFile, exporters, type ExportFormat } from './export.ts';
 import { advanceVisit, groupByDay, parseVisit, serializeVisit } from './history.ts';
 import { changesDocument, collectChanges, readChangeFilter, type ChangeFilter } from './query.ts';
+import './changes.css';
 
 /** Shows the template change history, grouped by day. */
 export function ChangesPage() {
@@ -146,30 +146,21 @@ function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersPr
 }
 
 function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
-  const clusters = useClusterNames();
+  const labelCluster = useClusterLabel();
   return groupByDay(changes).map(({ start, rows }) => (
-    <Card key={start} title={formatDay(start)}>
+    <Card key={start} title={formatDay(start)} class="activity">
       <DataTable
         label={formatDay(start)}
         rows={rows}
         getKey={({ id }) => id}
         columns={[
           { name: 'Template', render: renderTemplate },
-          { name: 'Change', render: ({ kind }) => <span class="tag">{changeLabels[kind]}</span> },
+          { name: 'Change', render: renderChange },
           {
-            name: 'Cluster',
-            isMinor: true,
-            render: ({ clusterId }) => clusterId && (clusters[clusterId] ?? clusterId),
-          },
-          { name: 'Node', render: ({ fromNode, node }) => [fromNode, node].filter(Boolean).join(' → ') },
-          {
-            name: 'Details',
-            isMinor: true,
-            render: ({ detail, runId }) => (
+            name: 'Node',
+            render: ({ fromNode, node, clusterId }) => (
               <>
-                {runId !== null && <a href={`/runs/${runId}`}>Run {runId}</a>}
-                {runId !== null && detail !== null && ' · '}
-                {detail}
+                {[fromNode, node].filter(Boolean).join(' → ')} <small>{labelCluster(clusterId)}</small>
               </>
             ),
           },
@@ -184,6 +175,19 @@ function renderTemplate(change: ChangeRow) {
   return (
     <>
       <ChangedTemplate change={change} /> <small>{change.vmid}</small>
+    </>
+  );
+}
+
+function renderChange({ kind, detail, runId }: ChangeRow) {
+  return (
+    <>
+      <span class="tag">{changeLabels[kind]}</span>{' '}
+      <small class="minor">
+        {runId !== null && <a href={`/runs/${runId}`}>Run {runId}</a>}
+        {runId !== null && detail !== null && ' · '}
+        {detail}
+      </small>
     </>
   );
 }

@@ -158,19 +158,22 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
             </>
           ),
         },
-        { name: 'Outcome', value: ({ outcome }) => outcome, render: (run) => <RunState run={run} /> },
+        { name: 'Outcome', value: ({ outcome }) => outcome, render: renderOutcome },
         { name: 'Cluster', value: ({ clusterId }) => names[clusterId] ?? clusterId },
         { name: 'Trigger', value: ({ trigger }) => triggerLabels[trigger], isMinor: true },
         createAgeColumn('Started', 'startedAt', 'Never'),
-        {
-          name: 'Steps',
-          value: ({ stepsTotal }) => stepsTotal,
-          render: formatSteps,
-          isMinor: true,
-        },
         durationColumn,
       ]}
     />
+  );
+}
+
+/** Adds the step counts only if they say more than the outcome. */
+function renderOutcome(run: RunRow) {
+  return (
+    <>
+      <RunState run={run} /> {run.stepsDone < run.stepsTotal && <small>{formatSteps(run)}</small>}
+    </>
   );
 }
 
