@@ -64,7 +64,7 @@ export function describeStats(stats: StatsView): Block[] {
     pluralize(replicaTemplates, 'replica'),
     pluralize(classTemplates, 'class template'),
   ];
-  const missing = missingTemplates > 0 ? `. Not counted: ${missingTemplates} deleted` : '';
+  const missing = missingTemplates > 0 ? [`Not counted: ${missingTemplates} deleted`] : [];
   const rows = stats.templatesByNode.map((entry) => [
     entry.node ?? 'unknown',
     entry.count,
@@ -73,8 +73,9 @@ export function describeStats(stats: StatsView): Block[] {
   const size = formatSize(stats.totalBytes);
   return [
     createTable(['node', 'templates and replicas', 'size'], rows),
-    `${pluralize(stats.totalTemplates, 'template')} (${parts.join(', ')})${size === null ? '' : `, ${size}`}${missing}`,
+    `${pluralize(stats.totalTemplates, 'template')} (${parts.join(', ')})${size === null ? '' : `, ${size}`}`,
     ...describeReplicaSpace(stats),
+    ...missing,
     ...stats.clusters.flatMap(describeStatusWarning),
   ];
 }

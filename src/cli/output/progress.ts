@@ -11,8 +11,8 @@ import {
   formatStepRoute,
   formatTimeRemaining,
   formatTransfer,
-  joinParts,
   getStateLabel,
+  joinParts,
   pluralize,
   type TransferProgress,
 } from './format.ts';

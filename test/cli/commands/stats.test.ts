@@ -28,6 +28,6 @@ it('`template-hub stats` has one size for replicas and one for previous images',
   });
   await store.close();
   const run = async (...flags: string[]) => (await runHubInProcess(['stats', ...flags], temp)).stdout;
-  expect(JSON.parse(await run('--json'))).toMatchObject({ replicaBytes: 135, previousImageBytes: 8 });
+  expect(JSON.parse(await run('--json'))).toMatchObject({ replicaBytes: '135', previousImageBytes: '8' });
   expect(await run('--cluster', 'lab')).toMatch(/ 7 B.*replicas.* 8 B.*previous/);
 });

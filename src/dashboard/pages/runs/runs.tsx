@@ -154,7 +154,7 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
           value: ({ databaseId }) => databaseId,
           render: (run) => (
             <>
-              <a href={`/runs/${run.databaseId}`}>{nameRun(run)}</a> <small>run {run.databaseId}</small>
+              <a href={`/runs/${run.databaseId}`}>{nameRun(run)}</a> <small>run&nbsp;{run.databaseId}</small>
             </>
           ),
         },

@@ -93,7 +93,7 @@ function renderBranch(branch: Branch, currentId: string, clusterNames: Readonly<
         {template ? (
           renderLink(template, template.name)
         ) : (
-          <span class="tag warn">{vmid === null ? 'Unknown' : `VMID ${vmid} not found`}</span>
+          <span class="tag warn">{vmid === null ? 'Unknown' : `VMID ${vmid} deleted`}</span>
         )}
         <small>
           {[clusterNames[clusterId ?? ''] ?? clusterId, template?.node].filter(Boolean).join(' / ')}
