@@ -1,6 +1,7 @@
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { createProgressReporter } from './scripts/progress-reporter.ts';
 import { selectTests } from './scripts/test-selection.ts';
 
 // The file name suffix selects the tier, and `scripts/import-rules.ts` checks it against the helpers that a test imports:
@@ -79,8 +80,8 @@ export default defineConfig({
     isolate: false,
     // The workers already use every core, so fewer garbage collections without helper threads cost less.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
-    // Prints only the failures and a summary.
-    reporters: ['minimal'],
+    // Prints only the progress, the failures and a summary.
+    reporters: ['minimal', createProgressReporter((line) => process.stdout.write(`${line}\n`), Date)],
     setupFiles: './test/support/setup.ts',
     // Speeds up the processes that tests start.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'template-hub-compile-cache') },

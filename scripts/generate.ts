@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { isStale } from './is-stale.ts';
+import { describeProcessFailure } from './process-failure.ts';
 import { schemaFile, writeSchemaType } from './schema-type.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -35,13 +36,15 @@ for (const client of ['cli', 'dashboard']) {
 /** Runs `prisma generate` with a timeout, because it can hang without its engine. */
 function generate(provider: string): void {
   const cli = join(root, 'node_modules', 'prisma', 'build', 'index.js');
+  const timeoutMs = 120_000;
   const result = spawnSync(process.execPath, [cli, 'generate'], {
     cwd: root,
     env: { ...environment, PRISMA_PROVIDER: provider },
-    timeout: 120_000,
+    timeout: timeoutMs,
     encoding: 'utf8',
   });
   if (result.status === 0) return;
-  process.stderr.write(`${result.stdout}${result.stderr}\nprisma generate for ${provider} failed\n`);
+  const failure = describeProcessFailure(result, timeoutMs);
+  process.stderr.write(`${result.stdout}${result.stderr}\nprisma generate for ${provider} ${failure}\n`);
   process.exit(1);
 }
