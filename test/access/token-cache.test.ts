@@ -6,6 +6,7 @@ import { createTokenCache, type TokenCache } from '../../src/access/token-cache.
 import { createTokenService } from '../../src/access/token-service.ts';
 import { systemClock } from '../../src/lib/clock.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
+import { createTestDatabase } from '../support/database.ts';
 
 let folder: string;
 let store: Store;
@@ -14,7 +15,7 @@ let cache: TokenCache;
 const warnings: object[] = [];
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-book-'));
-  const url = `file:${join(folder, 'hub.db')}`;
+  const url = await createTestDatabase(join(folder, 'hub.db'));
   store = await openStore({ url });
   other = await openStore({ url });
   const logger = { warn: (fields: object) => void warnings.push(fields) };

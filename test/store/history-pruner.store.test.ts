@@ -6,11 +6,11 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { createTemplateHub } from '../../src/app/main.ts';
 import { createHistoryPruner, pruneHistory } from '../../src/store/history-pruner.ts';
-import { openStore, type Store } from '../../src/store/store.ts';
+import type { Store } from '../../src/store/store.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { pruneDeliveries } from '../../src/webhooks/outbox.ts';
 import { createTestConfig } from '../support/config.ts';
-import { createTestDatabase } from '../support/database.ts';
+import { createTestDatabase, openTestStore } from '../support/database.ts';
 import { ManualClock } from '../support/manual-clock.ts';
 
 const hour = 3_600_000;
@@ -26,7 +26,7 @@ let store: Store;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-history-'));
   url = await createTestDatabase(join(folder, 'hub.db'));
-  store = await openStore({ url });
+  store = await openTestStore({ url });
   await store.prisma.cluster.createMany({
     data: [clusterId, 'remote'].map((id) => ({ id, name: id, host: id })),
   });

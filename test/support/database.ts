@@ -1,6 +1,6 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import pg from 'pg';
 import { openStore, type OpenStoreOptions, type Store } from '../../src/store/store.ts';
 import { reusePrisma } from './reused-prisma.ts';
@@ -17,6 +17,7 @@ export const secretKeys = isOnPostgresql ? ['a key of the tests'] : undefined;
 export async function createTestDatabase(file: string): Promise<string> {
   if (server === undefined) {
     const contents = await (migratedSqlite ??= migrateSqlite());
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     if (!existsSync(file)) writeFileSync(file, contents, { mode: 0o600 });
     return `file:${file}`;
   }
@@ -36,6 +37,11 @@ export async function createBlankDatabase(file: string): Promise<string> {
 /** Opens a store with a Prisma client that earlier tests have warmed up. */
 export function openTestStore(options: OpenStoreOptions): Promise<Store> {
   return openStore({ ...options, createPrisma: reusePrisma });
+}
+
+/** Opens the database that commands use by default if they run in `folder`. Only for the SQLite tiers. */
+export async function openDefaultStore(folder: string): Promise<Store> {
+  return openTestStore({ url: await createTestDatabase(join(folder, 'data', 'template-hub.db')) });
 }
 
 let count = 0;

@@ -6,9 +6,9 @@ import { Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createTemplateHub } from '../../src/app/main.ts';
 import { loadConfig } from '../../src/config/loader.ts';
-import { openStore } from '../../src/store/store.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { createTempFolder, runHubInProcess } from '../cli/support.ts';
+import { createTestDatabase, openTestStore } from '../support/database.ts';
 import { isSigned, startReceiver, type Receiver } from './support/receiver.ts';
 
 // Random values, so that searches for them cannot match by accident.
@@ -21,6 +21,7 @@ let receiver: Receiver;
 
 beforeEach(async () => {
   temp = createTempFolder();
+  await createTestDatabase(join(temp.folder, 'hub.db'));
   receiver = await startReceiver();
 });
 
@@ -39,11 +40,6 @@ function hub(args: string[], environment: Record<string, string> = {}) {
 /** Returns the files in the test directory that contain `text`. */
 function findIn(text: string): string[] {
   return readdirSync(temp.folder).filter((file) => readFileSync(join(temp.folder, file)).includes(text));
-}
-
-async function createDatabase(): Promise<void> {
-  const store = await openStore({ url: 'file:./hub.db', folder: temp.folder });
-  await store.close();
 }
 
 /** Starts and stops the application in offline mode and returns its log. */
@@ -69,14 +65,13 @@ async function startAndStop(environment: Record<string, string> = {}): Promise<s
 }
 
 async function readEncrypted(): Promise<string[]> {
-  const store = await openStore({ url: 'file:./hub.db', folder: temp.folder });
+  const store = await openTestStore({ url: 'file:./hub.db', folder: temp.folder });
   const rows = await store.prisma.webhook.findMany({ orderBy: { id: 'asc' } });
   await store.close();
   return rows.map((row) => row.secret);
 }
 
 it('the server encrypts a new webhook secret', async () => {
-  await createDatabase();
   const { code, stdout } = await hub(['webhook', 'create', receiver.url, '--json'], {
     WEBHOOK_SECRET: secret,
   });
@@ -90,7 +85,7 @@ it('the server encrypts a new webhook secret', async () => {
 });
 
 it('the server encrypts plaintext webhook secrets at startup', async () => {
-  const store = await openStore({ url: 'file:./hub.db', folder: temp.folder });
+  const store = await openTestStore({ url: 'file:./hub.db', folder: temp.folder });
   const { webhook } = store.prisma;
   await webhook.create({ data: { url: receiver.url, secret } });
   const gone = await webhook.create({ data: { url: receiver.url, secret: `${secret}-gone` } });
@@ -105,7 +100,6 @@ it('the server encrypts plaintext webhook secrets at startup', async () => {
 });
 
 it('`template-hub secret rotate` re-encrypts the secrets with a new key', async () => {
-  await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret });
   const before = await readEncrypted();
   const keys = readFileSync(join(temp.folder, 'hub.db.key'), 'utf8');
@@ -118,7 +112,6 @@ it('`template-hub secret rotate` re-encrypts the secrets with a new key', async 
 });
 
 it('`template-hub secret rotate` requires SECRET_KEY_PREVIOUS to switch to a new SECRET_KEY', async () => {
-  await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret, SECRET_KEY: key });
   expect(readdirSync(temp.folder)).not.toContain('hub.db.key');
   expect((await hub(['secret', 'rotate'], { SECRET_KEY: otherKey })).stderr).toMatch(
@@ -131,7 +124,6 @@ it('`template-hub secret rotate` requires SECRET_KEY_PREVIOUS to switch to a new
 });
 
 it('the server sends no webhooks if the secret key is wrong', async () => {
-  await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret, SECRET_KEY: key });
   expect(await startAndStop({ SECRET_KEY: otherKey })).toMatch(
     /encrypted with a different key\. Set SECRET_KEY_PREVIOUS/,

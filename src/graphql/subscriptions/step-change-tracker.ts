@@ -13,15 +13,18 @@ export interface StepSnapshot {
 /** Maximum number of cursors and steps to track. At worst, evicting an entry causes a redundant update. */
 const maxTrackedEntries = 10_000;
 
+/** The option `max` would allocate all entries in advance, although most processes never track a step. */
+const cacheOptions = { maxSize: maxTrackedEntries, sizeCalculation: () => 1 };
+
 /**
  * Detects step updates that change only the copy progress. Subscribers would otherwise receive the original
  * template and all its placements several times per second during a copy.
  */
 export class StepChangeTracker {
-  readonly #cursorSequence = new LRUCache<string, number>({ max: maxTrackedEntries });
-  readonly #snapshots = new LRUCache<number, { readonly fingerprint: string; readonly since: number }>({
-    max: maxTrackedEntries,
-  });
+  readonly #cursorSequence = new LRUCache<string, number>(cacheOptions);
+  readonly #snapshots = new LRUCache<number, { readonly fingerprint: string; readonly since: number }>(
+    cacheOptions,
+  );
   #last = 0;
 
   /**

@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { openTestStore } from '../../support/database.ts';
+import { openDefaultStore } from '../../support/database.ts';
 import { createTempFolder, runHubInProcess } from '../support.ts';
 
 it('`template-hub stats` has one size for replicas and one for previous images', async () => {
   const temp = createTempFolder();
   onTestFinished(() => temp.remove());
-  const store = await openTestStore({ url: 'file:./data/template-hub.db', folder: temp.folder });
+  const store = await openDefaultStore(temp.folder);
   await store.prisma.cluster.createMany({ data: ['lab', 'other'].map((id) => ({ id, name: id, host: id })) });
   const rows = [
     { diskBytes: 1 },

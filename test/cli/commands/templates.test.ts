@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { openStore } from '../../../src/store/store.ts';
+import { openDefaultStore } from '../../support/database.ts';
 import { createTempFolder, runHubInProcess } from '../support.ts';
 
 it.each([
@@ -11,7 +11,7 @@ it.each([
 ] as const)('`template-hub template show` calls %j %s, and keeps the code in JSON', async (row, name) => {
   const temp = createTempFolder();
   onTestFinished(() => temp.remove());
-  const store = await openStore({ url: 'file:./data/template-hub.db', folder: temp.folder });
+  const store = await openDefaultStore(temp.folder);
   await store.prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'lab' } });
   await store.prisma.template.create({ data: { clusterId: 'lab', vmid: 100, name: 'debian', ...row } });
   await store.close();

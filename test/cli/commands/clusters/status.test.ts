@@ -1,14 +1,14 @@
 /** CLI output for unreachable, degraded and unscanned clusters. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { NodeState } from '../../../../prisma/generated/sqlite/enums.ts';
-import { openStore } from '../../../../src/store/store.ts';
+import { openDefaultStore } from '../../../support/database.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
 
 const temp = createTempFolder();
 const statusSince = new Date('2026-01-01T00:00:00.000Z');
 
 beforeAll(async () => {
-  const store = await openStore({ url: 'file:./data/template-hub.db', folder: temp.folder });
+  const store = await openDefaultStore(temp.folder);
   for (const [id, status] of [
     ['away', 'UNREACHABLE'],
     ['half', 'DEGRADED'],
@@ -57,7 +57,7 @@ it.each(['status', 'cluster list', 'stats'])(
   async (command) => {
     const own = createTempFolder();
     onTestFinished(() => own.remove());
-    const store = await openStore({ url: 'file:./data/template-hub.db', folder: own.folder });
+    const store = await openDefaultStore(own.folder);
     await store.prisma.cluster.create({
       data: {
         id: 'lab',
