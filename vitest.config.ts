@@ -7,7 +7,7 @@ import { selectTests } from './scripts/test-selection.ts';
 // The file name suffix selects the tier, and `scripts/import-rules.ts` checks it against the helpers that a test imports:
 //   *.test.ts            sqlite       pure, database, simulator and API tests (`npm test`)
 //   *.smoke.test.ts      sqlite       the few whole-system scenarios that `npm test` runs
-//   *.scenario.test.ts   scenarios    all other whole-system scenarios, and slow property tests
+//   *.scenario.test.ts   scenarios    all other whole-system scenarios, exhaustive tables and slow property tests
 //   *.e2e.test.ts        e2e          starts the application, a process, a browser or its own PostgreSQL,
 //                                     waits for a real timeout, or needs an address other than 127.0.0.1
 //   *.external.test.ts   external     needs Ansible, cloud-init, nginx, PgBouncer or Prometheus

@@ -40,6 +40,14 @@ export const gateTests = {
     'lib/secret-leaks.',
   ],
   'stored data and the job engine': ['upgrade/', 'jobs/{attempt,exceptions,lease,queue}.'],
+  'exhaustive tables and properties that are too slow for `npm test`': [
+    'features/placements/evaluate-properties.',
+    'features/replication/plan/planner-properties.',
+    'features/status/channels.',
+    'graphql/reads/{statements,template-columns}.',
+    'graphql/schema/server/activity-readers.',
+    'inventory/early-stop.',
+  ],
   'failing sockets': ['cli/commands/serve/socket-faults.', 'proxmox/socket-faults.'],
   'the main path of each other feature': [
     'features/builds/templates.',

@@ -153,7 +153,7 @@ const testedSingly: Method[] = ['links.list', 'classes.forTeachers'];
 /** These receive only the IDs of rows that were read within the caller's access scope. */
 const forVisibleRows: Method[] = ['jobs.events', 'jobs.findRunWaits', 'classes.readStatus'];
 
-/** The schema offers these only to callers with access to all clusters, which permissions.store.test.ts checks. */
+/** The schema offers these only to callers with access to all clusters, which permissions.store.scenario.test.ts checks. */
 const forAllClusters: Method[] = [
   'builds.build',
   'builds.check',

@@ -40,3 +40,14 @@ export function readPermissionTable(): PermissionRow[] {
     return { action: name, VIEWER, TEACHER, OPERATOR, ADMIN, limited };
   });
 }
+
+/** Lists the rows of a root type, such as `Query`, or those of the routes if `kind` is `/`. */
+export function listRows(kind: string): PermissionRow[] {
+  return readPermissionTable().filter(({ action }) =>
+    kind === '/' ? action.startsWith('/') : action.startsWith(`${kind}.`),
+  );
+}
+
+export function fieldOf({ action }: PermissionRow): string {
+  return action.slice(action.indexOf('.') + 1);
+}

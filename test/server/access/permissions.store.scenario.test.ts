@@ -1,20 +1,15 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { createSchema } from '../../../src/graphql/schema/index.ts';
-import { systemClock } from '../../../src/lib/clock.ts';
-import { createHttpApp } from '../../../src/server/app.ts';
-import { createLogger } from '../../../src/telemetry/logger.ts';
 import { startIssuer, type TestIssuer } from '../../support/issuer.ts';
 import { createOidcConfig } from '../auth/oidc-config.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 import { apiToken, createCallers, type TestCaller } from './callers.ts';
 import { mutations, queries, routes, subscriptions, teacherQueries } from './documents.ts';
 import { addAccessFixtures, type AccessFixtures } from './fixtures.ts';
-import { readPermissionTable, type PermissionRow } from './permission-table.ts';
+import { fieldOf, listRows, readPermissionTable, type PermissionRow } from './permission-table.ts';
 import { stubErrorCode, createStubServices } from './stub-services.ts';
 
 const table = readPermissionTable();
-const schema = createSchema();
 let issuer: TestIssuer;
 let hub: StartedHub;
 let callers: TestCaller[];
@@ -84,48 +79,10 @@ function expectedAccess(caller: TestCaller, row: PermissionRow): 'unknown' | 'no
   return caller.clusters ? row.limited : 'all';
 }
 
-/** Makes a teacher the owner of every class and run. teachers.store.test.ts covers those of other owners. */
+/** Makes a teacher the owner of every class and run. teachers.store.scenario.test.ts covers those of other owners. */
 async function assignToTeacher({ role, ownerId }: TestCaller): Promise<void> {
   if (role === 'TEACHER') await hub.store.prisma.class.updateMany({ data: { ownerId } });
 }
-
-function listRows(kind: string): PermissionRow[] {
-  return table.filter(({ action }) =>
-    kind === '/' ? action.startsWith('/') : action.startsWith(`${kind}.`),
-  );
-}
-
-function fieldOf({ action }: PermissionRow): string {
-  return action.slice(action.indexOf('.') + 1);
-}
-
-describe('the documented permission table', () => {
-  test.each([
-    ['Query', queries],
-    ['Mutation', mutations],
-    ['Subscription', subscriptions],
-  ])('lists exactly the fields of the %s type', (type, documents) => {
-    const described = schema.getType(type);
-    const names = described && 'getFields' in described ? Object.keys(described.getFields()) : [];
-    expect(listRows(type).map(fieldOf).toSorted()).toEqual(names.toSorted());
-    expect(Object.keys(documents).toSorted()).toEqual(names.toSorted());
-  });
-
-  test('lists exactly the registered routes', async () => {
-    const settings = { host: '127.0.0.1', port: 0, oidc: createOidcConfig(issuer) };
-    const logger = createLogger({ level: 'fatal', format: 'json' });
-    const closing = new AbortController();
-    const options = { settings, store: hub.store, services: {}, logger, clock: systemClock };
-    const app = createHttpApp(options, closing.signal);
-    const paths = new Set<string>();
-    app.addHook('onRoute', ({ url }) => void paths.add(url));
-    await app.ready();
-    await app.close();
-    const rows = listRows('/').map(({ action }) => action);
-    expect(rows.toSorted()).toEqual([...paths].toSorted());
-    expect(Object.keys(routes).toSorted()).toEqual([...paths].toSorted());
-  });
-});
 
 test.each(listRows('Query'))('the query $action enforces its documented permissions', async (row) => {
   // Presets are the same for every installation, so they mention no cluster.
