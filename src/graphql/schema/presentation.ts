@@ -47,13 +47,25 @@ const notes: Readonly<Partial<Record<string, string>>> = {
 
 /** Returns a schema with the same behaviour, whose root types and their core fields come first. */
 export function presentSchema(schema: GraphQLSchema): GraphQLSchema {
+  const description = [
+    'Template Hub tracks the templates of Proxmox VE clusters, and copies each to the nodes that need it.',
+    'Begin with the queries `templates`, `nodeDistribution` and `stats`. `resolveTemplate` says which VMID to clone on a node.',
+    'The main mutations are `replicate`, `recoverTemplate` and `registerClassTemplate`.',
+  ].join('\n\n');
   const config = schema.toConfig();
   const query = config.query && orderFields(config.query, rootFields.Query);
   const mutation = config.mutation && orderFields(config.mutation, rootFields.Mutation);
   const roots: GraphQLNamedType[] = [query, mutation, config.subscription].flatMap((type) => type ?? []);
   const others = config.types.filter(({ name }) => !roots.some((root) => root.name === name));
   const directives = config.directives.map(omitDraftLocations);
-  return new GraphQLSchema({ ...config, query, mutation, types: [...roots, ...others], directives });
+  return new GraphQLSchema({
+    ...config,
+    description,
+    query,
+    mutation,
+    types: [...roots, ...others],
+    directives,
+  });
 }
 
 /** @throws {TypeError} If a field has no place in the order. */

@@ -213,7 +213,7 @@ function printIntroduction(demo: Demo, url: string): void {
   const lines = [
     `Template Hub demo: open ${url} in a browser.`,
     'All clusters are simulated. The examples are ready in about half a minute.',
-    `  GraphiQL   ${url}/graphql`,
+    `  GraphiQL   ${url}/graphiql`,
     `  state      ${demo.directory.folder} (log: demo.log)`,
     '',
   ];

@@ -74,7 +74,7 @@ export function describeNextSteps(url: string): string[] {
     `    curl '${url}/api/templates/by-name/ubuntu-22.04-template'`,
     `    curl '${url}/api/templates/nodes?vmid=${sourceVmid}'`,
     `    curl '${url}/api/templates/stats?cluster_ip=127.0.0.1'`,
-    `  Run the tabs in GraphiQL: ${url}/graphql`,
+    `  Run the tabs in GraphiQL: ${url}/graphiql`,
     `    replicate copies rocky-9 (${vmids[0]}) in ${clusterId}, which copies only on demand.`,
     `    registerClassTemplate adds ${vmid}, a clone of ${sourceVmid}, to class ${classId}.`,
   ];
