@@ -58,7 +58,13 @@ export interface ImageHistory {
  * Returns when an image was current: from the discovery of its original to that of the replacement. Replicas are a poor
  * measure, because they are made late, made again and removed late. They date only a change in place, which is no discovery.
  */
-export function dateImage({ original, replacement, earlier, copiedAt, now }: ImageHistory): Pick<ImageCopy, 'currentSince' | 'replacedAt'> {
+export function dateImage({
+  original,
+  replacement,
+  earlier,
+  copiedAt,
+  now,
+}: ImageHistory): Pick<ImageCopy, 'currentSince' | 'replacedAt'> {
   const wasChangedInPlace = earlier.some((other) => isSameGuest(other, original));
   return {
     currentSince: wasChangedInPlace ? copiedAt : Math.min(copiedAt, original.discoveredAt),

@@ -51,7 +51,15 @@ test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped:
 });
 
 const discovered = (discoveredAt: number) =>
-  ({ vmid: 500, name: 'noble', tags: [], kind: 'qemu', dataDisks: 1, history: 'CONVERTED', discoveredAt }) as const;
+  ({
+    vmid: 500,
+    name: 'noble',
+    tags: [],
+    kind: 'qemu',
+    dataDisks: 1,
+    history: 'CONVERTED',
+    discoveredAt,
+  }) as const;
 
 test.each<[string, Partial<ImageHistory>, currentSince: number, replacedAt: number]>([
   ['an image is dated by its original and the replacement', {}, 10, 30],
