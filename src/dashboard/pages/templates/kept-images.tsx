@@ -4,27 +4,40 @@ import { TextField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Card } from '../../components/page.tsx';
-import { mutate } from '../../live/client.ts';
+import { mutate, send } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
+import { useLiveQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { formatBytes } from '../../texts/format.ts';
 
-export const keptImageFields = graphql(`
-  fragment KeptImageRow on KeptImage {
-    name
-    since
-    until
-    keptUntil
-    copy {
-      vmid
-      node
-      pool
-      diskBytes
+const keptImagesDocument = graphql(`
+  query KeptImages($clusterId: String!, $vmid: Int!) {
+    keptImages(clusterId: $clusterId, vmid: $vmid) {
+      name
+      since
+      until
+      keptUntil
+      copy {
+        vmid
+        node
+        pool
+        diskBytes
+      }
     }
   }
 `);
 
-export type KeptImage = ResultOf<typeof keptImageFields>;
+type KeptImage = ResultOf<typeof keptImagesDocument>['keptImages'][number];
+
+/** Loads the images that are kept for a template. Call it once the template is found: an unknown cluster is an error. */
+export function useKeptImages(clusterId: string, vmid: number) {
+  const fetch = async () => (await send(keptImagesDocument, { clusterId, vmid })).keptImages;
+  const { state, refetch } = useLiveQuery({ kinds: ['templates', 'changes', 'runs'], fetch }, [
+    clusterId,
+    vmid,
+  ]);
+  return { ...state.value, refetch };
+}
 
 const recoverDocument = graphql(
   mutation(

@@ -18,7 +18,7 @@ import { osLabels } from '../../texts/states.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
 import { hasReplicas, isCopied, lacksCopies } from './filter.ts';
-import { keptImageFields, KeptImages, type KeptImage } from './kept-images.tsx';
+import { KeptImages, useKeptImages } from './kept-images.tsx';
 import { Lineage } from './lineage.tsx';
 import { sortPlacements } from './originals.ts';
 import { RemoveSheet, ReplicateSheet, RestoreSheet, StopCopyingSheet } from './replica-sheets.tsx';
@@ -53,12 +53,9 @@ const templateDocument = graphql(
           ...ChangeRow
         }
       }
-      keptImages(clusterId: $clusterId, vmid: $vmid) {
-        ...KeptImageRow
-      }
     }
   `,
-  [templateFields, changeFields, keptImageFields],
+  [templateFields, changeFields],
 );
 
 type TemplateData = ResultOf<typeof templateDocument>;
@@ -75,7 +72,7 @@ export function TemplatePage() {
     <QueryResult result={result}>
       {(data) =>
         data.template ? (
-          <TemplateDetails template={data.template} images={data.keptImages} refetch={result.refetch} />
+          <TemplateDetails template={data.template} refetch={result.refetch} />
         ) : (
           <NotFound text={`Template ${variables.vmid} not found in cluster ${variables.clusterId}`} />
         )
@@ -130,13 +127,13 @@ function Actions({ template, open }: { template: Template; open: (dialog: Dialog
 
 interface TemplateDetailsProps {
   readonly template: Template;
-  readonly images: readonly KeptImage[];
   refetch(): Promise<void>;
 }
 
-function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
+function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
   const [dialog, open] = useState<Dialog>();
   const { name, vmid, clusterId, isReplica, integrityDetail } = template;
+  const kept = useKeptImages(clusterId ?? '', vmid);
   const close = () => {
     open(undefined);
     void refetch();
@@ -151,7 +148,9 @@ function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
       />
       {integrityDetail && <p class="notice warn">{integrityDetail}</p>}
       {template.state !== 'PREVIOUS' && <Lineage template={template} />}
-      <KeptImages clusterId={clusterId ?? ''} images={images} />
+      <QueryResult result={kept}>
+        {(images) => <KeptImages clusterId={clusterId ?? ''} images={images} />}
+      </QueryResult>
       <div class="grid">
         <Facts template={template} />
         <CloneSnippets template={sortPlacements(template)} />
@@ -162,7 +161,7 @@ function TemplateDetails({ template, images, refetch }: TemplateDetailsProps) {
       {dialog === 'replicate' && <ReplicateSheet templates={[template]} onClose={close} />}
       {dialog === 'restore' && <RestoreSheet name={name} clusterId={clusterId} vmid={vmid} onClose={close} />}
       {dialog === 'adopt' && (
-        <AdoptSheet template={template} originalName={images[0]?.name} onClose={close} />
+        <AdoptSheet template={template} originalName={kept.data?.[0]?.name} onClose={close} />
       )}
       {dialog === 'stop' && (
         <StopCopyingSheet
