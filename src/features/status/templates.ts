@@ -200,8 +200,9 @@ function suggestRemedy(
  * lost original, and its tags only while they are recorded.
  */
 function listUnselectedAdoptions({ id, policy, originals }: ClusterEvaluation): Problem[] {
+  const { names, vmids } = policy.templates.exclude;
   return originals.filter(isAdoptedOriginal).flatMap((row) => {
-    const isUnwanted = row.withdrawal !== undefined || policy.templates.exclude.vmids.includes(row.vmid);
+    const isUnwanted = row.withdrawal !== undefined || vmids.includes(row.vmid) || names.includes(row.name);
     const template = { ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined };
     if (isUnwanted || !findTemplateExclusion(policy, template, true)) return [];
     return createProblem(row, {

@@ -60,6 +60,15 @@ test.each([
   },
 );
 
+test('an adopted original is not reported after "Stop copying"', async () => {
+  const lab = await openReplicated({ policy: select({ pools: ['gold'] }) });
+  await lab.adopt();
+  await lab.hub('replicate', 'remove', '--source', 'debian-1.0.0', '--exclude-sources', '--yes');
+  await lab.run();
+  expect(lab.listNodes()).toEqual(['pve2']);
+  expect(await lab.listCodes()).not.toContain('ADOPTED_NOT_SELECTED');
+});
+
 test('an adopted original that holds the alias counts as current', async () => {
   const lab = await openReplicated({ families: aliased, policy: select({ vmids: [9000] }) });
   await lab.adopt();
