@@ -35,7 +35,7 @@ export interface ClustersFile {
   readonly path: string;
   /** The top-level keys. A file that is only a list has the key `clusters`. */
   readonly sections: Readonly<Record<string, unknown>>;
-  /** The top-level keys whose value has a YAML anchor, so that they can be in use under any name. */
+  /** The top-level keys that hold a YAML anchor which another key uses. They can have any name. */
   readonly anchorKeys: readonly string[];
   /** Takes a path that starts with a key of `sections`. */
   readonly where: Locate;
@@ -66,18 +66,22 @@ export function readClustersFile(
     const isEntry = path[0] === 'clusters' && path.length > 1;
     return `${basename(file)}: line ${line}: ${formatPath(...(isEntry ? path.slice(1) : path))}`;
   };
-  const anchorKeys = Object.keys(mapping ?? {}).filter((key) => hasAnchor(document.get(key, true)));
+  const anchorKeys = Object.keys(mapping ?? {}).filter((key) => isUsedElsewhere(document, key));
   return { path: file, sections: mapping ?? { clusters: parsed.content }, anchorKeys, where };
 }
 
-function hasAnchor(value: unknown): boolean {
-  let isFound = false;
-  visit(isNode(value) ? value : null, {
-    Value: (_key, { anchor }) => {
-      isFound ||= anchor !== undefined;
+/** Returns whether an alias outside a top-level key refers to its value, or to a part of it. */
+function isUsedElsewhere(document: Document, key: string): boolean {
+  const value = document.get(key, true);
+  const parts = new Set<unknown>();
+  visit(isNode(value) ? value : null, { Node: (_key, node) => void parts.add(node) });
+  let isUsed = false;
+  visit(document, {
+    Alias: (_key, alias) => {
+      isUsed ||= !parts.has(alias) && parts.has(alias.resolve(document));
     },
   });
-  return isFound;
+  return isUsed;
 }
 
 const sectionExamples = {

@@ -25,6 +25,8 @@ test.each([
   ['    families: []', 'top level'],
   ['replication: { paused: true }', 'entry'],
   ['familes: []', '"families"'],
+  ['familes: [{ keep: &keep { days: 1 } }, { keep: *keep }]', '"families"'],
+  ['replication: &unused { paused: true }', 'entry'],
   ['link: []', '"links"'],
 ])('the misspelled or misplaced key in %j fails the check', async (text, hint) => {
   const { code, stderr } = await run(valid + text);
