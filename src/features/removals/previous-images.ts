@@ -25,6 +25,7 @@ import {
   sharesLimit,
   sum,
   type ImageCopy,
+  type ImageHistory,
 } from './plan/previous-images.ts';
 
 /** An image whose replicas have been replaced. */
@@ -55,7 +56,7 @@ export async function keepPreviousImages(input: PreviousImageInput): Promise<boo
         OR: [{ state: { in: ['OUTDATED', 'PREVIOUS'] } }, { isReplica: false, state: 'PRESENT' }],
       },
     });
-    const image = describeImage(vmid, rows, input);
+    const image = await describeImage(vmid, rows, input);
     if (!image) continue;
     await storeChoice(input, image, await choose(input, image));
     for (const sibling of image.siblings) decided.add(sibling.vmid);
@@ -64,11 +65,12 @@ export async function keepPreviousImages(input: PreviousImageInput): Promise<boo
 }
 
 /** Returns undefined if the image has its kept copy. If that was lost, the next one inherits its deadline. */
-function describeImage(
+async function describeImage(
   vmid: number,
   rows: readonly TemplateRow[],
-  { observation: { at }, policy }: PreviousImageInput,
-): ReplacedImage | undefined {
+  input: PreviousImageInput,
+): Promise<ReplacedImage | undefined> {
+  const { at } = input.observation;
   const replica = rows.find((row) => row.vmid === vmid);
   const replacement = rows.find((row) => row.vmid === replica?.sourceVmid);
   if (!replica || !replacement || findKeptCopy(replica, rows)) return undefined;
@@ -84,15 +86,34 @@ function describeImage(
     original: profile,
     replacement: readProfile(replacement),
     earlier: previous.map(readLostProfile),
+    namesakes: await readNamesakes(input, profile),
     copiedAt: Math.min(...siblings.map((row) => Number(row.discoveredAt ?? row.createdAt))),
     now: at,
   });
   const times = {
     currentSince: replica.currentSince ?? new Date(currentSince),
     replacedAt: replica.replacedAt ?? new Date(replacedAt),
-    keptUntil: replica.keptUntil ?? computeKeptUntil(at, policy.keepPreviousDays),
+    keptUntil: replica.keptUntil ?? computeKeptUntil(at, input.policy.keepPreviousDays),
   };
   return { replacement, profile, siblings, times, previous };
+}
+
+/** Leaves out the originals that have no replicas, such as copies made by hand: they took the name from no image. */
+async function readNamesakes(
+  { store: { prisma }, observation: { clusterId, at } }: PreviousImageInput,
+  profile: TemplateProfile,
+): Promise<ImageHistory['namesakes']> {
+  const originals = await prisma.template.findMany({
+    where: { clusterId, isReplica: false, name: profile.name },
+  });
+  const replicas = await prisma.template.findMany({
+    where: { clusterId, isReplica: true, buildId: { in: originals.flatMap(({ buildId }) => buildId ?? []) } },
+    select: { buildId: true },
+  });
+  return originals
+    .filter((row) => sharesLimit(readProfile(row), profile))
+    .filter((row) => replicas.some(({ buildId }) => buildId === row.buildId))
+    .map((row) => ({ from: readProfile(row).discoveredAt, until: row.missingSince?.getTime() ?? at }));
 }
 
 async function choose(input: PreviousImageInput, { replacement, siblings, previous, times }: ReplacedImage) {

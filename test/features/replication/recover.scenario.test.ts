@@ -307,6 +307,20 @@ describe('the good image is not pushed out', () => {
     expect(lab.findCopy('good')).not.toBe(0);
   });
 
+  test('by failed attempts beside it, if the last one comes a day later', async () => {
+    const lab = await openLab();
+    await lab.build('good');
+    lab.clock.skip(24 * hour);
+    for (const vmid of [501, 502, 503]) await lab.build('bad', { vmid });
+    lab.clock.skip(24 * hour);
+    await lab.build('bad', { vmid: 504 });
+    for (const vmid of [500, 501, 502, 503]) await lab.destroy(vmid);
+    await lab.run();
+    await lab.run();
+    expect(lab.guests().filter(({ name }) => name.startsWith('previous-'))).toHaveLength(3);
+    expect(lab.findCopy('good')).not.toBe(0);
+  });
+
   test('by failed attempts before and after the loss of the database', async () => {
     const lab = await openAfterBadBuild();
     for (const image of ['second', 'third']) await lab.build(image);

@@ -49,27 +49,33 @@ export interface ImageHistory {
   readonly replacement: TemplateProfile;
   /** The originals of the name's previous images. */
   readonly earlier: readonly TemplateProfile[];
+  /** When each replicated original with its name existed. */
+  readonly namesakes: readonly { readonly from: number; readonly until: number }[];
   /** When the oldest of its remaining replicas was made. */
   readonly copiedAt: number;
   readonly now: number;
 }
 
 /**
- * Returns when an image was current: from the discovery of its original to that of the replacement. Replicas are a poor
- * measure, because they are made late, made again and removed late. They date only a change in place, which is no discovery.
+ * Returns when an image was current: from the discovery of its original to the last moment at which no later build
+ * existed. Replicas are a poor measure, because they are made late, made again and removed late. They date only a change in
+ * place, which is no discovery.
  */
 export function dateImage({
   original,
   replacement,
   earlier,
+  namesakes,
   copiedAt,
   now,
 }: ImageHistory): Pick<ImageCopy, 'currentSince' | 'replacedAt'> {
   const wasChangedInPlace = earlier.some((other) => isSameGuest(other, original));
-  return {
-    currentSince: wasChangedInPlace ? copiedAt : Math.min(copiedAt, original.discoveredAt),
-    replacedAt: replacement.discoveredAt > original.discoveredAt ? replacement.discoveredAt : now,
-  };
+  const currentSince = wasChangedInPlace ? copiedAt : Math.min(copiedAt, original.discoveredAt);
+  const later = namesakes.filter(({ from }) => from > Math.max(currentSince, original.discoveredAt));
+  let replacedAt = replacement.discoveredAt > original.discoveredAt ? replacement.discoveredAt : now;
+  for (const { from, until } of later.toSorted((a, b) => b.from - a.from))
+    if (from < replacedAt && replacedAt <= until) replacedAt = from;
+  return { currentSince, replacedAt };
 }
 
 /** A replica of a replaced image. Times are in epoch milliseconds. */

@@ -65,7 +65,24 @@ test.each<[string, Partial<ImageHistory>, currentSince: number, replacedAt: numb
   ['an image is dated by its original and the replacement', {}, 10, 30],
   ['one that a change in place has made begins with its copies', { earlier: [discovered(10)] }, 20, 30],
   ['one that a change in place has replaced ends now', { replacement: discovered(10) }, 10, 40],
+  ['a build beside it ends it', { namesakes: [{ from: 25, until: 35 }] }, 10, 25],
+  [
+    'so does the first of several that overlap',
+    {
+      namesakes: [
+        { from: 22, until: 26 },
+        { from: 25, until: 35 },
+      ],
+    },
+    10,
+    22,
+  ],
+  ['a build that was deleted again does not', { namesakes: [{ from: 22, until: 26 }] }, 10, 30],
+  ['nor does an older one', { namesakes: [{ from: 5, until: 35 }] }, 10, 30],
 ])('%s', (_title, change, currentSince, replacedAt) => {
   const history = { original: discovered(10), replacement: discovered(30), earlier: [discovered(1)] };
-  expect(dateImage({ ...history, copiedAt: 20, now: 40, ...change })).toEqual({ currentSince, replacedAt });
+  expect(dateImage({ ...history, namesakes: [], copiedAt: 20, now: 40, ...change })).toEqual({
+    currentSince,
+    replacedAt,
+  });
 });
