@@ -51,7 +51,7 @@ const copyFromLabels = {
 
 const sameNameLabels = {
   SEPARATE: 'Treat as separate templates',
-  MERGE: 'Treat as copies of one template',
+  MERGE: 'Replicate the current one',
 } satisfies Record<Policy['sameName'], string>;
 
 export function PolicyFields({ cluster, isPausedByPolicy, form, change }: PolicyFieldsProps) {
