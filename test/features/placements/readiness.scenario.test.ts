@@ -90,8 +90,12 @@ test('a family that refers to an unknown cluster is rejected', async () => {
   writeFileSync(join(scenario.folder, 'family.json'), JSON.stringify(family));
   const saved = await scenario.hub('family', 'save', 'family.json');
   scenario.configure({}, { families: [family] });
-  for (const { code, stderr } of [saved, await scenario.hub('config', 'check')]) {
+  const checked = await scenario.hub('config', 'check');
+  for (const { code, stderr } of [saved, checked]) {
     expect(code).not.toBe(0);
-    expect(stderr).toMatch(/originals\.clusters.*lba/s);
+    expect(stderr).toMatch(/originals\.clusters.*lab/s);
   }
+  expect(saved.stderr).toContain('lba');
+  // A value in the clusters file could be a misplaced secret.
+  expect(checked.stderr).not.toContain('lba');
 });

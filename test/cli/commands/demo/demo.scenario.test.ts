@@ -56,7 +56,7 @@ describe('template-hub demo --exit-when-settled', () => {
 describe('template-hub demo', () => {
   it('reuses its state after a restart', async () => {
     const first = session.start(['demo', '--port', '0']);
-    const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphql/);
+    const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphiql/);
     expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '7' });
     await first.waitFor(/Ctrl-C/);
     const query = async (...args: string[]) =>
