@@ -72,8 +72,8 @@ export interface Model {
   readonly awaitingApproval: Set<string>;
   /** Images that existed when the database was replaced. They stay until an approval or a promotion. */
   readonly recovered: Set<string>;
-  /** The name of the original that an administrator has asked to recover, until it exists. */
-  recovering?: string;
+  /** The original that an administrator has asked to recover, until it exists. The VMID defaults to its former one. */
+  recovering?: { readonly name: string; readonly vmid: number | undefined };
   /** Source of unique numbers. */
   serial: number;
 }
@@ -122,12 +122,15 @@ export function recordRollback(model: Model, version: string): void {
   if (build && !build.revoked) recordStable(model, build.image);
 }
 
-/** Records and returns the requested original, once a template has the name, the VMID and the image of the deleted one. */
+/** Records and returns the requested original, once a template has the requested name and VMID, and the image of the deleted one. */
 export function recordRecovery(model: Model, guests: readonly Guest[]): Guest | undefined {
   for (const guest of guests) {
     const { id, clusterId, vmid, name, image, template, config } = guest;
-    const build = name === model.recovering && clusterId === 'lab' ? findBuild(model, image) : undefined;
-    if (!build?.vmids.includes(vmid) || !template || id === build.originalId) continue;
+    const build =
+      name === model.recovering?.name && clusterId === 'lab' ? findBuild(model, image) : undefined;
+    const requested = model.recovering?.vmid;
+    const hasVmid = requested === undefined ? build?.vmids.includes(vmid) : vmid === requested;
+    if (!build || !hasVmid || !template || id === build.originalId) continue;
     build.originalId = id;
     build.vmids.push(vmid);
     // An edit that had not reached the copies is lost with the original.

@@ -39,6 +39,7 @@ test.each([
   ["another pool's template under our VMID and name costs no image", 'accident:4'],
   ['a build beside a template with linked clones gets its name', 'zfs share-name:0'],
   ['the printed remedies recover deleted originals', 'delete-original:3 delete-original:2 run-remedies run'],
+  ['an original whose VMID is reused is recovered under another', 'reuse-vmid:15 run-remedies:17'],
   ['a rebuild leaves a previous image', 'rebuild:3 run wait run'],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });

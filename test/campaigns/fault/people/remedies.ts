@@ -86,7 +86,8 @@ export async function execute(session: Session, command: string) {
     ({ id, vmid, clusterId }) => vmid === Number(original) && clusterId === cluster && !model.adopted.has(id),
   );
   if (adopted) model.adopted.add(adopted.id);
-  model.recovering = /^template-hub template recover (\S+)/.exec(command)?.[1];
+  const [, name, newVmid] = /^template-hub template recover (\S+)(?:.* --vmid (\d+))?/.exec(command) ?? [];
+  if (name !== undefined) model.recovering = { name, vmid: newVmid ? Number(newVmid) : undefined };
   const outcome = await withServer(session.hub, async (url) => {
     if (command === 'template-hub family rollback debian stable') {
       // The preview lets the model record the decision before the resulting work acts on it.
