@@ -37,7 +37,7 @@ export interface ClustersFile {
   readonly sections: Readonly<Record<string, unknown>>;
   /** The top-level keys that hold a YAML anchor which another key uses. They can have any name. */
   readonly anchorKeys: readonly string[];
-  /** Takes a path that starts with a key of `sections`. */
+  /** Formats the file and line of a setting. Its path starts with a key of `sections`. */
   readonly where: Locate;
 }
 

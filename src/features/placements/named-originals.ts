@@ -1,4 +1,4 @@
-/** Finds the original that someone means who gives a name in place of a VMID. */
+/** Resolves a template name to its original, for commands that accept a name in place of a VMID. */
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import type { Clock } from '../../lib/clock.ts';

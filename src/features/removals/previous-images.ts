@@ -80,7 +80,7 @@ async function describeImage(
   );
   const previous = rows
     .filter((row) => row.state === 'PREVIOUS' && isIntactCopy(row) && !hasExpired(row, at))
-    // Without its dates, which a lost database takes along, a good image looks like a failed attempt. Both stay.
+    // Images whose dates were lost with the database are never displaced, because any of them may be the good one.
     .filter((row) => row.replacedAt !== null && sharesLimit(profile, readLostProfile(row)));
   const { currentSince, replacedAt } = dateImage({
     original: profile,
@@ -98,7 +98,10 @@ async function describeImage(
   return { replacement, profile, siblings, times, previous };
 }
 
-/** Leaves out the originals that have no replicas, such as copies made by hand: they took the name from no image. */
+/**
+ * Returns when each original with the profile's name existed, in epoch milliseconds. Originals without replicas, such as
+ * copies made by hand, are omitted, because they never replaced an image on other nodes.
+ */
 async function readNamesakes(
   { store: { prisma }, observation: { clusterId, at } }: PreviousImageInput,
   profile: TemplateProfile,

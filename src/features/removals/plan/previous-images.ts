@@ -58,8 +58,8 @@ export interface ImageHistory {
 
 /**
  * Returns when an image was current: from the discovery of its original to the last moment at which no later build
- * existed. Replicas are a poor measure, because they are made late, made again and removed late. They date only a change in
- * place, which is no discovery.
+ * existed. Replicas are a poor measure, because they are made late, made again and removed late. If the disks were changed in
+ * place, no new original is discovered, so the times of the first copy and of this call are used instead.
  */
 export function dateImage({
   original,
