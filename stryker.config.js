@@ -7,7 +7,7 @@ export default {
     'src/{access,inventory,proxmox,features/*/plan,graphql/reads}/**/*.ts',
     // The checks before anything in Proxmox is deleted, stopped or overwritten, and their wiring.
     'src/guests/**/*.ts',
-    'src/features/{builds,classes,families,links,placements,removals,replication}/**/*.ts',
+    'src/features/{builds,classes,families,links,names,placements,removals,replication}/**/*.ts',
     'src/app/job-services.ts',
     'src/jobs/lease.ts',
     // The guards of the GraphQL operations.

@@ -1,5 +1,6 @@
 /** The order of the work that follows a scan, a run or a change of settings, in the server and in commands. */
-import { createFamilyReconciler, createTagReconciler } from '../features/families/index.ts';
+import { createFamilyReconciler, createNamingInputs } from '../features/families/index.ts';
+import { createNameReconciler, type NameReconciler } from '../features/names/index.ts';
 import { clearAbandonedAgenda, type RecordedScan, type Replicator } from '../features/replication/index.ts';
 import {
   createProblemTracker,
@@ -50,7 +51,7 @@ interface StageServices {
 
 interface AttachedStages extends StageServices {
   readonly runs: ReturnType<typeof coalesce>;
-  readonly names: ReturnType<typeof createTagReconciler>;
+  readonly names: NameReconciler;
 }
 
 /** Creates the idle stages. They come before the services, whose scans and runs wait for them. */
@@ -97,7 +98,10 @@ export function createStages(context: StageContext): Stages {
         jobs,
         replicator,
         runs: createStage('runs', replicator.startOutstandingWork),
-        names: createTagReconciler({ ...context, jobs, replicator }, attempt('names')),
+        names: createNameReconciler(
+          { ...context, jobs, replicator, inputs: createNamingInputs(context) },
+          attempt('names'),
+        ),
       };
     },
     follow: (events) => {

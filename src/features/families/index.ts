@@ -2,8 +2,8 @@
  * Families group successive builds of an image into versions, and channels such as `latest` point to one version
  * each. After a scan, `reconciler.ts` applies the pure rules in `plan/` to assign originals to versions, advance
  * `latest` and retire old versions. `service.ts` saves families, moves channels and revokes versions.
- * `resolution-query.ts` finds the template to clone for a channel and a node, `tags/` keeps Proxmox tags in sync
- * with channels and policies, and `handlers/` connects retention and revocation to replication runs.
+ * `resolution-query.ts` finds the template to clone for a channel and a node, `naming-inputs.ts` passes channel
+ * tags to `features/names`, and `handlers/` connects retention and revocation to replication runs.
  */
 
 export { readTemplateNames } from './template-names.ts';
@@ -76,5 +76,5 @@ export {
   toApiDefinition,
   type FamilySpec,
 } from './spec.ts';
-export { createListingService, type ListingDelay, type ListingService } from './tags/listing.ts';
-export { createTagReconciler } from './tags/reconciler.ts';
+export { createListingService, type ListingDelay, type ListingService } from './listing.ts';
+export { createNamingInputs } from './naming-inputs.ts';

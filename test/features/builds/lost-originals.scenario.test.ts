@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { Secret } from '../../../src/config/secret.ts';
-import { createTagReconciler } from '../../../src/features/families/index.ts';
+import { createNamingInputs } from '../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
+import { createNameReconciler } from '../../../src/features/names/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { silentLogger } from '../../support/environment/environment.ts';
 import { buildCluster, buildPrivileges, openBuildLab } from './support/build-lab.ts';
@@ -10,7 +11,12 @@ async function openLab(options: Parameters<typeof openBuildLab>[0] = {}) {
   const lab = await openBuildLab({ family: { channels: 'tags' }, ...options });
   await lab.settle();
   const { environment } = lab;
-  const names = createTagReconciler({ ...lab.server(), random: () => 1, logger: silentLogger });
+  const names = createNameReconciler({
+    ...lab.server(),
+    inputs: createNamingInputs(lab.server()),
+    random: () => 1,
+    logger: silentLogger,
+  });
   const applyNames = async () => {
     names.trigger();
     await environment.drive(names.settled());

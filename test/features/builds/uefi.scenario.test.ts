@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { createTagReconciler } from '../../../src/features/families/index.ts';
+import { createNamingInputs } from '../../../src/features/families/index.ts';
+import { createNameReconciler } from '../../../src/features/names/index.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { buildCluster, openBuildLab } from './support/build-lab.ts';
 
@@ -32,7 +33,12 @@ test.for([
     });
 
     expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED' });
-    const names = createTagReconciler({ ...lab.server(), random: () => 1, logger: createSilentLogger() });
+    const names = createNameReconciler({
+      ...lab.server(),
+      inputs: createNamingInputs(lab.server()),
+      random: () => 1,
+      logger: createSilentLogger(),
+    });
     const applyAliases = () => {
       names.trigger();
       return lab.environment.drive(names.settled());

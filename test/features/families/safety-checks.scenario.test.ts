@@ -5,9 +5,10 @@ import {
   listOriginalRemovals,
   readPendingOriginals,
 } from '../../../src/features/families/handlers/original-removal.ts';
+import { createNamingInputs } from '../../../src/features/families/index.ts';
 import { countLocks } from '../../../src/features/families/repository.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
-import { createTagReconciler } from '../../../src/features/families/tags/reconciler.ts';
+import { createNameReconciler } from '../../../src/features/names/index.ts';
 import type { StepContext, StepRow } from '../../../src/jobs/index.ts';
 import { createTestEnvironment, silentLogger } from '../../support/environment/environment.ts';
 import { createRequestWatch, otherIdentity } from '../../support/environment/request-watch.ts';
@@ -42,8 +43,9 @@ async function openFamily(settings: object) {
       environment.simulator.control({ do: 'set-guest', vmid, config }),
     edit: (vmid: number, data: object) => prisma.template.updateMany({ where: { vmid }, data }),
     syncTags: async (policy?: object) => {
-      const reconciler = createTagReconciler({
+      const reconciler = createNameReconciler({
         ...environment.boot({ policy }),
+        inputs: createNamingInputs(environment),
         random: () => 1,
         logger: silentLogger,
       });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { computeChannelTags } from '../../../../src/features/families/plan/tags.ts';
+import { computeChannelTags } from '../../../../src/features/families/plan/channel-tags.ts';
 
 const now = Date.parse('2026-01-01T00:00:00Z');
 const revokedFrom = fc.constantFrom(null, new Date(now - 1), new Date(now), new Date(now + 1));

@@ -1,18 +1,18 @@
-import type { AppliedTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
-import { isCode } from '../../../domain/problem-codes.ts';
-import { actsAsOriginal, getTemplateRole, roleColumns } from '../../../domain/template-role.ts';
-import { hasUnknownOrigin, hasYieldedName } from '../../../inventory/assigned-name.ts';
+import type { AppliedTags, Template } from '../../../prisma/generated/sqlite/client.ts';
+import { isCode } from '../../domain/problem-codes.ts';
+import { actsAsOriginal, getTemplateRole, roleColumns } from '../../domain/template-role.ts';
+import { hasUnknownOrigin, hasYieldedName } from '../../inventory/assigned-name.ts';
 import {
   computeRevocationTags,
   getBuildKey,
   isRevocationTag,
   readRevokedBuilds,
   type RevocationTimes,
-} from '../../../inventory/revocations.ts';
-import { finalPhases } from '../../../jobs/index.ts';
-import { isWaitingUntil } from '../../../lib/clock.ts';
-import { splitNames } from '../../../proxmox/lenient-schemas.ts';
-import type { Database } from '../../../store/database.ts';
+} from '../../inventory/revocations.ts';
+import { finalPhases } from '../../jobs/index.ts';
+import { isWaitingUntil } from '../../lib/clock.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import type { Database } from '../../store/database.ts';
 import {
   channelTagPrefix,
   normalizeTag,
@@ -21,7 +21,7 @@ import {
   type ClusterEvaluation,
   type DesiredName,
   type ReplicaTags,
-} from '../../placements/index.ts';
+} from '../placements/index.ts';
 import {
   computeDesiredTags,
   freezeChannelTags,
@@ -32,13 +32,15 @@ import {
   type DesiredTags,
   type TagFacts,
   type TaggedGuest,
-} from '../plan/tags.ts';
+} from './plan/tags.ts';
 
-/** A cluster whose template tags are managed. */
+/** Returns the tags of a version's family, if the family has channel tags, aliases, a source or revocations. */
+export type FamilyTagLookup = (versionId: number) => FamilyTags | undefined;
+
+/** A cluster whose template names and tags are managed. */
 export interface TaggedCluster {
   readonly evaluation: ClusterEvaluation;
-  /** Returns the tags of a version's family, if the family has channel tags or revocations. */
-  readonly findFamily: (versionId: number) => FamilyTags | undefined;
+  readonly findFamily: FamilyTagLookup;
 }
 
 export interface GuestTagPlan {
@@ -247,7 +249,7 @@ export interface GuestTagState extends TaggedGuest {
 export async function readTagState(
   database: Pick<Database, 'template' | 'appliedTags' | 'revokedBuild'>,
   clusterId: string,
-  findFamily: (versionId: number) => FamilyTags | undefined,
+  findFamily: FamilyTagLookup,
 ): Promise<{ guests: GuestTagState[]; gone: TagDrift['gone'] }> {
   const where = { clusterId };
   const rows = await database.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });

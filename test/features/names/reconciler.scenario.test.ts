@@ -1,15 +1,16 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { reconcileFamilies } from '../../../../src/features/families/reconciler.ts';
-import { createFamilyService, type FamilyService } from '../../../../src/features/families/service.ts';
-import { createTagReconciler } from '../../../../src/features/families/tags/reconciler.ts';
-import type { SimulatorRequest } from '../../../../src/simulator/simulator.ts';
+import { createNamingInputs } from '../../../src/features/families/index.ts';
+import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
+import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
+import { createNameReconciler } from '../../../src/features/names/index.ts';
+import type { SimulatorRequest } from '../../../src/simulator/simulator.ts';
 import {
   createTestEnvironment,
   silentLogger,
   type TestEnvironment,
   type TestServer,
-} from '../../../support/environment/environment.ts';
-import { buildWorld, clusterId, user } from '../../replication/support/small-world.ts';
+} from '../../support/environment/environment.ts';
+import { buildWorld, clusterId, user } from '../replication/support/small-world.ts';
 
 const family = {
   name: 'template',
@@ -94,7 +95,14 @@ async function reconcile(options: ReconcileOptions = {}): Promise<void> {
 /** Like `reconcile`, but the caller must advance the clock. */
 async function startReconcile({ by = server, policy, scan = true }: ReconcileOptions): Promise<void> {
   const { jobs, replicator } = policy ? environment.boot({ policy }) : by;
-  const reconciler = createTagReconciler({ ...by, jobs, replicator, random: () => 1, logger: silentLogger });
+  const reconciler = createNameReconciler({
+    ...by,
+    inputs: createNamingInputs(by),
+    jobs,
+    replicator,
+    random: () => 1,
+    logger: silentLogger,
+  });
   if (scan) await replicator.scan();
   await reconcileFamilies(by);
   reconciler.trigger();

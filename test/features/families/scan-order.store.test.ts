@@ -1,12 +1,12 @@
 import { assert, describe, expect, onTestFinished, test } from 'vitest';
-import { reconcileFamilies } from '../../../../src/features/families/reconciler.ts';
-import { familySchema } from '../../../../src/features/families/spec.ts';
-import type { ObservedTemplate } from '../../../../src/inventory/observation.ts';
-import { recordObservation } from '../../../../src/inventory/record/recorder.ts';
-import { computeRevocationTags } from '../../../../src/inventory/revocations.ts';
-import { FakeCluster } from '../../../inventory/support/fake-cluster.ts';
-import { openTemporaryStore } from '../../../inventory/support/temporary-store.ts';
-import { cluster, template } from '../../replication/plan/support/observed.ts';
+import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
+import { familySchema } from '../../../src/features/families/spec.ts';
+import type { ObservedTemplate } from '../../../src/inventory/observation.ts';
+import { recordObservation } from '../../../src/inventory/record/recorder.ts';
+import { computeRevocationTags } from '../../../src/inventory/revocations.ts';
+import { FakeCluster } from '../../inventory/support/fake-cluster.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { cluster, template } from '../replication/plan/support/observed.ts';
 
 function uefi(vmid: number) {
   const efidisk0 = `local:${vmid}/base-${vmid}-disk-0.raw,size=4M`;

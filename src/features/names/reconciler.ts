@@ -1,18 +1,14 @@
-import { isRevoked } from '../../../inventory/revocations.ts';
-import type { JobService } from '../../../jobs/index.ts';
-import { createLimiter, createWakeSignal, type PassRunner, type Limiter } from '../../../lib/concurrency.ts';
-import { readDatabaseId } from '../../../store/database-id.ts';
-import type { Store } from '../../../store/store.ts';
-import { readEvaluation, type ClusterEvaluation } from '../../placements/index.ts';
-import type { Replicator } from '../../replication/index.ts';
-import { computeChannelTags } from '../plan/tags.ts';
-import { reconcileFamilies } from '../reconciler.ts';
-import { readFamilies } from '../repository.ts';
-import { findTagDrift, hasWork, type FamilyTags, type TaggedCluster } from './drift.ts';
+import type { JobService } from '../../jobs/index.ts';
+import { createLimiter, createWakeSignal, type PassRunner, type Limiter } from '../../lib/concurrency.ts';
+import { readDatabaseId } from '../../store/database-id.ts';
+import type { Store } from '../../store/store.ts';
+import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
+import type { Replicator } from '../replication/index.ts';
+import { findTagDrift, hasWork, type FamilyTagLookup, type TaggedCluster } from './drift.ts';
 import { syncClusterTags, type TagSyncContext } from './sync.ts';
 
 /** Keeps the Proxmox names and tags of templates in sync with policies and family channels. */
-export interface TagReconciler {
+export interface NameReconciler {
   /** Requests a reconciliation. If one is already running, another starts when it finishes. */
   trigger(): void;
   /** Requests a reconciliation if clones kept the last one from updating a template of this cluster. */
@@ -25,12 +21,21 @@ export interface TagReconciler {
   stop(): Promise<void>;
 }
 
-export interface TagReconcilerOptions extends Pick<TagSyncContext, 'clock' | 'random'> {
+/** The functions through which families contribute to names and tags. Their aliases are part of the evaluation. */
+export interface NamingInputs {
+  /** Brings versions and channels up to date with the inventory. */
+  updateChannels(): Promise<void>;
+  /** Loads the tags that each version's templates should have. */
+  loadFamilyTags(): Promise<FamilyTagLookup>;
+}
+
+export interface NameReconcilerOptions extends Pick<TagSyncContext, 'clock' | 'random'> {
   readonly store: Store;
   /** Proxmox clients, keyed by cluster ID. */
   readonly clients: ReadonlyMap<string, unknown>;
   readonly replicator: Pick<Replicator, 'readPolicies'>;
   readonly jobs: Pick<JobService, 'withLease'>;
+  readonly inputs: NamingInputs;
   readonly logger: TagSyncContext['logger'];
 }
 
@@ -50,10 +55,10 @@ const leaseRetryMs = 5000;
  * Creates an idle reconciler. Any triggers that arrive during a reconciliation cause a single follow-up
  * reconciliation.
  */
-export function createTagReconciler(
-  options: TagReconcilerOptions,
+export function createNameReconciler(
+  options: NameReconcilerOptions,
   attempt: PassRunner = (work) => work(),
-): TagReconciler {
+): NameReconciler {
   const stopping = new AbortController();
   const { signal } = stopping;
   const wakeSignal = createWakeSignal(options.clock);
@@ -110,7 +115,7 @@ export function createTagReconciler(
   };
 }
 
-interface ReconcileContext extends TagReconcilerOptions {
+interface ReconcileContext extends NameReconcilerOptions {
   readonly signal: AbortSignal;
   /** The evaluations whose names and tags Proxmox has. A cluster is skipped until its evaluation changes. */
   readonly inSync: WeakSet<ClusterEvaluation>;
@@ -119,7 +124,7 @@ interface ReconcileContext extends TagReconcilerOptions {
   readonly comparisons: Limiter;
 }
 
-/** Reconciles the tags of all clusters, each regardless of whether another fails. */
+/** Reconciles the names and tags of all clusters, each regardless of whether another fails. */
 async function reconcileClusters(options: ReconcileContext): Promise<PromiseSettledResult<boolean>[]> {
   const clusters = await readClusters(options, [...options.clients.keys()]);
   return Promise.allSettled(
@@ -131,7 +136,7 @@ async function reconcileClusters(options: ReconcileContext): Promise<PromiseSett
   );
 }
 
-/** Corrects the template tags of one cluster. Returns false if another server holds the lease. */
+/** Corrects the template names and tags of one cluster. Returns false if another server holds the lease. */
 async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluster): Promise<boolean> {
   const { store, clock, random, logger, jobs, signal, inSync } = options;
   const clusterId = cluster.evaluation.id;
@@ -155,18 +160,18 @@ async function readClusters(
   options: ReconcileContext,
   clusterIds: readonly string[],
 ): Promise<TaggedCluster[]> {
-  const { store, replicator, inSync } = options;
+  const { store, replicator, inputs, inSync } = options;
   let { clusters } = await readEvaluation(options);
   // A cluster that was scanned after the last reconciliation may hold a newer `latest` than the database knows.
   if (clusters.some(({ formerLatest }) => formerLatest.length > 0)) {
-    await reconcileFamilies(options);
+    await inputs.updateChannels();
     const seen = new Set(clusters.flatMap(({ formerLatest }) => formerLatest));
     ({ clusters } = await readEvaluation(options));
     clusters = clusters.filter(({ formerLatest }) => formerLatest.every((build) => seen.has(build)));
   }
   const changed = clusters.filter((cluster) => clusterIds.includes(cluster.id) && !inSync.has(cluster));
   if (changed.length === 0) return [];
-  const findFamily = await readChannelTags(options);
+  const findFamily = await inputs.loadFamilyTags();
   const policies = await replicator.readPolicies(changed.map(({ id }) => id));
   const paused = await store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } });
   // Until its first scan after a restore, a cluster's inventory is that of the backup, and may lack conflicting guests.
@@ -178,38 +183,4 @@ async function readClusters(
   return changed
     .filter(({ id }) => !policies.get(id)?.policy.paused && !skipped.has(id))
     .map((evaluation) => ({ evaluation, findFamily }));
-}
-
-/** Returns a function that finds a version's tags. */
-export async function readChannelTags({
-  store,
-  clock,
-}: Pick<ReconcileContext, 'store' | 'clock'>): Promise<(versionId: number) => FamilyTags | undefined> {
-  // Few families need tags. Filtering first avoids loading every version after each scan.
-  const likely = await store.prisma.family.findMany({
-    where: {
-      OR: [
-        { spec: { contains: '"channels":"tags"' } },
-        { spec: { contains: '"aliases":{"' } },
-        { spec: { contains: '"source":{' } },
-        { versions: { some: { revokedFrom: { not: null } } } },
-      ],
-    },
-    select: { name: true },
-  });
-  if (likely.length === 0) return () => undefined;
-  const families = await readFamilies(
-    store.prisma,
-    likely.map(({ name }) => name),
-  );
-  const tagsByVersion = new Map(
-    families.flatMap((family) => {
-      const channels = family.spec.channels === 'tags' ? family.channels : [];
-      const tags = { family: family.name, ...computeChannelTags({ ...family, channels }, clock.now()) };
-      return family.versions.map(
-        (version) => [version.id, { ...tags, isRevoked: isRevoked(version, clock.now()) }] as const,
-      );
-    }),
-  );
-  return (versionId) => tagsByVersion.get(versionId);
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isSameTags, mergeTags } from '../../../../src/features/families/plan/tags.ts';
+import { isSameTags, mergeTags } from '../../../../src/features/names/plan/tags.ts';
 
 /** Truth table for one tag: present, desired now, desired before, exclusively managed, and the result. */
 const table: readonly [has: number, wants: number, before: number, own: number, result: number][] = [

@@ -1,13 +1,13 @@
 /** Tests tag reconciliation through the HTTP API against a simulated cluster. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createTemplateHub, type TemplateHub } from '../../../../src/app/main.ts';
-import { Secret } from '../../../../src/config/secret.ts';
-import { startSimulator, type StartedSimulator } from '../../../../src/simulator/simulator.ts';
-import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
-import { createTempFolder } from '../../../cli/support.ts';
-import { createTestConfig } from '../../../support/config.ts';
-import { startIdleClock } from '../../../support/idle-clock.ts';
-import { buildWorld, password, user } from '../../replication/support/small-world.ts';
+import { createTemplateHub, type TemplateHub } from '../../../src/app/main.ts';
+import { Secret } from '../../../src/config/secret.ts';
+import { startSimulator, type StartedSimulator } from '../../../src/simulator/simulator.ts';
+import { createSilentLogger } from '../../../src/telemetry/logger.ts';
+import { createTempFolder } from '../../cli/support.ts';
+import { createTestConfig } from '../../support/config.ts';
+import { startIdleClock } from '../../support/idle-clock.ts';
+import { buildWorld, password, user } from '../replication/support/small-world.ts';
 
 const { clock, stop: stopClock } = startIdleClock();
 const place = createTempFolder();

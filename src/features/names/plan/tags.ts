@@ -1,11 +1,9 @@
-import { isRevoked } from '../../../inventory/revocations.ts';
 import {
   channelTagPrefix,
   computeReplicaTags,
   normalizeTag,
   type ReplicaTags,
 } from '../../placements/index.ts';
-import type { VersionFacts } from './versions.ts';
 
 /** The Proxmox tags that Template Hub should set on a guest. */
 export interface DesiredTags {
@@ -112,11 +110,6 @@ function toSet(tags: readonly string[]): ReadonlySet<string> {
   return new Set(tags.map(normalizeTag));
 }
 
-interface TaggedFamily {
-  readonly channels: readonly { readonly name: string; readonly versionId: number | null }[];
-  readonly versions: readonly (Pick<VersionFacts, 'revokedFrom'> & { readonly id: number })[];
-}
-
 export interface ChannelTags {
   /** All channel tags of the family. Template Hub manages these exclusively. */
   readonly own: readonly string[];
@@ -138,15 +131,4 @@ export function freezeChannelTags(
   const frozen = channels.map(toChannelTag);
   const kept = isSafe ? intersect(frozen, tags) : [];
   return { own, wanted: [...wanted.filter((tag) => !frozen.includes(tag)), ...kept] };
-}
-
-/** Computes the channel tags of each version of a family. `now` is in epoch milliseconds. */
-export function computeChannelTags({ channels, versions }: TaggedFamily, now: number): ChannelTags {
-  const usable = versions.filter((version) => !isRevoked(version, now));
-  const tagsOf = (id: number) =>
-    channels.filter(({ versionId }) => versionId === id).map(({ name }) => toChannelTag(name));
-  return {
-    own: [...new Set(channels.map(({ name }) => toChannelTag(name)))],
-    byVersion: new Map(usable.map(({ id }) => [id, [...new Set(tagsOf(id))]])),
-  };
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { isRenameOverdue, readTagState } from '../../../../src/features/families/tags/drift.ts';
-import type { Store } from '../../../../src/store/store.ts';
-import { openTemporaryStore } from '../../../inventory/support/temporary-store.ts';
+import { isRenameOverdue, readTagState } from '../../../src/features/names/drift.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 
 let store: Store;
 let close: () => Promise<void>;

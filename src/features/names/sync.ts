@@ -1,24 +1,23 @@
-import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts';
-import type { ProblemCode } from '../../../domain/problem-codes.ts';
-import type { Reason } from '../../../domain/reason.ts';
-import { findGuestConfig, isBeingCloned } from '../../../guests/index.ts';
-import { getProxmoxName, readNameNote, writeNameNote } from '../../../inventory/assigned-name.ts';
-import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
-import { isRevocationTag } from '../../../inventory/revocations.ts';
-import { hasLostDisk } from '../../../inventory/scan/volumes.ts';
-import { fromRowKind } from '../../../inventory/template-rows.ts';
-import type { JobLogger } from '../../../jobs/index.ts';
-import { computeBackoff } from '../../../lib/backoff.ts';
-import type { Clock, Random } from '../../../lib/clock.ts';
-import { describeError } from '../../../lib/hub-error.ts';
-import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
-import { isProxmoxError, type ProxmoxErrorCode } from '../../../proxmox/errors.ts';
-import type { GuestAddress } from '../../../proxmox/guests/address.ts';
-import type { Database } from '../../../store/database.ts';
-import type { Store } from '../../../store/store.ts';
-import { recordUsedAliases, toProxmoxName, type DesiredName } from '../../placements/index.ts';
-import { isSameTags, mergeTags } from '../plan/tags.ts';
+import type { AppliedTags } from '../../../prisma/generated/sqlite/client.ts';
+import type { ProblemCode } from '../../domain/problem-codes.ts';
+import type { Reason } from '../../domain/reason.ts';
+import { findGuestConfig, isBeingCloned } from '../../guests/index.ts';
+import { getProxmoxName, readNameNote, writeNameNote } from '../../inventory/assigned-name.ts';
+import { fingerprintGeneration } from '../../inventory/lineage/generation.ts';
+import { isRevocationTag } from '../../inventory/revocations.ts';
+import { hasLostDisk } from '../../inventory/scan/volumes.ts';
+import { fromRowKind } from '../../inventory/template-rows.ts';
+import type { JobLogger } from '../../jobs/index.ts';
+import { computeBackoff } from '../../lib/backoff.ts';
+import type { Clock, Random } from '../../lib/clock.ts';
+import { describeError } from '../../lib/hub-error.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { isProxmoxError, type ProxmoxErrorCode } from '../../proxmox/errors.ts';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
+import { recordUsedAliases, toProxmoxName, type DesiredName } from '../placements/index.ts';
 import {
   tagBackoff,
   hasUnknownAlias,
@@ -28,6 +27,7 @@ import {
   type GuestTagState,
   type TagDrift,
 } from './drift.ts';
+import { isSameTags, mergeTags } from './plan/tags.ts';
 
 /**
  * Updates the names and tags of a cluster's templates sequentially. Additions come first, so that a channel's tag

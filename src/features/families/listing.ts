@@ -2,17 +2,16 @@
  * Compares a channel with `/cluster/resources`, where provisioning tools look templates up. That list takes names
  * and template flags from statistics, so it shows a rename about 10 s late.
  */
-import type { Clock } from '../../../lib/clock.ts';
-import { describeError } from '../../../lib/hub-error.ts';
-import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
-import { isProxmoxError } from '../../../proxmox/errors.ts';
-import type { Store } from '../../../store/store.ts';
-import { expandAlias, readEvaluation, toProxmoxName } from '../../placements/index.ts';
-import { explainListingDelay } from '../plan/listing.ts';
-import { toChannelTag } from '../plan/tags.ts';
-import { planClusterTags, type TaggedCluster } from './drift.ts';
-import { readChannelTags } from './reconciler.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { describeError } from '../../lib/hub-error.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
+import type { Store } from '../../store/store.ts';
+import { planClusterTags, toChannelTag, type TaggedCluster } from '../names/index.ts';
+import { expandAlias, readEvaluation, toProxmoxName } from '../placements/index.ts';
+import { loadFamilyTags } from './naming-inputs.ts';
+import { explainListingDelay } from './plan/listing.ts';
 
 /** An online node on which a search for a channel's alias or tag does not give the right result yet. */
 export interface ListingDelay {
@@ -43,7 +42,7 @@ export function createListingService(context: ListingContext, settled: () => Pro
     findDelays: async (key) => {
       await settled();
       const { clusters } = await readEvaluation(context);
-      const findFamily = await readChannelTags(context);
+      const findFamily = await loadFamilyTags(context);
       const delays = clusters.map((evaluation) =>
         findClusterDelays(context, { evaluation, findFamily }, key),
       );

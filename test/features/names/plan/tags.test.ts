@@ -1,9 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  computeDesiredTags,
-  mergeTags,
-  type TaggedGuest,
-} from '../../../../src/features/families/plan/tags.ts';
+import { computeDesiredTags, mergeTags, type TaggedGuest } from '../../../../src/features/names/plan/tags.ts';
 import type { ReplicaTags } from '../../../../src/features/placements/policy/replica-tags.ts';
 
 const none = { own: [], wanted: [] };

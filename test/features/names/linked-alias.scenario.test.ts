@@ -1,15 +1,15 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { createClusterServices } from '../../../../src/app/cluster-services.ts';
-import { HealthLog } from '../../../../src/app/health-log.ts';
-import { Secret } from '../../../../src/config/secret.ts';
-import { createFamilyService } from '../../../../src/features/families/index.ts';
-import { findInstances, findTemplatesByName } from '../../../../src/inventory/template-lookup.ts';
-import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
-import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
-import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
-import { createTestConfig } from '../../../support/config.ts';
-import { northToSouth, openSites, readSites } from '../../links/support/two-sites.ts';
-import { password, user } from '../../replication/support/small-world.ts';
+import { createClusterServices } from '../../../src/app/cluster-services.ts';
+import { HealthLog } from '../../../src/app/health-log.ts';
+import { Secret } from '../../../src/config/secret.ts';
+import { createFamilyService } from '../../../src/features/families/index.ts';
+import { findInstances, findTemplatesByName } from '../../../src/inventory/template-lookup.ts';
+import { createProxmoxClient } from '../../../src/proxmox/client.ts';
+import { createSilentLogger } from '../../../src/telemetry/logger.ts';
+import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
+import { createTestConfig } from '../../support/config.ts';
+import { northToSouth, openSites, readSites } from '../links/support/two-sites.ts';
+import { password, user } from '../replication/support/small-world.ts';
 
 const family = {
   name: 'os',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { familyOf, labToEdge, openScenario } from '../../../support/environment/scenario.ts';
+import { familyOf, labToEdge, openScenario } from '../../support/environment/scenario.ts';
 
 const talos = {
   name: 'talos',

@@ -1,0 +1,54 @@
+/** Tells `features/names` which tags the templates of each family should have. */
+import { isRevoked } from '../../inventory/revocations.ts';
+import type { Clock } from '../../lib/clock.ts';
+import type { Store } from '../../store/store.ts';
+import type { FamilyTagLookup, NamingInputs } from '../names/index.ts';
+import { computeChannelTags } from './plan/channel-tags.ts';
+import { reconcileFamilies } from './reconciler.ts';
+import { readFamilies } from './repository.ts';
+import { parseStoredFamily, type FamilySpec } from './spec.ts';
+
+interface NamingContext {
+  readonly store: Store;
+  readonly clock: Clock;
+}
+
+/** Returns what the name reconciler needs from families. */
+export function createNamingInputs(context: NamingContext): NamingInputs {
+  return {
+    updateChannels: () => reconcileFamilies(context),
+    loadFamilyTags: () => loadFamilyTags(context),
+  };
+}
+
+/** Returns a function that finds a version's tags. */
+export async function loadFamilyTags({ store, clock }: NamingContext): Promise<FamilyTagLookup> {
+  // Few families need tags. Filtering first avoids loading every version after each scan.
+  const rows = await store.prisma.family.findMany({
+    where: { dormant: false },
+    select: {
+      name: true,
+      spec: true,
+      _count: { select: { versions: { where: { revokedFrom: { not: null } } } } },
+    },
+  });
+  const names = rows
+    .filter(({ spec, _count: revoked }) => revoked.versions > 0 || setsNamesOrTags(parseStoredFamily(spec)))
+    .map(({ name }) => name);
+  if (names.length === 0) return () => undefined;
+  const families = await readFamilies(store.prisma, names);
+  const tagsByVersion = new Map(
+    families.flatMap((family) => {
+      const channels = family.spec.channels === 'tags' ? family.channels : [];
+      const tags = { family: family.name, ...computeChannelTags({ ...family, channels }, clock.now()) };
+      return family.versions.map(
+        (version) => [version.id, { ...tags, isRevoked: isRevoked(version, clock.now()) }] as const,
+      );
+    }),
+  );
+  return (versionId) => tagsByVersion.get(versionId);
+}
+
+function setsNamesOrTags({ channels, aliases, source }: FamilySpec): boolean {
+  return channels === 'tags' || Object.keys(aliases).length > 0 || source !== undefined;
+}
