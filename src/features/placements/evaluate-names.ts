@@ -1,15 +1,15 @@
-/** Applies the rules of `names.ts` and `alias-rules.ts` to a cluster whose originals are evaluated. It is pure. */
+/** Applies the rules of `names.ts` and `aliases/rules.ts` to a cluster whose originals are evaluated. It is pure. */
 import { hasUnknownOrigin, namesakePattern } from '../../inventory/assigned-name.ts';
 import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
+import { expandAlias, type AliasPlacement } from './aliases/alias.ts';
 import {
   inheritObstacle,
   listVersionAliases,
   placeAlias,
   type ClusterAlias,
   type NamedTemplate,
-} from './alias-rules.ts';
-import { expandAlias, type AliasPlacement } from './aliases.ts';
+} from './aliases/rules.ts';
 import type { Standing } from './current-original.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
 import type { NodePlacement } from './placement.ts';

@@ -11,8 +11,9 @@ import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { AbandonedBuild } from './abandoned.ts';
-import { findAliasDemand, listClusterAliases, type ClusterAlias } from './alias-rules.ts';
-import { latestChannel, type AliasDemand } from './aliases.ts';
+import { latestChannel, type AliasDemand } from './aliases/alias.ts';
+import { findAliasDemand, listClusterAliases, type ClusterAlias } from './aliases/rules.ts';
+import { listDisputedChannels, type DisputedChannel } from './aliases/unconfirmed.ts';
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
 import { createDueFinder } from './due-work.ts';
 import { evaluateNames, type NameEvaluation } from './evaluate-names.ts';
@@ -32,7 +33,6 @@ import type {
   SnapshotTemplate,
   SnapshotVersion,
 } from './snapshot.ts';
-import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
 /** An original, a link copy or a class base template. */
 export interface EvaluatedOriginal extends SnapshotTemplate {
@@ -105,7 +105,7 @@ export interface ClusterEvaluation
   /** The new value for the cluster's `usedAliases` column. Undefined unless an alias is used for the first time. */
   readonly newUsedAliases: readonly string[] | undefined;
   /**
-   * The channels, other than `latest`, on which Proxmox and the database disagree (see `unconfirmed.ts`). Their
+   * The channels, other than `latest`, on which Proxmox and the database disagree (see `aliases/unconfirmed.ts`). Their
    * aliases and tags are not moved until someone promotes a version.
    */
   readonly unconfirmed: readonly DisputedChannel[];

@@ -21,10 +21,10 @@
  *   cluster that is offline, or that cannot receive the version, does not delay readiness.
  * - `names.ts`: only the templates of a channel's version get the channel's alias. The old template keeps the alias
  *   until the new one on the same node has it, unless the old template is revoked, modified or damaged.
- * - `alias-rules.ts`: an alias is not used for the first time in a cluster while a user's template of the same
+ * - `aliases/rules.ts`: an alias is not used for the first time in a cluster while a user's template of the same
  *   guest type has that name. Other guests with that name are only reported. In each cluster an alias belongs to
  *   one family. A family whose originals are made in the cluster takes precedence over one that a link brings in.
- * - `unconfirmed.ts`: after the database is lost or restored, or a family is renamed, a channel's alias or tag in
+ * - `aliases/unconfirmed.ts`: after the database is lost or restored, or a family is renamed, a channel's alias or tag in
  *   Proxmox may be on another version than the database expects. The channel then counts as empty until someone
  *   promotes a version, so that its alias is not moved.
  * - `abandoned.ts`: the templates that a removed family built count as retired, but are deleted only on request.
@@ -44,8 +44,8 @@
  */
 
 export { markDiscarded, type AbandonedBuild } from './abandoned.ts';
-export { findAliasByName } from './alias-rules.ts';
-export { explainAliasDelay, listAliasStatuses, type AliasStatus } from './alias-status.ts';
+export { findAliasByName } from './aliases/rules.ts';
+export { explainAliasDelay, listAliasStatuses, type AliasStatus } from './aliases/status.ts';
 export {
   aliasRulesSchema,
   expandAlias,
@@ -53,7 +53,7 @@ export {
   listAliases,
   type AliasDemand,
   type AliasPlacement,
-} from './aliases.ts';
+} from './aliases/alias.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
 export { formatWorkKey, parseAgenda, recordAgenda, type Agenda, type DueWork } from './due-work.ts';
@@ -72,7 +72,7 @@ export {
   recordConflictingGuests,
   recordUsedAliases,
   suggestAlias,
-} from './alias-conflicts.ts';
+} from './aliases/conflicts.ts';
 export { listOutstandingWork, type OutstandingWork } from './outstanding.ts';
 export {
   findObstacle,
@@ -164,6 +164,6 @@ export { canStandIn, groupSameNames, listOwnStandIns, toCandidate } from './same
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
 export { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
-export { channelName, type DisputedChannel } from './unconfirmed.ts';
+export { channelName, type DisputedChannel } from './aliases/unconfirmed.ts';
 export { isAvailable, type Standing } from './current-original.ts';
 export type { RecordedNamesake, SharedName } from './shared-names.ts';

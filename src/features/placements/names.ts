@@ -16,7 +16,7 @@ import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
-import { expandAlias } from './aliases.ts';
+import { expandAlias } from './aliases/alias.ts';
 import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
 
 /** A template as it is now. `name` is its regular name, and its current name is `assignedName ?? name`. */

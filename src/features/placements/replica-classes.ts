@@ -1,6 +1,6 @@
 /** Classifies a node's replicas of one original. The planner and the evaluation share this rule. It is pure. */
 import { isNewer } from '../../inventory/lineage/successors.ts';
-import type { AliasDemand } from './aliases.ts';
+import type { AliasDemand } from './aliases/alias.ts';
 import { isAliasName } from './names.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { canStandIn, type ProfiledOriginal } from './same-names.ts';

@@ -3,7 +3,7 @@ import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { areShared } from '../../inventory/shared-storage.ts';
-import { latestChannel, type AliasDemand } from './aliases.ts';
+import { latestChannel, type AliasDemand } from './aliases/alias.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { findNodeExclusion, findTemplateExclusion } from './policy/selection.ts';
 import { canReplaceReplica, countNeededReplicas } from './replica-classes.ts';

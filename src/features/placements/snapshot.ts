@@ -23,8 +23,8 @@ import { isWaitingSince, waitingPeriodMs } from '../../inventory/waiting-period.
 import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
-import { conflictingGuestsSchema, type ConflictingGuest } from './alias-conflicts.ts';
-import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
+import { aliasRulesSchema, latestChannel, listAliases } from './aliases/alias.ts';
+import { conflictingGuestsSchema, type ConflictingGuest } from './aliases/conflicts.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
 import type { Namesake } from './current-original.ts';
 import { parseAgenda, type Agenda, type DueWork } from './due-work.ts';

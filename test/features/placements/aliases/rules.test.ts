@@ -1,13 +1,13 @@
 /** Tests which family an alias belongs to in a cluster, and what is in its way before the first build. */
 import { describe, expect, test } from 'vitest';
-import { findAliasConflict, suggestAlias } from '../../../src/features/placements/alias-conflicts.ts';
-import { findAliasByName } from '../../../src/features/placements/alias-rules.ts';
-import { evaluateCluster } from '../../../src/features/placements/evaluate.ts';
-import { toProxmoxName } from '../../../src/features/placements/names.ts';
-import type { SnapshotFamily, SnapshotTemplate } from '../../../src/features/placements/snapshot.ts';
-import { listConflictingGuestProblems, listRivalProblems } from '../../../src/features/status/aliases.ts';
-import type { ObservedGuest, ObservedTemplate } from '../../../src/inventory/observation.ts';
-import { buildSnapshot, clusterId, original, replica } from './world.ts';
+import { findAliasConflict, suggestAlias } from '../../../../src/features/placements/aliases/conflicts.ts';
+import { findAliasByName } from '../../../../src/features/placements/aliases/rules.ts';
+import { evaluateCluster } from '../../../../src/features/placements/evaluate.ts';
+import { toProxmoxName } from '../../../../src/features/placements/names.ts';
+import type { SnapshotFamily, SnapshotTemplate } from '../../../../src/features/placements/snapshot.ts';
+import { listConflictingGuestProblems, listRivalProblems } from '../../../../src/features/status/aliases.ts';
+import type { ObservedGuest, ObservedTemplate } from '../../../../src/inventory/observation.ts';
+import { buildSnapshot, clusterId, original, replica } from '../world.ts';
 
 /** Evaluates the families `far` (version 7, built elsewhere) and `deb` (version 1, built here). Both want `os`. */
 function evaluateBoth(templates: SnapshotTemplate[], change: Partial<SnapshotFamily> = {}, hasLink = true) {

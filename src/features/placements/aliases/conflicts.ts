@@ -4,10 +4,10 @@
  * that have ever been used in a cluster.
  */
 import { z } from 'zod';
-import { findAliasClash, type AliasedFamily } from '../../domain/alias-scope.ts';
-import type { ClusterObservation } from '../../inventory/observation.ts';
-import type { Store } from '../../store/store.ts';
-import { aliasRulesSchema, expandAlias, listAliases } from './aliases.ts';
+import { findAliasClash, type AliasedFamily } from '../../../domain/alias-scope.ts';
+import type { ClusterObservation } from '../../../inventory/observation.ts';
+import type { Store } from '../../../store/store.ts';
+import { aliasRulesSchema, expandAlias, listAliases } from './alias.ts';
 
 export const conflictingGuestsSchema = z.array(
   z.object({ vmid: z.int(), node: z.string(), name: z.string() }),

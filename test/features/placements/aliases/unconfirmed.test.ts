@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { SnapshotFamily } from '../../../src/features/placements/snapshot.ts';
-import { listDisputedChannels } from '../../../src/features/placements/unconfirmed.ts';
-import { describeUnconfirmedPromotions } from '../../../src/features/status/promotions.ts';
+import { listDisputedChannels } from '../../../../src/features/placements/aliases/unconfirmed.ts';
+import type { SnapshotFamily } from '../../../../src/features/placements/snapshot.ts';
+import { describeUnconfirmedPromotions } from '../../../../src/features/status/promotions.ts';
 
 type Template = Parameters<typeof listDisputedChannels>[0]['templates'][number];
 

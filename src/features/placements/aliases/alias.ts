@@ -1,10 +1,10 @@
 /**
  * Types and helpers for aliases. An alias is a fixed template name, such as `debian`, that follows a channel of a
- * family from version to version. The rules that assign aliases are in `alias-rules.ts` and `names.ts`.
+ * family from version to version. The rules that assign aliases are in `rules.ts` and `../names.ts`.
  */
 import { z } from 'zod';
-import type { Reason } from '../../domain/reason.ts';
-import { sanitizeGuestName } from './policy/replica-name.ts';
+import type { Reason } from '../../../domain/reason.ts';
+import { sanitizeGuestName } from '../policy/replica-name.ts';
 
 /** The channel that automatically follows the newest version, and so needs no confirmation. */
 export const latestChannel = 'latest';

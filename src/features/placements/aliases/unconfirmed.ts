@@ -15,13 +15,13 @@
  * In the examples, the family `deb` gives `stable` the alias `deb`. The database was backed up with `stable` on
  * version 11, and restored after 12 was promoted. Version 13 was built after the restore.
  */
-import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
-import { getBuildKey } from '../../inventory/revocations.ts';
-import { compareStrings } from '../../lib/compare.ts';
-import { splitNames } from '../../proxmox/lenient-schemas.ts';
-import { expandAlias, isHomeCluster, latestChannel } from './aliases.ts';
-import { channelTagPrefix, normalizeTag } from './policy/replica-tags.ts';
-import type { Catalog, ClusterSnapshot, SnapshotFamily, SnapshotTemplate } from './snapshot.ts';
+import { getTemplateRole, type RoleColumns } from '../../../domain/template-role.ts';
+import { getBuildKey } from '../../../inventory/revocations.ts';
+import { compareStrings } from '../../../lib/compare.ts';
+import { splitNames } from '../../../proxmox/lenient-schemas.ts';
+import { channelTagPrefix, normalizeTag } from '../policy/replica-tags.ts';
+import type { Catalog, ClusterSnapshot, SnapshotFamily, SnapshotTemplate } from '../snapshot.ts';
+import { expandAlias, isHomeCluster, latestChannel } from './alias.ts';
 
 /** The valid names of families and channels. */
 export const channelName = /^[A-Za-z0-9][\w.-]{0,62}$/;

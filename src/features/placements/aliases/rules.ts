@@ -5,13 +5,11 @@
  * An alias is a fixed template name, such as `debian`, that follows a channel of a family from version to version.
  * The template that currently has the name on a node is the alias's holder.
  */
-import type { Reason } from '../../domain/reason.ts';
-import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
-import { getBuildKey } from '../../inventory/revocations.ts';
-import { createConflictingGuestFinder, type ConflictingGuest } from './alias-conflicts.ts';
-import { expandAlias, isHomeCluster, type AliasDemand, type AliasPlacement } from './aliases.ts';
-import { findCreator, toProxmoxName, type DesiredName } from './names.ts';
-import { findObstacle, type NodePlacement } from './placement.ts';
+import type { Reason } from '../../../domain/reason.ts';
+import { isAdoptedOriginal } from '../../../inventory/lineage/adoption.ts';
+import { getBuildKey } from '../../../inventory/revocations.ts';
+import { findCreator, toProxmoxName, type DesiredName } from '../names.ts';
+import { findObstacle, type NodePlacement } from '../placement.ts';
 import type {
   Catalog,
   ClusterSnapshot,
@@ -19,7 +17,9 @@ import type {
   SnapshotFamily,
   SnapshotTemplate,
   SnapshotVersion,
-} from './snapshot.ts';
+} from '../snapshot.ts';
+import { expandAlias, isHomeCluster, type AliasDemand, type AliasPlacement } from './alias.ts';
+import { createConflictingGuestFinder, type ConflictingGuest } from './conflicts.ts';
 import type { DisputedChannel } from './unconfirmed.ts';
 
 /** An alias in a cluster, with the one family that it belongs to there. */
