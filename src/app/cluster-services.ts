@@ -83,7 +83,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         createClient: options.createClient,
         download: options.download,
         reconcile: stages.reconcile,
-        scanListeners: [createExpiryMonitor(config.clusters), stages.checkAgenda],
+        scanListeners: [createExpiryMonitor(config.clusters), stages.checkUpcomingWork],
       });
   const { jobs, replicator, links, builds } = online ?? {};
   if (online) {

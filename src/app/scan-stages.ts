@@ -10,7 +10,7 @@ import {
   recordFreeSpaceAfterRollbacks,
   type ClusterEvaluation,
 } from '../features/placements/index.ts';
-import { recordRecovery } from '../features/removals/index.ts';
+import { recordDatabaseLoss } from '../features/removals/index.ts';
 import {
   addCopyFacts,
   emitScanEvents,
@@ -223,7 +223,7 @@ function createScanListeners(options: ScanStageOptions): ScanListener[] {
   const now = () => new Date(clock.now());
   return [
     (scan) => restoreBuilds(options, scan),
-    (scan) => recordRecovery(scan, now()),
+    (scan) => recordDatabaseLoss(scan, now()),
     (scan) => updateLeftoverReports(scan, now()),
     (scan) => reconcileUntrackedGuests(scan, now(), random),
     syncScannedMachines,

@@ -1,7 +1,7 @@
 /** The order of the work that follows a scan, a run or a change of settings, in the server and in commands. */
 import { createFamilyReconciler, createNamingInputs } from '../features/families/index.ts';
 import { createNameReconciler, type NameReconciler } from '../features/names/index.ts';
-import { clearAbandonedAgenda, type RecordedScan, type Replicator } from '../features/replication/index.ts';
+import { clearAbandonedWork, type RecordedScan, type Replicator } from '../features/replication/index.ts';
 import {
   createProblemTracker,
   recordStageFailure,
@@ -35,7 +35,7 @@ export interface Stages {
   /** Reconciles after each scan and run, and when this process takes over a cluster. Also records each transfer. */
   follow(events: JobEvents): void;
   /** Called within a scan. What a command finds is planned only if a server is running. */
-  readonly checkAgenda: (scan: RecordedScan) => Promise<void>;
+  readonly checkUpcomingWork: (scan: RecordedScan) => Promise<void>;
   /** Resolves when versions and channels are up to date. */
   settled(): Promise<void>;
   /** Makes this process a server, which runs all stages. */
@@ -89,8 +89,8 @@ export function createStages(context: StageContext): Stages {
   return {
     reconcile,
     afterChange,
-    checkAgenda: async ({ store, observation }) => {
-      if (role !== 'server') await clearAbandonedAgenda({ ...context, store }, observation.clusterId);
+    checkUpcomingWork: async ({ store, observation }) => {
+      if (role !== 'server') await clearAbandonedWork({ ...context, store }, observation.clusterId);
     },
     settled: families.settled,
     attach: ({ jobs, replicator }) => {

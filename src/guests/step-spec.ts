@@ -42,7 +42,7 @@ export interface CloneStepSpec {
   replacesVmid?: number;
   /** Bytes to copy, used for progress and scheduling. */
   bytes?: bigint;
-  /** The circumstances on which the plan for this attempt was based, serialized by `formatBasis`. */
+  /** The inputs from which this attempt was planned, serialized by `formatAttemptInputs`. */
   basis?: string;
   recipe: CloneOptionsInput;
 }

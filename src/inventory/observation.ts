@@ -128,7 +128,7 @@ export interface TemplateDetails {
 /** The result of verifying the lineage indicated by a template's notes and name. */
 export interface LineageProof {
   /** The accepted source of the template's lineage. With `none`, the template is not treated as a copy. */
-  basis: 'marker' | 'row' | 'name' | 'none';
+  evidence: 'marker' | 'row' | 'name' | 'none';
   /** Explains why the template is UNVERIFIED. */
   problem?: string;
   problemCode?: 'PUBLICATION_UNVERIFIED' | 'RESTORED' | 'RESTORE_LOGGED';

@@ -10,7 +10,7 @@ export function failedAttempt(fields: Partial<FailedAttempt>): FailedAttempt {
     failedAt: 0,
     code: 'FORBIDDEN',
     message: 'The clone on pve1 failed: no.',
-    basis: {},
+    inputs: {},
     ...fields,
   };
 }

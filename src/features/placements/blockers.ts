@@ -28,7 +28,7 @@ export interface Blocker extends FoundBlocker {
   readonly templateId: number | null;
 }
 
-export const basisColumns = {
+export const blockerInputColumns = {
   id: true,
   vmid: true,
   node: true,
@@ -37,22 +37,22 @@ export const basisColumns = {
   storageNames: true,
 } as const;
 
-type BasisTemplate = Pick<Template, keyof typeof basisColumns>;
-type AssessedTemplate = BasisTemplate & Pick<Template, 'integrity'>;
+type HashedTemplate = Pick<Template, keyof typeof blockerInputColumns>;
+type AssessedTemplate = HashedTemplate & Pick<Template, 'integrity'>;
 
 /**
- * Computes a blocker's basis: a hash of the template's node, disks and storages, and of the policy. The hash
+ * Hashes the template's node, disks and storages, and the policy, for a blocker's `basis` column. The hash
  * ignores `paused`, because a pause does not affect whether a copy is possible. Changes to anything else, such as
  * free space, are picked up when the next scan refreshes the blockers.
  */
-export function computeBlockerBasis(template: BasisTemplate, policy: ReplicationPolicy): string {
+export function hashBlockerInputs(template: HashedTemplate, policy: ReplicationPolicy): string {
   const { node, generation, diskBytes, storageNames } = template;
   return digest([node, generation, String(diskBytes), storageNames, { ...policy, paused: false }]);
 }
 
 /**
  * Lists the stored blockers that still apply. A blocker is stale, and is omitted, if its template is gone, or if
- * the template or the policy has changed since the blocker was stored (see `computeBlockerBasis`). So is one that
+ * the template or the policy has changed since the blocker was stored (see `hashBlockerInputs`). So is one that
  * waits for the repair of a template that has been repaired, as a link copy is by a run of another cluster.
  */
 export function listCurrentBlockers(
@@ -66,7 +66,7 @@ export function listCurrentBlockers(
   return stored.flatMap(({ templateId, subject, kind, code, message, cause, node, linkTo, basis }) => {
     const template = byId.get(templateId);
     if (templateId !== null && !template) return [];
-    if (template && basis !== null && basis !== computeBlockerBasis(template, policy)) return [];
+    if (template && basis !== null && basis !== hashBlockerInputs(template, policy)) return [];
     if (isCode(code, 'SOURCE_NOT_VERIFIED') && template?.integrity === 'VERIFIED') return [];
     const location = {
       templateId,
@@ -130,16 +130,16 @@ async function toRows(
     select: {
       policy: true,
       filePolicy: true,
-      templates: { where: { state: { not: 'MISSING' } }, select: basisColumns },
+      templates: { where: { state: { not: 'MISSING' } }, select: blockerInputColumns },
     },
   });
   const policy = choosePolicy(cluster);
-  const byVmid = new Map<number | undefined, BasisTemplate>(templates.map((row) => [row.vmid, row]));
+  const byVmid = new Map<number | undefined, HashedTemplate>(templates.map((row) => [row.vmid, row]));
   return found.flatMap(({ subject, kind, code, message, cause, vmid, node = null, linkTo = null }) => {
     const template = byVmid.get(vmid);
     if (vmid !== undefined && !template) return [];
-    const basis = template ? computeBlockerBasis(template, policy) : null;
+    const hash = template ? hashBlockerInputs(template, policy) : null;
     const location = { clusterId, templateId: template?.id ?? null, node, linkTo };
-    return { ...location, subject, kind, code, message, cause: formatCause(cause), basis };
+    return { ...location, subject, kind, code, message, cause: formatCause(cause), basis: hash };
   });
 }

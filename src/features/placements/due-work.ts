@@ -36,14 +36,14 @@ const dueWorkSchema = workTargetSchema.extend({
 
 export type DueWork = z.output<typeof dueWorkSchema>;
 
-const agendaSchema = z.object({
+const upcomingWorkSchema = z.object({
   /** How the server treats work that is not in `dueWork`. Undefined if no server would start it. */
   newWork: z.enum(['IMMINENT', 'DEFERRED']).optional(),
   dueWork: z.array(dueWorkSchema).readonly(),
 });
 
 /** A cluster's planned work, and the default for work that appears later. Stored in `Cluster.dueWork`. */
-export type Agenda = Readonly<z.output<typeof agendaSchema>>;
+export type UpcomingWork = Readonly<z.output<typeof upcomingWorkSchema>>;
 
 /** Returns a string that identifies the work within its cluster. */
 export function formatWorkKey({ vmid, node = '', linkTo = '' }: WorkTarget): string {
@@ -55,7 +55,11 @@ export function formatWorkKey({ vmid, node = '', linkTo = '' }: WorkTarget): str
  * work is not planned. Work that is among the original's `failures` is planned only once the server has found its
  * retry due.
  */
-export function createDueFinder({ newWork, dueWork, isPaused }: Agenda & { readonly isPaused: boolean }) {
+export function createDueFinder({
+  newWork,
+  dueWork,
+  isPaused,
+}: UpcomingWork & { readonly isPaused: boolean }) {
   const known = new Map(dueWork.map((work) => [formatWorkKey(work), work]));
   return (target: WorkTarget, failures: readonly Omit<WorkTarget, 'vmid'>[]): DueWork | undefined => {
     const work = known.get(formatWorkKey(target));
@@ -68,13 +72,17 @@ export function createDueFinder({ newWork, dueWork, isPaused }: Agenda & { reado
 }
 
 /** Reads a cluster's `dueWork` column. Its default, and what releases up to 0.7.0 wrote, is only the list. */
-export function parseAgenda(text: string): Agenda {
+export function parseUpcomingWork(text: string): UpcomingWork {
   const stored = parseJson(text);
-  return agendaSchema.parse(Array.isArray(stored) ? { dueWork: stored } : stored);
+  return upcomingWorkSchema.parse(Array.isArray(stored) ? { dueWork: stored } : stored);
 }
 
-/** Replaces the agenda of a cluster. */
-export async function recordAgenda(store: Store, id: string, { newWork, dueWork }: Agenda): Promise<void> {
+/** Replaces the upcoming work of a cluster. */
+export async function recordUpcomingWork(
+  store: Store,
+  id: string,
+  { newWork, dueWork }: UpcomingWork,
+): Promise<void> {
   const data = { dueWork: JSON.stringify({ newWork, dueWork }) };
   await store.transaction(({ cluster }) => cluster.update({ where: { id }, data }));
 }

@@ -56,7 +56,13 @@ export {
 } from './aliases/alias.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
-export { formatWorkKey, parseAgenda, recordAgenda, type Agenda, type DueWork } from './due-work.ts';
+export {
+  formatWorkKey,
+  parseUpcomingWork,
+  recordUpcomingWork,
+  type UpcomingWork,
+  type DueWork,
+} from './due-work.ts';
 export {
   listExpectingNodes,
   type ClusterEvaluation,
@@ -151,13 +157,13 @@ export {
   describeFailure,
   findFailure,
   findRetryTime,
-  formatBasis,
+  formatAttemptInputs,
   formatTime,
-  hasBasisChanged,
+  haveInputsChanged,
   listFreeSpace,
-  parseBasis,
+  parseAttemptInputs,
   type FailedAttempt,
-  type PlanBasis,
+  type AttemptInputs,
   type RetryDecision,
 } from './retries.ts';
 export { canStandIn, groupSameNames, listOwnStandIns, toCandidate } from './same-names.ts';

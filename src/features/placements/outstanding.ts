@@ -118,15 +118,17 @@ function hasCurrentReplica({ placements }: EvaluatedOriginal): boolean {
 function describeCopy(
   { cluster: { isAvailable, blockers }, built, families, now }: WorkContext,
   original: EvaluatedOriginal,
-  { node, nodeState, shortfall, exclusion, isUsable }: NodePlacement,
+  { node, nodeState, missingReplica, exclusion, isUsable }: NodePlacement,
 ): OutstandingWork | undefined {
-  if (shortfall === undefined || !isWanted(shortfall, exclusion)) return undefined;
+  if (missingReplica === undefined || !isWanted(missingReplica, exclusion)) return undefined;
   const { vmid, failures } = original;
-  const isUpdate = needsUpdate(shortfall);
+  const isUpdate = needsUpdate(missingReplica);
   const failure =
     (isUpdate ? findFailure(failures, { kind: 'UPDATE', sourceVmid: vmid, node }) : undefined) ??
-    (shortfall.isFailure ? findFailure(failures, { kind: 'REPLICA', sourceVmid: vmid, node }) : undefined);
-  const isEligible = shortfall.isFailure ? failure !== undefined : isOpenGap(shortfall, exclusion);
+    (missingReplica.isFailure
+      ? findFailure(failures, { kind: 'REPLICA', sourceVmid: vmid, node })
+      : undefined);
+  const isEligible = missingReplica.isFailure ? failure !== undefined : isOpenGap(missingReplica, exclusion);
   const findings = blockers.filter(
     (item) => item.subject === 'replicas' && item.vmid === vmid && item.node === node,
   );
@@ -136,7 +138,7 @@ function describeCopy(
   return {
     target: { vmid, node },
     fingerprint: fingerprintWork(original) + (isForAlias ? fingerprintChannels(original, families) : ''),
-    copyId: shortfall.unusable?.id,
+    copyId: missingReplica.unusable?.id,
     isUpdate,
     needsDebounce: !isOwnTemplate(original, built) && !isForAlias,
     isPossible: isAvailable && nodeState === 'ONLINE' && isEligible && isPossible,

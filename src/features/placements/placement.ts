@@ -68,7 +68,7 @@ export interface Placement extends StatusWithReason {
  * Describes a replica that a node lacks. Either the node has no up-to-date copy of the template at all, or it needs
  * an additional replica because the template's version has several aliases.
  */
-export interface Shortfall extends StatusWithReason {
+export interface MissingReplica extends StatusWithReason {
   readonly cause?: Cause;
   /** Whether the node cannot receive the replica until something changes. */
   readonly isBlocked: boolean;
@@ -88,7 +88,7 @@ export interface NodePlacement extends Placement {
   readonly cloneObstacle: CloneObstacle | undefined;
   readonly exclusion: Requirement['exclusion'];
   readonly servedBy?: Requirement['servedBy'];
-  readonly shortfall: Shortfall | undefined;
+  readonly missingReplica: MissingReplica | undefined;
   /** Whether the copy or update that the node lacks is in a run, or is about to start one. */
   readonly isImminent: boolean;
 }
@@ -129,10 +129,14 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const guest = isOwn ? original : (current.find((row) => !findCloneRefusal(row)) ?? current[0] ?? unusable);
   const hasTemplate = isOwn || current.length > 0;
   const lacksReplica = !hasTemplate || (!exclusion && current.length < requirement.replicas);
-  const shortfall = lacksReplica ? describeShortfall(facts, unusable) : undefined;
-  const due = shortfall && findDueWork(shortfall, facts);
+  const missingReplica = lacksReplica ? describeMissingReplica(facts, unusable) : undefined;
+  const due = missingReplica && findDueWork(missingReplica, facts);
   const { status, reasonCode, reason } =
-    !hasTemplate && shortfall ? (due ? describePlanned(due) : shortfall) : describePresence(node, guest);
+    !hasTemplate && missingReplica
+      ? due
+        ? describePlanned(due)
+        : missingReplica
+      : describePresence(node, guest);
   const isServedByOriginal = isOwn || (exclusion?.code === 'SHARED_STORAGE' && facts.isShared);
   const usable = [...current, ...(isServedByOriginal ? [original] : [])].filter(
     (row) => !findCloneRefusal({ ...row, isRevoked: false }),
@@ -161,10 +165,10 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     cloneObstacle,
     exclusion,
     servedBy: requirement.servedBy,
-    shortfall,
+    missingReplica,
     isImminent:
-      shortfall?.status === 'WAITING' ||
-      shortfall?.status === 'IN_PROGRESS' ||
+      missingReplica?.status === 'WAITING' ||
+      missingReplica?.status === 'IN_PROGRESS' ||
       (due !== undefined && !due.isDeferred),
   };
 }
@@ -177,13 +181,15 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
  *   during that long wait, so the placement must stay OUTDATED.
  */
 function findDueWork(
-  shortfall: Shortfall,
+  missingReplica: MissingReplica,
   { requirement, node, blocker, findDue }: PlacementFacts,
 ): DueWork | undefined {
   const isPossible =
-    node.state === 'ONLINE' && blocker?.kind !== 'BLOCKED' && isOpenGap(shortfall, requirement.exclusion);
+    node.state === 'ONLINE' &&
+    blocker?.kind !== 'BLOCKED' &&
+    isOpenGap(missingReplica, requirement.exclusion);
   const due = isPossible ? findDue?.() : undefined;
-  return shortfall.status === 'OUTDATED' && due?.isDeferred ? undefined : due;
+  return missingReplica.status === 'OUTDATED' && due?.isDeferred ? undefined : due;
 }
 
 /** Returns whether a run must update or replace a copy. */
@@ -201,20 +207,20 @@ export function permitsUpdate(reason: Reason | undefined): boolean {
 }
 
 /** Returns whether a node has the replica that it needs, but with outdated settings. */
-export function needsUpdate({ unusable }: Shortfall): boolean {
+export function needsUpdate({ unusable }: MissingReplica): boolean {
   return unusable?.state === 'PRESENT' && unusable.integrity === 'OUTDATED';
 }
 
-/** Returns whether the policy lets an automatic run fill a shortfall. */
-export function isWanted(shortfall: Shortfall, exclusion: Requirement['exclusion']): boolean {
-  return exclusion === undefined || (needsUpdate(shortfall) && permitsUpdate(exclusion));
+/** Returns whether the policy lets an automatic run create or update a missing replica. */
+export function isWanted(missingReplica: MissingReplica, exclusion: Requirement['exclusion']): boolean {
+  return exclusion === undefined || (needsUpdate(missingReplica) && permitsUpdate(exclusion));
 }
 
 /** Returns whether a replica is wanted, and is missing or outdated only because no run has begun to work on it. */
-export function isOpenGap(shortfall: Shortfall, exclusion: Requirement['exclusion']): boolean {
-  const { status, reasonCode } = shortfall;
+export function isOpenGap(missingReplica: MissingReplica, exclusion: Requirement['exclusion']): boolean {
+  const { status, reasonCode } = missingReplica;
   const isLacking = status === 'MISSING' || status === 'OUTDATED';
-  return isLacking && isWanted(shortfall, exclusion) && reasonCode === (exclusion?.code ?? null);
+  return isLacking && isWanted(missingReplica, exclusion) && reasonCode === (exclusion?.code ?? null);
 }
 
 function describePlanned({ startsAt }: DueWork): StatusWithReason {
@@ -226,12 +232,12 @@ function describePlanned({ startsAt }: DueWork): StatusWithReason {
 }
 
 /** Returns whether a node is known to lack a replica that it should have. */
-export function needsReplica({ shortfall, exclusion, required }: NodePlacement): boolean {
-  if (!required || shortfall === undefined || shortfall.status === 'UNKNOWN') return false;
-  // If the shortfall only repeats the exclusion, no replica is needed. The codes differ if someone has requested a
-  // copy in ON_DEMAND mode: the exclusion is still set, but the shortfall then reports the state of the requested
+export function needsReplica({ missingReplica, exclusion, required }: NodePlacement): boolean {
+  if (!required || missingReplica === undefined || missingReplica.status === 'UNKNOWN') return false;
+  // If `missingReplica` only repeats the exclusion, no replica is needed. The codes differ if someone has requested a
+  // copy in ON_DEMAND mode: the exclusion is still set, but `missingReplica` then reports the state of the requested
   // copy.
-  return shortfall.reasonCode !== exclusion?.code;
+  return missingReplica.reasonCode !== exclusion?.code;
 }
 
 /**
@@ -239,21 +245,21 @@ export function needsReplica({ shortfall, exclusion, required }: NodePlacement):
  * nothing is lacking, or if the copy is merely pending.
  */
 export function findObstacle({
-  shortfall,
+  missingReplica,
   isUsable,
   integrity,
   original,
 }: NodePlacement): Reason | undefined {
-  if (!isUsable && (original || !shortfall) && integrity !== 'OUTDATED')
+  if (!isUsable && (original || !missingReplica) && integrity !== 'OUTDATED')
     return {
       code: 'NOT_VERIFIED',
       message: `The template cannot be cloned because its state is "${nameState(integrity ?? 'UNKNOWN')}"`,
     };
-  return shortfall?.isBlocked
+  return missingReplica?.isBlocked
     ? {
-        code: shortfall.reasonCode ?? 'REPLICA_BLOCKED',
-        message: shortfall.reason ?? shortfall.status,
-        cause: shortfall.cause,
+        code: missingReplica.reasonCode ?? 'REPLICA_BLOCKED',
+        message: missingReplica.reason ?? missingReplica.status,
+        cause: missingReplica.cause,
       }
     : undefined;
 }
@@ -261,7 +267,7 @@ export function findObstacle({
 /** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
 const completeStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
 
-function explain(status: PlacementStatus, reason?: Reason): StatusWithReason & Pick<Shortfall, 'cause'> {
+function explain(status: PlacementStatus, reason?: Reason): StatusWithReason & Pick<MissingReplica, 'cause'> {
   return { status, reasonCode: reason?.code ?? null, reason: reason?.message ?? null, cause: reason?.cause };
 }
 
@@ -276,7 +282,7 @@ export function isSourceDelay(code: ProblemCode): boolean {
   return code === 'SOURCE_LOCKED' || code === 'SOURCE_UNAVAILABLE';
 }
 
-function describeShortfall(facts: PlacementFacts, unusable: PlacementGuest | undefined): Shortfall {
+function describeMissingReplica(facts: PlacementFacts, unusable: PlacementGuest | undefined): MissingReplica {
   const { node, step, requirement } = facts;
   const isOffline = node.state === 'OFFLINE';
   const error = step?.errorCode
@@ -288,7 +294,11 @@ function describeShortfall(facts: PlacementFacts, unusable: PlacementGuest | und
     : undefined;
   const failure: Reason | undefined =
     step?.phase === 'FAILED' ? (error ?? { code: 'STEP_FAILED', message: 'The copy failed' }) : undefined;
-  const report = (status: PlacementStatus, reason: Reason | undefined, isBlocked: boolean): Shortfall => ({
+  const report = (
+    status: PlacementStatus,
+    reason: Reason | undefined,
+    isBlocked: boolean,
+  ): MissingReplica => ({
     ...explain(status, reason),
     isBlocked,
     unusable,
@@ -313,8 +323,8 @@ function describeShortfall(facts: PlacementFacts, unusable: PlacementGuest | und
   const reason = isFailureFirst ? (failure ?? blocker) : (blocker ?? failure);
   if (!reason) return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
   const status = reason === failure || facts.blocker?.kind === 'FAILED' ? 'FAILED' : 'BLOCKED';
-  const shortfall = report(unusable ? 'OUTDATED' : status, reason, !isSourceDelay(reason.code));
-  return status === 'FAILED' ? { ...shortfall, isFailure: true } : shortfall;
+  const missingReplica = report(unusable ? 'OUTDATED' : status, reason, !isSourceDelay(reason.code));
+  return status === 'FAILED' ? { ...missingReplica, isFailure: true } : missingReplica;
 }
 
 function findLocalBlocker({ blocker, outdated }: PlacementFacts, unusable: PlacementGuest | undefined) {
@@ -391,8 +401,8 @@ export function listUpdatingCopies(
     const isDue = link?.transfers?.some(
       ({ vmid, isDeferred }) => vmid === original.sourceVmid && !isDeferred,
     );
-    const replicas = original.placements.flatMap(({ shortfall, isImminent }) =>
-      isDue || isImminent ? (shortfall?.unusable ?? []) : [],
+    const replicas = original.placements.flatMap(({ missingReplica, isImminent }) =>
+      isDue || isImminent ? (missingReplica?.unusable ?? []) : [],
     );
     return isDue ? [original, ...replicas] : replicas;
   });
@@ -405,7 +415,7 @@ export function listUpdatingCopies(
       integrity === 'OUTDATED' &&
       originals
         .find(({ vmid }) => vmid === sourceVmid)
-        ?.placements.some((item) => item.node === node && !item.shortfall),
+        ?.placements.some((item) => item.node === node && !item.missingReplica),
   );
   return new Set(
     [...copies, ...replaced].flatMap(({ id, state, integrity }) =>

@@ -80,7 +80,7 @@ function findNodeGap(
   placement: NodePlacement,
   isTargetUnavailable: boolean,
 ): Pick<Gap, 'kind' | 'reason'> | undefined {
-  const { status, exclusion, shortfall, isUsable, nodeState } = placement;
+  const { status, exclusion, missingReplica, isUsable, nodeState } = placement;
   if (exclusion && isDeselected(placement)) return { kind: 'EXCLUDED', reason: exclusion.message };
   if (isTargetUnavailable) return targetOffline;
   if (status === 'UNKNOWN' || nodeState === 'UNKNOWN')
@@ -92,7 +92,7 @@ function findNodeGap(
   if (exclusion) return undefined;
   return {
     kind: 'PENDING',
-    reason: shortfall?.reason ?? 'The node does not have an up-to-date replica of this version yet',
+    reason: missingReplica?.reason ?? 'The node does not have an up-to-date replica of this version yet',
   };
 }
 

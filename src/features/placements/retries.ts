@@ -19,10 +19,10 @@ const freeSpaceSchema = z.object({
 export type FreeSpace = z.output<typeof freeSpaceSchema>;
 
 /**
- * The basis of an attempt: the inputs from which it was planned, stored as JSON with its step. If one of the hashed
+ * The inputs from which an attempt was planned, stored as JSON in its step's `basis` column. If one of the hashed
  * inputs changes after a failure, the work is retried without waiting. An unknown input is omitted.
  */
-const basisSchema = z.object({
+const attemptInputsSchema = z.object({
   /** A hash of the disks and settings of the templates involved. */
   template: z.string().optional(),
   /** A hash of the policy settings that affect copying. */
@@ -50,25 +50,25 @@ const basisSchema = z.object({
   forgottenFailureAt: z.number().optional(),
 });
 
-export type PlanBasis = z.output<typeof basisSchema>;
+export type AttemptInputs = z.output<typeof attemptInputsSchema>;
 
-export function formatBasis(basis: PlanBasis): string {
-  return JSON.stringify(basis);
+export function formatAttemptInputs(inputs: AttemptInputs): string {
+  return JSON.stringify(inputs);
 }
 
 /**
- * Parses a step's `basis` column. Returns an empty basis, in which every input is unknown, if the column has
+ * Parses a step's `basis` column. Returns an empty object, in which every input is unknown, if the column has
  * another format. That is the case for the transfers and updates that release 0.5 stored.
  */
-export function parseBasis(text: string | null): PlanBasis {
-  return basisSchema.safeParse(parseJson(text ?? '')).data ?? {};
+export function parseAttemptInputs(text: string | null): AttemptInputs {
+  return attemptInputsSchema.safeParse(parseJson(text ?? '')).data ?? {};
 }
 
-const inputs = ['template', 'policy', 'storages', 'rights', 'method'] as const;
+const hashedInputs = ['template', 'policy', 'storages', 'rights', 'method'] as const;
 
 /** Returns whether any input has changed. An input whose old or new value is unknown counts as unchanged. */
-export function hasBasisChanged(before: PlanBasis, now: PlanBasis): boolean {
-  return inputs.some((input) => {
+export function haveInputsChanged(before: AttemptInputs, now: AttemptInputs): boolean {
+  return hashedInputs.some((input) => {
     const [previous, current] = [before[input], now[input]];
     return previous !== undefined && current !== undefined && previous !== current;
   });
@@ -88,7 +88,7 @@ export interface FailedAttempt extends Reason {
   readonly runId: number;
   /** In epoch milliseconds. */
   readonly failedAt: number;
-  readonly basis: PlanBasis;
+  readonly inputs: AttemptInputs;
 }
 
 /** Finds the failed attempt that has the given kind, source and target. */
@@ -113,8 +113,8 @@ export function computeRetryDelay(failures: number): number {
 }
 
 /** Returns when the wait after a failure ends, in epoch milliseconds. Schedules and quiet hours may add to it. */
-export function findRetryTime({ code, failedAt, basis }: FailedAttempt): number {
-  const failures = countFailures(basis) - (basis.forced ?? 0);
+export function findRetryTime({ code, failedAt, inputs }: FailedAttempt): number {
+  const failures = countFailures(inputs) - (inputs.forced ?? 0);
   // The first STORAGE_FULL failure gets the normal backoff, because the storage may have been full only briefly. A
   // repeated one gets the longest wait, because each attempt fills the storage again and endangers its other
   // guests.
@@ -128,13 +128,13 @@ export function isAwaitingRetry(failure: FailedAttempt, now: number): boolean {
   return isWaitingUntil(new Date(retryAt), now, retryAt - failure.failedAt);
 }
 
-function countFailures({ failures = 0 }: PlanBasis): number {
+function countFailures({ failures = 0 }: AttemptInputs): number {
   return failures + 1;
 }
 
 export interface RetryQuery {
   /** What the new attempt would be planned from. */
-  readonly basis: PlanBasis;
+  readonly inputs: AttemptInputs;
   /** In epoch milliseconds. */
   readonly now: number;
   /** The cluster that makes the attempt and, for a link, its target. */
@@ -148,20 +148,20 @@ export interface RetryDecision {
   readonly wait?: Reason<'PREVIOUSLY_REJECTED'>;
   /** Whether something has changed that may have caused the failure. */
   readonly canRetryEarly: boolean;
-  /** The basis to store with the new attempt. */
-  readonly basis: PlanBasis;
+  /** The inputs to store with the new attempt. */
+  readonly inputs: AttemptInputs;
 }
 
 /** Decides whether work may be attempted now, given the failure of its last attempt, if any. */
 export function decideRetry(
   failure: FailedAttempt | undefined,
-  { basis, now, clusters, isForced = false }: RetryQuery,
+  { inputs, now, clusters, isForced = false }: RetryQuery,
 ): RetryDecision {
-  if (failure === undefined) return { canRetryEarly: false, basis };
-  if (hasBasisChanged(failure.basis, basis)) return { canRetryEarly: true, basis };
-  const canRetryEarly = isCauseGone(failure, { basis, clusters });
-  const forced = isForced ? (failure.basis.forced ?? 0) + 1 : failure.basis.forced;
-  const decision = { canRetryEarly, basis: { ...basis, failures: countFailures(failure.basis), forced } };
+  if (failure === undefined) return { canRetryEarly: false, inputs };
+  if (haveInputsChanged(failure.inputs, inputs)) return { canRetryEarly: true, inputs };
+  const canRetryEarly = isCauseGone(failure, { inputs, clusters });
+  const forced = isForced ? (failure.inputs.forced ?? 0) + 1 : failure.inputs.forced;
+  const decision = { canRetryEarly, inputs: { ...inputs, failures: countFailures(failure.inputs), forced } };
   if (canRetryEarly || isForced || !isAwaitingRetry(failure, now)) return decision;
   const message = `${describeFailure(failure)}. Unless something changes or --retry is passed, it is not tried again before ${formatTime(findRetryTime(failure))}`;
   return { ...decision, wait: { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } };
@@ -174,11 +174,11 @@ export function decideRetry(
  */
 function isCauseGone(
   failure: FailedAttempt,
-  { basis, clusters = [] }: Pick<RetryQuery, 'basis' | 'clusters'>,
+  { inputs, clusters = [] }: Pick<RetryQuery, 'inputs' | 'clusters'>,
 ): boolean {
   const { code, cause, cloneSourceNode } = failure;
   const [own] = clusters;
-  if (code === 'STORAGE_FULL') return hasMoreFreeSpace(failure, basis);
+  if (code === 'STORAGE_FULL') return hasMoreFreeSpace(failure, inputs);
   if (own === undefined) return false;
   if (cause?.type === 'lock')
     return clusters.every(({ guests }) => !guests.some(({ vmid, lock }) => vmid === cause.vmid && lock));
@@ -192,11 +192,11 @@ const significantBytes = 2 ** 30;
  * Returns whether the storage that was full has gained at least `significantBytes` since the failure. If the error
  * did not name a storage, a gain on any storage that the attempt used counts.
  */
-function hasMoreFreeSpace(failure: FailedAttempt, current: PlanBasis): boolean {
-  const { basis, cause } = failure;
+function hasMoreFreeSpace(failure: FailedAttempt, current: AttemptInputs): boolean {
+  const { inputs, cause } = failure;
   const wasFull = ({ storage, node }: FreeSpace) =>
     cause?.type !== 'storage' || (cause.storage === storage && (cause.node ?? node) === node);
-  return (basis.rooms ?? []).filter(wasFull).some((before) => {
+  return (inputs.rooms ?? []).filter(wasFull).some((before) => {
     const now = current.rooms?.find((space) => isSameStorage(space, before));
     return now !== undefined && now.bytes - before.bytes >= significantBytes;
   });
@@ -223,7 +223,7 @@ export function listFreeSpace(clusterId: string, storages: readonly ObservedStor
 export const usageDelayMs = 45_000;
 
 /**
- * Updates the free space in a failed attempt's basis with a measurement from after the rollback. Each storage is
+ * Updates the free space in a failed attempt's inputs with a measurement from after the rollback. Each storage is
  * updated only once. `hasMoreFreeSpace` later compares the current free space with the result.
  *
  * The measurement must follow the rollback. Otherwise the space that the rollback frees would count as a gain, and
@@ -248,8 +248,8 @@ const workNames = { REPLICA: 'copy', UPDATE: 'update', TRANSFER: 'transfer' };
  * Describes a failure, without a final period. The text includes the time, so that readers do not mistake figures
  * in the error message, such as free space, for current ones.
  */
-export function describeFailure({ kind, failedAt, runId, basis, message }: FailedAttempt): string {
-  const attempt = countFailures(basis) > 1 ? `, attempt ${countFailures(basis)}` : '';
+export function describeFailure({ kind, failedAt, runId, inputs, message }: FailedAttempt): string {
+  const attempt = countFailures(inputs) > 1 ? `, attempt ${countFailures(inputs)}` : '';
   return `The ${workNames[kind]} failed at ${formatTime(failedAt)} (run ${runId}${attempt}): ${message.replace(/\.$/, '')}`;
 }
 

@@ -25,9 +25,9 @@ import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases/alias.ts';
 import { conflictingGuestsSchema, type ConflictingGuest } from './aliases/conflicts.ts';
-import { basisColumns, choosePolicy } from './blockers.ts';
+import { blockerInputColumns, choosePolicy } from './blockers.ts';
 import type { Namesake } from './current-original.ts';
-import { parseAgenda, type Agenda, type DueWork } from './due-work.ts';
+import { parseUpcomingWork, type UpcomingWork, type DueWork } from './due-work.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
 import { readOpenSteps, type OpenSteps } from './steps.ts';
 
@@ -99,7 +99,7 @@ export interface Catalog {
 }
 
 const templateColumns = {
-  ...basisColumns,
+  ...blockerInputColumns,
   configDigest: true,
   name: true,
   assignedName: true,
@@ -129,7 +129,7 @@ export type SnapshotTemplate = Pick<Template, keyof typeof templateColumns>;
 export type SnapshotNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
 
 /** The state of one cluster. Its lists may be in any order. */
-export interface ClusterSnapshot extends OpenSteps, Availability, Agenda {
+export interface ClusterSnapshot extends OpenSteps, Availability, UpcomingWork {
   readonly id: string;
   readonly policy: ReplicationPolicy;
   /** False if the last scan found the cluster unreachable or without quorum. */
@@ -315,7 +315,7 @@ export async function readClusterSnapshots(
     ...(steps.get(id) ?? { steps: [], failures: [] }),
     isReplicating: cluster.runs.length > 0,
     isPaused: cluster.paused,
-    ...parseAgenda(cluster.dueWork),
+    ...parseUpcomingWork(cluster.dueWork),
     blockers: cluster.planBlockers,
     conflictingGuests: conflictingGuestsSchema.parse(parseJson(cluster.namesakes)),
     usedAliases: z.array(z.string()).parse(parseJson(cluster.usedAliases)),

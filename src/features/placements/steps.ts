@@ -12,9 +12,9 @@ import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import {
-  formatBasis,
+  formatAttemptInputs,
   listFreeSpace,
-  parseBasis,
+  parseAttemptInputs,
   measureAfterRollback,
   usageDelayMs,
   type FailedAttempt,
@@ -123,7 +123,7 @@ function findFailureTime({ rejectedAt, finishedAt, createdAt }: ReplicationStep)
 }
 
 function isForgotten(step: ReplicationStep): boolean {
-  return parseBasis(step.basis).forgottenFailureAt === findFailureTime(step);
+  return parseAttemptInputs(step.basis).forgottenFailureAt === findFailureTime(step);
 }
 
 /**
@@ -143,8 +143,11 @@ export async function forgetUnneededFailures(
   });
   for (const step of steps) {
     if (!keys.has(`${step.sourceVmid} ${step.targetNode}`) || isForgotten(step)) continue;
-    const basis = formatBasis({ ...parseBasis(step.basis), forgottenFailureAt: findFailureTime(step) });
-    await database.replicationStep.update({ where: { id: step.id }, data: { basis } });
+    const inputs = formatAttemptInputs({
+      ...parseAttemptInputs(step.basis),
+      forgottenFailureAt: findFailureTime(step),
+    });
+    await database.replicationStep.update({ where: { id: step.id }, data: { basis: inputs } });
   }
 }
 
@@ -164,7 +167,7 @@ function toFailedAttempt(step: ReplicationStep): FailedAttempt {
     code: parseProblemCode(because?.errorCode ?? step.errorCode ?? 'STEP_FAILED'),
     message: step.errorMessage ?? 'The step failed',
     cause: parseCause(step.errorCause ?? because?.errorCause),
-    basis: parseBasis(step.basis),
+    inputs: parseAttemptInputs(step.basis),
   };
 }
 
@@ -191,10 +194,10 @@ export async function recordFreeSpaceAfterRollbacks({
   });
   const seen = listFreeSpace(clusterId, storages);
   for (const step of steps) {
-    const { rooms = [], ...rest } = parseBasis(step.basis);
+    const { rooms = [], ...rest } = parseAttemptInputs(step.basis);
     const updated = measureAfterRollback(rooms, seen);
     if (isDeepStrictEqual(updated, rooms)) continue;
-    const data = { basis: formatBasis({ ...rest, rooms: updated }) };
+    const data = { basis: formatAttemptInputs({ ...rest, rooms: updated }) };
     await store.transaction(({ replicationStep }) => replicationStep.updateMany({ where: step, data }));
   }
 }

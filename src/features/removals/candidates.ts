@@ -29,9 +29,9 @@ import {
   toCandidate,
 } from '../placements/index.ts';
 import type { PlannedRemoval } from '../replication/index.ts';
+import { readDatabaseLoss } from './database-loss.ts';
 import type { RemovalCandidate, CandidateVersion } from './plan/keep-rules.ts';
 import { findKeptCopy, needsPreviousImage } from './plan/previous-images.ts';
-import { readRecovery } from './recovery.ts';
 
 export interface RemovalContext {
   readonly store: Store;
@@ -45,14 +45,14 @@ interface SelectedTemplate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
 
 /**
  * Reads the facts that the removal gate needs about the templates selected for removal in a cluster.
- * Templates that no scan has recorded are omitted. `basis` identifies the circumstances that an approval
+ * Templates that no scan has recorded are omitted. `fingerprint` identifies the circumstances that an approval
  * applies to.
  */
 export async function readCandidates<Selected extends SelectedTemplate>(
   context: RemovalContext,
   clusterId: string,
   selected: readonly Selected[],
-): Promise<(RemovalCandidate & { basis: string; selection: Selected })[]> {
+): Promise<(RemovalCandidate & { fingerprint: string; selection: Selected })[]> {
   if (selected.length === 0) return [];
   const facts = await readFacts(context, clusterId);
   return selected.flatMap((selection) => {
@@ -64,7 +64,7 @@ export async function readCandidates<Selected extends SelectedTemplate>(
 async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
   const { prisma } = store;
   const exists = { state: { not: 'MISSING' } } as const;
-  const [rows, originals, families, evaluation, pending, recovery] = await Promise.all([
+  const [rows, originals, families, evaluation, pending, databaseLoss] = await Promise.all([
     prisma.template.findMany({ where: { clusterId, ...exists } }),
     prisma.template.findMany({
       where: { ...exists, ...whereActsAsOriginal, sourceClusterId: null },
@@ -73,7 +73,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     prisma.family.findMany({ include: { versions: true, channels: true } }),
     readClusterEvaluation({ store, clock }, clusterId),
     prisma.pendingRemoval.findMany({ where: { clusterId } }),
-    readRecovery(store, clusterId),
+    readDatabaseLoss(store, clusterId),
   ]);
   const versions = families.flatMap((stored) => {
     const family = { ...stored, spec: parseStoredFamily(stored.spec) };
@@ -88,7 +88,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
   );
   return {
     now: clock.now(),
-    recovery,
+    databaseLoss,
     families,
     findFamily: await loadFamilyLookup(prisma, clusterId),
     operatorBuilds: await listOperatorBuilds(prisma),
@@ -131,13 +131,13 @@ function describeCandidate(
   { vmid, node, cause, tags = [] }: SelectedTemplate,
   row: TemplateRow,
   facts: Facts,
-): RemovalCandidate & { basis: string } {
+): RemovalCandidate & { fingerprint: string } {
   const build = getBuildKey(row);
   const copies = facts.byBuild.get(build) ?? [];
   const source = row.isReplica ? facts.templates.get(row.sourceVmid ?? 0) : undefined;
   const replacement = cause === 'REPLACED' ? source : undefined;
   const version = findVersion([row, ...copies, cause === 'RETIRED' ? source : undefined], facts);
-  const basis = formatBasis({ cause, row, version }, facts);
+  const fingerprint = fingerprintRemoval({ cause, row, version }, facts);
   const successors = version ? listSuccessors(row, { version, node }, facts) : [];
   const isLast = isLastCopy(build, source, facts);
   const endsBuild = cause === 'RETIRED_ORIGINAL' || (cause !== 'REPLACED' && isLast);
@@ -147,7 +147,7 @@ function describeCandidate(
     node,
     cause,
     build,
-    basis,
+    fingerprint,
     version: version && describeVersion(version, successors, facts),
     isVerified: !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(row.integrity),
     alias: facts.aliases.get(vmid),
@@ -162,8 +162,8 @@ function describeCandidate(
     ...listChannels(build, version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
     isDiscarded: facts.abandoned?.get(vmid)?.isDiscarded,
-    isRecovered: facts.recovery.includes(build),
-    previous: findPreviousDecision(facts.pending.get(vmid), basis),
+    isRecovered: facts.databaseLoss.includes(build),
+    previous: findPreviousDecision(facts.pending.get(vmid), fingerprint),
   };
 }
 
@@ -204,20 +204,20 @@ function findVersion(rows: readonly (TemplateRow | undefined)[], { versions }: F
   return rows.map((row) => versions.get(row?.versionId ?? 0)).find((version) => version !== undefined);
 }
 
-function formatBasis(
+function fingerprintRemoval(
   { cause, row, version }: { cause: string; row: TemplateRow; version: Version | undefined },
-  { recovery }: Facts,
+  { databaseLoss }: Facts,
 ): string {
   const retirement = version && [version.id, version.retiredAt, fingerprintRules(version.family.spec)];
-  return JSON.stringify([cause, row.id, row.generation, recovery.databaseId, retirement]);
+  return JSON.stringify([cause, row.id, row.generation, databaseLoss.databaseId, retirement]);
 }
 
 function findPreviousDecision(
   pending: PendingRemoval | undefined,
-  basis: string,
+  fingerprint: string,
 ): RemovalCandidate['previous'] {
-  if (pending?.approvedBasis === basis) return 'APPROVED';
-  if (pending?.basis !== basis) return undefined;
+  if (pending?.approvedBasis === fingerprint) return 'APPROVED';
+  if (pending?.basis !== fingerprint) return undefined;
   if (isCode(pending.reasonCode, 'MANY_BUILDS')) return 'MANY_BUILDS';
   return pending.passedGate ? 'ALLOWED' : undefined;
 }

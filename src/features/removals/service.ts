@@ -30,7 +30,7 @@ export async function gateRemovals(
   const routine = findRoutineRemovals(candidates);
   const reasons = new Map(removals.map(({ vmid }) => [vmid, describeUnrecorded(vmid)]));
   const rows: Decision[] = [];
-  for (const { vmid, node, cause, basis, selection } of candidates) {
+  for (const { vmid, node, cause, fingerprint, selection } of candidates) {
     const hold = holds.get(vmid);
     const reason = hold ?? selection.reason ?? (await findDependent(context, { clusterId, vmid, cause }));
     if (reason) reasons.set(vmid, reason);
@@ -41,7 +41,7 @@ export async function gateRemovals(
       name: selection.name,
       node,
       cause,
-      basis,
+      basis: fingerprint,
       passedGate: hold === undefined || routine.has(vmid),
       needsApproval: hold?.needsApproval ?? false,
       reasonCode: reason?.code ?? null,

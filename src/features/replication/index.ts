@@ -4,13 +4,13 @@
  * `service.ts` creates the Replicator, through which the API and other features request scans, plans and runs.
  */
 
-export { clearAbandonedAgenda } from './automatic-runs.ts';
+export { clearAbandonedWork } from './automatic-runs.ts';
 export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listWarningsToStore } from './findings.ts';
 export { recoverStepHandler } from './handlers/recover-step.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
-export { digestPrivileges, digestTemplate } from './plan/basis.ts';
+export { digestPrivileges, digestTemplate } from './plan/attempt-inputs.ts';
 export {
   buildClusterModel,
   isObserved,

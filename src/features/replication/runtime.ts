@@ -20,7 +20,7 @@ import { createLimiter, withBackpressure, type Limiter } from '../../lib/concurr
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { Agenda, FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
+import type { UpcomingWork, FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
 import type { TrackedWork } from './plan/run-start.ts';
 import type {
   DeferralCode,
@@ -106,8 +106,8 @@ export interface ReplicationRuntime extends JobRuntime {
 export interface WorkTracker {
   readonly mutex: Limiter;
   tracked: readonly TrackedWork[];
-  /** The agenda that is currently stored in the database, kept here to avoid writing an unchanged one. */
-  agenda: Agenda;
+  /** The upcoming work as stored in the database, kept here to avoid writing it again unchanged. */
+  upcomingWork: UpcomingWork;
 }
 
 export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
@@ -145,7 +145,7 @@ export function createReplicationRuntime(
     workTrackers: new Map(
       [...runtime.clusters.keys()].map((id) => [
         id,
-        { mutex: createLimiter(1), tracked: [], agenda: { dueWork: [] } },
+        { mutex: createLimiter(1), tracked: [], upcomingWork: { dueWork: [] } },
       ]),
     ),
     requestedScans: new Set(),

@@ -228,9 +228,11 @@ export async function needsRefresh(
   return (await engine.store.prisma.pendingRemoval.count({ where: { clusterId: cluster.id } })) > 0;
 }
 
-function awaitsCopy({ shortfall, exclusion, nodeState }: NodePlacement): boolean {
+function awaitsCopy({ missingReplica, exclusion, nodeState }: NodePlacement): boolean {
   const isOpen =
-    shortfall?.status === 'MISSING' || shortfall?.status === 'OUTDATED' || shortfall?.status === 'FAILED';
+    missingReplica?.status === 'MISSING' ||
+    missingReplica?.status === 'OUTDATED' ||
+    missingReplica?.status === 'FAILED';
   return isOpen && !exclusion && nodeState === 'ONLINE';
 }
 

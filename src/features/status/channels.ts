@@ -184,16 +184,16 @@ function findFailures({ id, originals, updating }: ClusterEvaluation, version: V
           required,
           cloneable,
           cloneObstacle,
-          shortfall,
+          missingReplica,
           isImminent,
           templateId,
         }) => {
           // Like an offline node, these outages have a problem of their own.
           if (cloneObstacle?.code === 'NO_QUORUM' || cloneObstacle?.code === 'STORAGE_INACTIVE') return [];
-          const isAvailable = nodeState === 'ONLINE' && shortfall?.reasonCode !== 'NODE_IN_MAINTENANCE';
+          const isAvailable = nodeState === 'ONLINE' && missingReplica?.reasonCode !== 'NODE_IN_MAINTENANCE';
           if (cloneable || !required || !isAvailable || isImminent || status === 'UNKNOWN') return [];
           if (updating.has(templateId ?? 0)) return [];
-          if (shortfall?.status === 'MISSING' && index.replicating?.has(id)) return [];
+          if (missingReplica?.status === 'MISSING' && index.replicating?.has(id)) return [];
           return {
             node,
             named: [original.vmid, vmid].flatMap((other) => index.listProblems(id, other, node)),

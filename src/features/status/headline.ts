@@ -177,9 +177,9 @@ interface Copy {
   readonly startsAt: number | null;
 }
 
-function toCopy(original: EvaluatedOriginal, { node, shortfall, startsAt }: NodePlacement): Copy {
-  const hasStep = shortfall?.status === 'WAITING' || shortfall?.status === 'IN_PROGRESS';
-  return { original, node, isUpdate: shortfall?.unusable !== undefined, hasStep, startsAt };
+function toCopy(original: EvaluatedOriginal, { node, missingReplica, startsAt }: NodePlacement): Copy {
+  const hasStep = missingReplica?.status === 'WAITING' || missingReplica?.status === 'IN_PROGRESS';
+  return { original, node, isUpdate: missingReplica?.unusable !== undefined, hasStep, startsAt };
 }
 
 /** Lists the copies and transfers that are in a run, or for which the server will start a run by itself. */

@@ -160,12 +160,13 @@ const statusProblems: Partial<Record<PlacementStatus, CopyProblem>> = {
 /** Returns the failure that keeps a node from having its replica, unless it is lifted or something else is in the way. */
 function findCopyFailure(
   { vmid: sourceVmid, failures }: EvaluatedOriginal,
-  { node, shortfall }: NodePlacement,
+  { node, missingReplica }: NodePlacement,
 ): FailedAttempt | undefined {
   const copy = findFailure(failures, { kind: 'REPLICA', sourceVmid, node });
   const update = findFailure(failures, { kind: 'UPDATE', sourceVmid, node });
-  if (shortfall?.isFailure && copy) return copy;
-  const isUpdatable = shortfall?.status === 'OUTDATED' && shortfall.unusable?.integrity === 'OUTDATED';
+  if (missingReplica?.isFailure && copy) return copy;
+  const isUpdatable =
+    missingReplica?.status === 'OUTDATED' && missingReplica.unusable?.integrity === 'OUTDATED';
   return isUpdatable ? update : undefined;
 }
 
@@ -175,19 +176,19 @@ function describeCopy(
   placement: NodePlacement,
 ): Problem | undefined {
   const { vmid, node: sourceNode } = original;
-  const { node, nodeState, shortfall, isUsable, exclusion } = placement;
+  const { node, nodeState, missingReplica, isUsable, exclusion } = placement;
   const failure = findCopyFailure(original, placement);
   // A missing replica that the server will copy by itself is planned, although no run has a step for it yet.
-  const isPlanned = shortfall?.status === 'MISSING' && placement.status === 'WAITING';
-  const status = isPlanned ? 'WAITING' : shortfall?.status;
+  const isPlanned = missingReplica?.status === 'MISSING' && placement.status === 'WAITING';
+  const status = isPlanned ? 'WAITING' : missingReplica?.status;
   const problem = failure?.kind === 'UPDATE' ? updateProblem : status && statusProblems[status];
-  if (!shortfall || !problem || nodeState !== 'ONLINE') return undefined;
+  if (!missingReplica || !problem || nodeState !== 'ONLINE') return undefined;
   // A replica that differs from its original is reported as an integrity problem, which does not mention failures.
-  if (shortfall.unusable?.state === 'PRESENT' && !failure) return undefined;
+  if (missingReplica.unusable?.state === 'PRESENT' && !failure) return undefined;
   // A further replica that is on its way is reported with the alias that waits for it.
   if (isUsable && problem.kind === 'PENDING') return undefined;
   const { reasonCode, reason, cause } =
-    problem.kind === 'PENDING' ? noReason : explainShortfall(shortfall, failure);
+    problem.kind === 'PENDING' ? noReason : explainMissingReplica(missingReplica, failure);
   const code = reasonCode ?? problem.code;
   const grant = listGrantCommands(code, clusterId);
   const retry = status === 'FAILED' || failure !== undefined;
@@ -222,11 +223,11 @@ function describeCopy(
   return { ...described, retry: planNextAttempt(failure, policy) };
 }
 
-function explainShortfall(
-  shortfall: Shortfall,
+function explainMissingReplica(
+  missingReplica: MissingReplica,
   failure: FailedAttempt | undefined,
-): Pick<Shortfall, 'reasonCode' | 'reason' | 'cause'> {
-  if (failure?.kind !== 'UPDATE') return shortfall;
+): Pick<MissingReplica, 'reasonCode' | 'reason' | 'cause'> {
+  if (failure?.kind !== 'UPDATE') return missingReplica;
   return { reasonCode: failure.code, reason: describeFailure(failure), cause: failure.cause };
 }
 
@@ -235,7 +236,7 @@ function waitForSource(code: ProblemCode, node: string | null | undefined): Pick
   return code === 'SOURCE_UNAVAILABLE' && node ? { waitsFor: [{ node, code: 'NODE_OFFLINE' }] } : {};
 }
 
-type Shortfall = NonNullable<NodePlacement['shortfall']>;
+type MissingReplica = NonNullable<NodePlacement['missingReplica']>;
 
 const noReason = { reasonCode: null, reason: null, cause: undefined };
 

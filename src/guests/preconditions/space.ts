@@ -122,9 +122,8 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
   const block = (overcommitAdvice?: string): SpaceCheckResult => {
     // Name the missing bytes only if they are known. They are unknown if the storage is already within its reserve
     // (`free` is then 0 and does not show by how much), or if the disks may need less than their nominal size.
-    const shortfall = free > 0 && !overcommitAdvice ? `at least ${formatBytes(needed - free)}` : 'some space';
-    const advice =
-      overcommitAdvice && !isLow ? overcommitAdvice : `Free ${shortfall} or choose another storage`;
+    const amount = free > 0 && !overcommitAdvice ? `at least ${formatBytes(needed - free)}` : 'some space';
+    const advice = overcommitAdvice && !isLow ? overcommitAdvice : `Free ${amount} or choose another storage`;
     return {
       reason: { code, message: `${needs}. ${advice}`, cause: { type: 'storage', ...parseStorageKey(key) } },
     };

@@ -62,7 +62,7 @@ export function followAdoptedOriginals(templates: readonly ObservedTemplate[]): 
     return {
       ...template,
       details: { ...details, marker },
-      proof: { basis: 'marker', unsigned: marker, isRedirected: true },
+      proof: { evidence: 'marker', unsigned: marker, isRedirected: true },
     };
   });
 }

@@ -52,7 +52,7 @@ export interface LineageInput {
 /**
  * Resolves the lineage of every template and row, keyed by VMID. Uses the guest's marker if it has one, otherwise its
  * database row, and otherwise the legacy naming convention for replicas. All remaining templates are originals. A
- * marker, row or name is used only if the template's `proof` accepts it as evidence (see `LineageProof.basis`).
+ * marker, row or name is used only if the template's `proof` accepts it as evidence (see `LineageProof.evidence`).
  */
 export function resolveLineage({
   at,
@@ -78,9 +78,9 @@ export function resolveLineage({
       lineages.set(row.vmid, lineageFromRow(row));
   }
   for (const template of templates) {
-    const { basis = 'name' } = template.proof ?? {};
-    if (basis !== 'name') legacy.delete(template.vmid);
-    if (basis === 'none') lineages.delete(template.vmid);
+    const { evidence = 'name' } = template.proof ?? {};
+    if (evidence !== 'name') legacy.delete(template.vmid);
+    if (evidence === 'none') lineages.delete(template.vmid);
     const lineage = lineageFromMarker(template) ?? lineages.get(template.vmid);
     lineages.set(template.vmid, lineage ?? { role: 'original', marked: false });
   }

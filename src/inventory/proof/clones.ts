@@ -49,7 +49,7 @@ export async function findOrigin(
  * does not rename it, as it does a template with `restoredProof`.
  */
 export const backupProof: LineageProof = {
-  basis: 'none',
+  evidence: 'none',
   problem: 'It was restored from the backup of a copy, or of a guest that was cloned from one',
   problemCode: 'RESTORE_LOGGED',
 };

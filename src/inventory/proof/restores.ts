@@ -9,7 +9,7 @@ import { hasProvenance } from './provenance.ts';
 import type { LineageClaim, Evidence } from './rules.ts';
 
 export const restoredProof: LineageProof = {
-  basis: 'none',
+  evidence: 'none',
   problem: 'It was restored from a backup or its disks were changed, so its content cannot be verified',
   problemCode: 'RESTORED',
 };

@@ -131,25 +131,25 @@ export function proveTemplate(claim: LineageClaim, evidence: Evidence): LineageP
   const { marker, legacySource, identity: guest } = claim;
   if (marker && isMarkerProven(claim, evidence)) {
     const isSigned = evidence.key === 'current' && marker.guest === guest;
-    return { basis: 'marker', marker, unsigned: isSigned ? undefined : { ...marker, guest } };
+    return { evidence: 'marker', marker, unsigned: isSigned ? undefined : { ...marker, guest } };
   }
   const row = findOwnRow(claim, evidence);
   if (row && isCopy(row)) {
     const isLegacy =
       legacySource !== undefined && row.sourceGeneration === null && !row.isClassTemplate && !row.imported;
     return {
-      basis: 'row',
+      evidence: 'row',
       unsigned: isLegacy ? toLegacyMarker(claim, row.sourceVmid ?? legacySource) : undefined,
     };
   }
   const isClassContent = isPublished({ sourceGeneration: claim.inherited?.generation });
   if (!marker && !isClassContent && legacySource !== undefined && evidence.pin === hashClaim(claim))
-    return { basis: 'name', unsigned: toLegacyMarker(claim, legacySource) };
-  if (isEstablishedOriginal(claim, evidence)) return { basis: 'none' };
+    return { evidence: 'name', unsigned: toLegacyMarker(claim, legacySource) };
+  if (isEstablishedOriginal(claim, evidence)) return { evidence: 'none' };
   if (!isPublished({ sourceGeneration: claim.marker?.generation }))
-    return { basis: 'none', problem: describeClaim(claim) };
+    return { evidence: 'none', problem: describeClaim(claim) };
   const problem = 'It claims to be published from a teacher VM, which Template Hub cannot verify';
-  return { basis: 'none', problem, problemCode: 'PUBLICATION_UNVERIFIED' };
+  return { evidence: 'none', problem, problemCode: 'PUBLICATION_UNVERIFIED' };
 }
 
 /**

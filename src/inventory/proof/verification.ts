@@ -151,7 +151,7 @@ function applyEvidence(
     scanned.templates.flatMap(({ vmid, details }) => {
       const found = evidence.get(vmid);
       if (!own || !details || !found || !isRestored(details, found, own)) return [];
-      return proveTemplate(found.claim, found).basis === 'none' ? vmid : [];
+      return proveTemplate(found.claim, found).evidence === 'none' ? vmid : [];
     }),
   );
   const hasProvenOrigin = ({ vmid, details }: ObservedTemplate) => {
@@ -162,7 +162,7 @@ function applyEvidence(
     return (
       restored.has(vmid) ||
       ids.some((id) => id && own?.built.has(id)) ||
-      (found && proveTemplate(found.claim, found).basis !== 'none')
+      (found && proveTemplate(found.claim, found).evidence !== 'none')
     );
   };
   const named = scanned.templates.map((template) =>
@@ -183,7 +183,7 @@ function applyEvidence(
     const { vmid, details } = template;
     const found = cases.get(vmid);
     if (!found || !details)
-      return { ...template, proof: { basis: pins[vmid] === unreadPin ? 'name' : 'row' } };
+      return { ...template, proof: { evidence: pins[vmid] === unreadPin ? 'name' : 'row' } };
     if (restored.has(vmid))
       return { ...template, proof: restoredProof, details: { ...details, marker: undefined } };
     const hasCopies = !found.claim.marker && sources.has(`${vmid}/${details.generation}`);

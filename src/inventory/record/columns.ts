@@ -61,7 +61,7 @@ export function toTemplateColumns(
 
 /** A legacy replica, which has no source generation, never had a marker. Classes track their own templates. */
 function hasLostMarker({ proof }: ObservedTemplate, row: TemplateRow | undefined): boolean {
-  if (proof?.basis !== 'row' || row === undefined) return false;
+  if (proof?.evidence !== 'row' || row === undefined) return false;
   return row.sourceGeneration !== null && !row.isClassTemplate && row.classId === null;
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseAgenda } from '../../../src/features/placements/due-work.ts';
+import { parseUpcomingWork } from '../../../src/features/placements/due-work.ts';
 import { evaluate, original, replica, type World } from './world.ts';
 
 test.each(['0.6.0', '0.7.0'])(
@@ -8,7 +8,7 @@ test.each(['0.6.0', '0.7.0'])(
   (release) => {
     const dump = readFileSync(new URL(`../../data/releases/${release}/sqlite.sql`, import.meta.url), 'utf8');
     const [stored = ''] = /\[\{"vmid"[^\]]*"linkTo"[^\]]*\]/.exec(dump) ?? [];
-    const { newWork, dueWork } = parseAgenda(stored);
+    const { newWork, dueWork } = parseUpcomingWork(stored);
     expect([newWork, JSON.stringify(dueWork)]).toEqual([undefined, stored]);
   },
 );

@@ -10,7 +10,7 @@ const failure: FailedAttempt = {
   sourceGeneration: null,
   runId: 1,
   failedAt: 0,
-  basis: {},
+  inputs: {},
 };
 
 test.each<[Blocker['kind'][], number, boolean]>([

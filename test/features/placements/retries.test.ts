@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   decideRetry,
   findRetryTime,
-  parseBasis,
+  parseAttemptInputs,
   measureAfterRollback,
   type FailedAttempt,
 } from '../../../src/features/placements/retries.ts';
@@ -11,8 +11,8 @@ import { failedAttempt } from '../../support/failed-attempt.ts';
 const minute = 60_000;
 const day = 24 * 60 * minute;
 const gibibyte = 2 ** 30;
-const basis = { template: 'a', rights: 'b' };
-const failure = failedAttempt({ basis });
+const inputs = { template: 'a', rights: 'b' };
+const failure = failedAttempt({ inputs });
 
 test('the wait starts at 5 minutes and grows fourfold, up to a day', () => {
   const waits: number[] = [];
@@ -20,30 +20,30 @@ test('the wait starts at 5 minutes and grows fourfold, up to a day', () => {
   while (waits.length < 7) {
     const now = findRetryTime(last);
     waits.push((now - last.failedAt) / minute);
-    expect(decideRetry(last, { basis, now: now - 1 }).wait?.code).toBe('PREVIOUSLY_REJECTED');
-    const due = decideRetry(last, { basis, now });
+    expect(decideRetry(last, { inputs, now: now - 1 }).wait?.code).toBe('PREVIOUSLY_REJECTED');
+    const due = decideRetry(last, { inputs, now });
     expect(due.wait).toBeUndefined();
-    last = failedAttempt({ failedAt: now, basis: due.basis });
+    last = failedAttempt({ failedAt: now, inputs: due.inputs });
   }
   expect(waits).toEqual([5, 20, 80, 320, 1280, 1440, 1440]);
 });
 
 test('a changed input skips the wait and restarts the count, but an unknown one does not', () => {
-  const third = failedAttempt({ basis: { ...basis, failures: 2 } });
-  const changed = { ...basis, rights: 'c' };
-  expect(decideRetry(third, { basis: changed, now: 0 })).toEqual({ canRetryEarly: true, basis: changed });
-  expect(decideRetry(third, { basis: { template: 'a' }, now: 0 }).wait).toBeDefined();
+  const third = failedAttempt({ inputs: { ...inputs, failures: 2 } });
+  const changed = { ...inputs, rights: 'c' };
+  expect(decideRetry(third, { inputs: changed, now: 0 })).toEqual({ canRetryEarly: true, inputs: changed });
+  expect(decideRetry(third, { inputs: { template: 'a' }, now: 0 }).wait).toBeDefined();
 });
 
 test('a request skips the wait, and does not lengthen the next one', () => {
-  const third = failedAttempt({ basis: { ...basis, failures: 2 } });
-  const forced = decideRetry(third, { basis, now: 0, isForced: true });
-  expect(forced).toEqual({ canRetryEarly: false, basis: { ...basis, failures: 3, forced: 1 } });
-  expect(findRetryTime({ ...third, basis: forced.basis })).toBe(findRetryTime(third));
+  const third = failedAttempt({ inputs: { ...inputs, failures: 2 } });
+  const forced = decideRetry(third, { inputs, now: 0, isForced: true });
+  expect(forced).toEqual({ canRetryEarly: false, inputs: { ...inputs, failures: 3, forced: 1 } });
+  expect(findRetryTime({ ...third, inputs: forced.inputs })).toBe(findRetryTime(third));
 });
 
 test('a failure that a clock recorded while it was ahead holds nothing up', () => {
-  expect(decideRetry({ ...failure, failedAt: 365 * day }, { basis, now: 0 }).wait).toBeUndefined();
+  expect(decideRetry({ ...failure, failedAt: 365 * day }, { inputs, now: 0 }).wait).toBeUndefined();
 });
 
 test.each([
@@ -53,8 +53,8 @@ test.each([
     '{"template":"a","policy":"b","storages":"c","method":"d","room":7}',
     { template: 'a', policy: 'b', storages: 'c', method: 'd' },
   ],
-])('the basis %s of release 0.5 can be read', (text, expected) => {
-  expect(parseBasis(text)).toEqual(expected);
+])('the inputs %s of release 0.5 can be read', (text, expected) => {
+  expect(parseAttemptInputs(text)).toEqual(expected);
 });
 
 describe('a copy that ran out of space', () => {
@@ -64,12 +64,12 @@ describe('a copy that ran out of space', () => {
   ];
   const cause = { type: 'storage', storage: 'thin', node: 'pve2' } as const;
   const full = (settled = measureAfterRollback(rooms(100, 300), rooms(100, 20))) =>
-    failedAttempt({ code: 'STORAGE_FULL', cause, basis: { rooms: settled, failures: 1 } });
+    failedAttempt({ code: 'STORAGE_FULL', cause, inputs: { rooms: settled, failures: 1 } });
   const waits = (past: FailedAttempt, now: number, current: ReturnType<typeof rooms>) =>
-    decideRetry(past, { basis: { rooms: current }, now }).wait !== undefined;
+    decideRetry(past, { inputs: { rooms: current }, now }).wait !== undefined;
 
   test('is tried again like any other the first time, because the storage may have been full only briefly', () => {
-    const first = { ...full(), basis: { rooms: rooms(100, 300) } };
+    const first = { ...full(), inputs: { rooms: rooms(100, 300) } };
     expect(waits(first, 5 * minute - 1, rooms(100, 300))).toBe(true);
     expect(waits(first, 5 * minute, rooms(100, 300))).toBe(false);
   });

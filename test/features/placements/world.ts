@@ -1,6 +1,6 @@
 /** Builds the snapshot of a cluster with the nodes pve1 to pve3, and a family `deb` with the versions 1 to 3. */
 import type { NodeState, PlanBlocker } from '../../../prisma/generated/sqlite/client.ts';
-import { computeBlockerBasis } from '../../../src/features/placements/blockers.ts';
+import { hashBlockerInputs } from '../../../src/features/placements/blockers.ts';
 import {
   evaluateCluster,
   type ClusterEvaluation,
@@ -157,7 +157,7 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
         code,
         message: code,
         cause: null,
-        basis: computeBlockerBasis(
+        basis: hashBlockerInputs(
           found.original,
           found.policy ? replicationPolicySchema.parse(found.policy) : policy,
         ),

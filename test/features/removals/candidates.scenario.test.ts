@@ -6,7 +6,7 @@ import {
   formatUnpinnedMark,
   parseStoredFamily,
 } from '../../../src/features/families/index.ts';
-import { recordRecovery } from '../../../src/features/removals/recovery.ts';
+import { recordDatabaseLoss } from '../../../src/features/removals/database-loss.ts';
 import { approveRemovals, authorizeRemoval, gateRemovals } from '../../../src/features/removals/service.ts';
 import type { SelectedRemoval } from '../../../src/features/replication/index.ts';
 import { StepFailure, type StepContext } from '../../../src/jobs/index.ts';
@@ -183,7 +183,7 @@ const recovered: Change = ({ prisma }) =>
 const restored: Change = ({ prisma }) => prisma.recoveryState.updateMany({ data: { databaseId: 'earlier' } });
 const emptied: Change = ({ prisma }) => prisma.recoveryState.deleteMany();
 const scanned: Change = ({ store }) =>
-  recordRecovery({ store, observation: { clusterId, templates: [] } }, now);
+  recordDatabaseLoss({ store, observation: { clusterId, templates: [] } }, now);
 const approved: Change = async (gate) => {
   await plan(gate);
   await approveRemovals(gate.store, { clusterId, vmids: [100] });

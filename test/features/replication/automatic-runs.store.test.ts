@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readClusterEvaluation, recordAgenda } from '../../../src/features/placements/index.ts';
-import { clearAbandonedAgenda } from '../../../src/features/replication/index.ts';
+import { readClusterEvaluation, recordUpcomingWork } from '../../../src/features/placements/index.ts';
+import { clearAbandonedWork } from '../../../src/features/replication/index.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
 
@@ -17,7 +17,7 @@ test.each([
   await store.prisma.server.create({
     data: { owner: 'other', clusterIds: '["lab"]', families: '[]', ...times },
   });
-  await recordAgenda(store, 'lab', { newWork: 'IMMINENT', dueWork: [] });
-  await clearAbandonedAgenda({ store, clock }, 'lab');
+  await recordUpcomingWork(store, 'lab', { newWork: 'IMMINENT', dueWork: [] });
+  await clearAbandonedWork({ store, clock }, 'lab');
   expect(await readClusterEvaluation({ store, clock }, 'lab')).toMatchObject({ newWork: expected });
 });

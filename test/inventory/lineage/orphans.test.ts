@@ -113,7 +113,7 @@ test.each<[string, ObservedTemplate[][], Circumstances?]>([
   ['is older and was away for a while', [[rebuilt], before, [rebuilt, replica]]],
   ['is a container', [before, [{ ...rebuilt, kind: 'lxc' }, replica]]],
   ['has no disk', [before, [buildOriginal(9001, { config: { smbios1: 'uuid=empty' } }), replica]]],
-  ['is unverified', [before, [{ ...rebuilt, proof: { basis: 'none', problem: 'Restored' } }, replica]]],
+  ['is unverified', [before, [{ ...rebuilt, proof: { evidence: 'none', problem: 'Restored' } }, replica]]],
   [
     'is not selected by the policy',
     [before, [rebuilt, replica]],
@@ -187,7 +187,7 @@ describe.each([9000, 9001])('a template with VMID %i', (vmid) => {
       'has a missing disk',
       { ...next, details: next.details && { ...next.details, missingDisks: ['scsi0'] } },
     ],
-    ['is unverified', { ...next, proof: { basis: 'none', problem: 'Unproven marker' } }],
+    ['is unverified', { ...next, proof: { evidence: 'none', problem: 'Unproven marker' } }],
     ['is not selected', building],
   ])('leaves the replica alone if it %s', (_name, other) => {
     expect(scanAll([before, [other, replica]], { policy })).toBe('ORPHANED 9000');

@@ -81,14 +81,14 @@ const clone: LineageClaim = { ...claim, vmid: 150, marker: undefined, inherited:
 it("a clone of a published base is unverified, even if it has a legacy replica's name on first use", () => {
   const named = { ...clone, name: 't100-replica-pve2', legacySource: 100 };
   expect(proveTemplate(named, { steps: [], pin: hashClaim(named) })).toEqual({
-    basis: 'none',
+    evidence: 'none',
     problem: expect.any(String),
   });
 });
 
 it('an unverified published base has its own reason, so that no remedy adopts it as an original', () => {
   expect(proveTemplate(claim, { steps: [] })).toMatchObject({
-    basis: 'none',
+    evidence: 'none',
     problemCode: 'PUBLICATION_UNVERIFIED',
   });
 });

@@ -130,8 +130,11 @@ describe('proveTemplate', () => {
     ['original', "a recorded original with a replica's notes", restored, { row: original }],
     ['original', "the source of proven copies with a replica's notes", restored, { hasCopies: true }],
   ])('gives the result "%s" for %s', (expected, _name, change, evidence) => {
-    const { basis, problem } = proveTemplate({ ...claim, ...change }, { steps: [], ...evidence });
-    expect(problem ? 'unverified' : basis).toBe(expected === 'original' ? 'none' : expected);
+    const { evidence: accepted, problem } = proveTemplate(
+      { ...claim, ...change },
+      { steps: [], ...evidence },
+    );
+    expect(problem ? 'unverified' : accepted).toBe(expected === 'original' ? 'none' : expected);
   });
 
   it.each([

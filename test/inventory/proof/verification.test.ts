@@ -62,7 +62,7 @@ it.each([
   const replica = template({ vmid: 201, node: 'pve2', marker: {} });
   assert(replica.details);
   const details = { ...replica.details, lock, digest: 'scanned' };
-  const proof = { basis: 'row', unsigned: isProven ? details.marker : undefined } as const;
+  const proof = { evidence: 'row', unsigned: isProven ? details.marker : undefined } as const;
   const requests: unknown[] = [];
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Only these members are read.
   const context = {

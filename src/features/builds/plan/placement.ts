@@ -290,8 +290,8 @@ function checkSpace(
   // These are estimates of written data, so the policy's overcommit factor does not apply.
   const storages = observation.storages.map((storage) => ({ ...storage, type: 'thick' }));
   const result = createSpaceLedger(storages, policy).reserve({ permanent, temporary: [] });
-  const basis = input.imageBytes === undefined ? '. This estimate assumes an image of 1 GiB' : '';
-  return 'reason' in result ? fail(result.reason.code, result.reason.message + basis) : undefined;
+  const assumption = input.imageBytes === undefined ? '. This estimate assumes an image of 1 GiB' : '';
+  return 'reason' in result ? fail(result.reason.code, result.reason.message + assumption) : undefined;
 }
 
 /** Returns whether a version can import disk images by URL, which Proxmox VE 8.4 introduced. */

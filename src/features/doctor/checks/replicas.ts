@@ -44,7 +44,7 @@ export async function planInitialRun(
   });
   // This plan has no rows, so a copy that only its row proves is recognized by its legacy name.
   const named = templates.map((template) =>
-    template.proof?.basis === 'row' ? { ...template, proof: undefined } : template,
+    template.proof?.evidence === 'row' ? { ...template, proof: undefined } : template,
   );
   const vmids = templates.flatMap(({ vmid, details }) => (details?.marker ? [] : vmid));
   const sized = await countGuests(client, await readSizes(client, observation, { vmids }));

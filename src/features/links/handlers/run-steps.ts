@@ -16,7 +16,7 @@ import { describeError } from '../../../lib/hub-error.ts';
 import { createToken } from '../../../lib/token.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';
-import { createAliasAvoider, formatBasis, readClusterEvaluation } from '../../placements/index.ts';
+import { createAliasAvoider, formatAttemptInputs, readClusterEvaluation } from '../../placements/index.ts';
 import type { PlannerContext, PlannedStepSpec, PlannerResult } from '../../replication/index.ts';
 import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
@@ -123,9 +123,9 @@ async function planStepsForLink(
     // Copies that have already arrived are converted regardless of blockers and schedule, but wait after a failure.
     const conversions = targetCopies.filter(isUnlocked).flatMap((guest) => {
       const transfer = canStart ? plan.steps.find((step) => isCloneFor(guest, step)) : undefined;
-      const attempt = transfer ?? { sourceVmid: guest.marker.source, basis: {} };
-      const { wait, basis } = decideTransferRetry(attempt, input);
-      return wait ? [] : { ...toConversionSpec(guest, link, transfer), basis: formatBasis(basis) };
+      const attempt = transfer ?? { sourceVmid: guest.marker.source, inputs: {} };
+      const { wait, inputs } = decideTransferRetry(attempt, input);
+      return wait ? [] : { ...toConversionSpec(guest, link, transfer), basis: formatAttemptInputs(inputs) };
     });
     const findings =
       plan.blocker && isOutage(plan.blocker)
@@ -176,7 +176,7 @@ function logPlan({ logger }: LinkContext, { from, to, lines }: LinkPlan): void {
 
 function toTransferSpec(step: PlannedTransfer, link: Link, token: string): CloneStepSpec {
   const { sourceVmid, sourceNode, sourceGeneration, name, clone } = step;
-  const { storage, bridge, basis, node, vmid, vmids } = step;
+  const { storage, bridge, inputs, node, vmid, vmids } = step;
   return {
     kind: 'TRANSFER',
     token,
@@ -191,7 +191,7 @@ function toTransferSpec(step: PlannedTransfer, link: Link, token: string): Clone
     method: 'REMOTE_MIGRATE',
     name,
     bytes: BigInt(step.bytes),
-    basis: formatBasis(basis),
+    basis: formatAttemptInputs(inputs),
     remote: { clusterId: link.to, node, vmid },
     recipe: {
       ...clone,

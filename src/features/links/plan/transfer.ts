@@ -22,7 +22,7 @@ import {
   decideRetry,
   findFailure,
   listFreeSpace,
-  type PlanBasis,
+  type AttemptInputs,
   type RetryDecision,
   type ReplicationPolicy,
 } from '../../placements/index.ts';
@@ -68,13 +68,13 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
     return { reason: { code: 'NO_FREE_VMID', message } };
   }
   const step = toPlannedTransfer(original, { copy, destination, vmid: free, pool: location.pool, input });
-  const { wait, basis } = decideTransferRetry(step, input);
+  const { wait, inputs } = decideTransferRetry(step, input);
   if (wait) return { reason: wait };
   const reservation = reserveSpace(copy, destination, context);
   return 'reason' in reservation
     ? reservation
     : {
-        step: { ...step, basis },
+        step: { ...step, inputs },
         warnings: [...reservation.warnings, ...destination.warnings, ...listPoolWarnings(input)],
       };
 }
@@ -160,7 +160,7 @@ function toPlannedTransfer(
   const privileges = [destination.facts, input.source.facts, target.facts].map(({ permissions = {} }) =>
     digestPrivileges(permissions, [original.vmid]),
   );
-  // The chosen endpoint varies with the free space, so the basis covers all endpoints.
+  // The chosen endpoint varies with the free space, so the hash covers all endpoints.
   const endpoints = link.endpoints.map(({ host, port }) => `${host}:${port}`).sort();
   const via = destination.conversion?.via ? [destination.conversion.via] : [];
   const targetNames = destination.disks.map((disk) => disk.storage.name);
@@ -181,7 +181,7 @@ function toPlannedTransfer(
       ...planClone(copy, destination, { ...input.source.policy, pool }),
       set: { tags: planTags(observed.tags, input) },
     },
-    basis: {
+    inputs: {
       template: digestTemplate(details),
       policy: digest(ranges),
       rights: digest(privileges),
@@ -228,12 +228,12 @@ export function formatMapping(names: readonly string[], map: Readonly<Record<str
 
 /** Decides whether the transfer of an original may be attempted now. */
 export function decideTransferRetry(
-  { sourceVmid, basis }: { sourceVmid: number; basis: PlanBasis },
+  { sourceVmid, inputs }: { sourceVmid: number; inputs: AttemptInputs },
   { failures, request, link, source, target }: LinkPlanInput,
 ): RetryDecision {
   const failure = findFailure(failures, { kind: 'TRANSFER', sourceVmid, linkTo: link.to });
   const clusters = [source.observation, target.observation];
-  return decideRetry(failure, { basis, clusters, now: source.observation.at, isForced: request?.retry });
+  return decideRetry(failure, { inputs, clusters, now: source.observation.at, isForced: request?.retry });
 }
 
 /** Reserves temporary space in the source cluster and permanent space in the target cluster. */

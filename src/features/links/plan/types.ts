@@ -5,7 +5,7 @@ import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { PlacementStatus, PlanBasis, ReplicationPolicy } from '../../placements/index.ts';
+import type { PlacementStatus, AttemptInputs, ReplicationPolicy } from '../../placements/index.ts';
 import type { PlanInput } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
@@ -79,7 +79,7 @@ export interface PlannedTransfer {
   vmids?: ReplicationPolicy['vmidRange'];
   /** The options of the temporary clone in the source cluster. */
   clone: CloneOptionsInput;
-  basis: PlanBasis;
+  inputs: AttemptInputs;
 }
 
 export interface LinkPlan {

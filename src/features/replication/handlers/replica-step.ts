@@ -8,7 +8,7 @@ import {
 } from '../../../guests/index.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import type { StepHandler } from '../../../jobs/index.ts';
-import { formatBasis, type ReplicationPolicy } from '../../placements/index.ts';
+import { formatAttemptInputs, type ReplicationPolicy } from '../../placements/index.ts';
 import type { PlannedStep } from '../plan/types.ts';
 
 /** Handles REPLICA steps, which copy a template to another node of the same cluster. */
@@ -46,7 +46,7 @@ export function toReplicaStepSpec(
     classId: step.classId,
     replacesVmid: step.replacesVmid,
     bytes: BigInt(step.bytes),
-    basis: formatBasis(step.basis),
+    basis: formatAttemptInputs(step.inputs),
     recipe: {
       full: true,
       cloneTarget: clone.target !== undefined,

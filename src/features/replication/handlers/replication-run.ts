@@ -49,7 +49,7 @@ import {
   listReplicaNames,
   reopenStep,
   type Reopening,
-} from './recovery.ts';
+} from './leftovers.ts';
 import { toReplicaStepSpec } from './replica-step.ts';
 
 /** Creates the handler that plans REPLICATION runs and their follow-up steps. */
@@ -160,14 +160,15 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
     ),
   );
   const reasons = originals.flatMap((original) =>
-    original.placements.flatMap(({ node, shortfall }) => {
+    original.placements.flatMap(({ node, missingReplica }) => {
       // OUTDATED_KEPT does not count as blocked, because the policy itself asks to keep the outdated replica.
       const isBlocked =
-        shortfall?.status === 'BLOCKED' || (shortfall?.isBlocked && shortfall.reasonCode !== 'OUTDATED_KEPT');
+        missingReplica?.status === 'BLOCKED' ||
+        (missingReplica?.isBlocked && missingReplica.reasonCode !== 'OUTDATED_KEPT');
       return isBlocked && !unneeded.has(original.vmid) && isRequested(request, { source: original, node })
         ? {
-            isWaiting: shortfall.reasonCode === 'NODE_OFFLINE',
-            text: `${getProxmoxName(original)} on ${node}: ${shortfall.reason}`,
+            isWaiting: missingReplica.reasonCode === 'NODE_OFFLINE',
+            text: `${getProxmoxName(original)} on ${node}: ${missingReplica.reason}`,
           }
         : [];
     }),

@@ -8,13 +8,13 @@ import {
   decideRetry,
   findFailure,
   findVersionExclusion,
-  formatBasis,
+  formatAttemptInputs,
   needsRepair,
   permitsUpdate,
   type ClusterEvaluation,
   type RetryDecision,
 } from '../../placements/index.ts';
-import { digestPrivileges } from './basis.ts';
+import { digestPrivileges } from './attempt-inputs.ts';
 import type { PlanContext, PlanTemplate } from './cluster-model.ts';
 import type { PlanInput } from './types.ts';
 
@@ -83,7 +83,7 @@ export function planReplicaUpdate(
 }
 
 /** An update in place, which may have to wait after a failure. */
-export interface UpdateDraft extends Omit<RetryDecision, 'basis'> {
+export interface UpdateDraft extends Omit<RetryDecision, 'inputs'> {
   step: PlannedUpdate;
   copy: PlanTemplate;
   /** Whether the update has failed so often that the copy should be replaced instead, if a new copy is possible. */
@@ -116,12 +116,12 @@ export function draftUpdate(
   const step = planUpdate(update);
   if (!step) return undefined;
   const { vmid, node, generation, baseline } = step.recipe;
-  const inputs = {
+  const current = {
     template: digest([generation, baseline, digestSettings(update.expected)]),
     rights: update.permissions && digestPrivileges(update.permissions, [vmid]),
   };
   const failure = findFailure(failures, { ...step, ...(linkTo === undefined ? { node } : { linkTo }) });
-  const { basis, ...decision } = decideRetry(failure, { basis: inputs, now, isForced: request?.retry });
-  const prefersReplacement = (basis.failures ?? 0) >= failuresBeforeReplacement;
-  return { ...decision, step: { ...step, basis: formatBasis(basis) }, copy, prefersReplacement };
+  const { inputs, ...decision } = decideRetry(failure, { inputs: current, now, isForced: request?.retry });
+  const prefersReplacement = (inputs.failures ?? 0) >= failuresBeforeReplacement;
+  return { ...decision, step: { ...step, basis: formatAttemptInputs(inputs) }, copy, prefersReplacement };
 }

@@ -156,8 +156,13 @@ function admitDraft(
   const { step } = draft;
   const failure = findFailure(input.failures, { ...step, node: step.targetNode });
   const { observation, request } = input;
-  const query = { basis: step.basis, now: observation.at, clusters: [observation], isForced: request?.retry };
-  const { wait, canRetryEarly, basis } = decideRetry(failure, query);
+  const query = {
+    inputs: step.inputs,
+    now: observation.at,
+    clusters: [observation],
+    isForced: request?.retry,
+  };
+  const { wait, canRetryEarly, inputs } = decideRetry(failure, query);
   if (wait) return { reason: wait };
   const reservation = ledger.reserve(draft.route);
   if ('reason' in reservation) return reservation;
@@ -167,7 +172,7 @@ function admitDraft(
       ? listSameNameWarnings({ source, others: model.listSameNames(source) })
       : [];
   const warnings = [...draft.warnings, ...reservation.warnings, ...nameWarnings];
-  return { ...draft, step: { ...step, basis }, warnings, canRetryEarly };
+  return { ...draft, step: { ...step, inputs }, warnings, canRetryEarly };
 }
 
 function blockPlacement(placement: PlannedPlacement, reason: Reason): PlannedPlacement {

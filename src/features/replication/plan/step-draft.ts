@@ -22,7 +22,7 @@ import {
   getTargetStorage,
   type ReplicationPolicy,
 } from '../../placements/index.ts';
-import { computeBasis } from './basis.ts';
+import { computeAttemptInputs } from './attempt-inputs.ts';
 import type { ClusterModel, ObservedPlanTemplate, PlanTemplate } from './cluster-model.ts';
 import { findRoute, type CopyRoute } from './routes.ts';
 import { methodsByCost, type PlannedStep } from './types.ts';
@@ -128,9 +128,9 @@ function buildDraft(
     expected: estimateCopy(route, layout, model),
   };
   const { clusterId, facts, storages } = model;
-  const basis = computeBasis({ clusterId, step, source: reference, copy, policy, storages, facts });
+  const inputs = computeAttemptInputs({ clusterId, step, source: reference, copy, policy, storages, facts });
   return {
-    step: { ...step, basis },
+    step: { ...step, inputs },
     route,
     layout,
     warnings: [...warnings, ...choice.warnings],
@@ -196,7 +196,7 @@ function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRout
 function buildStep(
   { source, reference, target, policy, model, replacesVmid, reservedNames, yieldsName }: DraftRequest,
   { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
-): Omit<PlannedStep, 'basis' | 'expected'> {
+): Omit<PlannedStep, 'inputs' | 'expected'> {
   const { vmid, name, lineage } = source;
   const { observed } = reference;
   const pattern = yieldsName ? namesakePattern : policy.namePattern;

@@ -19,7 +19,7 @@ import type {
   AliasDemand,
   FailedAttempt,
   PlacementStatus,
-  PlanBasis,
+  AttemptInputs,
   ReplicationPolicy,
   Standing,
 } from '../../placements/index.ts';
@@ -124,7 +124,7 @@ export interface PlannedStep {
   /** The outdated replica to remove once this step is done. */
   replacesVmid?: number;
   classId?: number;
-  basis: PlanBasis;
+  inputs: AttemptInputs;
 }
 
 /** A replica or retired original template that will be removed if it passes the safety checks. */

@@ -179,14 +179,14 @@ describe('planLink', () => {
   });
 
   it('repeats a failed transfer after its wait, after a change or on request', () => {
-    const basis = plan([original]).steps[0]?.basis ?? {};
+    const inputs = plan([original]).steps[0]?.inputs ?? {};
     const failedAt = cluster(original).at;
     const failure = failedAttempt({
       kind: 'TRANSFER',
       sourceVmid: 9000,
       linkTo: plan([]).to,
       failedAt,
-      basis,
+      inputs,
     });
     const failures = [failure];
     expect(plan([original], [], { failures }).lines[0]).toMatchObject({
@@ -194,7 +194,7 @@ describe('planLink', () => {
       reason: { code: 'PREVIOUSLY_REJECTED' },
     });
     expect(plan([original], [], { failures, request: { retry: true } }).steps).toHaveLength(1);
-    for (const change of [{ basis: { template: 'other' } }, { failedAt: failedAt - 5 * 60_000 }])
+    for (const change of [{ inputs: { template: 'other' } }, { failedAt: failedAt - 5 * 60_000 }])
       expect(plan([original], [], { failures: [{ ...failure, ...change }] }).steps).toHaveLength(1);
   });
 
@@ -204,7 +204,7 @@ describe('planLink', () => {
       { '/b': {}, '/a': { y: true, x: true } },
     ].map((permissions) => {
       const target = { endpoints: endpoints.map((endpoint) => ({ ...endpoint, permissions })) };
-      return plan([original], [], { target }).steps[0]?.basis;
+      return plan([original], [], { target }).steps[0]?.inputs;
     });
     expect(first).toBeDefined();
     expect(second).toEqual(first);

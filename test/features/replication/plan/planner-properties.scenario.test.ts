@@ -195,8 +195,8 @@ describe('planReplication', () => {
   it('does not plan a failed copy again at once unless conditions have changed or a retry was requested', () => {
     check((planned) => {
       const { steps } = planReplication(planned);
-      const failures = steps.map(({ sourceVmid, targetNode: node, basis }) =>
-        failedAttempt({ sourceVmid, node, basis, failedAt: planned.observation.at }),
+      const failures = steps.map(({ sourceVmid, targetNode: node, inputs }) =>
+        failedAttempt({ sourceVmid, node, inputs, failedAt: planned.observation.at }),
       );
       // Skipped copies leave free space, so other steps may appear.
       const pairs = new Set(steps.map(toPair));
@@ -205,7 +205,7 @@ describe('planReplication', () => {
       const retry = { ...planned.request, retry: true };
       if (planned.request)
         expect(planReplication({ ...planned, failures, request: retry }).steps).toEqual(
-          steps.map((step) => ({ ...step, basis: { ...step.basis, failures: 1, forced: 1 } })),
+          steps.map((step) => ({ ...step, inputs: { ...step.inputs, failures: 1, forced: 1 } })),
         );
     });
   });

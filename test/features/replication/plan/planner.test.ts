@@ -55,7 +55,7 @@ describe('planReplication', () => {
       storages: ['pve1/local', 'pve2/local'],
       replacesVmid: undefined,
       classId: undefined,
-      basis: {
+      inputs: {
         template: expect.any(String),
         policy: expect.any(String),
         storages: expect.any(String),

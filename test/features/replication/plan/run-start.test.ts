@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
 import type { OutstandingWork } from '../../../../src/features/placements/outstanding.ts';
 import {
-  buildAgenda,
+  describeUpcomingWork,
   recordRunStart,
   decideRunStart,
   postponeWork,
@@ -263,11 +263,11 @@ test.each<[string, Partial<TrackedWork>, Partial<StartConditions>, number]>([
   }
 });
 
-describe('the agenda', () => {
+describe('upcoming work', () => {
   test("plans work that waits for another cluster's first scan", () => {
     const tracked = trackWork([], [copy], 0);
     const conditions = { ...idle, hasUnscannedCluster: true, now: 90_000 };
-    const { dueWork } = buildAgenda(tracked, decideRunStart(tracked, conditions), conditions);
+    const { dueWork } = describeUpcomingWork(tracked, decideRunStart(tracked, conditions), conditions);
     expect(dueWork).toEqual([{ ...copy.target, startsAt: 60_000 }]);
   });
 
@@ -278,13 +278,15 @@ describe('the agenda', () => {
     ['during a pause', withPolicy({ paused: true }), undefined],
     ['with an interval of 0', { intervalMs: 0 }, undefined],
   ])('says how new work is treated %s', (_case, overrides, expected) => {
-    expect(buildAgenda([], { planned: [] }, { ...idle, ...overrides, now: 0 }).newWork).toBe(expected);
+    expect(describeUpcomingWork([], { planned: [] }, { ...idle, ...overrides, now: 0 }).newWork).toBe(
+      expected,
+    );
   });
 
   test('makes an exception for work that keeps coming back', () => {
     const conditions = { ...idle, now: 0 };
     const tracked = trackWork([], [copy], 0).map((work) => ({ ...work, starts: 2 }));
-    const { dueWork } = buildAgenda(tracked, decideRunStart(tracked, conditions), conditions);
+    const { dueWork } = describeUpcomingWork(tracked, decideRunStart(tracked, conditions), conditions);
     expect(dueWork).toEqual([{ ...copy.target, isUnplanned: true }]);
   });
 });

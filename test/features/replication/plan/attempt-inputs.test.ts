@@ -26,8 +26,8 @@ function original(more: { digest?: string; config?: Record<string, string> } = {
 function buildFailure(planned: PlanInput, code: ProblemCode = 'FORBIDDEN'): FailedAttempt {
   const [step] = planReplication(planned).steps;
   if (step === undefined) throw new Error('The plan has no steps');
-  const { sourceVmid, targetNode, basis } = step;
-  return failedAttempt({ sourceVmid, node: targetNode, code, basis, failedAt: planned.observation.at });
+  const { sourceVmid, targetNode, inputs } = step;
+  return failedAttempt({ sourceVmid, node: targetNode, code, inputs, failedAt: planned.observation.at });
 }
 
 function retries(now: PlanInput, past = buildFailure(buildInput())): boolean {

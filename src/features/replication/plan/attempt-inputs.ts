@@ -6,13 +6,13 @@ import { digestSettings } from '../../../inventory/settings.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { digest } from '../../../lib/digest.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
-import { listFreeSpace, type PlanBasis, type ReplicationPolicy } from '../../placements/index.ts';
+import { listFreeSpace, type AttemptInputs, type ReplicationPolicy } from '../../placements/index.ts';
 import type { ObservedPlanTemplate } from './cluster-model.ts';
 import type { PlannedStep } from './types.ts';
 
-export interface BasisInput {
+export interface StepFacts {
   clusterId: string;
-  step: Omit<PlannedStep, 'basis'>;
+  step: Omit<PlannedStep, 'inputs'>;
   source: ObservedPlanTemplate;
   copy: ObservedPlanTemplate;
   policy: ReplicationPolicy;
@@ -21,7 +21,7 @@ export interface BasisInput {
 }
 
 /** Hashes the inputs used to plan a step, so that later changes to those inputs can be detected. */
-export function computeBasis({
+export function computeAttemptInputs({
   clusterId,
   step,
   source,
@@ -29,7 +29,7 @@ export function computeBasis({
   policy,
   storages,
   facts,
-}: BasisInput): PlanBasis {
+}: StepFacts): AttemptInputs {
   const { cloneSourceNode, targetNode } = step;
   const { storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit } = policy;
   const nodeStorages = [cloneSourceNode, targetNode].flatMap((node) => storages.all(node));

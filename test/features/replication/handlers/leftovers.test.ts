@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { PlacementStatus } from '../../../../src/features/placements/index.ts';
-import { reopenStep } from '../../../../src/features/replication/handlers/recovery.ts';
+import { reopenStep } from '../../../../src/features/replication/handlers/leftovers.ts';
 import type { Plan } from '../../../../src/features/replication/plan/types.ts';
 import { formatCloneState, readCloneState } from '../../../../src/guests/step-state.ts';
 import { buildPresentGuest } from '../support/inspections.ts';

@@ -15,10 +15,10 @@ import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { StepChange, StepRow } from '../../../jobs/index.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import {
-  formatBasis,
+  formatAttemptInputs,
   formatReplicaName,
-  hasBasisChanged,
-  parseBasis,
+  haveInputsChanged,
+  parseAttemptInputs,
   type ReplicationPolicy,
 } from '../../placements/index.ts';
 import type { Plan, PlannedStep, PlanRequest } from '../plan/types.ts';
@@ -232,14 +232,14 @@ function resumeStep(
 function refreshFromPlan(step: StepRow, plan: Plan): StepChange {
   const planned = plan.steps.find((candidate) => isSamePlacement(candidate, step));
   if (planned === undefined || hasMethodChanged(step, plan)) return {};
-  return { basis: formatBasis(planned.basis), bytesTotal: BigInt(planned.bytes) };
+  return { basis: formatAttemptInputs(planned.inputs), bytesTotal: BigInt(planned.bytes) };
 }
 
 /** Returns whether the current plan uses a different clone source, storage or copy method. */
 function hasMethodChanged(step: StepRow, { steps }: Plan): boolean {
   const planned = steps.find((candidate) => isSamePlacement(candidate, step));
   if (planned === undefined || step.basis === null) return false;
-  return hasBasisChanged(parseBasis(step.basis), { method: planned.basis.method });
+  return haveInputsChanged(parseAttemptInputs(step.basis), { method: planned.inputs.method });
 }
 
 /**

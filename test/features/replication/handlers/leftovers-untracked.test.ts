@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { assignUntrackedClones } from '../../../../src/features/replication/handlers/recovery.ts';
+import { assignUntrackedClones } from '../../../../src/features/replication/handlers/leftovers.ts';
 import type { PlannedStep } from '../../../../src/features/replication/plan/types.ts';
 import { type MarkedClone } from '../../../../src/guests/index.ts';
 import { buildPresentGuest } from '../support/inspections.ts';
@@ -23,7 +23,7 @@ function planned(targetNode: string): PlannedStep {
     bytes: 1,
     expected: { space: 0, traffic: 0 },
     storages: [],
-    basis: { template: 't', policy: 'p', storages: 's', method: 'w' },
+    inputs: { template: 't', policy: 'p', storages: 's', method: 'w' },
   };
 }
 

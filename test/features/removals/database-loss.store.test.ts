@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readRecovery, recordRecovery } from '../../../src/features/removals/recovery.ts';
+import { readDatabaseLoss, recordDatabaseLoss } from '../../../src/features/removals/database-loss.ts';
 import { readDatabaseId } from '../../../src/store/database-id.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 
@@ -13,11 +13,11 @@ test.each([
   await store.prisma.cluster.create({ data: { id: clusterId, name: 'Lab', host: 'lab' } });
   const lineage = { isReplica: true, sourceVmid: 9000, buildId: 'build' };
   await store.prisma.template.create({ data: { clusterId, vmid: 100, name: 'copy', ...lineage } });
-  await recordRecovery(
+  await recordDatabaseLoss(
     { store, observation: { clusterId, templates: [{ vmid: 100, details: { marker } }] } },
     new Date(0),
   );
-  expect((await readRecovery(store, clusterId)).includes('build')).toBe(expected);
+  expect((await readDatabaseLoss(store, clusterId)).includes('build')).toBe(expected);
 });
 
 test('a build that predates the recovery is also held in a cluster that receives it later', async () => {
@@ -28,6 +28,6 @@ test('a build that predates the recovery is also held in a cluster that receives
     await store.prisma.cluster.create({ data: { id: clusterId, name: clusterId, host: clusterId } });
     await store.prisma.recoveryState.create({ data: { clusterId, databaseId, builds } });
   }
-  const recovery = await readRecovery(store, 'edge');
+  const recovery = await readDatabaseLoss(store, 'edge');
   expect(['old', 'new'].map((build) => recovery.includes(build))).toEqual([true, false]);
 });

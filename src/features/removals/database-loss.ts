@@ -20,7 +20,7 @@ interface FirstScan {
  * Checks whether this is a cluster's first scan with an empty or restored database. If so, records the builds
  * that exist, discards approvals and restarts grace periods.
  */
-export async function recordRecovery({ store, observation }: FirstScan, now: Date): Promise<void> {
+export async function recordDatabaseLoss({ store, observation }: FirstScan, now: Date): Promise<void> {
   const { clusterId } = observation;
   const databaseId = await readDatabaseId(store);
   const state = await store.prisma.recoveryState.findUnique({ where: { clusterId } });
@@ -45,12 +45,12 @@ export async function recordRecovery({ store, observation }: FirstScan, now: Dat
     );
   // A backup from a release without recovery states has steps, but no state.
   const isOldBackup = step !== null && store.provider === 'sqlite' && databaseId !== initialSqliteId;
-  const isRecovery = state !== null || wasEmpty || isOldBackup;
-  const builds = isRecovery ? [...new Set(templates.map(getBuildKey))] : [];
+  const wasLost = state !== null || wasEmpty || isOldBackup;
+  const builds = wasLost ? [...new Set(templates.map(getBuildKey))] : [];
   const data = { databaseId, builds: JSON.stringify(builds) };
   await store.transaction(async ({ recoveryState, pendingRemoval, pendingOriginalRemoval, template }) => {
     await recoveryState.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
-    if (!isRecovery) return;
+    if (!wasLost) return;
     await pendingRemoval.deleteMany({ where: { clusterId } });
     // The next scan starts the days of the previous images again. An empty database has just done that.
     if (!wasEmpty)
@@ -59,13 +59,13 @@ export async function recordRecovery({ store, observation }: FirstScan, now: Dat
   });
 }
 
-export interface Recovery {
+export interface DatabaseLoss {
   readonly databaseId: string;
-  /** Returns whether a build existed in any cluster at the last recovery. Always true until the scan after a restore. */
+  /** Returns whether a build existed in any cluster at the last loss. Always true until the scan after a restore. */
   includes(build: string): boolean;
 }
 
-export async function readRecovery(store: Store, clusterId: string): Promise<Recovery> {
+export async function readDatabaseLoss(store: Store, clusterId: string): Promise<DatabaseLoss> {
   const databaseId = await readDatabaseId(store);
   const states = await store.prisma.recoveryState.findMany();
   const state = states.find((other) => other.clusterId === clusterId);
