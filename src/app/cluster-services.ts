@@ -4,6 +4,7 @@ import { createClassService, type ClassService } from '../features/classes/index
 import { createDoctor, createExpiryMonitor, type Doctor } from '../features/doctor/index.ts';
 import { createListingService, type ListingService } from '../features/families/index.ts';
 import { diagnoseLinks, linkRulesSchema, type Link, type LinkService } from '../features/links/index.ts';
+import type { ChannelSource } from '../features/lookups/index.ts';
 import { replicationPolicySchema } from '../features/placements/index.ts';
 import { listOverrideWarnings, type Replicator } from '../features/replication/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
@@ -16,6 +17,7 @@ import type { ObservedCall } from '../proxmox/http/requester.ts';
 import type { Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import { listFamilyNames, runConfigSync } from './config-sync.ts';
+import { familyFacts } from './family-facts.ts';
 import type { HealthLog } from './health-log.ts';
 import { createJobServices } from './job-services.ts';
 import { createStages } from './stages.ts';
@@ -52,6 +54,7 @@ export interface ClusterServices {
   readonly jobs: JobService | undefined;
   /** The replication service, or undefined in offline mode. */
   readonly replicator: Replicator | undefined;
+  readonly channels: ChannelSource;
   readonly classes: ClassService;
   readonly doctor: Doctor | undefined;
   /**
@@ -106,7 +109,14 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     links,
     builds,
     listings: online && createListingService(dependencies, stages.settled),
-    classes: createClassService({ ...dependencies, jobs, replicator, clusters: config.clusters }),
+    channels: familyFacts.channels,
+    classes: createClassService({
+      ...dependencies,
+      familyFacts,
+      jobs,
+      replicator,
+      clusters: config.clusters,
+    }),
     doctor: online && createClusterDoctor(options, online, duplicates),
     start: async () => {
       stages.start();

@@ -263,6 +263,7 @@ function createServices(
   webhooks: Services['webhooks'],
 ): Services {
   return {
+    channels: current().channels,
     get jobs() {
       return current().jobs;
     },

@@ -16,6 +16,7 @@ import {
 import type { Doctor } from '../features/doctor/index.ts';
 import type { FamilyService, ListingService } from '../features/families/index.ts';
 import type { Link, LinkKey, LinkService } from '../features/links/index.ts';
+import type { ChannelSource } from '../features/lookups/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import { requireProblem, type ProblemService } from '../features/status/index.ts';
 import { getRun, JobError, type JobService } from '../jobs/index.ts';
@@ -49,6 +50,7 @@ export type ReplicationService = Pick<
 
 /** The services available to resolvers. Services that need Proxmox are undefined in offline mode. */
 export interface Services {
+  readonly channels: ChannelSource;
   readonly jobs?: RunService;
   readonly replicator?: ReplicationService;
   readonly classes?: ClassService;
@@ -121,6 +123,8 @@ export function guardServices(services: Services, access: Access & { clock: Cloc
       acknowledge: async (key, until) => problems.acknowledge(await requireKey(key), until),
       unacknowledge: async (key) => problems.unacknowledge(await requireKey(key)),
     },
+    // This needs no guard: each lookup passes it the caller's store.
+    channels: services.channels,
     families,
     webhooks,
     tokens,

@@ -3,6 +3,7 @@ import { assertInterfaceType, execute, getNamedType, parse } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { getAccessScope, roles, type Caller } from '../../src/access/caller.ts';
 import { createTokenService } from '../../src/access/token-service.ts';
+import { familyChannels } from '../../src/features/families/channel-source.ts';
 import { createContext } from '../../src/graphql/context.ts';
 import { createSchema } from '../../src/graphql/schema/index.ts';
 import { createServerState } from '../../src/graphql/server-state.ts';
@@ -121,7 +122,13 @@ async function run(query: string, caller: Caller, store = storeFor(caller)): Pro
     trigger: 'MUTATION',
     requestId: 'test',
   } as const;
-  const contextValue = createContext({ ...request, store, services: {}, clock, server });
+  const contextValue = createContext({
+    ...request,
+    store,
+    services: { channels: familyChannels },
+    clock,
+    server,
+  });
   return execute({ schema, document: parse(query), contextValue });
 }
 

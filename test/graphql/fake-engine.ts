@@ -5,7 +5,7 @@ import type { Store } from '../../src/store/store.ts';
 
 /** A job service and replicator that records runs without executing them. Assign `store` before use. */
 export class FakeEngine implements RunService, ReplicationService {
-  readonly services: Services = { jobs: this, replicator: this };
+  readonly services: Partial<Services> = { jobs: this, replicator: this };
   readonly events = new JobEvents();
   store: Store | undefined;
 

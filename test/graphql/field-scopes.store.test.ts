@@ -1,6 +1,7 @@
 import { execute, parse } from 'graphql';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { localAdmin, type Caller } from '../../src/access/caller.ts';
+import { familyChannels } from '../../src/features/families/channel-source.ts';
 import { createContext } from '../../src/graphql/context.ts';
 import { builder } from '../../src/graphql/schema/builder.ts';
 import { crossClusterField } from '../../src/graphql/schema/fields.ts';
@@ -43,7 +44,7 @@ function run(document: string, caller: Caller) {
   const { store } = opened;
   const contextValue = createContext({
     store,
-    services: {},
+    services: { channels: familyChannels },
     clock,
     server: createServerState({ store, clock }),
     caller,

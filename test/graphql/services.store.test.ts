@@ -153,6 +153,16 @@ const testedSingly: Method[] = ['links.list', 'classes.forTeachers'];
 /** These receive only the IDs of rows that were read within the caller's access scope. */
 const forVisibleRows: Method[] = ['jobs.events', 'jobs.findRunWaits', 'classes.readStatus'];
 
+/** These have no store of their own. A lookup passes them the caller's. */
+const withCallersStore: Method[] = [
+  'channels.explainUnavailable',
+  'channels.findAwaitedVersions',
+  'channels.findRevocationReason',
+  'channels.findVersion',
+  'channels.followAlias',
+  'channels.loadFamilyLookup',
+];
+
 /** The schema offers these only to callers with access to all clusters, which permissions.store.scenario.test.ts checks. */
 const forAllClusters: Method[] = [
   'builds.build',
@@ -187,7 +197,9 @@ test('every method has a tested check, or a reason why it needs none', () => {
     ...byProblem,
     ...testedSingly,
   ];
-  expect(new Set(offered)).toEqual(new Set([...tested, ...forVisibleRows, ...forAllClusters]));
+  expect(new Set(offered)).toEqual(
+    new Set([...tested, ...forVisibleRows, ...withCallersStore, ...forAllClusters]),
+  );
 });
 
 test.each(byCluster)("%s accepts only the caller's clusters (case %#)", async (method, toArgs) => {
@@ -276,7 +288,7 @@ test.each(['token:2', null])('only an administrator sets the owner of a class to
 test("teachers get the class service with the teachers' limits, which is guarded too", async () => {
   const stub = createStubServices().classes ?? expect.unreachable();
   const limited = { ...stub, attachMachine: () => Promise.reject(new Error('limited')) };
-  const services = { classes: { ...stub, forTeachers: () => limited } };
+  const services = { ...createStubServices(), classes: { ...stub, forTeachers: () => limited } };
   const input = { classId: classes.own, vmid: 300 };
   await expect(guard(operator, services).classes?.attachMachine(input)).rejects.toThrow('reached');
   for (const service of [

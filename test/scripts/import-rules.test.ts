@@ -19,6 +19,8 @@ test.each([
 test.each([
   ['jobs/a.ts', '../features/replication/index.ts', 'NOT_ALLOWED'],
   ['features/links/a.ts', '../classes/index.ts', 'NOT_ALLOWED'],
+  ['features/lookups/a.ts', '../families/index.ts', 'NOT_ALLOWED'],
+  ['features/classes/a.ts', '../families/index.ts', 'NOT_ALLOWED'],
   ['features/classes/a.ts', '../../dashboard/main.tsx', 'NOT_ALLOWED'],
   ['dashboard/a.tsx', '../lib/clock.ts', 'NOT_ALLOWED'],
   ['lib/a.ts', '../domain/problem.ts', 'NOT_ALLOWED'],

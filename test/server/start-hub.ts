@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Registry } from 'prom-client';
 import { z } from 'zod';
+import { familyChannels } from '../../src/features/families/channel-source.ts';
 import { importLegacy } from '../../src/features/legacy-import/service.ts';
 import type { Services } from '../../src/graphql/services.ts';
 import { systemClock, type Clock } from '../../src/lib/clock.ts';
@@ -42,9 +43,9 @@ export type GraphqlResponse = z.output<typeof responseSchema>;
 
 export interface StartOptions {
   readonly settings?: Partial<ServerSettings>;
-  readonly services?: Services;
+  readonly services?: Partial<Services>;
   /** Factory for services that depend on the store. */
-  readonly createServices?: (store: Store) => Services;
+  readonly createServices?: (store: Store) => Partial<Services>;
   readonly clock?: Clock;
   /** Defaults to a new temporary database. */
   readonly databaseUrl?: string;
@@ -75,7 +76,7 @@ export async function startHub(options: StartOptions = {}): Promise<StartedHub> 
   const server = createHubServer({
     settings: { host: '127.0.0.1', port: 0, ...options.settings },
     store,
-    services: options.createServices?.(store) ?? options.services ?? {},
+    services: { channels: familyChannels, ...(options.createServices?.(store) ?? options.services) },
     logger: options.logger ?? createLogger({ level: 'fatal', format: 'json' }),
     clock,
     registry: options.registry,

@@ -5,6 +5,7 @@
  * original, so replication, links, channels and retention apply unchanged.
  */
 
+export { readBuildSettings } from './build-settings.ts';
 export type { SourceCheck } from './check.ts';
 export { createDownloader, type Downloader } from './discovery/download.ts';
 export type { ImageRelease } from './discovery/release.ts';

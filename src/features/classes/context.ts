@@ -9,6 +9,7 @@ import { computeRetryDelay, withRetries } from '../../proxmox/http/retry.ts';
 import { wrapClient } from '../../proxmox/wrapper.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
+import type { ChannelSource } from '../lookups/index.ts';
 import type { Replicator } from '../replication/index.ts';
 import { ClassError } from './errors.ts';
 import type { ClassRow } from './model.ts';
@@ -19,9 +20,19 @@ export interface ClassContext extends ClassServiceOptions {
   replicator: Pick<Replicator, 'scan' | 'readPolicies'>;
 }
 
+/** What classes need to know about families and their builds. */
+export interface FamilyFacts {
+  readonly channels: ChannelSource;
+  /** Lists the aliases of all families as they are defined, so they may contain a placeholder for the node. */
+  listAliases(database: Database): Promise<string[]>;
+  /** Returns the settings of a build. Undefined unless it was made from a cloud image. */
+  readBuildSettings(store: Store, buildId: string): Promise<{ cloudConfig?: unknown } | undefined>;
+}
+
 /** Dependencies of the class service. `jobs` and `replicator` are absent in offline mode. */
 export interface ClassServiceOptions {
   store: Store;
+  familyFacts: FamilyFacts;
   jobs?: Pick<JobService, 'submit'>;
   replicator?: Pick<Replicator, 'scan' | 'readPolicies'>;
   /** Proxmox clients, keyed by cluster ID. */

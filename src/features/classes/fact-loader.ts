@@ -5,9 +5,7 @@ import { findMeasurement } from '../../inventory/measurements.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
-import type { Store } from '../../store/store.ts';
-import { isBuiltFrom, readFamilies, readTemplateNames } from '../families/index.ts';
-import { defaultPolicy } from '../placements/index.ts';
+import { defaultPolicy, expandAlias } from '../placements/index.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
@@ -37,7 +35,7 @@ export async function loadClassFacts(
   readOtherSource?: () => Promise<SourceFacts>,
 ): Promise<ClassFacts> {
   const { prisma } = context.store;
-  const { clusterId } = classRow;
+  const { clusterId, sourceBuildId } = classRow;
   const client = getRetryingClient(context, clusterId);
   await refreshInventory(context, clusterId);
   const policy = (await context.replicator.readPolicies([clusterId])).get(clusterId)?.policy ?? defaultPolicy;
@@ -62,14 +60,16 @@ export async function loadClassFacts(
     policy,
     spec: toClassSpec(classRow),
     source,
-    build: await readBuild(context.store, classRow),
+    build: sourceBuildId
+      ? await context.familyFacts.readBuildSettings(context.store, sourceBuildId)
+      : undefined,
     nodes: nodes.map((entry) => ({
       ...entry,
       storages: storages.filter((item) => item.node === entry.name),
     })),
     cluster,
     taken: new Set([...taken, ...claimed]),
-    templateNames: await readTemplateNames(prisma, clusterId, nodes),
+    templateNames: await readTemplateNames(context, clusterId, nodes),
     reservedVmids: listReservedVmids(machines),
     teacher: findTeacher(machines),
     bases: (await readBaseFacts(prisma, classRow)).filter((base) => !isPendingRemoval(base)),
@@ -114,13 +114,16 @@ async function readClassSource(
   }
 }
 
-/** A finished build does not keep its cloud-config, so it is known only while the family's settings are unchanged. */
-async function readBuild({ prisma, vault }: Store, { sourceBuildId: buildId }: DeployableClass) {
-  const build = buildId ? await prisma.imageBuild.findFirst({ where: { buildId } }) : null;
-  const [family] = build ? await readFamilies(prisma, [build.family]) : [];
-  const source = family?.spec.source;
-  if (!build || !source) return undefined;
-  return { cloudConfig: isBuiltFrom(vault, build, source) ? source.cloudConfig : undefined };
+/** Returns the names by which tools can select a template on these nodes, including aliases that have no holder yet. */
+async function readTemplateNames(
+  { store: { prisma }, familyFacts }: ClassContext,
+  clusterId: string,
+  nodes: readonly NodeFacts[],
+) {
+  const templates = await prisma.template.findMany({ where: { clusterId, isClassTemplate: false } });
+  const aliases = await familyFacts.listAliases(prisma);
+  const expanded = aliases.flatMap((alias) => nodes.map(({ name }) => expandAlias(alias, name)));
+  return new Set([...templates.map(({ name }) => name), ...expanded]);
 }
 
 function toClassSpec(classRow: DeployableClass): ClassSpec {

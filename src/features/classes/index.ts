@@ -7,7 +7,7 @@
  */
 
 export { readRevisions } from './bases.ts';
-export { findClass } from './context.ts';
+export { findClass, type FamilyFacts } from './context.ts';
 export { ClassError, RosterError } from './errors.ts';
 export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
 export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';

@@ -2,11 +2,10 @@
  * Families group successive builds of an image into versions, and channels such as `latest` point to one version
  * each. After a scan, `reconciler.ts` applies the pure rules in `plan/` to assign originals to versions, advance
  * `latest` and retire old versions. `service.ts` saves families, moves channels and revokes versions.
- * `resolution-query.ts` finds the template to clone for a channel and a node, `naming-inputs.ts` passes channel
+ * `channel-source.ts` tells lookups which version a channel or alias means, `naming-inputs.ts` passes channel
  * tags to `features/names`, and `handlers/` connects retention and revocation to replication runs.
  */
 
-export { readTemplateNames } from './template-names.ts';
 export { assessFailures, readBuildFailures } from './build-failures.ts';
 export {
   confirmBuilds,
@@ -39,8 +38,7 @@ export {
 } from './handlers/original-removal.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
 export { defineImageFamily, extendSource } from './image-family.ts';
-export { lookUpTemplate } from './lookup.ts';
-export type { Resolution } from './plan/resolution.ts';
+export { familyChannels } from './channel-source.ts';
 export { latestChannel } from './plan/channels.ts';
 export { parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';

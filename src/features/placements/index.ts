@@ -70,7 +70,6 @@ export {
   type Evaluation,
 } from './evaluate.ts';
 export { findFailedSuccessor } from './failed-successors.ts';
-export { findDistribution, listPassedOver } from './lookups.ts';
 export { findNamedOriginals, type NamedOriginal } from './named-originals.ts';
 export { avoidAliases, isAliasName, listLostNames, toProxmoxName, type DesiredName } from './names.ts';
 export {

@@ -1,10 +1,10 @@
 /** Advises on an original whose node lacks its storage, as after its configuration was moved off a dead node. */
 import { onNode } from '../../domain/host-commands.ts';
-import { findServable } from '../../inventory/template-lookup.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
+import { findServable } from '../lookups/index.ts';
 import type { Suggestion } from './lost-builds.ts';
 import { adoptAsOriginal } from './template-remedies.ts';
 

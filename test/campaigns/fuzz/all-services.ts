@@ -74,6 +74,7 @@ export function createAllServices(options: {
     builds,
     listings,
     links: others.links,
+    channels: others.channels,
     classes: others.classes,
     families: createFamilyService({ store, clock }),
     problems: createProblemService({ store, clock }),

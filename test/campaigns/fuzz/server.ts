@@ -7,7 +7,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { familyFacts } from '../../../src/app/family-facts.ts';
 import { createClassService } from '../../../src/features/classes/service.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { importLegacy } from '../../../src/features/legacy-import/service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createHubServer } from '../../../src/server/server.ts';
@@ -31,7 +33,14 @@ await importLegacy({
   clock,
 });
 const logger = createLogger({ level: 'error', format: 'json' });
-const classes = createClassService({ store, clients: new Map(), clock, random: Math.random, logger });
+const classes = createClassService({
+  store,
+  familyFacts,
+  clients: new Map(),
+  clock,
+  random: Math.random,
+  logger,
+});
 const isLarge = process.argv.includes('large');
 const targets = isLarge ? await addLargeClass(store) : undefined;
 const more = isLarge && (await import('./all-services.ts')).createAllServices({ store, logger, folder });
@@ -44,7 +53,7 @@ const server = createHubServer({
     perMinute: { requests: 0, mutations: 0 },
   },
   store,
-  services: { classes, ...more },
+  services: { channels: familyChannels, classes, ...more },
   logger,
   clock,
 });

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { defaultTeacherLimits, type TeacherLimits } from '../../../src/domain/teacher-limits.ts';
 import type { CreateClassInput } from '../../../src/features/classes/index.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { guardServices } from '../../../src/graphql/services.ts';
 import { openClassEnvironment } from './support/class-environment.ts';
 import { clusterId, original } from './support/class-world.ts';
@@ -12,7 +13,7 @@ async function openAsTeacher() {
   const room = await openClassEnvironment({ nodes: 1, storage: 'thin' });
   onTestFinished(() => room.close());
   const caller = { name: 'ada', role: 'TEACHER', clusters: null, tokenId: 7 } as const;
-  const { classes } = guardServices({ classes: room.classes }, { ...room, caller });
+  const { classes } = guardServices({ channels: familyChannels, classes: room.classes }, { ...room, caller });
   if (!classes) throw new Error('The class service is missing.');
   return {
     room,

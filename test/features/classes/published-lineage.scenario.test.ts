@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createClassService } from '../../../src/features/classes/service.ts';
 import { createFamilyService } from '../../../src/features/families/index.ts';
-import { findInstances } from '../../../src/inventory/template-lookup.ts';
+import { findInstances } from '../../../src/features/lookups/find-by-vmid.ts';
 import { createTestEnvironment, silentLogger } from '../../support/environment/environment.ts';
 import { buildClassWorld, clusterId, original } from './support/class-world.ts';
 

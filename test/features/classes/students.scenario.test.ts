@@ -3,6 +3,7 @@ import type { CreateClassInput, SetPowerInput } from '../../../src/features/clas
 import { noAddress } from '../../../src/features/classes/live-status.ts';
 import { readMachines } from '../../../src/features/classes/machines.ts';
 import { formatRoster } from '../../../src/features/classes/roster.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { reconcileFamilies } from '../../../src/features/families/index.ts';
 import { readClassFailures } from '../../../src/features/status/class-failures.ts';
 import { guardServices } from '../../../src/graphql/services.ts';
@@ -294,7 +295,7 @@ describe('in a cluster with a trust rule', () => {
   async function createAs(role: 'OPERATOR' | 'ADMIN', change: Partial<CreateClassInput>) {
     const caller = { name: 'eve', role, clusters: [clusterId], tokenId: 7 };
     const { classes } = guardServices(
-      { classes: room.classes },
+      { channels: familyChannels, classes: room.classes },
       { caller, store: room.store, clock: room.clock },
     );
     return (

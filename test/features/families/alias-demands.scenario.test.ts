@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { lookUpTemplate } from '../../../src/features/families/lookup.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
+import { lookUpTemplate } from '../../../src/features/lookups/lookup.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
 import { buildWorld } from '../replication/support/small-world.ts';
 
@@ -43,7 +44,10 @@ test.each(['local-lvm', 'local-zfs'] as const)(
     expect(await apply(service.promote({ ...request, version: '9002' }))).toEqual([9001, 9002]);
     expect(await apply(service.rollback(request))).toEqual([9001, 9002]);
     expect(await apply(service.rollback(request))).toEqual([9000, 9001]);
-    const { instance } = await lookUpTemplate(store, { ...request, node: 'pve1' }, clock.now());
+    const { instance } = await lookUpTemplate(
+      { store, channels: familyChannels, now: clock.now() },
+      { ...request, node: 'pve1' },
+    );
     expect(instance?.vmid).toBe(9000);
 
     // Three aliases of one version need three replicas on each node, which one run creates.

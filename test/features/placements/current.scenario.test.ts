@@ -1,8 +1,9 @@
 /** Tests the evaluation of a database against its other readers, and against the evaluation of the same state in memory. */
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { lookUpTemplate } from '../../../src/features/families/lookup.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { familySchema, formatFamily } from '../../../src/features/families/spec.ts';
+import { lookUpTemplate } from '../../../src/features/lookups/lookup.ts';
 import { evaluateCluster } from '../../../src/features/placements/evaluate.ts';
 import { readEvaluation } from '../../../src/features/placements/index.ts';
 import { readCatalog, readClusterSnapshots } from '../../../src/features/placements/snapshot.ts';
@@ -169,7 +170,10 @@ async function readViews(world: World) {
   );
   const views = [];
   for (const { name: node } of cluster?.nodes.filter(({ state }) => state === 'ONLINE') ?? []) {
-    const { instance } = await lookUpTemplate(store, { family: 'deb', channel: 'stable', node }, clock.now());
+    const { instance } = await lookUpTemplate(
+      { store, channels: familyChannels, now: clock.now() },
+      { family: 'deb', channel: 'stable', node },
+    );
     views.push({
       found: world.templates.find(({ id }) => id === instance?.id),
       placement: source?.placements.find((item) => item.node === node),

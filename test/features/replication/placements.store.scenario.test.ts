@@ -3,6 +3,7 @@ import { execute, parse } from 'graphql';
 import { afterEach, expect, test } from 'vitest';
 import { z } from 'zod';
 import { localAdmin } from '../../../src/access/caller.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { createContext } from '../../../src/graphql/context.ts';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../src/graphql/server-state.ts';
@@ -28,7 +29,7 @@ async function query(source: string, variableValues: Record<string, unknown> = {
   const { store, clock } = environment;
   const contextValue = createContext({
     store,
-    services: { jobs: server.jobs, replicator: server.replicator },
+    services: { channels: familyChannels, jobs: server.jobs, replicator: server.replicator },
     clock,
     server: createServerState({ store, clock }),
     caller: localAdmin,

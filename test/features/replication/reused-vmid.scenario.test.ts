@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readResolutionFacts } from '../../../src/features/families/resolution-query.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
 import { recordConfiguredLinks } from '../../../src/features/links/repository.ts';
+import { readResolutionFacts } from '../../../src/features/lookups/lookup.ts';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
 import { logConversion } from '../../support/conversion-task.ts';
 import { createTestEnvironment, type TestEnvironment } from '../../support/environment/environment.ts';
@@ -91,9 +92,8 @@ test("a replica stays orphaned if an unrelated replica reuses its original's VMI
   await saveFamily(lab, 'rocky');
   expect(await listReplicas(lab)).toEqual(['debian-1-replica ORPHANED', 'rocky-9-replica PRESENT']);
   const { instances } = await readResolutionFacts(
-    lab.store,
+    { store: lab.store, channels: familyChannels, now: lab.clock.now() },
     { family: 'rocky', channel: 'latest' },
-    lab.clock.now(),
   );
   expect(instances.filter(({ node }) => node === 'pve2')).toMatchObject([{ name: 'rocky-9-replica' }]);
 });

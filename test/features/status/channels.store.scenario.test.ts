@@ -1,12 +1,13 @@
 /** Tests that lookups, placements, counts and problems agree on whether a node can clone. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Integrity, TemplateState } from '../../../prisma/generated/sqlite/enums.ts';
-import { lookUpTemplate } from '../../../src/features/families/lookup.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
+import { findTemplatesByName } from '../../../src/features/lookups/find-by-name.ts';
+import { lookUpTemplate } from '../../../src/features/lookups/lookup.ts';
 import { countPlacements, readEvaluation, savePlanBlockers } from '../../../src/features/placements/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
-import { findTemplatesByName } from '../../../src/inventory/template-lookup.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
@@ -47,7 +48,8 @@ const change = (vmid: number, data: Parameters<Store['prisma']['template']['upda
 const retire = (name: string) =>
   store.prisma.familyVersion.updateMany({ where: { name }, data: { retiredAt: new Date(0) } });
 const resolves = async (node: string) =>
-  (await lookUpTemplate(store, { ...stable, node }, clock.now())).instance !== null;
+  (await lookUpTemplate({ store, channels: familyChannels, now: clock.now() }, { ...stable, node }))
+    .instance !== null;
 const listErrors = async () =>
   (await listProblems(store, clock)).filter(({ severity }) => severity === 'ERROR');
 const readClusters = async () => (await readEvaluation({ store, clock })).clusters;

@@ -1,6 +1,7 @@
 import { GraphQLInt, GraphQLObjectType, GraphQLSchema, type GraphQLFieldConfig } from 'graphql';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { systemCaller } from '../../../src/access/caller.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { createContext, type GraphqlContext } from '../../../src/graphql/context.ts';
 import { timeLimits, useTimeLimits } from '../../../src/graphql/execution/time-limits.ts';
 import { createGraphqlYoga, executeDocument } from '../../../src/graphql/execution/yoga.ts';
@@ -34,7 +35,7 @@ function createStuckYoga() {
   const yoga = createGraphqlYoga({ schema, introspection: true, plugins: [useTimeLimits(clock)] });
   const context = createContext({
     store: hub.store,
-    services: {},
+    services: { channels: familyChannels },
     clock,
     server: createServerState({ store: hub.store, clock }),
     caller: systemCaller,

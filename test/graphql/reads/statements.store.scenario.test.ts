@@ -1,6 +1,7 @@
 import { execute, parse } from 'graphql';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { getAccessScope, localAdmin, type Caller } from '../../../src/access/caller.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { linkRulesSchema } from '../../../src/features/links/link.ts';
 import type { LinkService } from '../../../src/features/links/service.ts';
 import { createContext } from '../../../src/graphql/context.ts';
@@ -133,7 +134,7 @@ async function run(document: string, store: Store, caller: Caller) {
   const links: LinkService = { list, plan: vi.fn(), setPaused: vi.fn() };
   const contextValue = createContext({
     store: createScopedStore(store, getAccessScope(caller)),
-    services: { links },
+    services: { channels: familyChannels, links },
     clock,
     server: createServerState({ store, clock }),
     caller,

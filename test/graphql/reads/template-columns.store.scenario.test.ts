@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { assertObjectType, execute, getNamedType, isObjectType, parse } from 'graphql';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { getAccessScope, localAdmin, type Caller } from '../../../src/access/caller.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { createContext } from '../../../src/graphql/context.ts';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../src/graphql/server-state.ts';
@@ -49,7 +50,7 @@ async function run(document: string, caller: Caller) {
   const { store } = opened;
   const contextValue = createContext({
     store: createScopedStore(store, getAccessScope(caller)),
-    services: {},
+    services: { channels: familyChannels },
     clock,
     server: createServerState({ store, clock }),
     caller,

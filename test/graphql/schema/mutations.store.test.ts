@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { familyFacts } from '../../../src/app/family-facts.ts';
 import { createClassService } from '../../../src/features/classes/service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import type { Store } from '../../../src/store/store.ts';
@@ -8,7 +9,14 @@ import { FakeEngine } from '../fake-engine.ts';
 /** Creates a class service without Proxmox clients, which only writes to the database. */
 function createOfflineClasses(store: Store) {
   const logger = { info: () => undefined, warn: () => undefined };
-  return createClassService({ store, clients: new Map(), clock: systemClock, random: Math.random, logger });
+  return createClassService({
+    store,
+    familyFacts,
+    clients: new Map(),
+    clock: systemClock,
+    random: Math.random,
+    logger,
+  });
 }
 
 let hub: StartedHub;

@@ -1,5 +1,6 @@
 /** Checks that the table is complete. permissions.store.scenario.test.ts checks each row with every kind of caller. */
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createHttpApp } from '../../../src/server/app.ts';
@@ -32,7 +33,13 @@ describe('the documented permission table', () => {
     const settings = { host: '127.0.0.1', port: 0, oidc: createOidcConfig(issuer) };
     const logger = createLogger({ level: 'fatal', format: 'json' });
     const closing = new AbortController();
-    const options = { settings, store: hub.store, services: {}, logger, clock: systemClock };
+    const options = {
+      settings,
+      store: hub.store,
+      services: { channels: familyChannels },
+      logger,
+      clock: systemClock,
+    };
     const app = createHttpApp(options, closing.signal);
     const paths = new Set<string>();
     app.addHook('onRoute', ({ url }) => void paths.add(url));

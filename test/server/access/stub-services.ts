@@ -1,3 +1,4 @@
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import type { Services } from '../../../src/graphql/services.ts';
 import { JobError } from '../../../src/jobs/errors.ts';
 import { JobEvents } from '../../../src/jobs/events.ts';
@@ -9,6 +10,7 @@ export const stubErrorCode = 'SHUTTING_DOWN';
 export function createStubServices(): Services {
   const reach = (): Promise<never> => Promise.reject(new JobError(stubErrorCode, 'reached'));
   return {
+    channels: familyChannels,
     jobs: {
       events: new JobEvents(),
       findRunWaits: async () => new Map(),

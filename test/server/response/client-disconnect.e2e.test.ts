@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from 'vitest';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createHubServer } from '../../../src/server/server.ts';
 import { openStore, type Store } from '../../../src/store/store.ts';
@@ -61,7 +62,13 @@ async function serveDisconnectingClients(url: string): Promise<string> {
   output.on('data', (chunk: Buffer) => (log += chunk.toString()));
   const settings = { host: '127.0.0.1', port: 0, cacheBytes: 0 };
   const logger = createLogger({ level: 'warn', format: 'json', output });
-  const server = createHubServer({ settings, store, services: {}, logger, clock: systemClock });
+  const server = createHubServer({
+    settings,
+    store,
+    services: { channels: familyChannels },
+    logger,
+    clock: systemClock,
+  });
   const { port } = await server.listen();
   for (const afterMs of disconnectDelays)
     await Promise.all(requests.flatMap((text) => [0, 1].map(() => sendAndDisconnect(port, text, afterMs))));

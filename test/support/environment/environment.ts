@@ -1,9 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { familyFacts } from '../../../src/app/family-facts.ts';
 import { createJobServices } from '../../../src/app/job-services.ts';
 import type { ScanListener } from '../../../src/app/scan-stages.ts';
 import type { BuildService } from '../../../src/features/builds/index.ts';
+import type { FamilyFacts } from '../../../src/features/classes/index.ts';
 import type { Link } from '../../../src/features/links/link.ts';
 import type { LinkService } from '../../../src/features/links/service.ts';
 import type { ReplicatorOptions } from '../../../src/features/replication/runtime.ts';
@@ -63,6 +65,7 @@ export interface TestServer {
   replicator: Replicator;
   store: Store;
   clients: ReadonlyMap<string, ProxmoxClient>;
+  familyFacts: FamilyFacts;
   links?: LinkService;
   builds?: BuildService;
   /** Sleeps never resolve once the server is killed. */
@@ -179,7 +182,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
         download: options.mirror?.download,
         scanListeners: options.scanListeners?.(serverClock),
       });
-      const server = { ...services, lifetime, store, clients, clock: serverClock };
+      const server = { ...services, familyFacts, lifetime, store, clients, clock: serverClock };
       options.observe?.(server, environment);
       return server;
     },

@@ -6,7 +6,7 @@ import { createToken } from '../../../lib/token.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { readTrustRule } from '../../../store/clusters.ts';
 import type { Database } from '../../../store/database.ts';
-import { lookUpTemplate } from '../../families/index.ts';
+import { lookUpTemplate } from '../../lookups/index.ts';
 import { assertTeacherAccess } from '../access.ts';
 import { getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
@@ -58,7 +58,7 @@ async function resolveInput(context: ClassContext, input: CreateClassInput) {
 
 /** Returns the VMID of the source template, which is given directly or as `family@channel`. */
 async function resolveSource(
-  { store, clock }: ClassContext,
+  { store, clock, familyFacts: { channels } }: ClassContext,
   { clusterId, source, sourceVmid }: z.output<typeof createClassSchema>,
 ): Promise<number> {
   const field = ['source'];
@@ -70,7 +70,7 @@ async function resolveSource(
   const [family = '', channel = ''] = source.split('@');
   // The class keeps this VMID, so an outage must not turn a replica into its source.
   const request = { family, channel, clusterId, ignoreObstacles: true };
-  const { instance, reasonCode } = await lookUpTemplate(store, request, clock.now());
+  const { instance, reasonCode } = await lookUpTemplate({ store, channels, now: clock.now() }, request);
   if (instance) return instance.vmid;
   // The lookup's own message is not used, because it can describe clusters that the caller may not access.
   const message = `${source} has no usable template in cluster "${clusterId}". Check the family's channels.`;

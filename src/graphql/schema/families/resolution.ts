@@ -1,4 +1,4 @@
-import { lookUpTemplate, type Resolution } from '../../../features/families/index.ts';
+import { lookUpTemplate, type Resolution } from '../../../features/lookups/index.ts';
 import { RequestError } from '../../errors.ts';
 import { builder, defineEnum } from '../builder.ts';
 
@@ -86,10 +86,10 @@ builder.queryField('resolveTemplate', (t) =>
     },
     description:
       'Returns the template to clone on a node for the given family and channel, or for a template name. If that node has no copy and cannot use the template on shared storage, or if Proxmox cannot clone it at present, the result gives the reason.',
-    resolve: (_parent, args, { store, clock }) => {
+    resolve: (_parent, args, { store, clock, services: { channels } }) => {
       if (typeof args.node !== 'string' && typeof args.clusterId !== 'string')
         throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');
-      return lookUpTemplate(store, args, clock.now());
+      return lookUpTemplate({ store, channels, now: clock.now() }, args);
     },
   }),
 );

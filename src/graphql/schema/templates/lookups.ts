@@ -1,15 +1,12 @@
 import {
   findDistribution,
-  findNamedOriginals,
-  type NamedOriginal,
-} from '../../../features/placements/index.ts';
-import {
-  chooseNearest,
+  findNearest,
   findTemplatesByName,
   whereRemoteCopyOf,
   type Distribution,
   type ServableTemplate,
-} from '../../../inventory/template-lookup.ts';
+} from '../../../features/lookups/index.ts';
+import { findNamedOriginals, type NamedOriginal } from '../../../features/placements/index.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster, requireNode } from '../clusters/arguments.ts';
@@ -46,7 +43,7 @@ builder.queryFields((t) => ({
       const distribution = await findDistribution(context, args);
       if (!distribution) return null;
       await requireNode(prisma, { clusterId: distribution.original.clusterId, name: args.node });
-      const found = await chooseNearest(prisma, distribution, args.node);
+      const found = await findNearest(prisma, distribution, args.node);
       return found && prisma.template.findUnique({ ...query, where: { id: found.id } });
     },
   }),

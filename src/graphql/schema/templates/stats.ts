@@ -1,6 +1,6 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
 import { getTemplateRole, type TemplateRole } from '../../../domain/template-role.ts';
-import { whereCluster } from '../../../inventory/template-lookup.ts';
+import { whereCluster } from '../../../features/lookups/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster } from '../clusters/arguments.ts';

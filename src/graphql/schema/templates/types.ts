@@ -1,5 +1,5 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
-import { loadSharedStorageCheck } from '../../../inventory/template-lookup.ts';
+import { loadSharedStorageCheck } from '../../../features/lookups/index.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateRole, TemplateState } from '../enums.ts';

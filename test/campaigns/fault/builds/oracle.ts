@@ -1,6 +1,7 @@
+import { familyChannels } from '../../../../src/features/families/channel-source.ts';
 import { latestChannel } from '../../../../src/features/families/index.ts';
-import { resolveTemplate } from '../../../../src/features/families/plan/resolution.ts';
-import { readResolutionFacts } from '../../../../src/features/families/resolution-query.ts';
+import { readResolutionFacts } from '../../../../src/features/lookups/lookup.ts';
+import { resolveTemplate } from '../../../../src/features/lookups/plan/resolution.ts';
 import type { SimulatorRequest } from '../../../../src/simulator/http/message.ts';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
@@ -135,7 +136,7 @@ export class BuildOracle {
   async #lookUp(channel: string): Promise<{ node: string; image?: string; defect?: string }[]> {
     const { store, clock } = this.#environment;
     const request = { family, channel, clusterId };
-    const facts = await readResolutionFacts(store, request, clock.now());
+    const facts = await readResolutionFacts({ store, channels: familyChannels, now: clock.now() }, request);
     const cluster = readCluster(this.#environment);
     this.observe(cluster);
     return cluster.nodes.map(({ name: node }) => {

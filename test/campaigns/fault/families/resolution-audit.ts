@@ -1,9 +1,7 @@
-import {
-  resolveTemplate,
-  type VersionInstance,
-  type Resolution,
-} from '../../../../src/features/families/plan/resolution.ts';
-import { readResolutionFacts } from '../../../../src/features/families/resolution-query.ts';
+import { familyChannels } from '../../../../src/features/families/channel-source.ts';
+import { readResolutionFacts } from '../../../../src/features/lookups/lookup.ts';
+import { resolveTemplate } from '../../../../src/features/lookups/plan/resolution.ts';
+import type { VersionInstance, Resolution } from '../../../../src/features/lookups/plan/types.ts';
 import type { TestEnvironment } from '../../../support/environment/environment.ts';
 import { listGuests, type Guest } from '../people/world.ts';
 import type { Ledger } from './ledger.ts';
@@ -106,9 +104,8 @@ export class ResolutionAuditor {
     for (const channel of channels) {
       const request = { family: family.name, channel };
       const sharedFacts = await readResolutionFacts(
-        store,
+        { store, channels: familyChannels, now: clock.now() },
         { ...request, clusterId: clusters[0].id },
-        clock.now(),
       );
       for (const { id: clusterId, nodes } of clusters)
         for (const node of nodes) {

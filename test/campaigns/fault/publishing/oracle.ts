@@ -1,9 +1,9 @@
 /** Checks a publishing run against the simulator's disks, whose content labels Template Hub cannot see. */
 import { readRevisions } from '../../../../src/features/classes/index.ts';
 import { parseClassSettings } from '../../../../src/features/classes/model.ts';
+import { findInstances } from '../../../../src/features/lookups/find-by-vmid.ts';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import { parsePublishedRevision } from '../../../../src/inventory/lineage/publication.ts';
-import { findInstances } from '../../../../src/inventory/template-lookup.ts';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
 import type { TestEnvironment } from '../../../support/environment/environment.ts';
 import {

@@ -1,12 +1,13 @@
 /** A server, a two-node cluster and a mirror, with family `linux` and an account that has only the documented privileges. */
 import { onTestFinished } from 'vitest';
 import type { Downloader } from '../../../../src/features/builds/index.ts';
+import { familyChannels } from '../../../../src/features/families/channel-source.ts';
 import {
   createFamilyService,
   listBuilds,
-  lookUpTemplate,
   reconcileFamilies,
 } from '../../../../src/features/families/index.ts';
+import { lookUpTemplate } from '../../../../src/features/lookups/index.ts';
 import type { RunRow } from '../../../../src/jobs/index.ts';
 import { createSimulatedImage, type SimulatedImageOptions } from '../../../../src/simulator/images.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
@@ -163,9 +164,8 @@ export async function openBuildLab({
       Promise.all(
         state(clusterId).nodes.map(async ({ name: node }) => {
           const { instance } = await lookUpTemplate(
-            environment.store,
+            { store: environment.store, channels: familyChannels, now: clock.now() },
             { family: 'linux', channel, node, clusterId },
-            clock.now(),
           );
           return state(clusterId).volumes.find(
             ({ vmid, image }) => vmid === instance?.vmid && image && instance,

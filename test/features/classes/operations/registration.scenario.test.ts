@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { familyFacts } from '../../../../src/app/family-facts.ts';
 import type { ClassRow } from '../../../../src/features/classes/model.ts';
 import { createClassService } from '../../../../src/features/classes/service.ts';
 import { createFamilyService } from '../../../../src/features/families/service.ts';
@@ -250,6 +251,7 @@ describe('registerClassTemplate', () => {
     const { store, clock } = environment;
     const offline = createClassService({
       store,
+      familyFacts,
       clock,
       clients: new Map(),
       random: Math.random,

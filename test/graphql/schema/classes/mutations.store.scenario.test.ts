@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { createTokenService } from '../../../../src/access/token-service.ts';
+import { familyChannels } from '../../../../src/features/families/channel-source.ts';
 import { createHubServer, type HubServer } from '../../../../src/server/server.ts';
 import { createLogger } from '../../../../src/telemetry/logger.ts';
 import {
@@ -20,7 +21,13 @@ beforeAll(async () => {
   const { jobs, replicator, classes, store, clock } = environment;
   const logger = createLogger({ level: 'fatal', format: 'json' });
   const settings = { host: '127.0.0.1', port: 0 };
-  server = createHubServer({ settings, store, services: { jobs, replicator, classes }, logger, clock });
+  server = createHubServer({
+    settings,
+    store,
+    services: { channels: familyChannels, jobs, replicator, classes },
+    logger,
+    clock,
+  });
   await server.listen();
   pump = driveClock();
 });

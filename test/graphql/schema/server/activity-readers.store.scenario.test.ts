@@ -2,6 +2,7 @@ import { request as sendRequest } from 'node:http';
 import type { ExecutionResult } from 'graphql';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { localAdmin } from '../../../../src/access/caller.ts';
+import { familyChannels } from '../../../../src/features/families/channel-source.ts';
 import { createContext } from '../../../../src/graphql/context.ts';
 import { createGraphqlYoga } from '../../../../src/graphql/execution/yoga.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
@@ -75,7 +76,7 @@ async function subscribe({
   const yoga = createGraphqlYoga({ schema: createSchema(), introspection: true });
   const context = createContext({
     store,
-    services: {},
+    services: { channels: familyChannels },
     clock,
     server,
     caller: localAdmin,

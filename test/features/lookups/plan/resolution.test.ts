@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { findPreviousVersion } from '../../../../src/domain/channel-history.ts';
-import { resolveTemplate, type ResolutionFacts } from '../../../../src/features/families/plan/resolution.ts';
+import { resolveTemplate } from '../../../../src/features/lookups/plan/resolution.ts';
+import type { ResolutionFacts } from '../../../../src/features/lookups/plan/types.ts';
 
 const instance = { id: 1, vmid: 100, name: 'x', clusterId: 'lab', node: 'pve1', isReplica: true };
 const pointer = { isChannel: true, version: '1', revokedFrom: new Date(1000), revokedReason: 'old' };

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { releaseBases } from '../../src/features/classes/bases.ts';
-import { findUsableOriginal } from '../../src/features/classes/source.ts';
-import { createFamilyService } from '../../src/features/families/index.ts';
-import { reconcileFamilies } from '../../src/features/families/reconciler.ts';
-import { findDependentBlocker } from '../../src/guests/preconditions/dependents.ts';
-import { formatPublishedGeneration } from '../../src/inventory/lineage/publication.ts';
-import { startHub, type StartedHub } from '../server/start-hub.ts';
-import { ManualClock } from '../support/manual-clock.ts';
+import { releaseBases } from '../../../src/features/classes/bases.ts';
+import { findUsableOriginal } from '../../../src/features/classes/source.ts';
+import { createFamilyService } from '../../../src/features/families/index.ts';
+import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
+import { findDependentBlocker } from '../../../src/guests/preconditions/dependents.ts';
+import { formatPublishedGeneration } from '../../../src/inventory/lineage/publication.ts';
+import { startHub, type StartedHub } from '../../server/start-hub.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 const clusterId = 'lab';
 let hub: StartedHub;

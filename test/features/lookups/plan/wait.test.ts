@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { explainWait } from '../../../../src/features/families/plan/lookup-wait.ts';
+import { explainWait } from '../../../../src/features/lookups/plan/wait.ts';
 import { evaluateCluster } from '../../../../src/features/placements/evaluate.ts';
 import { buildSnapshot, original, replica, type World } from '../../placements/world.ts';
 

@@ -1,0 +1,55 @@
+/** The first step of a lookup by channel, version or alias. Only families know what those mean. */
+import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
+import type { Evaluation } from '../placements/index.ts';
+import type { LookupContext } from './context.ts';
+import type { FoundImage, ImagePointer, ResolutionFacts, ResolutionRequest } from './plan/types.ts';
+import type { LookupSubject } from './plan/wait.ts';
+import { findServableWithReplicas } from './servable.ts';
+
+/** What families tell a lookup. The first two methods find the image, and the others explain a failure. */
+export interface ChannelSource {
+  /** Replaces an alias with its family and channel. Undefined if the request names no alias in those clusters. */
+  followAlias(
+    context: LookupContext,
+    request: ResolutionRequest,
+    clusterIds: readonly string[],
+  ): Promise<ResolutionRequest | undefined>;
+  /** Finds the version that a request means. Undefined if the caller sees no such family. */
+  findVersion(
+    context: LookupContext,
+    request: ResolutionRequest,
+  ): Promise<{ pointer: ImagePointer; versionId: number | undefined } | undefined>;
+  /** Returns the reason that was given for revoking one of these builds, if any. */
+  findRevocationReason(context: LookupContext, buildIds: string[]): Promise<string | undefined>;
+  /** Finds the versions whose arrival would answer a request. Undefined if there can be none. */
+  findAwaitedVersions(
+    context: LookupContext,
+    request: ResolutionRequest,
+    facts: ResolutionFacts,
+  ): Promise<LookupSubject | undefined>;
+  /** Returns a function that tells which family a template of the cluster belongs to. */
+  loadFamilyLookup(context: LookupContext, clusterId: string): Promise<FamilyLookup>;
+  /** Returns sentences that say what holds back the requested version. */
+  explainUnavailable(
+    context: LookupContext & { evaluation: Evaluation },
+    request: ResolutionRequest,
+    facts: ResolutionFacts,
+  ): Promise<string[]>;
+}
+
+/** The context of a lookup that may concern a family. */
+export interface ChannelContext extends LookupContext {
+  readonly channels: ChannelSource;
+}
+
+/** Finds the image that a channel or version means. Undefined if the caller sees no such family. */
+export async function findImageByChannel(
+  context: ChannelContext,
+  request: ResolutionRequest,
+): Promise<FoundImage | undefined> {
+  const found = await context.channels.findVersion(context, request);
+  if (!found) return undefined;
+  const { pointer, versionId } = found;
+  if (versionId === undefined) return { pointer, instances: [] };
+  return { pointer, instances: await findServableWithReplicas(context.store, { versionId }, request) };
+}

@@ -1,0 +1,166 @@
+/** The first step of a lookup by VMID. */
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { isSameCluster } from '../../inventory/lineage/relatives.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { whereListed } from '../../store/clusters.ts';
+import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
+import { readClusterEvaluation, type ClusterEvaluation } from '../placements/index.ts';
+import {
+  attachedReplica,
+  findServable,
+  readWithRefusals,
+  whereCluster,
+  type ClusterFilter,
+  type ServableTemplate,
+} from './servable.ts';
+
+/** The locations of an original and its replicas. */
+export interface Distribution {
+  /** Not among the instances if it has lost a disk. */
+  readonly original: ServableTemplate;
+  /** The original, its replicas sorted by ID, and then any stand-ins. Excludes class templates. */
+  readonly instances: readonly ServableTemplate[];
+  /** Other clusters that have an original with the same VMID, by ID or, without one, by address. */
+  readonly otherClusters: readonly string[];
+}
+
+interface OriginalFilter extends ClusterFilter {
+  readonly vmid: number;
+  /** The same VMID can exist in several clusters. Those that have this node are preferred. */
+  readonly node?: string;
+}
+
+/**
+ * Finds the template to clone on each node for an original: the original itself, one of its replicas or, under
+ * `sameName: merge`, the template of another original with the same name. Returns null if lookups must not return
+ * the original.
+ */
+export async function findDistribution(
+  context: { store: Store; clock: Pick<Clock, 'now'> },
+  filter: OriginalFilter,
+): Promise<Distribution | null> {
+  const { prisma } = context.store;
+  const own = await findInstances(prisma, filter);
+  if (own === null || own.original.clusterId === null) return own;
+  const cluster = await readClusterEvaluation(context, own.original.clusterId);
+  const ids = cluster ? listSubstituteIds(cluster, own) : [];
+  if (ids.length === 0) return own;
+  return { ...own, instances: [...own.instances, ...(await findServable(prisma, { id: { in: ids } }))] };
+}
+
+/**
+ * Lists the IDs of the templates that replace an original under `sameName: merge`, on the nodes that have neither
+ * the original nor one of its replicas.
+ */
+function listSubstituteIds(
+  { originals }: ClusterEvaluation,
+  { original, instances }: Distribution,
+): number[] {
+  const { placements = [], mergedWith = [] } = originals.find(({ id }) => id === original.id) ?? {};
+  return placements.flatMap(({ node, servedBy }) => {
+    // A displaced original may serve its node too, but it holds another image.
+    if (!mergedWith.some((vmid) => vmid === servedBy) || instances.some((instance) => instance.node === node))
+      return [];
+    const namesake = originals.find(({ vmid }) => vmid === servedBy);
+    return namesake?.placements.find((placement) => placement.node === node)?.templateId ?? [];
+  });
+}
+
+/**
+ * Locates an original and its replicas by the VMID of the original or, failing that, of a replica. Returns null if the
+ * original may not be served, unless it has only lost a disk and still has an intact replica.
+ */
+export async function findInstances(prisma: Database, filter: OriginalFilter): Promise<Distribution | null> {
+  const found = await toDistribution(
+    prisma,
+    await preferNode(prisma, await findCandidates(prisma, filter), filter),
+  );
+  if (found) return found;
+  const where = { ...whereCluster(filter), ...attachedReplica, vmid: filter.vmid };
+  const [replica] = await preferNode(prisma, await findServable(prisma, where), filter);
+  if (!replica || replica.sourceVmid === null) return null;
+  const rows = await findCandidates(prisma, { ...filter, vmid: replica.sourceVmid });
+  return toDistribution(
+    prisma,
+    rows.filter((row) => isSameCluster(row, replica)),
+  );
+}
+
+/** Lists the originals with a VMID, which can exist in several clusters, and their replicas. */
+async function findCandidates(
+  prisma: Database,
+  { vmid, ...cluster }: OriginalFilter,
+): Promise<ServableTemplate[]> {
+  const rows = await readWithRefusals(prisma, {
+    ...whereCluster(cluster),
+    isClassTemplate: false,
+    state: { not: 'ORPHANED' },
+    OR: [
+      { isReplica: false, vmid },
+      { isReplica: true, sourceVmid: vmid },
+    ],
+  });
+  const servable = rows.filter(({ refusal }) => !refusal);
+  const damagedOriginals = rows.filter(
+    (row) =>
+      !row.isReplica &&
+      row.refusal === 'DISK_MISSING' &&
+      servable.some((replica) => isSameCluster(replica, row)),
+  );
+  return [...servable, ...damagedOriginals];
+}
+
+async function preferNode(
+  prisma: Database,
+  rows: readonly ServableTemplate[],
+  { node: name }: OriginalFilter,
+): Promise<readonly ServableTemplate[]> {
+  if (name === undefined || new Set(rows.map(({ clusterId }) => clusterId)).size <= 1) return rows;
+  const nodes = await prisma.node.findMany({ where: { name }, select: { clusterId: true } });
+  const nearby = rows.filter((row) => nodes.some(({ clusterId }) => clusterId === row.clusterId));
+  return nearby.length > 0 ? nearby : rows;
+}
+
+async function toDistribution(
+  prisma: Database,
+  rows: readonly ServableTemplate[],
+): Promise<Distribution | null> {
+  const originals = rows.filter(({ isReplica }) => !isReplica);
+  const original = await chooseOriginal(prisma, originals);
+  if (!original) return null;
+  const replicas = rows.filter((row) => row.isReplica && isSameCluster(row, original));
+  const others = originals.filter((row) => !isSameCluster(row, original));
+  return {
+    original,
+    instances: original.integrity === 'DISK_MISSING' ? replicas : [original, ...replicas],
+    otherClusters: [
+      ...new Set(others.map(({ clusterId, clusterIp }) => clusterId ?? clusterIp ?? 'unknown')),
+    ],
+  };
+}
+
+/**
+ * Prefers an original in a configured cluster. A cluster that exists only in imported data may be the same Proxmox
+ * cluster under another ID.
+ */
+async function chooseOriginal(
+  prisma: Database,
+  originals: readonly ServableTemplate[],
+): Promise<ServableTemplate | undefined> {
+  if (originals.length <= 1) return originals[0];
+  const others = await prisma.cluster.findMany({ where: { configured: false }, select: { id: true } });
+  return originals.find(({ clusterId }) => !others.some(({ id }) => id === clusterId)) ?? originals[0];
+}
+
+/** Matches the link copies of an original, including those of a build that the original has replaced. */
+export function whereRemoteCopyOf({ clusterId, vmid, buildId }: ServableTemplate): Prisma.TemplateWhereInput {
+  return {
+    ...whereListed,
+    isReplica: false,
+    sourceClusterId: { in: clusterId === null ? [] : [clusterId] },
+    sourceVmid: vmid,
+    state: { not: 'MISSING' },
+    OR: [{ buildId }, { state: 'OUTDATED', orphanedAt: null }],
+  };
+}

@@ -1,0 +1,17 @@
+/**
+ * Answers the question "Which template do I clone on this node?". `lookup.ts` takes two steps:
+ *
+ * 1. Find the image that the request means, and the templates that hold it: `find-by-vmid.ts`, `find-by-name.ts` or
+ *    `find-by-channel.ts`. They return only templates that are safe to clone (`servable.ts`).
+ * 2. Choose one of those templates for the node: `plan/choose-for-node.ts`.
+ *
+ * If there is none, `plan/resolution.ts` gives the reason, and `plan/wait.ts` decides whether to try again.
+ */
+
+export type { LookupContext } from './context.ts';
+export type { ChannelSource } from './find-by-channel.ts';
+export { findTemplatesByName } from './find-by-name.ts';
+export { findDistribution, whereRemoteCopyOf, type Distribution } from './find-by-vmid.ts';
+export { findNearest, lookUpTemplate } from './lookup.ts';
+export type { Resolution, ResolutionFacts, ResolutionRequest } from './plan/types.ts';
+export { findServable, loadSharedStorageCheck, whereCluster, type ServableTemplate } from './servable.ts';

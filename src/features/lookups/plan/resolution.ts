@@ -1,0 +1,98 @@
+/** Turns the facts of a lookup by name or channel into its answer: a template, or the reason why there is none. */
+import type { CloneObstacle } from '../../../inventory/cloneable.ts';
+import { chooseAtLocation } from './choose-for-node.ts';
+import type {
+  Resolution,
+  ResolutionFacts,
+  ResolutionReason,
+  ResolutionRequest,
+  VersionInstance,
+} from './types.ts';
+
+/**
+ * Selects the template to clone. Never falls back to a node other than the requested one. `now` is in epoch
+ * milliseconds.
+ */
+export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFacts, now: number): Resolution {
+  const { family } = request;
+  const version = facts.pointer?.version ?? null;
+  const rejection =
+    checkPointer(request, facts, now) ?? checkLocation(request, facts) ?? checkName(family, facts);
+  if (rejection) return { family, version, instance: null, reasonCode: rejection[0], reason: rejection[1] };
+  const instance = chooseAtLocation(facts.instances, request);
+  if (instance) return offerInstance({ family, version }, instance, instance.obstacle);
+  const others = facts.instances.filter(
+    ({ clusterId, obstacle }) => facts.clusterIds.includes(clusterId) && !obstacle,
+  );
+  const where = others.map(({ node, vmid }) => `${node} (${vmid})`).join(', ');
+  const elsewhere =
+    where === '' ? 'no node in that cluster has a usable copy' : `it is available on ${where}`;
+  const [reasonCode, location] =
+    typeof request.node === 'string'
+      ? (['NOT_ON_NODE', `node ${request.node}`] as const)
+      : (['NOT_IN_CLUSTER', `cluster ${request.clusterId}`] as const);
+  const reason = `${describe(family, version)} is not on ${location}: ${elsewhere}.`;
+  return { family, version, instance: null, reasonCode, reason };
+}
+
+/** Resolves a request to the template that was found for it, unless an obstacle keeps it from being cloned. */
+export function offerInstance(
+  { family, version }: Pick<Resolution, 'family' | 'version'>,
+  instance: VersionInstance,
+  obstacle: CloneObstacle | undefined,
+): Resolution {
+  if (!obstacle) return { family, version, instance, reasonCode: null, reason: null };
+  const reason = `${describe(family, version)} cannot be cloned. ${obstacle.message}.`;
+  return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
+}
+
+/** Tells the client to repeat a failed lookup. `wait` is a sentence that says what the lookup waits for. */
+export function postpone({ family, version }: Resolution, wait: string): Resolution {
+  const reason = `${describe(family, version)} cannot be cloned yet. ${wait} Try again later.`;
+  return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
+}
+
+type ResolutionFailure = readonly [ResolutionReason, string];
+
+function checkPointer(
+  { family, channel }: ResolutionRequest,
+  { pointer }: ResolutionFacts,
+  now: number,
+): ResolutionFailure | undefined {
+  const kind = channel === 'latest' ? 'family or template' : 'family';
+  if (!pointer) return ['FAMILY_NOT_FOUND', `No ${kind} is named ${family}.`];
+  const { version, isChannel, revokedFrom, revokedReason } = pointer;
+  if (version === null && isChannel)
+    return ['CHANNEL_EMPTY', `Channel ${family}@${channel} does not point to a version yet.`];
+  if (version === null && !pointer.originals)
+    return ['CHANNEL_NOT_FOUND', `Family ${family} has no channel or version named ${channel}.`];
+  if (revokedFrom === null || revokedFrom.getTime() > now) return undefined;
+  return ['REVOKED', `${describe(family, version)} was revoked: ${revokedReason}`];
+}
+
+function describe(name: string, version: string | null): string {
+  return version === null ? `Template ${name}` : `Version ${version} of ${name}`;
+}
+
+function checkName(name: string, { pointer }: ResolutionFacts): ResolutionFailure | undefined {
+  if (!pointer?.originals || pointer.originals.length <= 1) return undefined;
+  const vmids = pointer.originals.join(', ');
+  return ['NAME_AMBIGUOUS', `Several templates are named ${name} (${vmids}). Rename all but one.`];
+}
+
+function checkLocation(
+  request: ResolutionRequest,
+  { clusterIds }: ResolutionFacts,
+): ResolutionFailure | undefined {
+  const { node, clusterId } = request;
+  const [first, ...others] = clusterIds;
+  if (typeof node !== 'string')
+    return first === undefined ? ['CLUSTER_NOT_FOUND', `Cluster ${clusterId} does not exist.`] : undefined;
+  const where = typeof clusterId === 'string' ? ` in cluster ${clusterId}` : '';
+  if (first === undefined) return ['NODE_NOT_FOUND', `Node ${node} does not exist${where}.`];
+  if (others.length === 0) return undefined;
+  return [
+    'NODE_AMBIGUOUS',
+    `Several clusters have a node named ${node}. Specify one of: ${clusterIds.join(', ')}.`,
+  ];
+}

@@ -1,0 +1,142 @@
+/** Reads the templates that a lookup may return, which are those that are safe to clone. */
+import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import { whereReplica } from '../../domain/template-role.ts';
+import {
+  availabilityColumns,
+  findCloneObstacle,
+  findCloneRefusal,
+  readRevocations,
+} from '../../inventory/cloneable.ts';
+import { areShared, readCloneStorages } from '../../inventory/shared-storage.ts';
+import { whereListed } from '../../store/clusters.ts';
+import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
+import type { ResolutionRequest, VersionInstance } from './plan/types.ts';
+
+/** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
+export interface ClusterFilter {
+  readonly clusterIp?: string | null;
+  readonly clusterId?: string | null;
+}
+
+/** Matches the listed templates of a cluster, or of all clusters if none is given. */
+export function whereCluster({ clusterId, clusterIp }: ClusterFilter): Prisma.TemplateWhereInput {
+  const inCluster = typeof clusterId === 'string' ? { clusterId } : { clusterIp: clusterIp ?? undefined };
+  return { ...whereListed, ...inCluster };
+}
+
+const columns = {
+  id: true,
+  name: true,
+  proxmoxName: true,
+  vmid: true,
+  clusterIp: true,
+  clusterId: true,
+  node: true,
+  isReplica: true,
+  sourceVmid: true,
+  buildId: true,
+  integrity: true,
+  storageNames: true,
+  cloneStorageNames: true,
+  lastVerifiedAt: true,
+} as const;
+
+/** An original or a replica that a lookup may return. */
+export type ServableTemplate = Pick<Template, keyof typeof columns>;
+
+/** Lists the matching templates that may be cloned, sorted by ID. */
+export async function findServable(
+  prisma: Database,
+  where: Prisma.TemplateWhereInput,
+): Promise<ServableTemplate[]> {
+  return (await readWithRefusals(prisma, where)).filter(({ refusal }) => !refusal);
+}
+
+/** Lists the matching templates, sorted by ID, each with the reason why it may not be cloned, if any. */
+export async function readWithRefusals(prisma: Database, where: Prisma.TemplateWhereInput) {
+  const select = { ...columns, state: true } as const;
+  const rows = await prisma.template.findMany({ where, select, orderBy: { id: 'asc' } });
+  const isRevoked = await readRevocations(prisma, rows);
+  return rows.map((row) => ({ ...row, refusal: findCloneRefusal({ ...row, isRevoked: isRevoked(row) }) }));
+}
+
+/** An orphaned replica has lost its original, so an original that now has the same VMID is unrelated. */
+export const attachedReplica: Prisma.TemplateWhereInput = { ...whereReplica, state: { not: 'ORPHANED' } };
+
+/** Lists the matching templates and their replicas that may be served, sorted by VMID. */
+export async function findServableWithReplicas(
+  store: Store,
+  where: Prisma.TemplateWhereInput,
+  { ignoreObstacles }: ResolutionRequest,
+): Promise<VersionInstance[]> {
+  const { prisma } = store;
+  // Besides originals, this matches the replicas of a promoted build whose original is gone.
+  const whereMember = { ...where, ...whereListed, state: { not: 'MISSING' } } as const;
+  const members = await prisma.template.findMany({
+    where: whereMember,
+    select: { clusterId: true, vmid: true, isReplica: true },
+  });
+  // Steps are read before the templates, so that a removal that finishes in between is not overlooked.
+  const removals = await prisma.replicationStep.findMany({
+    where: { clusterId: { in: members.flatMap(({ clusterId }) => clusterId ?? []) }, phase: 'REMOVING' },
+    select: { clusterId: true, vmid: true },
+  });
+  const wherePresentReplica = { ...whereReplica, state: 'PRESENT' } as const;
+  const whereReplicas = members
+    .filter(({ isReplica }) => !isReplica)
+    .map(({ clusterId, vmid }) => ({ ...wherePresentReplica, clusterId, sourceVmid: vmid }));
+  const templates = await prisma.template.findMany({
+    where: { OR: [whereMember, ...whereReplicas] },
+    select: {
+      id: true,
+      vmid: true,
+      name: true,
+      clusterId: true,
+      node: true,
+      isReplica: true,
+      state: true,
+      integrity: true,
+      buildId: true,
+      storageNames: true,
+      cloneStorageNames: true,
+    },
+    orderBy: [{ vmid: 'asc' }, { id: 'asc' }],
+  });
+  const isRevoked = await readRevocations(prisma, templates);
+  // Teachers cannot read storages. The templates are already limited to the caller's scope.
+  const availabilities = await readAvailabilities(
+    (store.unscoped ?? store).prisma,
+    ignoreObstacles ? [] : templates.flatMap(({ clusterId }) => clusterId ?? []),
+  );
+  return templates.flatMap((row) => {
+    const { clusterId, node, id, vmid, name, isReplica } = row;
+    if (findCloneRefusal({ ...row, isRevoked: isRevoked(row), isCarrier: true })) return [];
+    const isBeingRemoved = removals.some((step) => step.clusterId === clusterId && step.vmid === vmid);
+    if (clusterId === null || node === null || isBeingRemoved) return [];
+    const availability = availabilities.get(clusterId);
+    const obstacle = availability && findCloneObstacle(row, node, availability);
+    return { id, vmid, name, isReplica, clusterId, node, obstacle };
+  });
+}
+
+/** Reads the availability of some clusters, by ID. */
+async function readAvailabilities(prisma: Database, clusterIds: readonly string[]) {
+  const clusters = await prisma.cluster.findMany({
+    where: { id: { in: [...new Set(clusterIds)] } },
+    select: { id: true, ...availabilityColumns },
+  });
+  return new Map(clusters.map((cluster) => [cluster.id, cluster]));
+}
+
+/** Reads a node's storages, and returns a test for whether Proxmox clones a template of another node to it. */
+export async function loadSharedStorageCheck(
+  prisma: Database,
+  node: string,
+): Promise<(template: ServableTemplate) => boolean> {
+  const storages = await prisma.storage.findMany({ where: { node, enabled: true } });
+  return (template) =>
+    areShared(readCloneStorages(template), (name) =>
+      storages.find((storage) => storage.clusterId === template.clusterId && storage.name === name),
+    ) === true;
+}
