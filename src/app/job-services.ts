@@ -2,6 +2,7 @@ import {
   buildStepHandler,
   createBuildJobs,
   createDownloader,
+  listOperatorBuilds,
   type BuildService,
   type Downloader,
 } from '../features/builds/index.ts';
@@ -22,6 +23,7 @@ import {
   authorizeOriginalRemoval,
   listOriginalRemovals,
   loadFamilyLookup,
+  readGateFamilies,
 } from '../features/families/index.ts';
 import {
   createLinkContext,
@@ -40,6 +42,7 @@ import {
   deletePendingRemoval,
   gateRemovals,
   keepPreviousImages,
+  type GateInputs,
 } from '../features/removals/index.ts';
 import {
   createRecoveryRunHandler,
@@ -110,12 +113,14 @@ export function createJobServices(options: JobServicesOptions): {
   return { jobs, replicator, links: createLinkService(linkContext), builds: builds.service };
 }
 
+const inputs: GateInputs = { readGateFamilies, loadFamilyLookup, listOperatorBuilds };
+
 function createPlanningInputs(options: JobServicesOptions, links: LinkContext): PlanningInputs {
   const now = () => new Date(options.clock.now());
   return {
     loadFamilyLookup: (clusterId) => loadFamilyLookup(options.store.prisma, clusterId),
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
-    gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),
+    gateRemovals: (clusterId, removals) => gateRemovals({ ...options, inputs }, clusterId, removals),
     keepPreviousImages,
     planners: [
       async (input) => ({ steps: await planPendingRemovals(input, now()) }),
@@ -130,7 +135,7 @@ const removalHooks: RemovalHooks = {
   isClaimed: isAttached,
   // 2. The last checks run just before the stop and delete requests.
   assertRemovable: async (context, step, guest) => {
-    await authorizeRemoval(context, step, guest);
+    await authorizeRemoval({ ...context, inputs }, step, guest);
     await assertNotRestored(context, step, guest);
     await saveStudentIdentity(context, step, guest);
   },

@@ -36,12 +36,11 @@ export {
   authorizeOriginalRemoval,
   listOriginalRemovals,
 } from './handlers/original-removal.ts';
+export { readGateFamilies } from './gate-facts.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
 export { defineImageFamily, extendSource } from './image-family.ts';
 export { familyChannels } from './channel-source.ts';
 export { latestChannel } from './plan/channels.ts';
-export { parseVersionBuilds } from './plan/claims.ts';
-export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 export { compareVersions, computeVersionState } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
 export { createRecipe, defaultCores, hashSettings, recipeSchema, type Recipe } from './recipe.ts';

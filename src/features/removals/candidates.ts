@@ -10,32 +10,24 @@ import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Store } from '../../store/store.ts';
-import { listOperatorBuilds } from '../builds/index.ts';
-import {
-  compareVersions,
-  computeRemovalDate,
-  fingerprintRules,
-  formatUnpinnedMark,
-  latestChannel,
-  loadFamilyLookup,
-  parseStoredFamily,
-  parseVersionBuilds,
-} from '../families/index.ts';
 import {
   channelTagPrefix,
   findFailedSuccessor,
+  latestChannel,
   normalizeTag,
   readClusterEvaluation,
   toCandidate,
 } from '../placements/index.ts';
 import type { PlannedRemoval } from '../replication/index.ts';
 import { readDatabaseLoss } from './database-loss.ts';
+import type { GateInputs } from './inputs.ts';
 import type { RemovalCandidate, CandidateVersion } from './plan/keep-rules.ts';
 import { findKeptCopy, needsPreviousImage } from './plan/previous-images.ts';
 
 export interface RemovalContext {
   readonly store: Store;
   readonly clock: Clock;
+  readonly inputs: GateInputs;
 }
 
 interface SelectedTemplate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause'> {
@@ -61,7 +53,7 @@ export async function readCandidates<Selected extends SelectedTemplate>(
   });
 }
 
-async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
+async function readFacts({ store, clock, inputs }: RemovalContext, clusterId: string) {
   const { prisma } = store;
   const exists = { state: { not: 'MISSING' } } as const;
   const [rows, originals, families, evaluation, pending, databaseLoss] = await Promise.all([
@@ -70,19 +62,12 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
       where: { ...exists, ...whereActsAsOriginal, sourceClusterId: null },
       select: { id: true, buildId: true, integrity: true, cluster: { select: { configured: true } } },
     }),
-    prisma.family.findMany({ include: { versions: true, channels: true } }),
+    inputs.readGateFamilies(prisma),
     readClusterEvaluation({ store, clock }, clusterId),
     prisma.pendingRemoval.findMany({ where: { clusterId } }),
     readDatabaseLoss(store, clusterId),
   ]);
-  const versions = families.flatMap((stored) => {
-    const family = { ...stored, spec: parseStoredFamily(stored.spec) };
-    return family.versions.map((version) => ({
-      ...version,
-      family,
-      builds: parseVersionBuilds(version).accepted,
-    }));
-  });
+  const versions = families.flatMap((family) => family.versions.map((version) => ({ ...version, family })));
   const members = rows.filter(
     (row) => getTemplateRole(row) !== 'class-base' && row.integrity !== 'UNVERIFIED',
   );
@@ -90,8 +75,8 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     now: clock.now(),
     databaseLoss,
     families,
-    findFamily: await loadFamilyLookup(prisma, clusterId),
-    operatorBuilds: await listOperatorBuilds(prisma),
+    findFamily: await inputs.loadFamilyLookup(prisma, clusterId),
+    operatorBuilds: await inputs.listOperatorBuilds(prisma),
     versions: new Map(versions.map((version) => [version.id, version])),
     templates: new Map(rows.map((row) => [row.vmid, row])),
     originals: evaluation?.originals ?? [],
@@ -158,7 +143,7 @@ function describeCandidate(
     isKeptImage: row.state === 'PREVIOUS' && !hasExpired(row, facts.now),
     lacksPreviousImage: lacksPreviousImage(row, replacement, facts),
     isLastCopy: isLast,
-    isGivenUp: !facts.existingBuilds.has(build) && !version?.family.spec.removeOriginals,
+    isGivenUp: !facts.existingBuilds.has(build) && !version?.family.removesOriginals,
     ...listChannels(build, version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
     isDiscarded: facts.abandoned?.get(vmid)?.isDiscarded,
@@ -208,7 +193,7 @@ function fingerprintRemoval(
   { cause, row, version }: { cause: string; row: TemplateRow; version: Version | undefined },
   { databaseLoss }: Facts,
 ): string {
-  const retirement = version && [version.id, version.retiredAt, fingerprintRules(version.family.spec)];
+  const retirement = version && [version.id, version.retiredAt, version.family.rulesFingerprint];
   return JSON.stringify([cause, row.id, row.generation, databaseLoss.databaseId, retirement]);
 }
 
@@ -239,9 +224,7 @@ function listSuccessors(
 ): Successor[] {
   const profile = readProfile(row);
   return family.versions
-    .filter(
-      (later) => compareVersions(family.spec.version.order, later.name, name) > 0 && !isRevoked(later, now),
-    )
+    .filter((later) => family.compareVersions(later.name, name) > 0 && !isRevoked(later, now))
     .flatMap((later) => {
       const templates = (byVersion.get(later.id) ?? []).flatMap(
         (member) => byBuild.get(getBuildKey(member)) ?? [],
@@ -268,7 +251,7 @@ function mayBeMisdated(
   { version, successors }: { version: Version | undefined; successors: readonly Successor[] },
   { now }: Facts,
 ): boolean {
-  if (version?.family.spec.version.from !== 'CREATED' || isRevoked(version, now)) return false;
+  if (!version?.family.isVersionedByDate || isRevoked(version, now)) return false;
   const later = successors.flatMap(({ templates }) => templates.map(readOriginalProfile));
   return later.length > 0 && !later.some((profile) => supersedes(profile, readOriginalProfile(row)));
 }
@@ -278,32 +261,27 @@ function readOriginalProfile(row: TemplateRow): TemplateProfile {
 }
 
 function describeVersion(version: Version, successors: readonly Successor[], facts: Facts): CandidateVersion {
-  const { family, name, retiredAt, keptByRules, revokedByAdmin } = version;
-  const { spec } = family;
+  const { family, name, retiredAt, keptByRules, revokedByAdmin, isUnpinned } = version;
   const forced = successors.filter((other) =>
     facts.operatorBuilds.some((build) => build.family === family.name && build.version === other.name),
   );
-  const needed = spec.keep.versions ?? 1;
-  const isUnpinned = keptByRules === formatUnpinnedMark(spec);
+  const needed = family.neededSuccessors;
   const revoker = revokedByAdmin ? 'ADMIN' : 'OPERATOR';
   return {
     family: family.name,
     name,
     isRetired: retiredAt !== null,
     revokedBy: isRevoked(version, facts.now) ? revoker : undefined,
-    wasKeptByRules: isUnpinned || keptByRules === fingerprintRules(spec),
+    wasKeptByRules: isUnpinned || keptByRules === family.rulesFingerprint,
     isRetiredByOperator: isUnpinned || (forced.length > 0 && successors.length - forced.length < needed),
     missingSuccessors: Math.max(0, needed - successors.length),
     gracePeriod: findGracePeriod(version, facts.now),
   };
 }
 
-function findGracePeriod(
-  { family: { spec }, retiredAt }: Version,
-  now: number,
-): CandidateVersion['gracePeriod'] {
-  if (!spec.removeOriginals || retiredAt === null) return 'NONE';
-  return computeRemovalDate(spec, { since: retiredAt }).getTime() <= now ? 'ENDED' : 'RUNNING';
+function findGracePeriod({ graceEndsAt }: Version, now: number): CandidateVersion['gracePeriod'] {
+  if (graceEndsAt === null) return 'NONE';
+  return graceEndsAt.getTime() <= now ? 'ENDED' : 'RUNNING';
 }
 
 /**
@@ -320,7 +298,8 @@ function listChannels(
       .filter(({ dormant }) => dormant === isDormant)
       .flatMap((family) =>
         family.channels.flatMap(({ name, versionId }) => {
-          const isPromoted = name !== latestChannel && versions.get(versionId ?? 0)?.builds.includes(build);
+          const isPromoted =
+            name !== latestChannel && versions.get(versionId ?? 0)?.acceptedBuilds.includes(build);
           return isPromoted || versionId === version?.id ? `${family.name}@${name}` : [];
         }),
       );

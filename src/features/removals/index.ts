@@ -13,4 +13,5 @@ export {
   gateRemovals,
   listPendingRemovals,
 } from './service.ts';
+export type { GateFamily, GateInputs } from './inputs.ts';
 export { keepPreviousImages } from './previous-images.ts';

@@ -107,7 +107,7 @@ async function saveDecisions(store: Store, clusterId: string, rows: readonly Dec
  * @throws {StepFailure} `STILL_WANTED` if the template must be kept.
  */
 export async function authorizeRemoval(
-  context: StepContext,
+  context: StepContext & RemovalContext,
   step: StepRow,
   { address: { vmid, node }, config: { tags } }: PresentGuest,
 ): Promise<void> {

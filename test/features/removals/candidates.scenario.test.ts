@@ -1,11 +1,13 @@
 /** Checks that each fact in the database reaches the gate, both in the plan and just before the deletion. */
 import { expect, onTestFinished, test } from 'vitest';
 import type { FamilyVersion, Template } from '../../../prisma/generated/sqlite/client.ts';
+import { listOperatorBuilds } from '../../../src/features/builds/index.ts';
 import {
-  fingerprintRules,
-  formatUnpinnedMark,
   parseStoredFamily,
+  loadFamilyLookup,
+  readGateFamilies,
 } from '../../../src/features/families/index.ts';
+import { fingerprintRules, formatUnpinnedMark } from '../../../src/features/families/plan/retention.ts';
 import { recordDatabaseLoss } from '../../../src/features/removals/database-loss.ts';
 import { approveRemovals, authorizeRemoval, gateRemovals } from '../../../src/features/removals/service.ts';
 import type { SelectedRemoval } from '../../../src/features/replication/index.ts';
@@ -82,10 +84,12 @@ interface Gate {
 }
 type Change = (gate: Gate) => unknown;
 
+const inputs = { readGateFamilies, loadFamilyLookup, listOperatorBuilds };
+
 /** Saves the gate's decision, and returns the reason for which it holds template 100. */
 async function plan({ store, removal }: Gate, vmids = [100]) {
   const decision = await gateRemovals(
-    { store, clock },
+    { store, clock, inputs },
     clusterId,
     vmids.map((vmid) => ({ ...removal, vmid })),
   );
@@ -98,7 +102,7 @@ async function isAuthorized({ store, removal: { cause } }: Gate, tags = '') {
   const context = { store, clock } as unknown as StepContext;
   const step = buildStep({ parameters: JSON.stringify({ recipe: { cause } }) });
   try {
-    await authorizeRemoval(context, step, buildPresentGuest({ tags }));
+    await authorizeRemoval({ ...context, inputs }, step, buildPresentGuest({ tags }));
     return true;
   } catch (error) {
     if (error instanceof StepFailure) return false;
