@@ -81,16 +81,14 @@ export {
 export { listOutstandingWork, type OutstandingWork } from './outstanding.ts';
 export {
   findObstacle,
-  countPlacements,
-  listPlacements,
   needsRepair,
   needsReplica,
   permitsUpdate,
   type NodePlacement,
   type Placement,
-  type PlacementCount,
   type PlacementStatus,
 } from './placement.ts';
+export { countPlacements, listPlacements, type PlacementCount } from './placement-lists.ts';
 export {
   defaultPolicy,
   getDefaultClusterLimit,

@@ -5,7 +5,7 @@
 import type { Blocker } from './blockers.ts';
 import type { WorkTarget } from './due-work.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
-import { isOpenGap, isWanted, needsRepair, needsUpdate, type NodePlacement } from './placement.ts';
+import { awaitsRun, isWanted, needsRepair, needsUpdate, type NodePlacement } from './placement.ts';
 import { listLinkGaps } from './readiness.ts';
 import { findFailure, findRetryTime, isAwaitingRetry, type FailedAttempt } from './retries.ts';
 
@@ -128,7 +128,7 @@ function describeCopy(
     (missingReplica.isFailure
       ? findFailure(failures, { kind: 'REPLICA', sourceVmid: vmid, node })
       : undefined);
-  const isEligible = missingReplica.isFailure ? failure !== undefined : isOpenGap(missingReplica, exclusion);
+  const isEligible = missingReplica.isFailure ? failure !== undefined : awaitsRun(missingReplica, exclusion);
   const findings = blockers.filter(
     (item) => item.subject === 'replicas' && item.vmid === vmid && item.node === node,
   );

@@ -1,10 +1,23 @@
-/** Decides the replication status of an original on a node. */
-
+/**
+ * Decides the status of a placement, which is one original on one node. The first rule that applies wins:
+ *
+ * 1. The node has the original or an up-to-date replica: PRESENT, or UNKNOWN if the last scan did not see the node.
+ * 2. A run has an unfinished step for the copy: WAITING or IN_PROGRESS.
+ * 3. The last scan did not see the node: UNKNOWN.
+ * 4. The node needs no replica: SHARED or EXCLUDED.
+ * 5. The node is offline: BLOCKED.
+ * 6. The last copy failed, or something prevents the next one: FAILED or BLOCKED.
+ * 7. Otherwise: MISSING.
+ *
+ * Two adjustments follow. If the node has a replica that must not be cloned, rules 4 to 7 keep their reason, but the
+ * status is OUTDATED. If the server is going to start the copy or update by itself, it is WAITING (see `findDueWork`).
+ *
+ * The exported functions at the end interpret a placement for readiness, problems and automatic runs.
+ */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { parseCause, type Cause, type Reason } from '../../domain/reason.ts';
 import { nameState } from '../../domain/state-names.ts';
-import { getTemplateRole } from '../../domain/template-role.ts';
 import {
   findCloneObstacle,
   findCloneRefusal,
@@ -12,14 +25,13 @@ import {
   type CloneObstacle,
   type TemplateLocation,
 } from '../../inventory/cloneable.ts';
-import { compareStrings } from '../../lib/compare.ts';
 import type { Blocker } from './blockers.ts';
 import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { isUpToDate } from './replica-classes.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import { describeFailure, formatTime, type FailedAttempt } from './retries.ts';
-import type { ClusterSnapshot, SnapshotLink, SnapshotNode, SnapshotTemplate } from './snapshot.ts';
+import type { SnapshotNode, SnapshotTemplate } from './snapshot.ts';
 import type { SnapshotStep } from './steps.ts';
 
 /** The replication status of one original on one node. */
@@ -73,11 +85,12 @@ export interface MissingReplica extends StatusWithReason {
   /** Whether the node cannot receive the replica until something changes. */
   readonly isBlocked: boolean;
   /** Whether the reason is the failure of the last copy or update. */
-  readonly isFailure?: boolean;
+  readonly isFailure: boolean;
   /** A replica that exists on the node but must not be cloned, because it is outdated, modified or damaged. */
   readonly unusable: PlacementGuest | undefined;
 }
 
+/** A placement with the details that readiness, problems and automatic runs are derived from. */
 export interface NodePlacement extends Placement {
   /**
    * Whether the node has an intact template to clone, or can use one on shared storage. Unlike `cloneable`, this
@@ -86,6 +99,7 @@ export interface NodePlacement extends Placement {
   readonly isUsable: boolean;
   /** Why Proxmox cannot clone a usable template on the node at present. */
   readonly cloneObstacle: CloneObstacle | undefined;
+  /** Why the node gets no new replica automatically, such as shared storage or the policy. */
   readonly exclusion: Requirement['exclusion'];
   readonly servedBy?: Requirement['servedBy'];
   readonly missingReplica: MissingReplica | undefined;
@@ -99,6 +113,7 @@ type PlacementGuest = Pick<
 > &
   TemplateLocation;
 
+/** The input of `computePlacement`. */
 export interface PlacementFacts {
   readonly original: PlacementGuest & { readonly isRevoked: boolean };
   /** Whether the original's node is online, and its volumes are on shared storage. */
@@ -115,37 +130,43 @@ export interface PlacementFacts {
   readonly failure?: FailedAttempt;
   /** Returns when the server would start a copy or update for this placement by itself. See `createDueFinder`. */
   readonly findDue?: () => DueWork | undefined;
+  /**
+   * The last plan's result for the copy. Its kind is BLOCKED if the copy is impossible, FAILED during the wait before a
+   * retry, and PENDING if the cause of the last failure is gone.
+   */
   readonly blocker?: Pick<Blocker, 'kind' | 'code' | 'message' | 'cause'>;
 }
+
+/** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
+const completeStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
 
 /** Computes the status of an original on one node, and the reason for that status. */
 export function computePlacement(facts: PlacementFacts): NodePlacement {
   const { original, node, requirement, replicas, step } = facts;
   const { exclusion } = requirement;
-  const isOwn = original.node === node.name;
-  const current = replicas.filter(isUpToDate);
+  const hasOriginal = original.node === node.name;
+  const upToDate = replicas.filter(isUpToDate);
   const stale = replicas.filter((replica) => !isUpToDate(replica));
   const unusable = stale.find(({ state }) => state === 'PRESENT') ?? stale[0];
-  const guest = isOwn ? original : (current.find((row) => !findCloneRefusal(row)) ?? current[0] ?? unusable);
-  const hasTemplate = isOwn || current.length > 0;
-  const lacksReplica = !hasTemplate || (!exclusion && current.length < requirement.replicas);
+  const bestReplica = upToDate.find((replica) => !findCloneRefusal(replica)) ?? upToDate[0] ?? unusable;
+  const guest = hasOriginal ? original : bestReplica;
+
+  // A node that has the template may still lack a replica for an alias. That does not change its status.
+  const hasTemplate = hasOriginal || upToDate.length > 0;
+  const lacksReplica = !hasTemplate || (!exclusion && upToDate.length < requirement.replicas);
   const missingReplica = lacksReplica ? describeMissingReplica(facts, unusable) : undefined;
   const due = missingReplica && findDueWork(missingReplica, facts);
-  const { status, reasonCode, reason } =
-    !hasTemplate && missingReplica
-      ? due
-        ? describePlanned(due)
-        : missingReplica
-      : describePresence(node, guest);
-  const isServedByOriginal = isOwn || (exclusion?.code === 'SHARED_STORAGE' && facts.isShared);
-  const usable = [...current, ...(isServedByOriginal ? [original] : [])].filter(
-    (row) => !findCloneRefusal({ ...row, isRevoked: false }),
+  const absence = due ? describePlanned(due) : missingReplica;
+  const { status, reasonCode, reason } = absence && !hasTemplate ? absence : describePresence(node, guest);
+
+  const canUseOriginal = hasOriginal || (exclusion?.code === 'SHARED_STORAGE' && facts.isShared);
+  const { isUsable, cloneObstacle } = checkCloning(
+    canUseOriginal ? [...upToDate, original] : upToDate,
+    facts,
   );
-  const isUsable = usable.length > 0;
-  const obstacles = usable.map((row) => findCloneObstacle(row, node.name, facts.availability));
-  const cloneObstacle = obstacles.includes(undefined) ? undefined : obstacles[0];
   const isOffered =
     !original.isRevoked && original.integrity !== 'UNVERIFIED' && original.integrity !== 'UNTRUSTED';
+  const isInRun = missingReplica?.status === 'WAITING' || missingReplica?.status === 'IN_PROGRESS';
   return {
     node: node.name,
     status,
@@ -154,7 +175,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     cloneable:
       isUsable && !cloneObstacle && !original.isRevoked && node.state === 'ONLINE' && status !== 'UNKNOWN',
     required: isOffered && status !== 'EXCLUDED',
-    original: isOwn,
+    original: hasOriginal,
     vmid: guest?.vmid ?? step?.vmid ?? null,
     templateId: guest?.id ?? null,
     stepId: step?.phase === 'FAILED' && completeStatuses.has(status) ? null : (step?.id ?? null),
@@ -166,10 +187,93 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     exclusion,
     servedBy: requirement.servedBy,
     missingReplica,
-    isImminent:
-      missingReplica?.status === 'WAITING' ||
-      missingReplica?.status === 'IN_PROGRESS' ||
-      (due !== undefined && !due.isDeferred),
+    isImminent: isInRun || (due !== undefined && !due.isDeferred),
+  };
+}
+
+/** Checks the templates that a node could clone. An obstacle is reported only if every usable template has one. */
+function checkCloning(
+  templates: readonly PlacementGuest[],
+  { node, availability }: PlacementFacts,
+): Pick<NodePlacement, 'isUsable' | 'cloneObstacle'> {
+  const usable = templates.filter((template) => !findCloneRefusal({ ...template, isRevoked: false }));
+  const obstacles = usable.map((template) => findCloneObstacle(template, node.name, availability));
+  return { isUsable: usable.length > 0, cloneObstacle: obstacles.every(Boolean) ? obstacles[0] : undefined };
+}
+
+/** Applies rule 1. */
+function describePresence(node: SnapshotNode, guest: PlacementGuest | undefined): StatusWithReason {
+  if (!isObserved(node)) return explain('UNKNOWN', describeNode(node));
+  // A link copy acts as an original, but can be outdated.
+  return explain(guest?.state === 'OUTDATED' ? 'OUTDATED' : 'PRESENT');
+}
+
+/** Applies rules 2 to 7, and the adjustment for an unusable replica. */
+function describeMissingReplica(facts: PlacementFacts, unusable: PlacementGuest | undefined): MissingReplica {
+  const { node, step } = facts;
+  const unblocked = { isBlocked: false, isFailure: false, unusable };
+  if (step && step.phase !== 'FAILED') {
+    const status = step.phase === 'PLANNED' ? 'WAITING' : 'IN_PROGRESS';
+    return { ...explain(status, readStepError(facts)), ...unblocked };
+  }
+  if (!isObserved(node)) return { ...explain('UNKNOWN', describeNode(node)), ...unblocked };
+
+  const { status, reason } = findWhyNotCopied(facts, unusable);
+  const isOnlyDelayed = reason !== undefined && isSourceDelay(reason.code);
+  return {
+    ...explain(unusable ? 'OUTDATED' : status, reason),
+    isBlocked: (status === 'BLOCKED' || status === 'FAILED') && !isOnlyDelayed,
+    isFailure: status === 'FAILED',
+    unusable,
+  };
+}
+
+/** Applies rules 4 to 7. */
+function findWhyNotCopied(
+  facts: PlacementFacts,
+  unusable: PlacementGuest | undefined,
+): { status: PlacementStatus; reason?: Reason } {
+  const { node, step, blocker } = facts;
+  const { exclusion } = facts.requirement;
+  const hasFailed = step?.phase === 'FAILED';
+  // In ON_DEMAND mode, a failure or blocker shows that someone has requested the copy, so the node does need it.
+  const wasRequested = exclusion?.code === 'ON_DEMAND' && (hasFailed || blocker !== undefined);
+  if (exclusion && !wasRequested)
+    return { status: exclusion.code === 'SHARED_STORAGE' ? 'SHARED' : 'EXCLUDED', reason: exclusion };
+  if (node.state === 'OFFLINE') return { status: 'BLOCKED', reason: describeNode(node) };
+  // A plan has found that the cause of the last failure is gone, so rule 6 no longer applies.
+  if (blocker?.kind === 'PENDING') return { status: 'MISSING' };
+
+  // A current obstacle takes precedence over an earlier failure, unless the copy only waits for its retry, or the
+  // failed step has left a guest behind, which only its error reports.
+  const obstacle = findCopyObstacle(facts, unusable);
+  const awaitsRetry = blocker?.kind === 'FAILED';
+  const hasLeftGuest = Boolean(step?.vmid);
+  if (hasFailed && (!obstacle || awaitsRetry || hasLeftGuest)) {
+    const reason = readStepError(facts) ?? { code: 'STEP_FAILED', message: 'The copy failed' };
+    return { status: 'FAILED', reason };
+  }
+  if (obstacle) return { status: awaitsRetry ? 'FAILED' : 'BLOCKED', reason: obstacle };
+  return { status: 'MISSING' };
+}
+
+/** Returns what prevents a copy: a modified replica, the plan's blocker, or a policy that keeps outdated replicas. */
+function findCopyObstacle(
+  { blocker, outdated }: PlacementFacts,
+  unusable: PlacementGuest | undefined,
+): Reason | undefined {
+  if (unusable?.state === 'PRESENT' && unusable.integrity === 'MODIFIED')
+    return describeModifiedCopy(unusable);
+  if (blocker) return blocker;
+  return unusable?.state === 'OUTDATED' && outdated === 'keep' ? outdatedKept : undefined;
+}
+
+function readStepError({ step, failure }: PlacementFacts): Reason | undefined {
+  if (!step?.errorCode) return undefined;
+  return {
+    code: parseProblemCode(step.errorCode),
+    message: failure ? describeFailure(failure) : (step.errorMessage ?? step.errorCode),
+    cause: parseCause(step.errorCause),
   };
 }
 
@@ -187,9 +291,38 @@ function findDueWork(
   const isPossible =
     node.state === 'ONLINE' &&
     blocker?.kind !== 'BLOCKED' &&
-    isOpenGap(missingReplica, requirement.exclusion);
+    awaitsRun(missingReplica, requirement.exclusion);
   const due = isPossible ? findDue?.() : undefined;
   return missingReplica.status === 'OUTDATED' && due?.isDeferred ? undefined : due;
+}
+
+function describePlanned({ startsAt }: DueWork): StatusWithReason {
+  const when = startsAt === undefined ? 'soon' : `at about ${formatTime(startsAt)}`;
+  return explain('WAITING', {
+    code: 'PLANNED',
+    message: `The copy starts by itself ${when}, or after the run ahead of it`,
+  });
+}
+
+function explain(status: PlacementStatus, reason?: Reason): StatusWithReason & Pick<MissingReplica, 'cause'> {
+  return { status, reasonCode: reason?.code ?? null, reason: reason?.message ?? null, cause: reason?.cause };
+}
+
+/** The error code recorded for a node if Proxmox listed no guests during the scan. */
+const noGuestsVisibleCode = 'NO_GUESTS_VISIBLE';
+
+/** Returns whether the last scan saw the node. A node that is known to be offline counts as seen. */
+function isObserved({ state, lastErrorCode }: SnapshotNode): boolean {
+  return state !== 'UNKNOWN' && lastErrorCode !== noGuestsVisibleCode;
+}
+
+function describeNode({ name, state, lastErrorCode: code, lastErrorMessage }: SnapshotNode): Reason {
+  if (state === 'OFFLINE') return { code: 'NODE_OFFLINE', message: `Node ${name} is offline` };
+  // Other codes may be stale, because node errors are not cleared while a cluster is unreachable.
+  if (code === 'NODE_UNKNOWN' || code === noGuestsVisibleCode)
+    return { code, message: lastErrorMessage ?? code };
+  const message = `The state of node ${name} is unknown because the last scan did not reach it`;
+  return { code: 'NODE_UNKNOWN', message };
 }
 
 /** Returns whether a run must update or replace a copy. */
@@ -217,26 +350,19 @@ export function isWanted(missingReplica: MissingReplica, exclusion: Requirement[
 }
 
 /** Returns whether a replica is wanted, and is missing or outdated only because no run has begun to work on it. */
-export function isOpenGap(missingReplica: MissingReplica, exclusion: Requirement['exclusion']): boolean {
+export function awaitsRun(missingReplica: MissingReplica, exclusion: Requirement['exclusion']): boolean {
   const { status, reasonCode } = missingReplica;
   const isLacking = status === 'MISSING' || status === 'OUTDATED';
-  return isLacking && isWanted(missingReplica, exclusion) && reasonCode === (exclusion?.code ?? null);
-}
-
-function describePlanned({ startsAt }: DueWork): StatusWithReason {
-  const when = startsAt === undefined ? 'soon' : `at about ${formatTime(startsAt)}`;
-  return explain('WAITING', {
-    code: 'PLANNED',
-    message: `The copy starts by itself ${when}, or after the run ahead of it`,
-  });
+  // Any reason other than the exclusion, which `isWanted` checks, is a failure or an obstacle.
+  const isUnhindered = exclusion ? reasonCode === exclusion.code : reasonCode === null;
+  return isLacking && isUnhindered && isWanted(missingReplica, exclusion);
 }
 
 /** Returns whether a node is known to lack a replica that it should have. */
 export function needsReplica({ missingReplica, exclusion, required }: NodePlacement): boolean {
   if (!required || missingReplica === undefined || missingReplica.status === 'UNKNOWN') return false;
-  // If `missingReplica` only repeats the exclusion, no replica is needed. The codes differ if someone has requested a
-  // copy in ON_DEMAND mode: the exclusion is still set, but `missingReplica` then reports the state of the requested
-  // copy.
+  // No replica is needed if the exclusion is the reason for its absence. A copy that someone has requested in
+  // ON_DEMAND mode still has the exclusion, but another reason.
   return missingReplica.reasonCode !== exclusion?.code;
 }
 
@@ -250,6 +376,7 @@ export function findObstacle({
   integrity,
   original,
 }: NodePlacement): Reason | undefined {
+  // A new copy cannot help if the unusable template is the original, or a replica that counts as up to date.
   if (!isUsable && (original || !missingReplica) && integrity !== 'OUTDATED')
     return {
       code: 'NOT_VERIFIED',
@@ -264,190 +391,7 @@ export function findObstacle({
     : undefined;
 }
 
-/** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
-const completeStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
-
-function explain(status: PlacementStatus, reason?: Reason): StatusWithReason & Pick<MissingReplica, 'cause'> {
-  return { status, reasonCode: reason?.code ?? null, reason: reason?.message ?? null, cause: reason?.cause };
-}
-
-function describePresence(node: SnapshotNode, guest: PlacementGuest | undefined): StatusWithReason {
-  if (!isObserved(node)) return explain('UNKNOWN', describeNode(node));
-  // A link copy acts as an original, but can be outdated.
-  return explain(guest?.state === 'OUTDATED' ? 'OUTDATED' : 'PRESENT');
-}
-
 /** Returns whether a blocker concerns the original and clears by itself, so that the copy is merely delayed. */
 export function isSourceDelay(code: ProblemCode): boolean {
   return code === 'SOURCE_LOCKED' || code === 'SOURCE_UNAVAILABLE';
-}
-
-function describeMissingReplica(facts: PlacementFacts, unusable: PlacementGuest | undefined): MissingReplica {
-  const { node, step, requirement } = facts;
-  const isOffline = node.state === 'OFFLINE';
-  const error = step?.errorCode
-    ? {
-        code: parseProblemCode(step.errorCode),
-        message: facts.failure ? describeFailure(facts.failure) : (step.errorMessage ?? step.errorCode),
-        cause: parseCause(step.errorCause),
-      }
-    : undefined;
-  const failure: Reason | undefined =
-    step?.phase === 'FAILED' ? (error ?? { code: 'STEP_FAILED', message: 'The copy failed' }) : undefined;
-  const report = (
-    status: PlacementStatus,
-    reason: Reason | undefined,
-    isBlocked: boolean,
-  ): MissingReplica => ({
-    ...explain(status, reason),
-    isBlocked,
-    unusable,
-  });
-  if (step && !failure) return report(step.phase === 'PLANNED' ? 'WAITING' : 'IN_PROGRESS', error, false);
-  if (!isObserved(node)) return report('UNKNOWN', describeNode(node), false);
-  // In ON_DEMAND mode, a failure or blocker shows that someone has requested the copy. Report that failure or
-  // blocker instead of the exclusion.
-  const wasRequested = requirement.exclusion?.code === 'ON_DEMAND' && (failure ?? facts.blocker);
-  const exclusion = wasRequested ? undefined : requirement.exclusion;
-  if (exclusion) {
-    const status = exclusion.code === 'SHARED_STORAGE' ? 'SHARED' : 'EXCLUDED';
-    return report(unusable ? 'OUTDATED' : status, exclusion, false);
-  }
-  if (isOffline) return report(unusable ? 'OUTDATED' : 'BLOCKED', describeNode(node), true);
-  // A plan has found that the cause of the last failure is gone.
-  if (facts.blocker?.kind === 'PENDING') return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
-  const blocker = findLocalBlocker(facts, unusable);
-  // A current blocker normally takes precedence over an earlier failure. The failure comes first if the blocker is
-  // only the wait before the retry, or if the failed step has left a guest behind, which only its error reports.
-  const isFailureFirst = facts.blocker?.kind === 'FAILED' || Boolean(step?.vmid);
-  const reason = isFailureFirst ? (failure ?? blocker) : (blocker ?? failure);
-  if (!reason) return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
-  const status = reason === failure || facts.blocker?.kind === 'FAILED' ? 'FAILED' : 'BLOCKED';
-  const missingReplica = report(unusable ? 'OUTDATED' : status, reason, !isSourceDelay(reason.code));
-  return status === 'FAILED' ? { ...missingReplica, isFailure: true } : missingReplica;
-}
-
-function findLocalBlocker({ blocker, outdated }: PlacementFacts, unusable: PlacementGuest | undefined) {
-  if (unusable?.state === 'PRESENT' && unusable.integrity === 'MODIFIED')
-    return describeModifiedCopy(unusable);
-  return blocker ?? (unusable?.state === 'OUTDATED' && outdated === 'keep' ? outdatedKept : undefined);
-}
-
-/** The error code recorded for a node if Proxmox listed no guests during the scan. */
-const noGuestsVisibleCode = 'NO_GUESTS_VISIBLE';
-
-function isObserved({ state, lastErrorCode }: SnapshotNode): boolean {
-  return state !== 'UNKNOWN' && lastErrorCode !== noGuestsVisibleCode;
-}
-
-function describeNode({ name, state, lastErrorCode: code, lastErrorMessage }: SnapshotNode): Reason {
-  if (state === 'OFFLINE') return { code: 'NODE_OFFLINE', message: `Node ${name} is offline` };
-  // Other codes may be stale, because node errors are not cleared while a cluster is unreachable.
-  if (code === 'NODE_UNKNOWN' || code === noGuestsVisibleCode)
-    return { code, message: lastErrorMessage ?? code };
-  const message = `The state of node ${name} is unknown because the last scan did not reach it`;
-  return { code: 'NODE_UNKNOWN', message };
-}
-
-interface PlacedCluster {
-  readonly id: string;
-  readonly nodes: readonly SnapshotNode[];
-  readonly originals: readonly (SnapshotTemplate & { readonly placements: readonly Placement[] })[];
-  readonly orphans: readonly SnapshotTemplate[];
-}
-
-/**
- * Lists the placements of a cluster by template ID. An original has one for each node, sorted by node name. An orphaned
- * replica has one, on its own node. Other replicas have none.
- */
-export function listPlacements({
-  nodes,
-  originals,
-  orphans,
-}: PlacedCluster): Map<number, readonly Placement[]> {
-  const unset = {
-    original: false,
-    cloneable: false,
-    required: false,
-    stepId: null,
-    startsAt: null,
-    ...explain('ORPHANED'),
-  };
-  return new Map([
-    ...originals.map(({ id, placements }) => [id, placements] as const),
-    ...orphans.map(({ id, vmid, node, integrity }) => {
-      const nodeState = nodes.find(({ name }) => name === node)?.state ?? 'UNKNOWN';
-      return [
-        id,
-        node === null ? [] : [{ ...unset, node, nodeState, integrity, vmid, templateId: id }],
-      ] as const;
-    }),
-  ]);
-}
-
-/**
- * Lists the IDs of a cluster's outdated copies whose update or replacement is running or about to start. These
- * copies keep their names in the meantime.
- */
-export function listUpdatingCopies(
-  { id: clusterId, isReplicating, templates }: Pick<ClusterSnapshot, 'id' | 'isReplicating' | 'templates'>,
-  originals: readonly (SnapshotTemplate & { readonly placements: readonly NodePlacement[] })[],
-  links: readonly SnapshotLink[],
-): Set<number> {
-  const incoming = links.filter(({ toId }) => toId === clusterId);
-  const copies = originals.flatMap((original) => {
-    const link = incoming.find(({ fromId }) => fromId === original.sourceClusterId);
-    // The replicas of a link copy are updated just after it.
-    const isDue = link?.transfers?.some(
-      ({ vmid, isDeferred }) => vmid === original.sourceVmid && !isDeferred,
-    );
-    const replicas = original.placements.flatMap(({ missingReplica, isImminent }) =>
-      isDue || isImminent ? (missingReplica?.unusable ?? []) : [],
-    );
-    return isDue ? [original, ...replicas] : replicas;
-  });
-  // A run creates the replacement before it removes the old replica. Until that removal, the node lacks nothing,
-  // but the old replica must still count as being replaced.
-  const replaced = templates.filter(
-    ({ integrity, isReplica, sourceVmid, node }) =>
-      isReplicating &&
-      isReplica &&
-      integrity === 'OUTDATED' &&
-      originals
-        .find(({ vmid }) => vmid === sourceVmid)
-        ?.placements.some((item) => item.node === node && !item.missingReplica),
-  );
-  return new Set(
-    [...copies, ...replaced].flatMap(({ id, state, integrity }) =>
-      integrity === 'OUTDATED' || (state === 'OUTDATED' && integrity === 'VERIFIED') ? id : [],
-    ),
-  );
-}
-
-/** The number of placements in a cluster that have a particular status. */
-export interface PlacementCount {
-  readonly clusterId: string;
-  readonly status: PlacementStatus;
-  readonly count: number;
-  readonly required: number;
-  /** The number of required placements that can be cloned. */
-  readonly cloneable: number;
-}
-
-/** Counts a cluster's placements, with orphaned replicas and without class templates. Sorted by status. */
-export function countPlacements({ id, nodes, originals, orphans }: PlacedCluster): PlacementCount[] {
-  const isCounted = (row: SnapshotTemplate) => getTemplateRole(row) !== 'class-base';
-  const all = listPlacements({
-    id,
-    nodes,
-    originals: originals.filter(isCounted),
-    orphans: orphans.filter(isCounted),
-  });
-  return [...Map.groupBy([...all.values()].flat(), ({ status }) => status)]
-    .sort(([a], [b]) => compareStrings(a, b))
-    .map(([status, placements]) => {
-      const required = placements.filter((placement) => placement.required);
-      const cloneable = required.filter((placement) => placement.cloneable).length;
-      return { clusterId: id, status, count: placements.length, required: required.length, cloneable };
-    });
 }

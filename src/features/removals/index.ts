@@ -1,7 +1,8 @@
 /**
  * The gate that every automatic removal of a template must pass. Replication plans select the candidates, and the pure
  * rules in `plan/` decide whether each is removed, kept or submitted for approval. `service.ts` applies the gate
- * to plans and again before each deletion, and stores approvals. `database-loss.ts` detects an empty or restored database.
+ * to plans and again before each deletion, and stores approvals. `database-loss.ts` detects an empty or restored
+ * database.
  * `previous-images.ts` keeps one replica of each replaced image.
  */
 

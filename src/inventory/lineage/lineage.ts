@@ -1,19 +1,24 @@
+/**
+ * Works out each template's lineage: whether it is an original, a replica or a class base, and which template is its
+ * source. `resolveLineage` takes these steps in order:
+ *
+ * 1. Read the recorded lineage: from the marker in the guest's notes, otherwise from its database row. A template that
+ *    is still an original then becomes a replica if its name follows the legacy convention (`legacy.ts`).
+ * 2. Detach previous images from their source, and describe the remote original of each link copy.
+ * 3. If a copy's source was deleted or changed, find its new source: a link copy of the same build (`link-copies.ts`),
+ *    otherwise a rebuild (`orphans.ts`). Without either, the copy is an orphan.
+ * 4. Turn each link copy that another one replaces into an outdated replica of that one (`link-copies.ts`).
+ * 5. Point each replica of a replica at the original.
+ *
+ * A link copy is a template that was transferred from another cluster. It acts as an original in this one.
+ */
 import { getTemplateRole } from '../../domain/template-role.ts';
 import type { TrustRule } from '../../domain/trust.ts';
-import { describeLinkedOriginal, findLinkedOriginal, toLinkCopy } from '../link-originals.ts';
 import type { LinkedOriginals } from '../observation.ts';
 import { isPreviousImage } from '../previous-images.ts';
-import { isCopiedDisk } from './generation.ts';
 import { findLegacyReplicas } from './legacy.ts';
-import {
-  describeCandidate,
-  describeTemplate,
-  type Lineage,
-  type LineageIndex,
-  type LineageRow,
-  type LineageTemplate,
-  type PolicyRules,
-} from './lineage-index.ts';
+import type { Lineage, LineageIndex, LineageRow, LineageTemplate, PolicyRules } from './lineage-index.ts';
+import { addLinkedOriginal, followLinkCopy, indexLinkCopies, supersedeLinkCopies } from './link-copies.ts';
 import {
   legacyToken,
   registeredToken,
@@ -24,7 +29,7 @@ import {
 import { createRebuildFollower } from './orphans.ts';
 import { parseProfile } from './profile.ts';
 import { isPublished } from './publication.ts';
-import { findRebuild, supersedes, mayBeRestoredSince, type FamilyLookup } from './successors.ts';
+import type { FamilyLookup } from './successors.ts';
 
 export type { Lineage, LineageRow, PolicyRules } from './lineage-index.ts';
 
@@ -49,142 +54,68 @@ export interface LineageInput {
   policyRules?: PolicyRules;
 }
 
-/**
- * Resolves the lineage of every template and row, keyed by VMID. Uses the guest's marker if it has one, otherwise its
- * database row, and otherwise the legacy naming convention for replicas. All remaining templates are originals. A
- * marker, row or name is used only if the template's `proof` accepts it as evidence (see `LineageProof.evidence`).
- */
-export function resolveLineage({
-  at,
-  templates,
-  rows,
-  gone = [],
-  nodes,
-  findFamily,
-  trust,
-  originals,
-  policyRules = defaultRules,
-}: LineageInput): Map<number, Lineage> {
-  const lineages = new Map<number, Lineage>();
-  const legacy = findLegacyReplicas(templates, nodes);
-  const templatesByVmid = new Map(templates.map((template) => [template.vmid, template]));
-  const missing = rows.flatMap(({ vmid, state }) => (state === 'MISSING' ? vmid : []));
-  const goneVmids = new Set([...gone, ...missing].filter((vmid) => !templatesByVmid.has(vmid)));
-  for (const row of rows) {
-    // Skip the rows of deleted copies, because no template can have such a copy as its source. Legacy rows, which have
-    // no source generation, are kept: the legacy application made replicas of replicas, and such a chain may lead
-    // through a deleted one.
-    if (!goneVmids.has(row.vmid) || row.sourceGeneration === null)
-      lineages.set(row.vmid, lineageFromRow(row));
-  }
-  for (const template of templates) {
-    const { evidence = 'name' } = template.proof ?? {};
-    if (evidence !== 'name') legacy.delete(template.vmid);
-    if (evidence === 'none') lineages.delete(template.vmid);
-    const lineage = lineageFromMarker(template) ?? lineages.get(template.vmid);
-    lineages.set(template.vmid, lineage ?? { role: 'original', marked: false });
-  }
-  for (const [vmid, original] of legacy) {
-    if (lineages.get(vmid)?.role === 'original') {
-      lineages.set(vmid, { role: 'replica', sourceVmid: original, marked: false });
-    }
-  }
+/** Resolves the lineage of every template and row, keyed by VMID. */
+export function resolveLineage(input: LineageInput): Map<number, Lineage> {
+  const { at, findFamily, trust, originals, policyRules = defaultRules } = input;
+  const templates = new Map(input.templates.map((template) => [template.vmid, template]));
+  const rows = new Map(input.rows.map((row) => [row.vmid, row]));
+  const missing = input.rows.filter(({ state }) => state === 'MISSING').map(({ vmid }) => vmid);
+  const gone = new Set([...(input.gone ?? []), ...missing].filter((vmid) => !templates.has(vmid)));
+
+  // Step 1. The next two steps update `lineages` in place, so `index` always has their latest results.
+  const lineages = readRecordedLineages(input, gone);
   const index: LineageIndex = {
     at,
-    templates: templatesByVmid,
-    rows: new Map(rows.map((row) => [row.vmid, row])),
+    templates,
+    rows,
     lineages,
     findFamily,
     trust,
     originals,
     policyRules,
-    gone: goneVmids,
+    gone,
   };
+
+  // Step 2.
   for (const [vmid, lineage] of lineages)
     lineages.set(vmid, detachPreviousImage(vmid, lineage, index) ?? addLinkedOriginal(vmid, lineage, index));
+
+  // Step 3.
   const linkCopies = indexLinkCopies(index);
   const followRebuild = createRebuildFollower(index);
   for (const [vmid, lineage] of lineages) {
     if (lineage.isPrevious) continue;
+    // A published base is a copy of a teacher's VM, not of the template that has its source VMID.
     if (isPublished(lineage)) lineages.set(vmid, { ...lineage, sourceReused: true });
     else lineages.set(vmid, followLinkCopy(vmid, linkCopies, index) ?? followRebuild(vmid, lineage));
   }
-  const chains = supersedeTransferredCopies(index);
+
+  // Steps 4 and 5.
+  const chains = supersedeLinkCopies(index);
   return new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));
 }
 
-/** Returns the lineage of a previous image, which follows no original, or undefined for any other template. */
-function detachPreviousImage(
-  vmid: number,
-  lineage: Lineage,
-  { templates, rows }: LineageIndex,
-): Lineage | undefined {
-  const row = rows.get(vmid);
-  if (lineage.role !== 'replica' || !isPreviousImage(templates.get(vmid), row)) return undefined;
-  return {
-    ...lineage,
-    isPrevious: true,
-    sourceVmid: undefined,
-    sourceProfile: parseProfile(row?.sourceProfile),
-  };
-}
-
-/** Adds the profile of its original to the lineage of a link copy. */
-function addLinkedOriginal(vmid: number, lineage: Lineage, index: LineageIndex): Lineage {
-  if (lineage.origin === undefined) return lineage;
-  const copy = toLinkCopy(lineage.origin, index.templates.get(vmid), index.rows.get(vmid));
-  const sourceProfile = describeLinkedOriginal(copy, describeTemplate(vmid, index), index.originals);
-  return { ...lineage, sourceProfile };
-}
-
-/**
- * Finds the source of a replica whose link copy was deleted, damaged or replaced. The new source is a link copy of the
- * same build, whatever its VMID. Returns undefined if the replica needs no new source or there is none.
- *
- * The replica then counts as outdated, because the original may have been edited between two transfers of the same
- * build. The exception is a link copy that has merely lost a disk: its replicas stay current.
- */
-function followLinkCopy(vmid: number, linkCopies: LinkCopyIndex, index: LineageIndex): Lineage | undefined {
-  const { templates, rows, lineages } = index;
-  const lineage = lineages.get(vmid);
-  const candidates = linkCopies.get(readBuildId(vmid, index)) ?? [];
-  if (lineage?.role !== 'replica' || lineage.classId !== undefined || candidates.length === 0)
-    return undefined;
-  const { sourceVmid = 0, sourceGeneration = unknownGeneration } = lineage;
-  const source = templates.get(sourceVmid)?.details;
-  const generation = source?.generation ?? rows.get(sourceVmid)?.generation;
-  if (lineages.has(sourceVmid) && (lineage.sourceGeneration ?? generation) === generation) return undefined;
-  if (!candidates.includes(sourceVmid)) return { ...lineage, sourceVmid: candidates[0], sourceGeneration };
-  const hasLostDisk = templates
-    .get(vmid)
-    ?.details?.disks.some(
-      (disk) => isCopiedDisk(disk) && source?.disks.every(({ drive }) => drive !== disk.drive),
-    );
-  return hasLostDisk ? { ...lineage, sourceGeneration: source?.generation } : lineage;
-}
-
-/** The VMIDs of link copies by build ID. */
-type LinkCopyIndex = ReadonlyMap<string | undefined, readonly number[]>;
-
-function indexLinkCopies(index: LineageIndex): LinkCopyIndex {
-  const vmids = [...index.lineages].flatMap(([vmid, { origin }]) => (origin ? vmid : []));
-  const byBuild = Map.groupBy(
-    vmids.sort((a, b) => a - b),
-    (vmid) => readBuildId(vmid, index),
-  );
-  byBuild.delete(undefined);
-  return byBuild;
-}
-
-/**
- * Returns a template's build ID. The row takes precedence over the marker, because earlier releases could write a wrong
- * build ID into the marker of a link copy's replica: the link copy's generation.
- */
-function readBuildId(vmid: number, { templates, rows }: LineageIndex): string | undefined {
-  const details = templates.get(vmid)?.details;
-  const row = rows.get(vmid);
-  const isOwnRow = !details || row?.generation === details.generation;
-  return (isOwnRow ? row?.buildId : undefined) ?? details?.marker?.build;
+/** Reads lineages from markers, rows and legacy names, as far as each template's `proof` accepts them as evidence. */
+function readRecordedLineages(
+  { templates, rows, nodes }: LineageInput,
+  gone: ReadonlySet<number>,
+): Map<number, Lineage> {
+  // Skip the rows of deleted copies, because no template can have such a copy as its source. Legacy rows, which have
+  // no source generation, are kept: the legacy application made replicas of replicas, and such a chain may lead
+  // through a deleted one.
+  const relevantRows = rows.filter((row) => !gone.has(row.vmid) || row.sourceGeneration === null);
+  const lineages = new Map(relevantRows.map((row) => [row.vmid, lineageFromRow(row)]));
+  const legacySources = findLegacyReplicas(templates, nodes);
+  for (const template of templates) {
+    const { vmid, proof } = template;
+    if (proof?.evidence === 'none') lineages.delete(vmid);
+    const recorded = lineageFromMarker(template) ?? lineages.get(vmid) ?? { role: 'original', marked: false };
+    const acceptsName = proof === undefined || proof.evidence === 'name';
+    const sourceVmid = legacySources.get(vmid);
+    const isLegacyReplica = recorded.role === 'original' && acceptsName && sourceVmid !== undefined;
+    lineages.set(vmid, isLegacyReplica ? { role: 'replica', sourceVmid, marked: false } : recorded);
+  }
+  return lineages;
 }
 
 function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
@@ -231,94 +162,72 @@ function lineageFromRow({
       origin: { clusterId: sourceClusterId, vmid: sourceVmid, generation, at },
     };
   }
-  const origin = {
+  const copy = {
     sourceVmid: sourceVmid ?? undefined,
     sourceGeneration: sourceGeneration ?? undefined,
     classId: classId ?? undefined,
     marked: false,
   };
   const role = getTemplateRole({ isReplica, isClassTemplate, sourceClusterId });
-  if (role === 'class-base') return { role, ...origin };
+  if (role === 'class-base') return { role, ...copy };
   const hasSource = sourceVmid !== null && sourceVmid !== vmid;
-  if (role === 'replica' && (hasSource || state === 'PREVIOUS')) return { role, ...origin };
+  if (role === 'replica' && (hasSource || state === 'PREVIOUS')) return { role, ...copy };
   return { role: 'original', marked: false };
 }
 
-/**
- * Selects the newest transferred copy of each remote original as the source within this cluster. Older copies
- * and their replicas become outdated replicas of that source, so each is replaced before it is removed.
- * Copies of unrelated templates that shared a VMID do not replace each other, and a rebuild may have another VMID.
- */
-function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
-  const { templates, rows, lineages, findFamily, originals } = index;
-  const newestFirst = [...lineages]
-    .flatMap(([vmid, { origin }]) => {
-      if (!origin) return [];
-      const { buildId } = toLinkCopy(origin, templates.get(vmid), rows.get(vmid));
-      const hasOriginal = findLinkedOriginal({ origin, buildId }, originals) !== undefined;
-      // The link has selected the copy, whether or not this cluster's policy replicates it.
-      return { ...describeCandidate(vmid, index), isSelected: true, origin, hasOriginal };
-    })
-    .sort((a, b) => b.origin.at - a.origin.at || b.localVmid - a.localVmid);
-  const renewed = new Map(lineages);
-  const groups = Map.groupBy(newestFirst, ({ origin }) => `${origin.clusterId}/${origin.vmid}`);
-  for (const group of groups.values())
-    for (const [position, copy] of group.entries()) {
-      const later = group.slice(0, position);
-      const resent = later.find(({ origin }) => origin.generation === copy.origin.generation);
-      const candidates = copy.hasOriginal
-        ? []
-        : [
-            ...later,
-            ...newestFirst.filter((other) => other.hasOriginal && other.clusterId === copy.clusterId),
-          ];
-      const next = resent ?? findRebuild(copy, candidates, findFamily);
-      if (next === undefined) continue;
-      const { marked = false, sourceProfile } = lineages.get(copy.localVmid) ?? {};
-      renewed.set(copy.localVmid, {
-        role: 'replica',
-        sourceVmid: next.localVmid,
-        sourceGeneration: copy.origin.generation ?? unknownGeneration,
-        marked,
-        renewed: true,
-        sourceProfile,
-        // The marker's time is rounded down to seconds.
-        mayBeNewer: resent
-          ? mayBeRestoredSince(resent, (copy.origin.at + 1) * 1000)
-          : !supersedes(next, copy),
-      });
-    }
-  return renewed;
+/** Returns the lineage of a previous image, which follows no original, or undefined for any other template. */
+function detachPreviousImage(
+  vmid: number,
+  lineage: Lineage,
+  { templates, rows }: LineageIndex,
+): Lineage | undefined {
+  const row = rows.get(vmid);
+  if (lineage.role !== 'replica' || !isPreviousImage(templates.get(vmid), row)) return undefined;
+  return {
+    ...lineage,
+    isPrevious: true,
+    sourceVmid: undefined,
+    sourceProfile: parseProfile(row?.sourceProfile),
+  };
 }
 
-/** Traces a replica of a replica back to the first source. The legacy application created such chains. */
+/**
+ * Traces a replica of a replica back to the first source. The legacy application created such chains, and so does
+ * step 4, for the replicas of a replaced link copy.
+ */
 function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Lineage {
-  const visited = new Set<number>();
-  let source = lineage.sourceVmid;
-  let renewed = false;
-  let { sourceReused, sourceProfile, mayBeNewer } = lineage;
-  while (!sourceReused && source !== undefined && !visited.has(source)) {
-    const next = lineages.get(source);
-    if (lineage.role !== 'replica' || next?.role !== 'replica') break;
-    visited.add(source);
-    // A replaced link copy on an offline node has no `renewed` flag, because its lineage comes from its row. The
-    // cluster ID in its stored profile identifies it as a former link copy.
-    renewed ||= next.renewed === true || next.sourceProfile?.clusterId !== undefined;
-    sourceProfile ??= next.sourceProfile;
-    mayBeNewer ||= next.mayBeNewer;
-    source = next.sourceVmid;
-    sourceReused = next.sourceReused;
+  const intermediates = listIntermediateReplicas(lineage, lineages);
+  const last = intermediates.at(-1);
+  if (last === undefined || last.sourceVmid === lineage.sourceVmid) return lineage;
+  const flattened = { ...lineage, sourceVmid: last.sourceVmid, sourceReused: last.sourceReused };
+  // In a legacy chain, the recorded generation belongs to the intermediate replica, not to the original.
+  if (!intermediates.some(isReplacedLinkCopy)) return { ...flattened, sourceGeneration: undefined };
+
+  // The replica is outdated like its link copy. It needs a source generation to count as such.
+  flattened.sourceGeneration ??= unknownGeneration;
+  for (const { sourceProfile, mayBeNewer } of intermediates) {
+    flattened.sourceProfile ??= sourceProfile;
+    flattened.mayBeNewer ||= mayBeNewer;
   }
-  if (source === lineage.sourceVmid) return lineage;
-  if (renewed)
-    return {
-      ...lineage,
-      sourceVmid: source,
-      sourceGeneration: lineage.sourceGeneration ?? unknownGeneration,
-      sourceReused,
-      sourceProfile,
-      mayBeNewer,
-    };
-  // The recorded generation belongs to the intermediate replica, not to the original.
-  return { ...lineage, sourceVmid: source, sourceGeneration: undefined, sourceReused };
+  return flattened;
+}
+
+/** Lists the replicas between a replica and its first source, nearest first. Stops at a reused VMID or a cycle. */
+function listIntermediateReplicas(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Lineage[] {
+  if (lineage.role !== 'replica') return [];
+  const visited = new Map<number, Lineage>();
+  let copy = lineage;
+  while (!copy.sourceReused && copy.sourceVmid !== undefined && !visited.has(copy.sourceVmid)) {
+    const source = lineages.get(copy.sourceVmid);
+    if (source?.role !== 'replica') break;
+    visited.set(copy.sourceVmid, source);
+    copy = source;
+  }
+  return [...visited.values()];
+}
+
+function isReplacedLinkCopy({ renewed, sourceProfile }: Lineage): boolean {
+  // On an offline node, the copy has no `renewed` flag, because its lineage comes from its row. The cluster ID in its
+  // stored profile identifies it as a former link copy.
+  return renewed === true || sourceProfile?.clusterId !== undefined;
 }

@@ -89,7 +89,7 @@ function hasLostSource(copy: Copy, index: LineageIndex): boolean {
   if (copy.role === 'replica' && role === 'replica' && (copy.marked || marked)) return true;
   if (generation === undefined) return rows.get(copy.vmid)?.state === 'ORPHANED';
   if (canBeOutdated(copy) || source.proof?.problemCode === 'RESTORED') return true;
-  return !isSourceRowOf(copy, index) || (recorded ?? generation) !== generation;
+  return !isSourceRowOf(copy, index) || (recorded !== undefined && recorded !== generation);
 }
 
 /**
