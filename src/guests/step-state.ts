@@ -245,6 +245,7 @@ export function readFailureCode(step: Pick<StepRow, 'parameters' | 'errorCode'>)
   return readCloneState(step).because?.errorCode ?? step.errorCode;
 }
 
+/** The database derives the columns `hasLeftVolumes` and `hasSkippedVolumes` from these keys. */
 const volumeStateSchema = z.looseObject({
   leftVolumes: leftVolumesSchema.optional(),
   skippedVolumes: leftVolumesSchema.optional(),

@@ -5,7 +5,6 @@ import { getTaskLog } from '../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import type { Database } from '../store/database.ts';
-import { hasLeftVolumes } from '../store/history-pruner.ts';
 import { getOwnGuestLookup } from './expected-address.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
 import { parseStorageKey } from './preconditions/storage.ts';
@@ -182,9 +181,8 @@ function mergeVolumes(recorded: readonly LeftoverVolume[] | undefined, found: re
 
 /** Reads the steps that record left or skipped volumes, with both kinds in one list. */
 export async function readRecordedVolumes({ replicationStep }: Database) {
-  const where = { OR: [hasLeftVolumes, { parameters: { contains: '"skippedVolumes":[{' } }] };
   const steps = await replicationStep.findMany({
-    where,
+    where: { OR: [{ hasLeftVolumes: true }, { hasSkippedVolumes: true }] },
     select: { id: true, phase: true, parameters: true },
   });
   return steps.map(({ id, phase, parameters }) => {

@@ -121,11 +121,16 @@ function getDelegate(database: object, { model }: Table): ModelDelegate {
 
 const batchSize = 500;
 
+/** The columns that the database computes, by model. They cannot be written. */
+const generatedColumns: Readonly<Record<string, object>> = {
+  Template: { proxmoxName: true },
+  ReplicationStep: { hasLeftVolumes: true, hasSkippedVolumes: true },
+};
+
 /** Reads a whole table in batches, ordered by primary key. */
 async function* readBatches(database: object, copied: Table): AsyncGenerator<Row[]> {
   const orderBy = copied.key.map((name) => ({ [name]: 'asc' }));
-  // A generated column cannot be written.
-  const omit = copied.model === 'Template' ? { proxmoxName: true } : undefined;
+  const omit = generatedColumns[copied.model];
   let last: Row | undefined;
   do {
     const where = last && whereAfter(last, copied.key);

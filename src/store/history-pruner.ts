@@ -79,9 +79,6 @@ export async function pruneHistory(
   await pruneChangeFeed(database);
 }
 
-/** Matches the steps that record volumes which they left behind and which still exist. */
-export const hasLeftVolumes = { parameters: { contains: '"leftVolumes":[{' } } as const;
-
 const stepFields = {
   id: true,
   runId: true,
@@ -103,7 +100,7 @@ async function findPrunableRuns(database: Database, clusterId: string, cutoff: D
       clusterId,
       status: 'FINISHED',
       finishedAt: { lt: cutoff },
-      steps: { none: hasLeftVolumes },
+      steps: { none: { hasLeftVolumes: true } },
       // A class derives its state and the ownership of its guests from its runs.
       OR: [{ classId: null }, { class: { state: 'DELETED', leftoverGuests: { none: {} } } }],
     },

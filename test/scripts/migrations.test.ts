@@ -44,6 +44,14 @@ it('finds exactly the intended differences between the migrations and the models
     .filter(({ added, removed }) => added.length + removed.length > 0);
   expect(differences).toEqual([
     {
+      table: 'replication_steps',
+      added: [
+        expect.stringContaining('"has_left_volumes" BOOLEAN NOT NULL GENERATED ALWAYS'),
+        expect.stringContaining('"has_skipped_volumes" BOOLEAN NOT NULL GENERATED ALWAYS'),
+      ],
+      removed: ['"has_left_volumes" BOOLEAN NOT NULL', '"has_skipped_volumes" BOOLEAN NOT NULL'],
+    },
+    {
       table: 'templates',
       added: [
         '"proxmox_name" TEXT NOT NULL GENERATED ALWAYS AS (coalesce("assigned_name", "name")) VIRTUAL',

@@ -228,6 +228,14 @@ it('the history pruner runs hourly and continues after a failure', async () => {
   expect(logger.warn).toHaveBeenCalledOnce();
 });
 
+it('keeps a run that left volumes behind, but not one that only skipped volumes', async () => {
+  const volumes = [{ clusterId, node: 'pve2', volume: 'local-lvm:vm-500-disk-0', vmid: 500 }];
+  const kept = await addStep({ parameters: JSON.stringify({ leftVolumes: volumes }) });
+  await addStep({ parameters: JSON.stringify({ leftVolumes: [], skippedVolumes: volumes }) });
+  await prune();
+  expect(await readRuns()).toEqual([kept]);
+});
+
 it('an idle server prunes the history and the audit log using separate retention periods', async () => {
   await addRun();
   await addAuditEvent(300 * hour);

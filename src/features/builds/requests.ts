@@ -6,7 +6,7 @@ import {
   assessFailures,
   hashSettings,
   readBuildFailures,
-  readFamilies,
+  readSpecsWithSource,
   type ImageSource,
 } from '../families/index.ts';
 import { computeRetryDelay, findNextRunTime } from '../placements/index.ts';
@@ -100,19 +100,8 @@ export async function listSources(
   database: Database,
   clusterId: string,
 ): Promise<Pick<BuildRequest, 'family' | 'source'>[]> {
-  // This runs every minute for every cluster, so it avoids loading the versions of other families.
-  const rows = await database.family.findMany({
-    where: { spec: { contains: '"source":' } },
-    select: { name: true },
-  });
-  const families =
-    rows.length === 0
-      ? []
-      : await readFamilies(
-          database,
-          rows.map(({ name }) => name),
-        );
-  return families.flatMap(({ name: family, spec: { source } }) =>
+  const specs = await readSpecsWithSource(database);
+  return specs.flatMap(({ name: family, source }) =>
     source?.cluster === clusterId ? { family, source } : [],
   );
 }

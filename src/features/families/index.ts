@@ -46,7 +46,13 @@ export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName 
 export { createRecipe, defaultCores, hashSettings, recipeSchema, type Recipe } from './recipe.ts';
 export { createChangeDetector, createFamilyReconciler, reconcileFamilies } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
-export { requireFamily, loadFamilyLookup, parseFamilyWarnings, readFamilies } from './repository.ts';
+export {
+  requireFamily,
+  loadFamilyLookup,
+  parseFamilyWarnings,
+  readFamilies,
+  readSpecsWithSource,
+} from './repository.ts';
 export { createFamilyService, type FamilyService } from './service.ts';
 export {
   findImageFormat,

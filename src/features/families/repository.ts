@@ -47,6 +47,23 @@ export async function readFamilies(
   return rows.map(({ spec, ...row }) => ({ ...row, spec: parseStoredFamily(spec) }));
 }
 
+const withSourceSchema = z.object({ source: z.object({}) });
+
+/**
+ * Reads the definitions of the active families that are built from a cloud image, in priority order. Other definitions
+ * are not validated, so that an invalid one stops neither builds nor the status.
+ */
+export async function readSpecsWithSource(database: Pick<Database, 'family'>): Promise<FamilySpec[]> {
+  const rows = await database.family.findMany({
+    where: { dormant: false },
+    orderBy: priorityOrder,
+    select: { spec: true },
+  });
+  return rows
+    .filter(({ spec }) => withSourceSchema.safeParse(JSON.parse(spec)).success)
+    .map(({ spec }) => parseStoredFamily(spec));
+}
+
 const warningSchema = z.union([
   z.object({ about: z.string(), message: z.string() }),
   // Earlier releases stored only the message.

@@ -7,8 +7,8 @@ import type { Store } from '../../store/store.ts';
 import {
   assessFailures,
   describeUnconfirmed,
-  parseStoredFamily,
   readBuildFailures,
+  readSpecsWithSource,
   readSourceStatuses,
   readUnconfirmedVersions,
 } from '../families/index.ts';
@@ -34,11 +34,7 @@ export async function readSourceHealth(
   clock: Pick<Clock, 'now'>,
 ): Promise<SourceHealth[]> {
   // A family without a version is outside every scope, but its failed build concerns the cluster's users.
-  const rows = await (store.unscoped ?? store).prisma.family.findMany({
-    where: { dormant: false, spec: { contains: '"source":' } },
-    select: { spec: true },
-  });
-  const specs = rows.map(({ spec }) => parseStoredFamily(spec));
+  const specs = await readSpecsWithSource((store.unscoped ?? store).prisma);
   const statuses = await readSourceStatuses(store, specs);
   if (statuses.length === 0) return [];
   const failures = Map.groupBy(

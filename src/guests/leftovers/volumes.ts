@@ -7,7 +7,6 @@ import { finalPhases } from '../../jobs/index.ts';
 import { hasVolume, listGuestDisks } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
-import { hasLeftVolumes } from '../../store/history-pruner.ts';
 import { inspectVmid } from '../inspection.ts';
 import { readVolumeState, type LeftoverVolume } from '../step-state.ts';
 import { isUsed, deleteVolumeRecords } from '../volumes.ts';
@@ -18,7 +17,7 @@ export async function readLeftoverVolumes(
   { replicationStep }: Database,
   clusterIds: string[],
 ): Promise<LeftoverVolume[]> {
-  const where = { phase: { in: [...finalPhases] }, errorMessage: { not: null }, ...hasLeftVolumes };
+  const where = { phase: { in: [...finalPhases] }, errorMessage: { not: null }, hasLeftVolumes: true };
   const steps = await replicationStep.findMany({ where, select: { parameters: true } });
   return steps
     .flatMap(({ parameters }) => readVolumeState(parameters).leftVolumes ?? [])

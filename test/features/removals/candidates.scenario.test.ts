@@ -16,7 +16,7 @@ import { readDatabaseId } from '../../../src/store/database-id.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
 import { buildPresentGuest } from '../replication/support/inspections.ts';
-import { buildRun, buildStep } from '../replication/support/rows.ts';
+import { buildRun, buildStep, buildStepData } from '../replication/support/rows.ts';
 
 const clusterId = 'lab';
 const clock = new ManualClock();
@@ -164,7 +164,7 @@ const copying =
   (columns: object): Change =>
   async ({ prisma }) => {
     await prisma.replicationRun.create({ data: buildRun() });
-    await prisma.replicationStep.create({ data: buildStep(columns) });
+    await prisma.replicationStep.create({ data: buildStepData(columns) });
   };
 const forcedBuild: Change = ({ prisma }) =>
   prisma.imageBuild.create({

@@ -3,7 +3,7 @@ import { estimateRunEnd, type StepRow } from '../../../src/jobs/index.ts';
 import type { Simulator } from '../../../src/simulator/simulator.ts';
 import { workloads } from '../../campaigns/fault/sources/workloads.ts';
 import { createTestEnvironment, type EnvironmentOptions } from '../../support/environment/environment.ts';
-import { buildStep } from './support/rows.ts';
+import { buildStepData } from './support/rows.ts';
 import { buildWorld, machine } from './support/small-world.ts';
 
 type ControlStep = Parameters<Simulator['control']>[0];
@@ -228,7 +228,7 @@ test('a replica is not removed while a step of another run clones it', async () 
   await lab.run();
   const { replicationStep } = lab.store.prisma;
   await replicationStep.create({
-    data: buildStep({ id: 50, kind: 'CLASS_BASE', phase: 'CLONING', cloneSourceVmid: 100 }),
+    data: buildStepData({ id: 50, kind: 'CLASS_BASE', phase: 'CLONING', cloneSourceVmid: 100 }),
   });
   await lab.control({ do: 'set-guest', vmid: 9000, config: { meta: 'ctime=1730000000' } });
   await lab.run();

@@ -12,7 +12,7 @@ import type { Transport } from '../../../src/proxmox/http/transport.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { createSimulator } from '../../../src/simulator/simulator.ts';
 import { createRandom } from '../../features/replication/support/random.ts';
-import { buildRun, buildStep } from '../../features/replication/support/rows.ts';
+import { buildRun, buildStep, buildStepData } from '../../features/replication/support/rows.ts';
 import {
   buildTemplate,
   buildWorld,
@@ -80,7 +80,9 @@ export async function openStepLab({ template = true } = {}) {
   /** Stores another step, which by default was queued later. */
   async function addStep(columns: Partial<StepRow>) {
     await store.prisma.replicationRun.create({ data: buildRun() });
-    await store.prisma.replicationStep.create({ data: buildStep({ id: 11, token: 'other', ...columns }) });
+    await store.prisma.replicationStep.create({
+      data: buildStepData({ id: 11, token: 'other', ...columns }),
+    });
   }
 
   /** Returns the code of the phase's error, if any, and its requests other than GET. */

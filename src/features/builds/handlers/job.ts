@@ -50,12 +50,17 @@ export function dropCloudConfig(json: string): string {
   return JSON.stringify({ ...plan, recipe: { ...recipe, cloudConfig: recipe.cloudConfig && {} } });
 }
 
+/** Omits the required keys, because a build that was recovered from Proxmox has an empty plan. */
+const forcedPlanSchema = planSchema.pick({ isForcedByOperator: true });
+
 /** Lists the builds that an operator forced. Removing the versions that they displace needs approval. */
-export function listOperatorBuilds(database: Database): Promise<Pick<ImageBuild, 'family' | 'version'>[]> {
-  return database.imageBuild.findMany({
-    where: { plan: { contains: '"isForcedByOperator":true' } },
-    select: { family: true, version: true },
-  });
+export async function listOperatorBuilds(
+  database: Database,
+): Promise<Pick<ImageBuild, 'family' | 'version'>[]> {
+  const builds = await database.imageBuild.findMany({ select: { family: true, version: true, plan: true } });
+  return builds
+    .filter(({ plan }) => forcedPlanSchema.parse(JSON.parse(plan)).isForcedByOperator)
+    .map(({ family, version }) => ({ family, version }));
 }
 
 const guestSchema = z.object({

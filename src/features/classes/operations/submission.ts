@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { findConfirmationError, recordRemovalBlockers, toNewStep } from '../../../guests/index.ts';
 import { JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import { createToken } from '../../../lib/token.ts';
@@ -212,6 +213,8 @@ async function updateSettings(
   await database.class.update({ where: { id }, data: { settings: mergeClassSettings(classRow, settings) } });
 }
 
+const keyedRequestSchema = z.object({ idempotencyKey: z.string().optional() });
+
 /** Returns the result of an earlier request with the same idempotency key, if any. */
 export async function findRepeatedResult(
   { store }: ClassContext,
@@ -222,8 +225,8 @@ export async function findRepeatedResult(
     where: { classId: classRow.id, kind },
     orderBy: { id: 'asc' },
   });
-  const run = runs.find(({ request }) =>
-    request.includes(`"idempotencyKey":${JSON.stringify(idempotencyKey)}`),
+  const run = runs.find(
+    ({ request }) => keyedRequestSchema.parse(JSON.parse(request)).idempotencyKey === idempotencyKey,
   );
   return run && { class: await findClass(store.prisma, classRow.id), plan: emptyPlan, run };
 }

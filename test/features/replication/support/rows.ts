@@ -47,6 +47,8 @@ export function buildStep(overrides: Partial<StepRow> = {}, recipe: CloneOptions
     errorMessage: null,
     errorDetail: null,
     waitingFor: null,
+    hasLeftVolumes: false,
+    hasSkippedVolumes: false,
     errorCause: null,
     createdAt: at,
     startedAt: null,
@@ -87,4 +89,9 @@ export function buildRun(overrides: Partial<RunRow> = {}): RunRow {
     updatedAt: at,
     ...overrides,
   };
+}
+
+/** Builds a step that can be inserted, which excludes the generated columns. */
+export function buildStepData(overrides: Partial<StepRow>) {
+  return { ...buildStep(overrides), hasLeftVolumes: undefined, hasSkippedVolumes: undefined };
 }
