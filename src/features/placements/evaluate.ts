@@ -146,7 +146,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
   );
   const abandoned = new Map(
     templates.flatMap((row) => {
-      const build = catalog.abandoned?.get(row.buildId ?? '');
+      const build = catalog.abandoned.get(row.buildId ?? '');
       return build && findCreator(row, catalog.built) === 'hub' ? [[row.vmid, build]] : [];
     }),
   );

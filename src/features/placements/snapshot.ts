@@ -93,9 +93,9 @@ export interface Catalog {
   /** The build IDs of the cloud images that Template Hub built. */
   readonly built: ReadonlySet<string>;
   /** The builds in `built` whose family was removed, by build ID. */
-  readonly abandoned?: ReadonlyMap<string, AbandonedBuild>;
+  readonly abandoned: ReadonlyMap<string, AbandonedBuild>;
   /** The builds that were promoted in families that are now dormant, as `<channel> <build ID>`. */
-  readonly formerlyPromoted?: ReadonlySet<string>;
+  readonly formerlyPromoted: ReadonlySet<string>;
 }
 
 const templateColumns = {

@@ -48,6 +48,7 @@ export {
   type ScanStages,
 } from './runtime.ts';
 export { followOwnDelivery } from './deliveries.ts';
+export { withoutFamilies } from './plan/types.ts';
 export { readClusterKey, readFailures, readVersionFacts } from './plan-input.ts';
 export {
   emitScanEvents,

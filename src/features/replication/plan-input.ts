@@ -3,7 +3,7 @@
 import { readTemplateRows } from '../../inventory/template-rows.ts';
 import { finalPhases, type EngineCluster } from '../../jobs/index.ts';
 import { readClusterEvaluation, type FailedAttempt } from '../placements/index.ts';
-import type { PlanInput, PlanRequest } from './plan/types.ts';
+import { withoutFamilies, type PlanInput, type PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 
 /** The planning inputs that do not come from the database. */
@@ -59,14 +59,9 @@ export async function readVersionFacts(
   context: Pick<ReplicationRuntime, 'store' | 'clock'>,
   clusterId: string,
 ) {
-  const {
-    originals = [],
-    retiredOrphans,
-    abandoned,
-    reservedNames,
-    yieldedNames,
-    aliasHolders,
-  } = (await readClusterEvaluation(context, clusterId)) ?? {};
+  const evaluation = await readClusterEvaluation(context, clusterId);
+  const { originals = [], yieldedNames } = evaluation ?? {};
+  const { retiredOrphans, abandoned, reservedNames, aliasHolders } = evaluation ?? withoutFamilies;
   return {
     retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
     revoked: new Set(originals.flatMap(({ vmid, isRevoked }) => (isRevoked ? vmid : []))),

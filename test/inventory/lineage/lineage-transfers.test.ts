@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { buildClusterModel, isSameBuild } from '../../../src/features/replication/plan/cluster-model.ts';
+import { withoutFamilies } from '../../../src/features/replication/plan/types.ts';
 import { resolveLineage } from '../../../src/inventory/lineage/lineage.ts';
 import {
   formatMarker,
@@ -121,7 +122,7 @@ describe.each(Object.entries(histories))('with a database that is %s', (_history
     const { creates } = reconcileTemplates({ ...context, observation, rows });
     expect(creates.find(({ vmid }) => vmid === 702)).toMatchObject({ sourceVmid, state });
 
-    const { replicas, sources } = buildClusterModel({ observation, rows, running: [] });
+    const { replicas, sources } = buildClusterModel({ ...withoutFamilies, observation, rows, running: [] });
     const [planned] = replicas.get(`${sourceVmid}/pve2`) ?? [];
     const source = sources.find(({ vmid }) => vmid === sourceVmid);
     const compared = planned && source && (isSameBuild(planned, source) ? 'PRESENT' : 'OUTDATED');

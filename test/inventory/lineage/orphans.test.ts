@@ -39,7 +39,7 @@ interface Circumstances extends Pick<ClusterObservation, 'trust'> {
 /** Records a scan of each list of templates, and the last one twice. Returns the replica's state and source. */
 function scanAll(
   scans: readonly ObservedTemplate[][],
-  { trust, policy: rules, findFamily }: Circumstances = {},
+  { trust, policy: rules, findFamily = () => undefined }: Circumstances = {},
 ): string {
   const policy = replicationPolicySchema.parse(rules ?? {});
   let rows: TemplateRow[] = [];

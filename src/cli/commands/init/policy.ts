@@ -2,7 +2,7 @@
 import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { vmidRangeSchema, type VmidRange } from '../../../domain/vmid.ts';
 import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
-import { buildClusterModel, type Plan } from '../../../features/replication/index.ts';
+import { buildClusterModel, withoutFamilies, type Plan } from '../../../features/replication/index.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
 import { listClaims } from '../../../inventory/proof/claims.ts';
 import type { Pins } from '../../../inventory/proof/first-use.ts';
@@ -60,7 +60,7 @@ export async function choosePolicy(
   { goals, lookup }: { goals: ReadonlySet<Goal>; lookup: Lookup },
 ): Promise<PolicyEntry> {
   const { options } = context;
-  const { sources } = buildClusterModel({ observation, rows: [], running: [] });
+  const { sources } = buildClusterModel({ ...withoutFamilies, observation, rows: [], running: [] });
   const vmids = new Set(sources.map(({ vmid }) => vmid));
   const originals = observation.templates.filter(({ vmid }) => vmids.has(vmid));
   const chosen =

@@ -13,6 +13,7 @@ import {
   type ClusterModel,
   type Plan,
   type PlannedPlacement,
+  withoutFamilies,
 } from '../../replication/index.ts';
 import { accessTitles, nameBlockedTemplates, reportOn, type CheckResult } from '../results.ts';
 import { checkSideEffects } from './side-effects.ts';
@@ -49,6 +50,7 @@ export async function planInitialRun(
   const vmids = templates.flatMap(({ vmid, details }) => (details?.marker ? [] : vmid));
   const sized = await countGuests(client, await readSizes(client, observation, { vmids }));
   const input = {
+    ...withoutFamilies,
     observation: { ...sized, templates: named },
     policy,
     facts: await addGuestAccess(client, facts),

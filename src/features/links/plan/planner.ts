@@ -280,8 +280,8 @@ function findExclusion(
 
 function findVersionExclusion(vmid: number, { retired, revoked }: LinkPlanInput): Reason | undefined {
   const describe = (state: string) => `Template ${vmid} is not transferred because its version was ${state}`;
-  if (retired?.has(vmid)) return { code: 'VERSION_RETIRED', message: describe('retired') };
-  return revoked?.has(vmid) ? { code: 'VERSION_REVOKED', message: describe('revoked') } : undefined;
+  if (retired.has(vmid)) return { code: 'VERSION_RETIRED', message: describe('retired') };
+  return revoked.has(vmid) ? { code: 'VERSION_REVOKED', message: describe('revoked') } : undefined;
 }
 
 /**

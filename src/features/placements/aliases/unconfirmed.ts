@@ -72,7 +72,7 @@ export function listDisputedChannels(
   }: Pick<ClusterSnapshot, 'id' | 'recoveredBuilds'> & { templates: readonly Claimant[] },
   { families, revoked, formerlyPromoted }: Pick<Catalog, 'families' | 'revoked' | 'formerlyPromoted'>,
 ): DisputedChannel[] {
-  if (!recoveredBuilds?.size && !formerlyPromoted?.size) return [];
+  if (!recoveredBuilds?.size && !formerlyPromoted.size) return [];
   const history = { recoveredBuilds, formerlyPromoted };
   const originals = templates.filter(({ isReplica, versionId }) => !isReplica && versionId !== null);
   const versionIds = new Map(originals.map((row) => [getBuildKey(row), row.versionId]));
@@ -208,7 +208,7 @@ function selectClaims(claims: readonly FamilyClaim[], history: History): readonl
  */
 function mayBeForgotten({ channel, build, versionId }: FamilyClaim, history: History): boolean {
   if (history.recoveredBuilds?.has(build)) return true; // Recovered
-  if (versionId !== null && history.formerlyPromoted?.has(`${channel} ${build}`)) return true; // Renamed
+  if (versionId !== null && history.formerlyPromoted.has(`${channel} ${build}`)) return true; // Renamed
   return false; // Known
 }
 

@@ -103,8 +103,8 @@ function toRequiredOriginal(source: PlanTemplate, input: PlanInput): RequiredOri
     ...source,
     isClassBase: lineage.role === 'class-base',
     storages: observed ? listCloneStorages(disks) : readCloneStorages(row),
-    withdrawal: input.retired?.has(vmid) ? 'RETIRED' : input.revoked?.has(vmid) ? 'REVOKED' : undefined,
-    demand: input.aliases?.get(vmid),
+    withdrawal: input.retired.has(vmid) ? 'RETIRED' : input.revoked.has(vmid) ? 'REVOKED' : undefined,
+    demand: input.aliases.get(vmid),
   };
 }
 
@@ -174,7 +174,7 @@ export function classifyNodeReplicas({ source, node }: CopyCandidate, context: P
       source.standing === 'CURRENT' && replicas.length > 0 && model.listSameNames(source).some(isServing),
     integrity: source.integrity,
     hasOriginal: listReplacingOriginals({ source, node }, context).length > 0,
-    demand: input.aliases?.get(source.vmid),
+    demand: input.aliases.get(source.vmid),
     aliasHolders: input.aliasHolders,
   });
 }

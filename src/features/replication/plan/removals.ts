@@ -76,14 +76,14 @@ function decideRemoval(
   const retirement = isBusy
     ? undefined
     : ({ removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' } as const);
-  if (input.abandoned?.get(vmid)?.isDiscarded) return retirement;
+  if (input.abandoned.get(vmid)?.isDiscarded) return retirement;
   const source = lineage.sourceReused
     ? undefined
     : model.sources.find(({ vmid: other }) => other === sourceVmid);
   if (source === undefined) {
     if (lineage.classId !== undefined || !isSourceLost(replica, guestKind, { input, model }))
       return undefined;
-    if (input.retiredOrphans?.has(vmid)) return retirement;
+    if (input.retiredOrphans.has(vmid)) return retirement;
     return policy.orphans === 'remove'
       ? { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' }
       : undefined;
@@ -138,7 +138,7 @@ function isSourceLost(
  * version is retired.
  */
 function mustRemoveCopies(vmid: number, { retired, abandoned }: PlanInput): boolean {
-  return abandoned?.get(vmid)?.isDiscarded ?? retired?.has(vmid) ?? false;
+  return abandoned.get(vmid)?.isDiscarded ?? retired.has(vmid);
 }
 
 /** Selects a previous image whose days are over. */
@@ -209,7 +209,7 @@ function isReferencedByMarker(vmid: number, { replicas }: ClusterModel): boolean
 export function planOriginalRemovals({ input, model }: PlanContext) {
   const ready: PlannedRemoval[] = [];
   const deferred: DeferredPlannedRemoval[] = [];
-  for (const { vmid, removeAfter, blocker, tags: _tags, ...original } of input.pendingRemovals ?? []) {
+  for (const { vmid, removeAfter, blocker, tags: _tags, ...original } of input.pendingRemovals) {
     const source = model.sources.find((candidate) => candidate.vmid === vmid);
     const isOriginal = source?.lineage.role === 'original' && !source.lineage.origin;
     if (!isOriginal || !source.observed || source.name !== original.name) continue;

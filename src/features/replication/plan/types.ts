@@ -230,33 +230,49 @@ export interface PlanRow
 /** An unfinished step. Its `vmid` is null until it has claimed one. */
 export type RunningStep = Pick<ReplicationStep, 'kind' | 'sourceVmid' | 'targetNode' | 'vmid'>;
 
-export interface PlanInput {
-  findFamily?: FamilyLookup;
+/** What families add to a plan. Each fact is required, so that no caller can forget one. */
+interface FamilyPlanFacts {
+  findFamily: FamilyLookup;
+  /** VMIDs of originals that are no longer replicated because their version is retired. */
+  retired: ReadonlySet<number>;
+  /** VMIDs of the replicas whose original was deleted, and whose version is retired. */
+  retiredOrphans: ReadonlySet<number>;
+  /** The originals and copies that a removed family built, by VMID. */
+  abandoned: ReadonlyMap<number, AbandonedBuild>;
+  /** VMIDs of originals that get no new copies because their version is revoked. */
+  revoked: ReadonlySet<number>;
+  /** The replicas that each original needs for its aliases, keyed by the VMID of the original. */
+  aliases: ReadonlyMap<number, AliasDemand>;
+  /** VMIDs of the templates that have an alias or are about to get one. */
+  aliasHolders: ReadonlySet<number>;
+  /** The names of aliases, which no replica gets as its regular name. */
+  reservedNames: ReadonlySet<string>;
+  /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
+  pendingRemovals: readonly (PendingOriginalRemoval & { readonly blocker?: Reason<DeferralCode> })[];
+}
+
+/** For a plan that has no database, such as the preview of a first run. */
+export const withoutFamilies: FamilyPlanFacts = {
+  findFamily: () => undefined,
+  retired: new Set(),
+  retiredOrphans: new Set(),
+  abandoned: new Map(),
+  revoked: new Set(),
+  aliases: new Map(),
+  aliasHolders: new Set(),
+  reservedNames: new Set(),
+  pendingRemovals: [],
+};
+
+export interface PlanInput extends FamilyPlanFacts {
   observation: ClusterObservation;
   policy: ReplicationPolicy;
   rows: readonly PlanRow[];
   running: readonly RunningStep[];
-
-  /** VMIDs of originals that are no longer replicated because their version is retired. */
-  retired?: ReadonlySet<number>;
-  /** VMIDs of the replicas whose original was deleted, and whose version is retired. */
-  retiredOrphans?: ReadonlySet<number>;
-  /** The originals and copies that a removed family built, by VMID. */
-  abandoned?: ReadonlyMap<number, AbandonedBuild>;
-  /** VMIDs of originals that get no new copies because their version is revoked. */
-  revoked?: ReadonlySet<number>;
-  /** The replicas that each original needs for its aliases, keyed by the VMID of the original. */
-  aliases?: ReadonlyMap<number, AliasDemand>;
-  /** VMIDs of the templates that have an alias or are about to get one. */
-  aliasHolders?: ReadonlySet<number>;
-  /** The names of aliases, which no replica gets as its regular name. */
-  reservedNames?: ReadonlySet<string>;
   /** The standing of each original that shares its name, by VMID. */
   standings?: ReadonlyMap<number, Standing>;
   /** The nodes on which an original's replicas yield their name to a namesake, by the VMID of the original. */
   yieldedNames?: ReadonlyMap<number, readonly string[]>;
-  /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
-  pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: Reason<DeferralCode> })[];
   /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */
   facts?: ClusterFacts;
   /** The copies, updates and transfers whose last attempt has failed. */

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { planLink } from '../../../../src/features/links/plan/planner.ts';
 import type { LinkPlanInput } from '../../../../src/features/links/plan/types.ts';
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
+import { withoutFamilies } from '../../../../src/features/replication/index.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import type { ObservedGuest, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import { failedAttempt } from '../../../support/failed-attempt.ts';
@@ -38,10 +39,14 @@ function plan(
 ) {
   const north = { ...cluster(...originals), clusterId: 'north', guests: originals.map(toGuest) };
   const south = { ...cluster(...copies), clusterId: 'south', guests: copies.map(toGuest) };
+  const { findFamily, retired, revoked } = withoutFamilies;
   return planLink({
     link: plain,
-    source: { observation: north, rows: [], facts: unknownFacts, policy: defaultPolicy },
+    retired,
+    revoked,
+    source: { findFamily, observation: north, rows: [], facts: unknownFacts, policy: defaultPolicy },
     target: {
+      findFamily,
       observation: south,
       rows: [],
       endpoints: endpoints,

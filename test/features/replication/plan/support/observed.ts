@@ -2,7 +2,11 @@ import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
 } from '../../../../../src/features/placements/policy/policy.ts';
-import type { PlanInput, PlanRow } from '../../../../../src/features/replication/plan/types.ts';
+import {
+  withoutFamilies,
+  type PlanInput,
+  type PlanRow,
+} from '../../../../../src/features/replication/plan/types.ts';
 import type { Marker } from '../../../../../src/inventory/lineage/marker.ts';
 import type {
   ClusterObservation,
@@ -113,7 +117,14 @@ export function input(
     ...overrides
   }: Partial<Omit<PlanInput, 'policy'>> & { policy?: ReplicationPolicyInput } = {},
 ): PlanInput {
-  return { observation, rows: [], running: [], ...overrides, policy: replicationPolicySchema.parse(policy) };
+  return {
+    ...withoutFamilies,
+    observation,
+    rows: [],
+    running: [],
+    ...overrides,
+    policy: replicationPolicySchema.parse(policy),
+  };
 }
 
 export function row(vmid: number, overrides: Partial<PlanRow> = {}): PlanRow {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { replicationPolicySchema } from '../../../../../src/features/placements/policy/policy.ts';
-import type { PlanInput } from '../../../../../src/features/replication/plan/types.ts';
+import { withoutFamilies, type PlanInput } from '../../../../../src/features/replication/plan/types.ts';
 import type { ClusterFacts } from '../../../../../src/inventory/cluster-facts.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../../../src/inventory/observation.ts';
 import { gibibyte, node, observe, row, storage, template } from './observed.ts';
@@ -224,6 +224,7 @@ export const planInput: fc.Arbitrary<PlanInput> = fc
       gone: [99_999],
     });
     return {
+      ...withoutFamilies,
       ...rest,
       observation,
       rows: created.flatMap((item) => item.row ?? []),
