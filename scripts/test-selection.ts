@@ -10,7 +10,7 @@ import { z } from 'zod';
 export const gateTests = {
   'what people do every day, and the core': [
     'workflows/',
-    'app/{main,rebuilds,run-start,stages}.',
+    'app/{main,optional-features,rebuilds,run-start,stages}.',
     'cli/commands/serve/start-and-stop.',
     'docs/api-examples.',
     'features/replication/{happy-path,service}.',

@@ -2,8 +2,8 @@ import { revealConnection, type ClusterConfig, type Config, type LinkConfig } fr
 import type { BuildService, Downloader } from '../features/builds/index.ts';
 import { createClassService, type ClassService } from '../features/classes/index.ts';
 import { createDoctor, createExpiryMonitor, type Doctor } from '../features/doctor/index.ts';
-import { createListingService, type ListingService } from '../features/families/index.ts';
-import { diagnoseLinks, linkRulesSchema, type Link, type LinkService } from '../features/links/index.ts';
+import type { ListingService } from '../features/families/index.ts';
+import { linkRulesSchema, type Link, type LinkService } from '../features/links/index.ts';
 import type { ChannelSource } from '../features/lookups/index.ts';
 import { replicationPolicySchema } from '../features/placements/index.ts';
 import { listOverrideWarnings, type Replicator } from '../features/replication/index.ts';
@@ -17,9 +17,9 @@ import type { ObservedCall } from '../proxmox/http/requester.ts';
 import type { Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import { listFamilyNames, runConfigSync } from './config-sync.ts';
-import { familyFacts } from './family-facts.ts';
 import type { HealthLog } from './health-log.ts';
 import { createJobServices } from './job-services.ts';
+import type { OptionalFeatures } from './optional-features.ts';
 import { createStages } from './stages.ts';
 
 /** Maximum number of concurrent requests across all clusters. */
@@ -27,6 +27,7 @@ const maxInFlight = 20;
 
 export interface ClusterServicesOptions {
   readonly config: Config;
+  readonly features: OptionalFeatures;
   readonly store: Store;
   readonly logger: Logger;
   readonly clock: Clock;
@@ -74,15 +75,16 @@ export interface ClusterServices {
 
 /** Creates the clients and services for the configured clusters, without sending any request. */
 export function createClusterServices(options: ClusterServicesOptions): ClusterServices {
-  const { config, store, logger, clock, random, healthLog, onTemplate } = options;
+  const { config, features, store, logger, clock, random, healthLog, onTemplate } = options;
   const { clients, duplicates } = connectClusters(options);
   const dependencies = { store, clients, clock, random, logger };
-  const stages = createStages({ ...dependencies, tracksProblems: options.tracksProblems });
+  const stages = createStages({ ...dependencies, tracksProblems: options.tracksProblems }, features);
   const online = config.offline
     ? undefined
     : createJobServices({
         ...dependencies,
         ...toJobSettings(options),
+        features,
         createClient: options.createClient,
         download: options.download,
         reconcile: stages.reconcile,
@@ -108,11 +110,11 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     reconcileFamilies: stages.afterChange,
     links,
     builds,
-    listings: online && createListingService(dependencies, stages.settled),
-    channels: familyFacts.channels,
+    listings: online && features.createListingService(dependencies, stages.settled),
+    channels: features.familyFacts.channels,
     classes: createClassService({
       ...dependencies,
-      familyFacts,
+      familyFacts: features.familyFacts,
       jobs,
       replicator,
       clusters: config.clusters,
@@ -138,7 +140,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
 }
 
 function createClusterDoctor(
-  { config, store, clock, random, createClient }: ClusterServicesOptions,
+  { config, features, store, clock, random, createClient }: ClusterServicesOptions,
   { replicator, builds, links }: ReturnType<typeof createJobServices>,
   duplicates: ReturnType<typeof connectClusters>['duplicates'],
 ) {
@@ -151,7 +153,7 @@ function createClusterDoctor(
     guard: (client) => duplicates.guard(client),
     findPolicy: async (id) => (await replicator.readPolicies([id])).get(id)?.policy,
     diagnoseBuilds: (clusterId) => builds.diagnose(clusterId),
-    diagnoseLinks: (clusterId) => diagnoseLinks(links, clusterId),
+    diagnoseLinks: (clusterId) => features.diagnoseLinks(links, clusterId),
   });
 }
 

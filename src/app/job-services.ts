@@ -1,11 +1,4 @@
-import {
-  buildStepHandler,
-  createBuildJobs,
-  createDownloader,
-  listOperatorBuilds,
-  type BuildService,
-  type Downloader,
-} from '../features/builds/index.ts';
+import type { BuildService, Downloader } from '../features/builds/index.ts';
 import {
   assertNotRestored,
   checkClassRetry,
@@ -17,32 +10,13 @@ import {
   planPendingRemovals,
   saveStudentIdentity,
 } from '../features/classes/index.ts';
-import {
-  auditOriginalFailure,
-  auditOriginalRemoved,
-  authorizeOriginalRemoval,
-  listOriginalRemovals,
-  loadFamilyLookup,
-  readGateFamilies,
-} from '../features/families/index.ts';
-import {
-  createLinkContext,
-  createLinkService,
-  createRemoteCopyAccess,
-  createTransferStepHandler,
-  planTransferSteps,
-  type Link,
-  type LinkContext,
-  type LinkService,
-  type LinksOptions,
-} from '../features/links/index.ts';
+import type { LinkService } from '../features/links/index.ts';
 import {
   approveRemovals,
   authorizeRemoval,
   deletePendingRemoval,
   gateRemovals,
   keepPreviousImages,
-  type GateInputs,
 } from '../features/removals/index.ts';
 import {
   createRecoveryRunHandler,
@@ -50,7 +24,6 @@ import {
   createReplicationRuntime,
   createReplicator,
   createScheduler,
-  readPolicy,
   recoverStepHandler,
   removalRunHandler,
   replicaStepHandler,
@@ -60,14 +33,11 @@ import {
 } from '../features/replication/index.ts';
 import { createRemoveStepHandler, createUpdateStepHandler, type RemovalHooks } from '../guests/index.ts';
 import { createJobService, type JobHandlers, type JobService, type RunHandler } from '../jobs/index.ts';
-import type { NodeEndpoint } from '../lib/endpoint.ts';
-import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
+import type { LinkJobs, OptionalFeatures } from './optional-features.ts';
 import { createScanStages, type ScanStageOptions } from './scan-stages.ts';
 import { runStage } from './stages.ts';
 
-export interface JobServicesOptions extends ScanStageOptions, Partial<Pick<LinksOptions, 'connect'>> {
-  /** Creates the clients for link targets, unless `connect` is set. */
-  readonly createClient?: typeof createProxmoxClient;
+export interface JobServicesOptions extends ScanStageOptions {
   /** Fetches checksum files and keys from the publishers of cloud images. Defaults to HTTP requests. */
   readonly download?: Downloader;
 }
@@ -79,29 +49,18 @@ export function createJobServices(options: JobServicesOptions): {
   links: LinkService;
   builds: BuildService;
 } {
-  const {
-    store,
-    links = [],
-    connect = createLinkClientFactory(options),
-    download = createDownloader(),
-  } = options;
-  const linkContext = createLinkContext({
-    ...options,
-    links,
-    connect,
-    loadFamilyLookup: (clusterId) => loadFamilyLookup(store.prisma, clusterId),
-    readPolicy: (clusterId) => readPolicy(options, clusterId),
-  });
+  const { store, features, download = features.createDownloader() } = options;
+  const links = features.createLinkJobs(options);
   const runtime = createReplicationRuntime(options, {
-    planning: createPlanningInputs(options, linkContext),
-    stages: createScanStages(options, linkContext),
+    planning: createPlanningInputs(options, links),
+    stages: createScanStages(options, links),
   });
   // Builds queue their runs with the job service, which in turn needs their handler.
-  const builds = createBuildJobs({ engine: runtime, download, submit: (run) => jobs.submit(run) });
+  const builds = features.createBuildJobs({ engine: runtime, download, submit: (run) => jobs.submit(run) });
   const recoveryRun = createRecoveryRunHandler(runtime, (request) => replicator.recoverTemplate(request));
   const engine = {
     ...runtime,
-    handlers: createJobHandlers(runtime, linkContext, { buildRun: builds.runHandler, recoveryRun }),
+    handlers: createJobHandlers(runtime, features, { links, buildRun: builds.runHandler, recoveryRun }),
     scheduler: createScheduler(runtime, (clusterId) =>
       runStage(options, { stage: 'builds', clusterId }, () => builds.runTimers(clusterId)),
     ),
@@ -110,46 +69,45 @@ export function createJobServices(options: JobServicesOptions): {
   const replicator: Replicator = createReplicator(engine, {
     approveRemovals: (request) => approveRemovals(store, request),
   });
-  return { jobs, replicator, links: createLinkService(linkContext), builds: builds.service };
+  return { jobs, replicator, links: links.service, builds: builds.service };
 }
 
-const inputs: GateInputs = { readGateFamilies, loadFamilyLookup, listOperatorBuilds };
-
-function createPlanningInputs(options: JobServicesOptions, links: LinkContext): PlanningInputs {
+function createPlanningInputs(options: JobServicesOptions, links: LinkJobs): PlanningInputs {
+  const { features } = options;
   const now = () => new Date(options.clock.now());
   return {
-    loadFamilyLookup: (clusterId) => loadFamilyLookup(options.store.prisma, clusterId),
-    listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
-    gateRemovals: (clusterId, removals) => gateRemovals({ ...options, inputs }, clusterId, removals),
+    loadFamilyLookup: (clusterId) => features.loadFamilyLookup(options.store.prisma, clusterId),
+    listOriginalRemovals: (clusterId) => features.listOriginalRemovals(options, clusterId),
+    gateRemovals: (clusterId, removals) =>
+      gateRemovals({ ...options, inputs: features }, clusterId, removals),
     keepPreviousImages,
-    planners: [
-      async (input) => ({ steps: await planPendingRemovals(input, now()) }),
-      (input) => planTransferSteps(links, input),
-    ],
+    planners: [async (input) => ({ steps: await planPendingRemovals(input, now()) }), links.planSteps],
   };
 }
 
 /** What the other features do during a REMOVE step, in order. */
-const removalHooks: RemovalHooks = {
-  // 1. The guest is inspected.
-  isClaimed: isAttached,
-  // 2. The last checks run just before the stop and delete requests.
-  assertRemovable: async (context, step, guest) => {
-    await authorizeRemoval({ ...context, inputs }, step, guest);
-    await assertNotRestored(context, step, guest);
-    await saveStudentIdentity(context, step, guest);
-  },
-  authorizeOriginal: authorizeOriginalRemoval,
-  // 3. The result is recorded.
-  onRemoved: [auditOriginalRemoved, deleteGuestRecords, deletePendingRemoval],
-  onFailed: auditOriginalFailure,
-};
+function createRemovalHooks(features: OptionalFeatures): RemovalHooks {
+  return {
+    // 1. The guest is inspected.
+    isClaimed: isAttached,
+    // 2. The last checks run just before the stop and delete requests.
+    assertRemovable: async (context, step, guest) => {
+      await authorizeRemoval({ ...context, inputs: features }, step, guest);
+      await assertNotRestored(context, step, guest);
+      await saveStudentIdentity(context, step, guest);
+    },
+    authorizeOriginal: features.authorizeOriginalRemoval,
+    // 3. The result is recorded.
+    onRemoved: [features.auditOriginalRemoved, deleteGuestRecords, deletePendingRemoval],
+    onFailed: features.auditOriginalFailure,
+  };
+}
 
 /** Creates a handler for each job kind. To add a kind, extend the Prisma enum and register a handler here. */
 function createJobHandlers(
   runtime: ReplicationRuntime,
-  links: LinkContext,
-  { buildRun, recoveryRun }: { buildRun: RunHandler; recoveryRun: RunHandler },
+  features: OptionalFeatures,
+  { links, buildRun, recoveryRun }: { links: LinkJobs; buildRun: RunHandler; recoveryRun: RunHandler },
 ): JobHandlers {
   // A replication run can remove guests that belong to a class, so it must also update class states.
   const onFinished: RunHandler['onFinished'] = (database, run) =>
@@ -159,13 +117,13 @@ function createJobHandlers(
     steps: {
       REPLICA: replicaStepHandler,
       RECOVER: recoverStepHandler,
-      TRANSFER: createTransferStepHandler(links),
-      UPDATE: createUpdateStepHandler(createRemoteCopyAccess(links)),
-      BUILD: buildStepHandler,
+      TRANSFER: links.stepHandler,
+      UPDATE: createUpdateStepHandler(links.remoteCopies),
+      BUILD: features.buildStepHandler,
       CLASS_BASE: classBaseStepHandler,
       CLASS_TEACHER: classMachineStepHandler,
       CLASS_STUDENT: classMachineStepHandler,
-      REMOVE: createRemoveStepHandler(removalHooks),
+      REMOVE: createRemoveStepHandler(createRemovalHooks(features)),
     },
     runs: {
       REPLICATION: { ...createReplicationRunHandler(runtime), onFinished },
@@ -179,25 +137,4 @@ function createJobHandlers(
       CLASS_DELETE: classRun,
     },
   };
-}
-
-/** Returns a factory for clients that authenticate to a link's target cluster. Requests are not retried. */
-function createLinkClientFactory({
-  clock,
-  random,
-  createClient = createProxmoxClient,
-}: JobServicesOptions): (link: Link, entry: NodeEndpoint) => ProxmoxClient {
-  return ({ to, token, fingerprint }, { host, port }) =>
-    createClient({
-      connection: {
-        clusterId: to,
-        host,
-        port,
-        token: token.reveal(),
-        tls: fingerprint ? { mode: 'fingerprint', sha256: fingerprint } : { mode: 'system' },
-      },
-      clock,
-      random,
-      attempts: 1,
-    });
 }

@@ -30,6 +30,7 @@ import {
 } from './cluster-services.ts';
 import { recordConfigured, recordScanInterval } from './config-sync.ts';
 import { HealthLog } from './health-log.ts';
+import { optionalFeatures } from './optional-features.ts';
 
 export interface TemplateHubOptions
   extends
@@ -96,6 +97,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     createClusterServices({
       ...dependencies,
       config: nextConfig,
+      features: optionalFeatures,
       createClient: options.createClient,
       observe,
       healthLog,

@@ -1,9 +1,6 @@
 /** The order of the work within a scan. A failure ends the scan, so that no plan uses incomplete records. */
-import { listSources, restoreBuilds } from '../features/builds/index.ts';
 import { reconcileUntrackedGuests, syncScannedMachines } from '../features/classes/index.ts';
 import { createReadinessMonitor } from '../features/doctor/index.ts';
-import { createRevokedCloneTracker } from '../features/families/index.ts';
-import { refreshLinkBlockers, type LinkContext, type LinksOptions } from '../features/links/index.ts';
 import {
   readClusterEvaluation,
   recordConflictingGuests,
@@ -31,7 +28,6 @@ import {
   storeBlockers,
   type ClusterPlan,
   type RecordedScan,
-  type ReplicatorOptions,
   type ScanOptions,
   type ScanStages,
 } from '../features/replication/index.ts';
@@ -42,11 +38,13 @@ import { unlessScanSuperseded, type RecordSummary } from '../inventory/record/re
 import { expireCache } from '../inventory/scan/cache.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import { withSpan } from '../telemetry/tracing.ts';
+import type { LinkJobOptions, LinkJobs, OptionalFeatures } from './optional-features.ts';
 import { runStage, type Stages } from './stages.ts';
 
 export type ScanListener = (scan: RecordedScan) => Promise<void>;
 
-export interface ScanStageOptions extends ReplicatorOptions, Partial<Pick<LinksOptions, 'links'>> {
+export interface ScanStageOptions extends LinkJobOptions {
+  readonly features: OptionalFeatures;
   /** Without it, versions and channels do not change during a scan or run. */
   readonly reconcile?: Stages['reconcile'];
   /** Additional scan listeners, which are called after the built-in listeners. */
@@ -56,13 +54,13 @@ export interface ScanStageOptions extends ReplicatorOptions, Partial<Pick<LinksO
 /** One scan, with what the other features contribute to it. */
 interface Scan extends ScanOptions {
   readonly listeners: readonly ScanListener[];
-  readonly links: LinkContext;
+  readonly links: LinkJobs;
   readonly reconcile: Stages['reconcile'];
   /** See `needsRefresh`. */
   readonly refreshed: WeakSet<ClusterEvaluation>;
 }
 
-export function createScanStages(options: ScanStageOptions, links: LinkContext): ScanStages {
+export function createScanStages(options: ScanStageOptions, links: LinkJobs): ScanStages {
   const { reconcile = async () => undefined } = options;
   const shared = { listeners: createScanListeners(options), links, reconcile, refreshed: new WeakSet() };
   const toStage =
@@ -108,7 +106,7 @@ function scanAndRefresh(scan: Scan): Promise<ClusterObservation> {
           await scan.reconcile('families');
           await runStage(engine, { stage: 'blockers', clusterId: cluster.id, signal }, async () => {
             await refreshBlockers(scan, observation);
-            await refreshLinkBlockers(scan.links, { observation, signal });
+            await scan.links.refreshBlockers({ observation, signal });
           });
         }
         // The announcement comes last, so that nobody sees new facts with old blockers.
@@ -219,22 +217,22 @@ async function plan(
 }
 
 function createScanListeners(options: ScanStageOptions): ScanListener[] {
-  const { store, clock, random } = options;
+  const { store, clock, random, features } = options;
   const now = () => new Date(clock.now());
   return [
-    (scan) => restoreBuilds(options, scan),
+    (scan) => features.restoreBuilds(options, scan),
     (scan) => recordDatabaseLoss(scan, now()),
     (scan) => updateLeftoverReports(scan, now()),
     (scan) => reconcileUntrackedGuests(scan, now(), random),
     syncScannedMachines,
     recordConflictingGuests,
     recordFreeSpaceAfterRollbacks,
-    createRevokedCloneTracker({ clock }),
+    features.createRevokedCloneTracker({ clock }),
     createReadinessMonitor({
       readPolicy: (clusterId) => readPolicy(options, clusterId),
       readUse: async (clusterId) => ({
         links: options.links?.some(({ from }) => from === clusterId) ?? false,
-        builds: (await listSources(store.prisma, clusterId)).length > 0,
+        builds: (await features.listSources(store.prisma, clusterId)).length > 0,
         classes:
           (await store.prisma.classMachine.count({
             where: { clusterId, managed: true, vmid: { not: null } },

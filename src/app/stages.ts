@@ -1,5 +1,4 @@
 /** The order of the work that follows a scan, a run or a change of settings, in the server and in commands. */
-import { createFamilyReconciler, createNamingInputs } from '../features/families/index.ts';
 import { createNameReconciler, type NameReconciler } from '../features/names/index.ts';
 import { clearAbandonedWork, type RecordedScan, type Replicator } from '../features/replication/index.ts';
 import {
@@ -13,6 +12,7 @@ import { LeaseLostError, type JobEvents, type JobLogger, type JobService } from 
 import type { Clock, Random } from '../lib/clock.ts';
 import { coalesce } from '../lib/concurrency.ts';
 import type { Store } from '../store/store.ts';
+import type { OptionalFeatures } from './optional-features.ts';
 
 interface StageContext {
   readonly store: Store;
@@ -55,11 +55,11 @@ interface AttachedStages extends StageServices {
 }
 
 /** Creates the idle stages. They come before the services, whose scans and runs wait for them. */
-export function createStages(context: StageContext): Stages {
+export function createStages(context: StageContext, features: OptionalFeatures): Stages {
   const attempt = (stage: Stage) => (work: () => Promise<void>) =>
     runStage(context, { stage }, work).catch(() => undefined);
   const createStage = (stage: Stage, work: () => Promise<void>) => coalesce(() => attempt(stage)(work));
-  const families = createStage('families', createFamilyReconciler(context));
+  const families = createStage('families', features.createFamilyReconciler(context));
   const problems = createProblemTracker({ ...context, settled: families.settled }, attempt('problems'));
   let attached: AttachedStages | undefined;
 
@@ -99,7 +99,7 @@ export function createStages(context: StageContext): Stages {
         replicator,
         runs: createStage('runs', replicator.startOutstandingWork),
         names: createNameReconciler(
-          { ...context, jobs, replicator, inputs: createNamingInputs(context) },
+          { ...context, jobs, replicator, inputs: features.createNamingInputs(context) },
           attempt('names'),
         ),
       };

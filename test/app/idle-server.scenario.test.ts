@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { optionalFeatures } from '../../src/app/optional-features.ts';
 import { createStages } from '../../src/app/stages.ts';
 import { Secret } from '../../src/config/secret.ts';
 import { createClassService } from '../../src/features/classes/service.ts';
@@ -56,7 +57,7 @@ test('a server with a built family, a link, a class and blocked copies lists no 
   const wait = (minutes: number) => environment.drive(server.clock.sleep(minutes * minute));
   const select = (part: string) => paths.filter((path) => path.includes(part));
   await environment.simulator.control({ do: 'set-node', node: 'pve3', maintenance: true });
-  const stages = createStages(server);
+  const stages = createStages(server, optionalFeatures);
   stages.attach(server);
   stages.follow(server.jobs.events);
   stages.start();

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { optionalFeatures } from '../../src/app/optional-features.ts';
 import { createStages } from '../../src/app/stages.ts';
 import { recordConfiguredLinks } from '../../src/features/links/index.ts';
 import { listProblems, recordStageSuccess } from '../../src/features/status/index.ts';
@@ -25,7 +26,7 @@ async function serve(environment: TestEnvironment) {
   const { drive, random, store } = environment;
   const server = environment.boot();
   const { jobs, replicator, clock } = server;
-  const stages = createStages({ ...server, random, logger: silentLogger });
+  const stages = createStages({ ...server, random, logger: silentLogger }, optionalFeatures);
   stages.attach(server);
   stages.follow(jobs.events);
   stages.start();
@@ -136,7 +137,7 @@ test('a stage that keeps failing is a problem until it succeeds in any process',
   const error = vi.fn<() => void>();
   const context = { store, clock, random, clients: new Map(), logger: { ...silentLogger, error } };
   const changes = { ...store.changes, findEnd: () => Promise.reject(new Error('unreadable')) };
-  const broken = createStages({ ...context, store: { ...store, changes } });
+  const broken = createStages({ ...context, store: { ...store, changes } }, optionalFeatures);
   const listFailing = async () =>
     (await listProblems(store, clock)).filter(({ code }) => code === 'STAGE_FAILING');
 
@@ -146,7 +147,7 @@ test('a stage that keeps failing is a problem until it succeeds in any process',
   await broken.reconcile('families');
   expect(await listFailing()).toMatchObject([{ key: 'stages/STAGE_FAILING/families', severity: 'ERROR' }]);
   expect(error).toHaveBeenCalledTimes(3);
-  await createStages(context).reconcile('families');
+  await createStages(context, optionalFeatures).reconcile('families');
   expect(await listFailing()).toEqual([]);
 });
 

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createJobServices } from '../../src/app/job-services.ts';
+import { optionalFeatures } from '../../src/app/optional-features.ts';
 import { readServers } from '../../src/jobs/membership.ts';
 import { createProxmoxClient } from '../../src/proxmox/client.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
@@ -35,7 +36,13 @@ beforeAll(async () => {
     const transport = createSimulatorTransport(simulator, { cluster: clusterId });
     const clients = new Map([[clusterId, createProxmoxClient({ connection, clock, random, transport })]]);
     const tools = { store, clients, clock, random, logger: silentLogger };
-    const services = createJobServices({ ...tools, owner, intervals, runAtStart: false });
+    const services = createJobServices({
+      features: optionalFeatures,
+      ...tools,
+      owner,
+      intervals,
+      runAtStart: false,
+    });
     servicesByOwner.set(owner, services);
     await services.jobs.start({ shares: true });
   }

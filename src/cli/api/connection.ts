@@ -85,7 +85,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   });
   const { openStore } = await import('../../store/store.ts');
   const { createLocalApi } = await import('./local.ts');
-  const { familyFacts } = await import('../../app/family-facts.ts');
+  const { familyFacts } = await import('../../app/optional-features.ts');
   const { createProblemService } = await import('../../features/status/index.ts');
   const { createTokenService } = await import('../../access/token-service.ts');
   const { createWebhookService } = await import('../../webhooks/service.ts');

@@ -6,7 +6,7 @@ import { cloneGuest, migrateGuest } from '../../../src/proxmox/endpoints/guest-t
 import { listNodeTasks, stopTask } from '../../../src/proxmox/endpoints/tasks.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { createSimulator } from '../../../src/simulator/simulator.ts';
-import { Installation } from '../../campaigns/fault/support/installation.ts';
+import { Installation, type InstallationOptions } from '../../campaigns/fault/support/installation.ts';
 import { slowPolls } from '../../campaigns/fault/support/slow-polls.ts';
 import {
   buildCluster,
@@ -31,7 +31,7 @@ const listSchema = z.object({
   data: z.array(z.looseObject({ node: z.unknown(), name: z.unknown() }).partial()),
 });
 
-interface Options {
+interface Options extends Pick<InstallationOptions, 'features'> {
   readonly environment?: Record<string, string>;
   readonly replication?: object;
   readonly families?: object[];
@@ -49,6 +49,7 @@ export type FollowedCluster = Awaited<ReturnType<typeof openFollowedCluster>>;
 
 export async function openFollowedCluster({
   environment = {},
+  features,
   replication,
   families,
   link,
@@ -99,6 +100,7 @@ export async function openFollowedCluster({
     random,
     locations,
     environment,
+    features,
     ...(hasHeartbeat ? {} : slowPolls),
     buildClustersFile: () => ({
       clusters: [{ ...configureCluster('lab'), replication }, ...(link ? [configureCluster('edge')] : [])],
@@ -164,6 +166,7 @@ export async function openFollowedCluster({
       );
       for (const { upid } of tasks) await installation.waitFor(stopTask(client, upid));
     },
+    listGuests: () => listGuests(simulator.state()),
     hasGuest: (vmid: number) => listGuests(simulator.state()).some((guest) => guest.vmid === vmid),
     wait: (ms: number) => installation.wait(ms),
     /** Lists the codes of the warnings and errors. */

@@ -1,4 +1,5 @@
 /** Identical installations with two linked clusters, for comparing the results of their scans. */
+import { optionalFeatures } from '../../../src/app/optional-features.ts';
 import { createStages } from '../../../src/app/stages.ts';
 import { createFamilyService } from '../../../src/features/families/index.ts';
 import { recordConfiguredLinks } from '../../../src/features/links/index.ts';
@@ -67,7 +68,7 @@ export async function copyInstallation(origin: TestEnvironment, allowEarlyStop: 
   const keys = [...settings.secretKeys];
   const vault = createVault({ read: () => keys });
   const server = environment.boot({ store: { ...store, vault }, allowEarlyStop });
-  const stages = createStages({ ...server, random, logger: silentLogger });
+  const stages = createStages({ ...server, random, logger: silentLogger }, optionalFeatures);
   const otherStore = await environment.connect();
   const other = environment.boot({ store: { ...otherStore, vault }, allowEarlyStop: () => false });
   return {

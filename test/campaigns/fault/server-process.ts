@@ -3,8 +3,8 @@
  * resubmits the scenario on `submit`, skips a number of milliseconds, and shuts down gracefully on `stop`.
  */
 import { z } from 'zod';
-import { familyFacts } from '../../../src/app/family-facts.ts';
 import { createJobServices } from '../../../src/app/job-services.ts';
+import { familyFacts, optionalFeatures } from '../../../src/app/optional-features.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import { createHttpsTransport } from '../../../src/proxmox/http/https-transport.ts';
 import { openStore } from '../../../src/store/store.ts';
@@ -63,7 +63,12 @@ const clients = new Map([
 const store = await openStore({ url: options.databaseUrl });
 const policies = new Map([[clusterId, withLowVmids(scenario.policy)]]);
 const base = { store, clients, policies, clock, random, logger: silentLogger };
-const { jobs, replicator } = createJobServices({ ...base, intervals, runAtStart: true });
+const { jobs, replicator } = createJobServices({
+  features: optionalFeatures,
+  ...base,
+  intervals,
+  runAtStart: true,
+});
 const server = { lifetime: new ServerLifetime(), jobs, replicator, familyFacts, store, clients, clock };
 
 process.on('message', (message) => void handleMessage(message));

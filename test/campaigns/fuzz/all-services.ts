@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { createTokenService } from '../../../src/access/token-service.ts';
 import { createClusterServices } from '../../../src/app/cluster-services.ts';
 import { HealthLog } from '../../../src/app/health-log.ts';
+import { optionalFeatures } from '../../../src/app/optional-features.ts';
 import { loadConfig } from '../../../src/config/loader.ts';
 import { DiscoveryError } from '../../../src/features/builds/discovery/errors.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
@@ -50,6 +51,7 @@ export function createAllServices(options: {
   ];
   writeFileSync(join(folder, 'clusters.json'), JSON.stringify({ clusters, links }), { mode: 0o600 });
   const { jobs, replicator, doctor, builds, listings, ...others } = createClusterServices({
+    features: optionalFeatures,
     config: loadConfig({ environment: {}, folder, linkRules: linkRulesSchema }),
     store,
     logger,

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { familyFacts } from '../../../src/app/family-facts.ts';
+import { familyFacts } from '../../../src/app/optional-features.ts';
 import { createClassService } from '../../../src/features/classes/service.ts';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { importLegacy } from '../../../src/features/legacy-import/service.ts';

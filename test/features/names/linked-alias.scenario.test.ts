@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { createClusterServices } from '../../../src/app/cluster-services.ts';
 import { HealthLog } from '../../../src/app/health-log.ts';
+import { optionalFeatures } from '../../../src/app/optional-features.ts';
 import { Secret } from '../../../src/config/secret.ts';
 import { createFamilyService } from '../../../src/features/families/index.ts';
 import { findTemplatesByName } from '../../../src/features/lookups/find-by-name.ts';
@@ -39,6 +40,7 @@ async function startServer() {
   const { from, to, token, fingerprint, endpoints, storage } = northToSouth();
   const access = { port: 8006, user, password: new Secret(password), tls: { mode: 'insecure' } } as const;
   const services = createClusterServices({
+    features: optionalFeatures,
     store,
     clock,
     logger,

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createJobServices } from '../../../src/app/job-services.ts';
+import { optionalFeatures } from '../../../src/app/optional-features.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import { startSimulator } from '../../../src/simulator/simulator.ts';
 import { createTestDatabase, openTestStore } from '../../support/database.ts';
@@ -33,6 +34,7 @@ test('replication fails over to the second cluster address during a copy without
   const clients = new Map([[clusterId, client]]);
   const tools = { store, clients, clock, random, logger: silentLogger };
   const { jobs } = createJobServices({
+    features: optionalFeatures,
     ...tools,
     runAtStart: true,
     intervals: { runMs: 0, leaseMs: 240_000 },

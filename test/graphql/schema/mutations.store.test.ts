@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { familyFacts } from '../../../src/app/family-facts.ts';
+import { familyFacts } from '../../../src/app/optional-features.ts';
 import { createClassService } from '../../../src/features/classes/service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import type { Store } from '../../../src/store/store.ts';

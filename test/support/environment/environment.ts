@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { familyFacts } from '../../../src/app/family-facts.ts';
 import { createJobServices } from '../../../src/app/job-services.ts';
+import { familyFacts, optionalFeatures } from '../../../src/app/optional-features.ts';
 import type { ScanListener } from '../../../src/app/scan-stages.ts';
 import type { BuildService } from '../../../src/features/builds/index.ts';
 import type { FamilyFacts } from '../../../src/features/classes/index.ts';
@@ -170,6 +170,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
       };
       const tools = { store, clients, clock: serverClock, random, logger };
       const services = createJobServices({
+        features: optionalFeatures,
         ...tools,
         policies,
         owner,

@@ -1,3 +1,4 @@
+import { optionalFeatures } from '../../../../src/app/optional-features.ts';
 import { createStages, type Stages } from '../../../../src/app/stages.ts';
 import { cloneLinked, linkedVmid } from '../../../features/replication/support/clone-linked.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
@@ -150,7 +151,10 @@ export function startFamilyReconciler(
   const error = ({ err }: { err?: unknown }) => {
     if (!lifetime.killed) errors.push(`family reconciliation failed: ${String(err)}`);
   };
-  const stages = createStages({ store, clock, clients, random: () => 1, logger: { ...silentLogger, error } });
+  const stages = createStages(
+    { store, clock, clients, random: () => 1, logger: { ...silentLogger, error } },
+    optionalFeatures,
+  );
   stages.follow(jobs.events);
   return stages;
 }

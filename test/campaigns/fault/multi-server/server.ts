@@ -6,6 +6,7 @@
 import { once } from 'node:events';
 import { z } from 'zod';
 import { createJobServices } from '../../../../src/app/job-services.ts';
+import { optionalFeatures } from '../../../../src/app/optional-features.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { openStore } from '../../../../src/store/store.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
@@ -50,6 +51,7 @@ const limit = Math.round(10_000 / speed);
 const parameters = `application_name=${name}&idle_in_transaction_session_timeout=${limit}`;
 const store = await openStore({ url: `${databaseUrl}?${parameters}` });
 const { jobs, replicator } = createJobServices({
+  features: optionalFeatures,
   store,
   clients,
   clock,

@@ -10,6 +10,7 @@ import {
 } from '../../../../src/app/cluster-services.ts';
 import { recordConfigured } from '../../../../src/app/config-sync.ts';
 import { HealthLog } from '../../../../src/app/health-log.ts';
+import { optionalFeatures, type OptionalFeatures } from '../../../../src/app/optional-features.ts';
 import { loadConfig } from '../../../../src/config/loader.ts';
 import { createFamilyService, familySchema } from '../../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../../src/features/links/index.ts';
@@ -52,6 +53,8 @@ export interface InstallationOptions extends Pick<
   ClusterServicesOptions,
   'download' | 'leaseMs' | 'databasePollMs' | 'tracksProblems'
 > {
+  /** Replaces families, builds and links. The API then has no family service. */
+  readonly features?: OptionalFeatures;
   readonly proxmox: RequestHandler;
   readonly clock: ManualClock;
   readonly random: Random;
@@ -249,7 +252,7 @@ export class Installation {
 
   async #createProcess(store: Store, lifetime: ServerLifetime): Promise<Server> {
     const { proxmox, random, environment, locations, wrapClock } = this.#options;
-    const { download, leaseMs, databasePollMs, tracksProblems } = this.#options;
+    const { features, download, leaseMs, databasePollMs, tracksProblems } = this.#options;
     const clock = lifetime.watchClock(wrapClock?.(this.#options.clock) ?? this.#options.clock);
     const folder = this.#folder;
     writeFileSync(join(folder, 'clusters.json'), JSON.stringify(this.#options.buildClustersFile()));
@@ -262,6 +265,7 @@ export class Installation {
     const dependencies = { store, clock, random, logger };
     await recordConfigured(dependencies, config);
     const clusters = createClusterServices({
+      features: features ?? optionalFeatures,
       ...dependencies,
       config,
       download,
@@ -283,7 +287,7 @@ export class Installation {
     });
     const services = {
       ...clusters,
-      families: createFamilyService(dependencies, () => clusters.reconcileFamilies()),
+      families: features ? undefined : createFamilyService(dependencies, () => clusters.reconcileFamilies()),
     };
     return {
       lifetime,

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { familyFacts } from '../../../../src/app/family-facts.ts';
+import { familyFacts } from '../../../../src/app/optional-features.ts';
 import type { ClassRow } from '../../../../src/features/classes/model.ts';
 import { createClassService } from '../../../../src/features/classes/service.ts';
 import { createFamilyService } from '../../../../src/features/families/service.ts';

@@ -1,6 +1,6 @@
 /** Tests concurrent requests for a class: one succeeds and the other writes nothing. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { familyFacts } from '../../../../src/app/family-facts.ts';
+import { familyFacts } from '../../../../src/app/optional-features.ts';
 import type { ClassResult } from '../../../../src/features/classes/operations/submission.ts';
 import { createClassService } from '../../../../src/features/classes/service.ts';
 import { findIncompleteGuests } from '../../../../src/features/classes/state.ts';

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createJobServices } from '../../../../src/app/job-services.ts';
+import { optionalFeatures } from '../../../../src/app/optional-features.ts';
 import type { Replicator } from '../../../../src/features/replication/types.ts';
 import { systemClock as clock } from '../../../../src/lib/clock.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
@@ -40,7 +41,7 @@ function connect(store: Store, policy: unknown): Replicator {
   const client = createProxmoxClient({ connection, clock, random, transport });
   const logger = createLogger({ level: 'fatal', format: 'json' });
   const maps = { clients: new Map([[clusterId, client]]), policies: new Map([[clusterId, policy]]) };
-  return createJobServices({ store, ...maps, clock, random, logger }).replicator;
+  return createJobServices({ features: optionalFeatures, store, ...maps, clock, random, logger }).replicator;
 }
 
 const policyFields = `source storedAt paused mode
