@@ -7,6 +7,7 @@ import { linkRulesSchema, type Link, type LinkService } from '../features/links/
 import type { ChannelSource } from '../features/lookups/index.ts';
 import { replicationPolicySchema } from '../features/placements/index.ts';
 import { listOverrideWarnings, type Replicator } from '../features/replication/index.ts';
+import { listProblems } from '../features/status/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
 import { createHostGuard } from '../inventory/host-identity.ts';
 import type { JobService } from '../jobs/index.ts';
@@ -151,6 +152,7 @@ function createClusterDoctor(
     clusters: config.clusters,
     createClient,
     guard: (client) => duplicates.guard(client),
+    listProblems: (scoped, clusterId) => listProblems(scoped, clock, clusterId),
     findPolicy: async (id) => (await replicator.readPolicies([id])).get(id)?.policy,
     diagnoseBuilds: (clusterId) => builds.diagnose(clusterId),
     diagnoseLinks: (clusterId) => features.diagnoseLinks(links, clusterId),

@@ -18,6 +18,12 @@ import type {
   VersionClone,
 } from '../../prisma/generated/sqlite/client.ts';
 import {
+  listBuilds,
+  readSourceStatuses,
+  type BuildView,
+  type SourceStatus,
+} from '../features/builds/index.ts';
+import {
   findIncompleteGuests,
   readDeployedStates,
   readRevisions,
@@ -25,13 +31,7 @@ import {
   type DeployedState,
   type IncompleteGuest,
 } from '../features/classes/index.ts';
-import {
-  listBuilds,
-  readSourceStatuses,
-  type BuildView,
-  type FamilySpec,
-  type SourceStatus,
-} from '../features/families/index.ts';
+import type { FamilySpec } from '../features/families/index.ts';
 import {
   listAliasStatuses,
   listPlacements,

@@ -1,5 +1,6 @@
 import type { Store } from '../../store/store.ts';
-import { isBuiltFrom, readFamilies } from '../families/index.ts';
+import { readFamilies } from '../families/index.ts';
+import { isBuiltFrom } from './confirmation.ts';
 
 /** A finished build does not keep its cloud-config, so it is known only while the family's settings are unchanged. */
 export async function readBuildSettings({ prisma, vault }: Store, buildId: string) {

@@ -5,18 +5,14 @@ import { listProvenance } from '../../inventory/proof/provenance.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
 import { reportOn } from '../doctor/index.ts';
 import {
-  createRecipe,
   findFatalSettings,
-  hashSettings,
-  isBuiltFrom,
   listSourceWarnings,
-  readUnconfirmedVersions,
-  sortBuilds,
   type FamilySpec,
   type ImageSource,
 } from '../families/index.ts';
 import { findAliasConflict, suggestAlias } from '../placements/index.ts';
 import { readPolicy, type ReplicationRuntime } from '../replication/index.ts';
+import { isBuiltFrom, readUnconfirmedVersions } from './confirmation.ts';
 import { discoverRelease } from './discovery/discover.ts';
 import type { Downloader } from './discovery/download.ts';
 import { DiscoveryError, isNotFound } from './discovery/errors.ts';
@@ -31,6 +27,8 @@ import {
 } from './plan/decision.ts';
 import type { BuildPlacement } from './plan/placement.ts';
 import { checkPreconditions, type Preflight } from './preflight.ts';
+import { createRecipe, hashSettings } from './recipe.ts';
+import { sortBuilds } from './source-status.ts';
 
 export interface BuildContext {
   readonly engine: ReplicationRuntime;

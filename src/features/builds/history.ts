@@ -2,9 +2,9 @@
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { isRevoked, readRevokedBuilds } from '../../inventory/revocations.ts';
-import { sortBuilds } from '../families/index.ts';
 import type { ReplicationRuntime } from '../replication/index.ts';
 import type { PastBuild } from './plan/decision.ts';
+import { sortBuilds } from './source-status.ts';
 
 /** Lists a family's builds, given whether the last scan has read the whole cluster that builds it. */
 export async function readPastBuilds(

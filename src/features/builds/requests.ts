@@ -2,16 +2,12 @@
 import { z } from 'zod';
 import { announceRuns, getCluster, type RunRow, type RunTrigger } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
-import {
-  assessFailures,
-  hashSettings,
-  readBuildFailures,
-  readSpecsWithSource,
-  type ImageSource,
-} from '../families/index.ts';
+import { readSpecsWithSource, type ImageSource } from '../families/index.ts';
 import { computeRetryDelay, findNextRunTime } from '../placements/index.ts';
 import { readPolicy, type ReplicationRuntime } from '../replication/index.ts';
+import { assessFailures, readBuildFailures } from './failures.ts';
 import { findLostVersion } from './history.ts';
+import { hashSettings } from './recipe.ts';
 
 const requestSchema = z.object({
   /** The hash of the source when the run was queued. A changed source is checked again immediately. */

@@ -12,8 +12,6 @@ import { isProxmoxError } from '../../proxmox/errors.ts';
 import { reportOn, type CheckResult } from '../doctor/index.ts';
 import {
   FamilyError,
-  confirmBuilds,
-  confirmMatchingBuilds,
   requireFamily,
   parseFamily,
   readFamilies,
@@ -22,6 +20,7 @@ import {
 } from '../families/index.ts';
 import { readPolicy, type RecordedScan } from '../replication/index.ts';
 import { checkAliases, checkSource, type BuildContext, type SourceCheck } from './check.ts';
+import { confirmBuilds, confirmMatchingBuilds } from './confirmation.ts';
 import { createBuildRunHandler } from './handlers/build-run.ts';
 import { checkPreconditions } from './preflight.ts';
 import { findNextCheck, listSources, queueBuild, type BuildRequest } from './requests.ts';

@@ -6,9 +6,9 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { readGuestAccess } from '../../proxmox/guest-access.ts';
 import type { ReplicationPolicy } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
-import type { ScanFinding } from '../status/index.ts';
 import { listAccessDifferences } from './checks/access.ts';
 import { accessTitles } from './results.ts';
+import type { ScanFinding } from './scan-findings.ts';
 
 const intervalMs = 60 * 60_000;
 

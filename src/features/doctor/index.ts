@@ -17,4 +17,5 @@ export { diagnoseCluster } from './diagnosis.ts';
 export { createExpiryMonitor } from './expiry.ts';
 export { applyAcknowledgements, checkProblems, reportOn, type CheckResult } from './results.ts';
 export { createReadinessMonitor } from './monitor.ts';
+export { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 export { createDoctor, type Doctor } from './service.ts';

@@ -4,10 +4,10 @@ import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
-import { parseScanFindings, type ScanFinding } from '../status/index.ts';
 import { createAccessCheck } from './access-monitor.ts';
 import { readGrant } from './checks/privileges.ts';
 import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
+import { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 
 const privilegeIntervalMs = 10 * 60_000;
 

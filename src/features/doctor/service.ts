@@ -1,10 +1,10 @@
 import type { ClusterConfig } from '../../config/config.ts';
+import type { Problem } from '../../domain/problem.ts';
 import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { DuplicateClusterGuard } from '../../inventory/duplicate-clusters.ts';
 import { JobError } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
 import type { ReplicationPolicy } from '../placements/index.ts';
-import { listProblems } from '../status/index.ts';
 import { checkHosts } from './checks/hosts.ts';
 import { checkLinks, type LinkDiagnosis } from './checks/links.ts';
 import { withDiagnosticClient, type DiagnosticClientOptions } from './client.ts';
@@ -29,6 +29,8 @@ export interface DoctorOptions extends DiagnosticClientOptions {
   readonly guard: DuplicateClusterGuard['guard'];
   /** Returns the effective policy, or undefined to use the policy in the cluster's configuration. */
   findPolicy(clusterId: string): Promise<ReplicationPolicy | undefined>;
+  /** Lists the problems that status reports for a cluster, within the store's access scope. */
+  listProblems(store: Store, clusterId: string): Promise<Problem[]>;
   /** Checks the outgoing links of a cluster. */
   diagnoseLinks(clusterId: string): Promise<readonly LinkDiagnosis[]>;
   /** Checks the preconditions of the cloud image builds in a cluster. */
@@ -48,7 +50,7 @@ export function createDoctor(options: DoctorOptions): Doctor {
       const visibleLinks = links.filter(
         ({ toClusterId }) => store.scope?.clusters?.includes(toClusterId) ?? true,
       );
-      const problems = await listProblems(store, options.clock, clusterId);
+      const problems = await options.listProblems(store, clusterId);
       return [
         ...applyAcknowledgements(checks, problems),
         ...checkLinks(visibleLinks),

@@ -6,14 +6,6 @@
  * tags to `features/names`, and `handlers/` connects retention and revocation to replication runs.
  */
 
-export { assessFailures, readBuildFailures } from './build-failures.ts';
-export {
-  confirmBuilds,
-  confirmMatchingBuilds,
-  describeUnconfirmed,
-  isBuiltFrom,
-  readUnconfirmedVersions,
-} from './confirmation.ts';
 export {
   findFatalSettings,
   listSourceWarnings,
@@ -29,7 +21,6 @@ export {
   type SavedFamily,
 } from './definitions.ts';
 export { FamilyError } from './errors.ts';
-export { chooseDefaultUser, listCloneDefaults } from './first-boot.ts';
 export {
   auditOriginalFailure,
   auditOriginalRemoved,
@@ -38,12 +29,10 @@ export {
 } from './handlers/original-removal.ts';
 export { readGateFamilies } from './gate-facts.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
-export { defineImageFamily, extendSource } from './image-family.ts';
 export { familyChannels } from './channel-source.ts';
 export { latestChannel } from './plan/channels.ts';
 export { compareVersions, computeVersionState } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
-export { createRecipe, defaultCores, hashSettings, recipeSchema, type Recipe } from './recipe.ts';
 export { createChangeDetector, createFamilyReconciler, reconcileFamilies } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
 export {
@@ -63,13 +52,6 @@ export {
   mergedKeysSchema,
   type ImageSource,
 } from './source.ts';
-export {
-  listBuilds,
-  readSourceStatuses,
-  sortBuilds,
-  type BuildView,
-  type SourceStatus,
-} from './source-status.ts';
 export {
   buildableFamilySchema,
   familySchema,

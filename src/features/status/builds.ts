@@ -8,10 +8,10 @@ import {
   assessFailures,
   describeUnconfirmed,
   readBuildFailures,
-  readSpecsWithSource,
   readSourceStatuses,
   readUnconfirmedVersions,
-} from '../families/index.ts';
+} from '../builds/index.ts';
+import { readSpecsWithSource } from '../families/index.ts';
 import { expandAlias, type ClusterEvaluation } from '../placements/index.ts';
 import { createRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource, type Topic } from './problem.ts';

@@ -9,7 +9,6 @@ export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export { readEditedRuleProblems } from './edited-link-rules.ts';
 export { computeHeadline, type Headline } from './headline.ts';
 export { readHubProblems, readOverdueScans } from './hub.ts';
-export { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 export { listProblems, readStatus, type Status } from './summary.ts';
 export { recordStageFailure, recordStageSuccess, type Stage, type StageScope } from './stages.ts';
 export { createProblemTracker } from './tracker.ts';

@@ -1,33 +1,10 @@
 /** The low storages, missing privileges and differences in access that scans have found (see `doctor/monitor.ts`). */
-import { z } from 'zod';
-import { parseProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem } from '../../domain/problem.ts';
-import { causeSchema } from '../../domain/reason.ts';
 import { nameState } from '../../domain/state-names.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
+import { parseScanFindings, type ScanFinding } from '../doctor/index.ts';
 import type { ProblemSource } from './problem.ts';
-
-const findingSchema = z.object({
-  kind: z.enum(['BLOCKED', 'DEGRADED']),
-  code: z.string().transform(parseProblemCode),
-  message: z.string(),
-  cause: causeSchema.optional(),
-  subject: z.string(),
-  node: z.string().optional(),
-  vmid: z.int().optional(),
-  title: z.string().optional(),
-  severity: z.enum(['ERROR', 'WARNING']).optional(),
-  nodes: z.array(z.string()).optional(),
-  commands: z.array(z.string()).optional(),
-});
-
-export type ScanFinding = z.output<typeof findingSchema>;
-
-/** Parses `Cluster.scanFindings`. */
-export function parseScanFindings(json: string): ScanFinding[] {
-  return z.array(findingSchema).parse(JSON.parse(json));
-}
 
 export const readScanFindings: ProblemSource = async ({ prisma }, clusterIds) => {
   const where = { id: { in: clusterIds } };

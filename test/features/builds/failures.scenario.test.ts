@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { listBuilds } from '../../../src/features/families/index.ts';
+import { listBuilds } from '../../../src/features/builds/source-status.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { createSimulatedImage } from '../../../src/simulator/images.ts';
 import { machine } from '../replication/support/small-world.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Secret } from '../../../src/config/secret.ts';
 import { publishRecipeHash } from '../../../src/features/builds/index.ts';
-import { listBuilds } from '../../../src/features/families/index.ts';
+import { listBuilds } from '../../../src/features/builds/source-status.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { writeNameNote } from '../../../src/inventory/assigned-name.ts';

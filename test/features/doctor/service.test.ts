@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Caller } from '../../../src/access/caller.ts';
 import { Secret } from '../../../src/config/secret.ts';
 import { createDoctor } from '../../../src/features/doctor/service.ts';
+import { listProblems } from '../../../src/features/status/index.ts';
 import { guardServices } from '../../../src/graphql/services.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
@@ -32,6 +33,7 @@ test('doctor shows only links to clusters that the caller may access', async () 
     store,
     clusters: [{ ...north, password: new Secret('test-password'), tls: { mode: 'insecure' } }],
     guard: (client) => client,
+    listProblems: (scoped, clusterId) => listProblems(scoped, systemClock, clusterId),
     findPolicy: async () => undefined,
     diagnoseBuilds: async () => [],
     diagnoseLinks: async () =>

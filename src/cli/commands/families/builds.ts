@@ -2,13 +2,8 @@
 import type { Command } from 'commander';
 import { defaultKeptVersions } from '../../../domain/defaults.ts';
 import { isCode } from '../../../domain/problem-codes.ts';
-import {
-  defineImageFamily,
-  extendSource,
-  imagePresetNames,
-  latestChannel,
-  parseFamilyOffline,
-} from '../../../features/families/index.ts';
+import { defineImageFamily, extendSource } from '../../../features/builds/index.ts';
+import { imagePresetNames, latestChannel, parseFamilyOffline } from '../../../features/families/index.ts';
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';

@@ -1,9 +1,9 @@
 /** The part of the setup that defines a family for each chosen distribution. */
 import { z } from 'zod';
 import { loadDatabaseUrl } from '../../../config/loader.ts';
+import { defineImageFamily } from '../../../features/builds/index.ts';
 import {
   readFamilies,
-  defineImageFamily,
   familySchema,
   imagePresetNames,
   imagePresets,

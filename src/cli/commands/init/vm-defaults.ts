@@ -1,5 +1,6 @@
 /** The part of the setup that makes the clones of a cloud image usable: guest agent, login and CPU count. */
-import { defaultCores, imagePresets, type ImagePresetName } from '../../../features/families/index.ts';
+import { defaultCores } from '../../../features/builds/index.ts';
+import { imagePresets, type ImagePresetName } from '../../../features/families/index.ts';
 import type { ObservedNode } from '../../../inventory/observation.ts';
 import { printWarnings, promptChoice, type SetupContext } from './prompts.ts';
 

@@ -17,18 +17,13 @@ import {
 import { createToken } from '../../../lib/token.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import type { Database } from '../../../store/database.ts';
-import {
-  assessFailures,
-  confirmMatchingBuilds,
-  createRecipe,
-  hashSettings,
-  readBuildFailures,
-  readFamilies,
-  type ImageSource,
-} from '../../families/index.ts';
+import { readFamilies, type ImageSource } from '../../families/index.ts';
 import { followOwnDelivery } from '../../replication/index.ts';
 import { checkSource, type BuildContext, type SourceCheck } from '../check.ts';
+import { confirmMatchingBuilds } from '../confirmation.ts';
+import { assessFailures, readBuildFailures } from '../failures.ts';
 import { nameTemplate, nameVersion } from '../plan/decision.ts';
+import { createRecipe, hashSettings } from '../recipe.ts';
 import { parseBuildRequest } from '../requests.ts';
 import { dropCloudConfig, type BuildPlan } from './job.ts';
 import { nameImageFile, retryStagingRemoval } from './staging.ts';

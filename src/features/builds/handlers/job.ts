@@ -17,8 +17,8 @@ import {
 } from '../../../jobs/index.ts';
 import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
 import type { Database } from '../../../store/database.ts';
-import { recipeSchema } from '../../families/index.ts';
 import { kvmAdvice } from '../plan/placement.ts';
+import { recipeSchema } from '../recipe.ts';
 
 const planSchema = z.object({
   recipe: recipeSchema,

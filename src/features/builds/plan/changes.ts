@@ -1,7 +1,7 @@
 /** Compares the configuration of a build's guest with what the build wrote. */
 import type { GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import type { Disk } from '../../../proxmox/guests/disks.ts';
-import type { Recipe } from '../../families/index.ts';
+import type { Recipe } from '../recipe.ts';
 
 export const systemDrive = 'scsi0';
 /** Holds the seed during a build, and the Proxmox cloud-init drive afterwards. A guest must not have both. */

@@ -2,9 +2,11 @@
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
 import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import { isWaitingUntil } from '../../../lib/clock.ts';
-import { compareVersions, describeUnconfirmed, findImageFormat, sortBuilds } from '../../families/index.ts';
+import { compareVersions, findImageFormat } from '../../families/index.ts';
 import { sanitizeGuestName } from '../../placements/index.ts';
+import { describeUnconfirmed } from '../confirmation.ts';
 import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
+import { sortBuilds } from '../source-status.ts';
 
 /** An earlier build of the family. */
 export interface PastBuild extends Omit<ImageBuild, 'plan' | 'progress'> {

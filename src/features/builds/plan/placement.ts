@@ -21,8 +21,9 @@ import { quoteShell } from '../../../lib/shell.ts';
 import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { reportOn, type PrivilegeRequirement } from '../../doctor/index.ts';
-import { createRecipe, needsCustomization, type ImageSource } from '../../families/index.ts';
+import { needsCustomization, type ImageSource } from '../../families/index.ts';
 import { findNodeExclusion, getTargetStorage, type ReplicationPolicy } from '../../placements/index.ts';
+import { createRecipe } from '../recipe.ts';
 import { compareReach, listReach, type NodeReach } from './reach.ts';
 
 const report = reportOn('builds');

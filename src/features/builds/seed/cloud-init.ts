@@ -5,7 +5,8 @@ import { stringify } from 'yaml';
 import type { z } from 'zod';
 import { binarySchema } from '../../../lib/cloud-config.ts';
 import { quoteShell } from '../../../lib/shell.ts';
-import { chooseDefaultUser, listCloneDefaults, mergedKeysSchema } from '../../families/index.ts';
+import { mergedKeysSchema } from '../../families/index.ts';
+import { chooseDefaultUser, listCloneDefaults } from '../first-boot.ts';
 import { createIso } from './iso.ts';
 
 /** Holds the instance ID of the last customization that ran to its end. */

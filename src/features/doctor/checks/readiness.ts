@@ -7,7 +7,7 @@ import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { classPrivileges, requiredTo } from '../../../proxmox/privileges.ts';
 import { holdsDisks } from '../../../proxmox/storage-types.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../../placements/index.ts';
-import type { ScanFinding } from '../../status/index.ts';
+import type { ScanFinding } from '../scan-findings.ts';
 import type { PrivilegeRequirement } from './privilege-requirements.ts';
 
 /** Percentages of a storage's capacity: the warning zone, the least that a thin pool needs, and the hysteresis. */

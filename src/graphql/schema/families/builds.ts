@@ -1,13 +1,14 @@
 import type * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { hasRole } from '../../../access/caller.ts';
 import type { Problem } from '../../../domain/problem.ts';
-import { publishRecipeHash, type ImageRelease, type SourceCheck } from '../../../features/builds/index.ts';
 import {
-  imagePresetNames,
-  imagePresets,
+  publishRecipeHash,
+  type ImageRelease,
+  type SourceCheck,
   type BuildView,
   type SourceStatus,
-} from '../../../features/families/index.ts';
+} from '../../../features/builds/index.ts';
+import { imagePresetNames, imagePresets } from '../../../features/families/index.ts';
 import type { RunRow } from '../../../jobs/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { StepPhase } from '../enums.ts';

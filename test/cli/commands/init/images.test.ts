@@ -1,7 +1,8 @@
 import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test } from 'vitest';
 import { saveFamilies } from '../../../../src/cli/commands/init/images.ts';
-import { defineImageFamily, familySchema } from '../../../../src/features/families/index.ts';
+import { defineImageFamily } from '../../../../src/features/builds/image-family.ts';
+import { familySchema } from '../../../../src/features/families/index.ts';
 import { createTempFolder, createTestContext } from '../../support.ts';
 
 const define = (user: string) =>

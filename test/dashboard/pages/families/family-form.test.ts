@@ -7,7 +7,7 @@ import {
   toDefinition,
   withOrigin,
 } from '../../../../src/dashboard/pages/families/family-form.ts';
-import { defineImageFamily } from '../../../../src/features/families/image-family.ts';
+import { defineImageFamily } from '../../../../src/features/builds/image-family.ts';
 import { familySchema, hideCloudConfig, toApiDefinition } from '../../../../src/features/families/spec.ts';
 import { selectDefinition } from '../../../graphql/select-definition.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { nameVersion } from '../../../../src/features/builds/plan/decision.ts';
 import { supportsImport } from '../../../../src/features/builds/plan/placement.ts';
+import { createRecipe, hashSettings } from '../../../../src/features/builds/recipe.ts';
 import { imageSourceSchema } from '../../../../src/features/families/index.ts';
-import { createRecipe, hashSettings } from '../../../../src/features/families/recipe.ts';
 
 const recipeOf = (source: object) =>
   createRecipe(imageSourceSchema.parse({ cluster: 'lab', image: 'debian-13', ...source }));

@@ -1,12 +1,9 @@
 /** A server, a two-node cluster and a mirror, with family `linux` and an account that has only the documented privileges. */
 import { onTestFinished } from 'vitest';
 import type { Downloader } from '../../../../src/features/builds/index.ts';
+import { listBuilds } from '../../../../src/features/builds/source-status.ts';
 import { familyChannels } from '../../../../src/features/families/channel-source.ts';
-import {
-  createFamilyService,
-  listBuilds,
-  reconcileFamilies,
-} from '../../../../src/features/families/index.ts';
+import { createFamilyService, reconcileFamilies } from '../../../../src/features/families/index.ts';
 import { lookUpTemplate } from '../../../../src/features/lookups/index.ts';
 import type { RunRow } from '../../../../src/jobs/index.ts';
 import { createSimulatedImage, type SimulatedImageOptions } from '../../../../src/simulator/images.ts';

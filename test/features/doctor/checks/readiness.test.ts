@@ -3,8 +3,8 @@ import {
   findLowStorages,
   findMissingFeaturePrivileges,
 } from '../../../../src/features/doctor/checks/readiness.ts';
+import type { ScanFinding } from '../../../../src/features/doctor/scan-findings.ts';
 import { replicationPolicySchema } from '../../../../src/features/placements/index.ts';
-import type { ScanFinding } from '../../../../src/features/status/index.ts';
 import type { ObservedStorage } from '../../../../src/inventory/observation.ts';
 import { roles } from '../../../../src/proxmox/privileges.ts';
 

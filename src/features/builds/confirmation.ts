@@ -6,11 +6,9 @@
 import { isKeyedRecipeHash } from '../../inventory/proof/provenance.ts';
 import type { Vault } from '../../lib/vault.ts';
 import type { Store } from '../../store/store.ts';
+import { readFamilies, type ImageSource, type FamilySpec } from '../families/index.ts';
 import { createRecipe, hashSettings } from './recipe.ts';
-import { readFamilies } from './repository.ts';
 import { sortBuilds } from './source-status.ts';
-import type { ImageSource } from './source.ts';
-import type { FamilySpec } from './spec.ts';
 
 /** Returns whether a build was made with the settings of `source`. A restored build has only their keyed hash. */
 export function isBuiltFrom(vault: Vault, build: { recipeHash: string }, source: ImageSource): boolean {

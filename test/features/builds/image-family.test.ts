@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  defineImageFamily,
-  extendSource,
-  familySchema,
-  imageSourceSchema,
-} from '../../../src/features/families/index.ts';
+import { defineImageFamily, extendSource } from '../../../src/features/builds/image-family.ts';
+import { familySchema, imageSourceSchema } from '../../../src/features/families/index.ts';
 
 const source = { cluster: 'lab', image: 'debian-13' };
 

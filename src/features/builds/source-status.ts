@@ -1,11 +1,13 @@
 /** Reads builds and the state of a family's source, within the store's access scope. */
 import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
 import type { Store } from '../../store/store.ts';
-import { latestChannel } from './plan/channels.ts';
-import { compareVersions } from './plan/versions.ts';
-import { imagePresets } from './presets.ts';
-import type { ImageSource } from './source.ts';
-import type { FamilySpec } from './spec.ts';
+import {
+  latestChannel,
+  compareVersions,
+  imagePresets,
+  type ImageSource,
+  type FamilySpec,
+} from '../families/index.ts';
 
 /** A build without the step's internal state, which may contain the user's cloud-config. */
 export type BuildView = Omit<ImageBuild, 'plan' | 'progress'>;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chooseDefaultUser, listCloneDefaults } from '../../../src/features/families/first-boot.ts';
+import { chooseDefaultUser, listCloneDefaults } from '../../../src/features/builds/first-boot.ts';
 
 type Case = [config: Record<string, unknown>, ciuser: string | undefined, expected: object];
 

@@ -2,10 +2,8 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 import { compareStrings } from '../../lib/compare.ts';
-import { needsCustomization, usesGuestAgent } from './customization.ts';
+import { needsCustomization, usesGuestAgent, imagePresets, type ImageSource } from '../families/index.ts';
 import { listCloneDefaults } from './first-boot.ts';
-import { imagePresets } from './presets.ts';
-import type { ImageSource } from './source.ts';
 
 const optionValues = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 

@@ -1,5 +1,5 @@
 import { defaultKeptVersions } from '../../domain/defaults.ts';
-import type { ImageSource } from './source.ts';
+import type { ImageSource } from '../families/index.ts';
 
 /** How users reach the clones of a template. Empty values select the defaults. */
 interface Login {

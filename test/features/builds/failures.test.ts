@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { assessFailures } from '../../../src/features/families/build-failures.ts';
+import { assessFailures } from '../../../src/features/builds/failures.ts';
 
 const repeat = (length: number) => Array.from({ length }, () => 'MIRROR_UNREACHABLE');
 
