@@ -1,6 +1,13 @@
 /**
  * The rules by which the removal gate keeps a template. Each is a pure function that returns a hold or nothing, and
- * states its own exemptions. No rule can overrule another, so a new rule can only keep more.
+ * states its own exemptions. One hold is enough to keep a template.
+ *
+ * A new rule can still lead to more removals, in two ways:
+ *
+ * - If an approval rule holds a replica, `keepPreviousImage` does not ask for a previous image. The approval can then
+ *   remove the last copy of the image.
+ * - The bulk rule in `gate.ts` counts only the templates that no rule holds. For example, the orphans of three builds
+ *   need approval, but if a rule holds those of one build, the others are removed without it.
  */
 import type { DeferralCode, PlannedRemoval } from '../../replication/index.ts';
 
