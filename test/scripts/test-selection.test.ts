@@ -13,8 +13,8 @@ test('each slow test runs in either the gate or the nightly stage', () => {
   expect(selected.toSorted()).toEqual(globSync(slowTests).toSorted());
 });
 
-test('the workflows and the tests of removal and authorization are not left to the nightly stage', () => {
-  const essential = /workflows\/|remov|safety-checks|access|auth/;
+test('the workflows and the tests of removal, recovery and authorization are not left to the nightly stage', () => {
+  const essential = /workflows\/|remov|\/recover\b|safety-checks|access|auth/;
   const nightly = [slowTests, 'test/**/*.store.*test.ts'].flatMap((tier) => selectTests(tier, 'nightly'));
   expect(nightly.filter((file) => essential.test(file.replace('accessibility', '')))).toEqual([]);
 });
