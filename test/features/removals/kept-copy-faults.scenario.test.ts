@@ -47,6 +47,11 @@ async function rebuildWith(fault: Fault) {
 }
 
 test.each<[string, Fault]>([
+  [
+    'gets another identity',
+    { do: 'set-guest', vmid: kept.vmid, config: { smbios1: 'uuid=00000000-0000-4000-9000-000000000001' } },
+  ],
+  ['becomes a regular guest', { do: 'set-guest', vmid: kept.vmid, config: { template: null } }],
   ['is deleted', { do: 'remove-guest', vmid: kept.vmid }],
   [
     'loses its disk',

@@ -442,6 +442,21 @@ describe("a family's deleted version", () => {
     expect((await lab.listProblems()).filter(({ severity }) => severity !== 'INFO')).toEqual([]);
   });
 
+  test('does not come back if it is revoked during its recovery', async () => {
+    const lab = await openFamily();
+    await lab.apply({
+      do: 'fault-on',
+      id: 'busy',
+      fault: { kind: 'storage-locked', storage: 'data', node: 'pve1' },
+    });
+    await lab.request('web-1', '--timeout=2s');
+    expect(lab.find(500)).toMatchObject({ name: 'incomplete-500-web-1' });
+    expect(await lab.hub('family', 'revoke', 'web', '1', '--reason', 'unsafe')).toMatchObject({ code: 0 });
+    await lab.apply({ do: 'fault-off', id: 'busy' });
+    await lab.run();
+    expect(lab.find(500)).toBeUndefined();
+  });
+
   test.each(['revoke web 1 --reason unsafe', 'promote web 1 stable'])(
     'is refused after %s',
     async (command) => {

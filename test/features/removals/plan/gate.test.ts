@@ -63,6 +63,7 @@ const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Chang
       { channels: ['debian@stable'], cause: 'ORPHANED' },
       { version: { isRetired: false } },
       { version: null },
+      { isKeptImage: true, cause: 'EXPIRED', version: null },
       { alias: 'debian' },
       { alias: 'debian', cause: 'ORPHANED', version: null },
       { alias: 'debian', cause: 'REPLACED', isReplacedBySameBuild: true },

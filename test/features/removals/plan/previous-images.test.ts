@@ -2,10 +2,12 @@ import { expect, test } from 'vitest';
 import {
   choosePreviousImage,
   dateImage,
+  sharesLimit,
   type ImageHistory,
   type ChoiceFacts,
   type ImageCopy,
 } from '../../../../src/features/removals/plan/previous-images.ts';
+import type { TemplateProfile } from '../../../../src/inventory/lineage/profile.ts';
 
 const day = 86_400_000;
 
@@ -85,4 +87,14 @@ test.each<[string, Partial<ImageHistory>, currentSince: number, replacedAt: numb
     currentSince,
     replacedAt,
   });
+});
+
+test.each<[string, boolean, Partial<TemplateProfile>]>([
+  ['the same name', true, {}],
+  ['the same name and another VMID', true, { vmid: 501 }],
+  ['another name', false, { name: 'rocky' }],
+  ['another kind', false, { kind: 'lxc' }],
+  ['another pool', false, { pool: 'tenant' }],
+])('a later image with %s counts towards the same limit: %s', (_title, expected, change) => {
+  expect(sharesLimit({ ...discovered(30), ...change }, discovered(10))).toBe(expected);
 });
