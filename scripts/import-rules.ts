@@ -8,7 +8,10 @@ const engine = ['guests', 'jobs', ...core];
 const placed = ['features/placements', ...engine];
 const services = ['features', 'access', 'webhooks', ...engine];
 
-/** The modules that each module may import. The most specific entry applies. Anything else is forbidden. */
+/**
+ * The modules that each module may import. The most specific entry applies. Anything else is forbidden. No core feature
+ * may reach families, builds or links: pass their facts in from `app/optional-features.ts` instead.
+ */
 const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'index.ts': ['app', 'config', ...services],
   'cli/commands/demo': ['simulator', 'cli', 'app', 'server', 'graphql', 'config', ...services],

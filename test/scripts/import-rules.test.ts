@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findImportViolations, findTierViolations } from '../../scripts/import-rules.ts';
 
@@ -37,6 +38,20 @@ test.each([
 ])('the file %s may not import %s (error code: %s)', (file, target, code) => {
   expect(check({ [file]: `import { a } from '${target}';` })).toEqual([code]);
 });
+
+test.each(['placements', 'replication', 'lookups', 'names', 'removals', 'classes'])(
+  'the core feature %s cannot reach families, builds or links, even through another feature',
+  (core) => {
+    const features = readdirSync(new URL('../../src/features', import.meta.url));
+    const reachable = new Set([core]);
+    for (const from of reachable)
+      for (const to of features)
+        if (check({ [`features/${from}/a.ts`]: `import '../${to}/index.ts';` }).length === 0)
+          reachable.add(to);
+    expect(reachable).toContain('placements');
+    expect(['families', 'builds', 'links'].filter((feature) => reachable.has(feature))).toEqual([]);
+  },
+);
 
 test.each([
   "import './b.ts';",
