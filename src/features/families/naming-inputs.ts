@@ -1,4 +1,5 @@
 /** Tells `features/names` which tags the templates of each family should have. */
+import { z } from 'zod';
 import { isRevoked } from '../../inventory/revocations.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
@@ -6,7 +7,6 @@ import type { FamilyTagLookup, NamingInputs } from '../names/index.ts';
 import { computeChannelTags } from './plan/channel-tags.ts';
 import { reconcileFamilies } from './reconciler.ts';
 import { readFamilies } from './repository.ts';
-import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
 interface NamingContext {
   readonly store: Store;
@@ -33,7 +33,7 @@ export async function loadFamilyTags({ store, clock }: NamingContext): Promise<F
     },
   });
   const names = rows
-    .filter(({ spec, _count: revoked }) => revoked.versions > 0 || setsNamesOrTags(parseStoredFamily(spec)))
+    .filter(({ spec, _count: revoked }) => revoked.versions > 0 || setsNamesOrTags(spec))
     .map(({ name }) => name);
   if (names.length === 0) return () => undefined;
   const families = await readFamilies(store.prisma, names);
@@ -49,6 +49,13 @@ export async function loadFamilyTags({ store, clock }: NamingContext): Promise<F
   return (versionId) => tagsByVersion.get(versionId);
 }
 
-function setsNamesOrTags({ channels, aliases, source }: FamilySpec): boolean {
-  return channels === 'tags' || Object.keys(aliases).length > 0 || source !== undefined;
+const namingFamilySchema = z.union([
+  z.object({ channels: z.literal('tags') }),
+  z.object({ aliases: z.record(z.string(), z.unknown()).refine((map) => Object.keys(map).length > 0) }),
+  z.object({ source: z.object({}) }),
+]);
+
+/** Checks only these keys of a stored definition, so that an invalid family without them stops no renaming. */
+function setsNamesOrTags(spec: string): boolean {
+  return namingFamilySchema.safeParse(JSON.parse(spec)).success;
 }

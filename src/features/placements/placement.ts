@@ -2,6 +2,7 @@
  * Decides the status of a placement, which is one original on one node. The first rule that applies wins:
  *
  * 1. The node has the original or an up-to-date replica: PRESENT, or UNKNOWN if the last scan did not see the node.
+ *    A link copy that is behind its source is OUTDATED.
  * 2. A run has an unfinished step for the copy: WAITING or IN_PROGRESS.
  * 3. The last scan did not see the node: UNKNOWN.
  * 4. The node needs no replica: SHARED or EXCLUDED.
@@ -46,6 +47,7 @@ export type PlacementStatus =
   | 'BLOCKED'
   | 'EXCLUDED'
   | 'UNKNOWN'
+  // Only for a replica without an original: see `placement-lists.ts`.
   | 'ORPHANED';
 
 interface StatusWithReason {
@@ -335,12 +337,13 @@ export function needsRepair({ integrity }: Pick<SnapshotTemplate, 'integrity'>):
  * created.
  */
 export function permitsUpdate(reason: Reason | undefined): boolean {
-  const copyOnly: ProblemCode[] = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
-  return reason === undefined || copyOnly.includes(reason.code);
+  const preventingOnlyNewCopies: ProblemCode[] = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
+  return reason === undefined || preventingOnlyNewCopies.includes(reason.code);
 }
 
 /** Returns whether a node has the replica that it needs, but with outdated settings. */
 export function needsUpdate({ unusable }: MissingReplica): boolean {
+  // The state OUTDATED means an older image, and the integrity OUTDATED older settings.
   return unusable?.state === 'PRESENT' && unusable.integrity === 'OUTDATED';
 }
 
@@ -363,7 +366,7 @@ export function needsReplica({ missingReplica, exclusion, required }: NodePlacem
   if (!required || missingReplica === undefined || missingReplica.status === 'UNKNOWN') return false;
   // No replica is needed if the exclusion is the reason for its absence. A copy that someone has requested in
   // ON_DEMAND mode still has the exclusion, but another reason.
-  return missingReplica.reasonCode !== exclusion?.code;
+  return !exclusion || missingReplica.reasonCode !== exclusion.code;
 }
 
 /**

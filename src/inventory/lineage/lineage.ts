@@ -108,6 +108,7 @@ function readRecordedLineages(
   const legacySources = findLegacyReplicas(templates, nodes);
   for (const template of templates) {
     const { vmid, proof } = template;
+    // The scan has found no evidence that this guest is a copy, so its stored row does not count.
     if (proof?.evidence === 'none') lineages.delete(vmid);
     const recorded = lineageFromMarker(template) ?? lineages.get(vmid) ?? { role: 'original', marked: false };
     const acceptsName = proof === undefined || proof.evidence === 'name';
@@ -129,6 +130,7 @@ function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
     sourceGeneration: marker.generation === unknownGeneration ? undefined : marker.generation,
     classId: marker.classId,
     classKey: marker.classKey,
+    // A legacy marker does not prove that Template Hub made the copy.
     marked: marker.token !== legacyToken,
     ...(marker.token === registeredToken && { registered: true }),
   };
