@@ -1,4 +1,5 @@
 import { sqltag as sql, type Sql } from '@prisma/client/runtime/client';
+import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
 import { trustRuleSchema, type TrustRule } from '../domain/trust.ts';
 import { describeUnknownCluster } from '../domain/unknown-cluster.ts';
 import { listEndpointAliases, type ClusterEndpoints } from '../lib/endpoint.ts';
@@ -77,6 +78,27 @@ export async function markRemovedClusters({ cluster }: Pick<Database, 'cluster'>
 
 /** Matches the templates that are not in a removed cluster, including those without a cluster. */
 export const whereListed = { cluster: { isNot: { removed: true } } } as const;
+
+/** Tells whether a template may answer a lookup. */
+export type ClusterPreference = (template: Pick<Template, 'clusterId'>) => boolean;
+
+/**
+ * Lookups prefer configured clusters, because imported rows may be an old picture of one of them. Other rows answer
+ * only if no configured cluster knows the name or VMID, even as a template that is deleted or must not be cloned.
+ *
+ * @param asked - Matches the templates with the requested name or VMID, in the requested cluster if there is one.
+ */
+export async function loadClusterPreference(
+  { template }: Pick<Database, 'template'>,
+  asked: Prisma.TemplateWhereInput,
+): Promise<ClusterPreference> {
+  const known = await template.findMany({
+    where: { AND: [asked, { cluster: { configured: true } }] },
+    select: { clusterId: true },
+  });
+  const preferred = new Set(known.map(({ clusterId }) => clusterId));
+  return ({ clusterId }) => preferred.size === 0 || preferred.has(clusterId);
+}
 
 /** Stores the policies of the clusters file, so that every reader can apply them. Writes only those that changed. */
 export async function recordFilePolicies(

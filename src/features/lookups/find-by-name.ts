@@ -4,7 +4,7 @@ import { hasYieldedName } from '../../inventory/assigned-name.ts';
 import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { listCopyConditions } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
-import { whereListed } from '../../store/clusters.ts';
+import { loadClusterPreference, whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClusterEvaluation } from '../placements/index.ts';
 import { readUnscopedCluster } from './context.ts';
@@ -39,7 +39,11 @@ export async function findTemplatesByName(
     originals.length > 0 ? { ...match, NOT: wherePublished } : match,
   );
   const found = await findServable(prisma, { ...inCluster, OR: [...named, ...replicas] });
-  return found.filter((row) => !row.isReplica || !hasYieldedName(row.proxmoxName, name));
+  const mayAnswer = await loadClusterPreference(prisma, {
+    ...inCluster,
+    OR: [{ name }, { proxmoxName: name }],
+  });
+  return found.filter(mayAnswer).filter((row) => !row.isReplica || !hasYieldedName(row.proxmoxName, name));
 }
 
 /** Finds the image that a template name means at the requested location. Undefined if no template has the name. */

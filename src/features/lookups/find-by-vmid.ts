@@ -2,7 +2,7 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { isSameCluster } from '../../inventory/lineage/relatives.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { whereListed } from '../../store/clusters.ts';
+import { loadClusterPreference, whereListed, type ClusterPreference } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readClusterEvaluation, type ClusterEvaluation } from '../placements/index.ts';
@@ -72,18 +72,18 @@ function listSubstituteIds(
  * original may not be served, unless it has only lost a disk and still has an intact replica.
  */
 export async function findInstances(prisma: Database, filter: OriginalFilter): Promise<Distribution | null> {
-  const found = await toDistribution(
-    prisma,
-    await preferNode(prisma, await findCandidates(prisma, filter), filter),
-  );
+  const asked = { ...whereCluster(filter), vmid: filter.vmid };
+  const mayAnswer = await loadClusterPreference(prisma, asked);
+  const candidates = await preferNode(prisma, await findCandidates(prisma, filter), filter);
+  const found = toDistribution(candidates, mayAnswer);
   if (found) return found;
-  const where = { ...whereCluster(filter), ...attachedReplica, vmid: filter.vmid };
-  const [replica] = await preferNode(prisma, await findServable(prisma, where), filter);
+  const replicas = await findServable(prisma, { ...asked, ...attachedReplica });
+  const [replica] = await preferNode(prisma, replicas.filter(mayAnswer), filter);
   if (!replica || replica.sourceVmid === null) return null;
   const rows = await findCandidates(prisma, { ...filter, vmid: replica.sourceVmid });
   return toDistribution(
-    prisma,
     rows.filter((row) => isSameCluster(row, replica)),
+    mayAnswer,
   );
 }
 
@@ -122,12 +122,12 @@ async function preferNode(
   return nearby.length > 0 ? nearby : rows;
 }
 
-async function toDistribution(
-  prisma: Database,
+function toDistribution(
   rows: readonly ServableTemplate[],
-): Promise<Distribution | null> {
+  mayAnswer: ClusterPreference,
+): Distribution | null {
   const originals = rows.filter(({ isReplica }) => !isReplica);
-  const original = await chooseOriginal(prisma, originals);
+  const original = originals.find(mayAnswer);
   if (!original) return null;
   const replicas = rows.filter((row) => row.isReplica && isSameCluster(row, original));
   const others = originals.filter((row) => !isSameCluster(row, original));
@@ -138,19 +138,6 @@ async function toDistribution(
       ...new Set(others.map(({ clusterId, clusterIp }) => clusterId ?? clusterIp ?? 'unknown')),
     ],
   };
-}
-
-/**
- * Prefers an original in a configured cluster. A cluster that exists only in imported data may be the same Proxmox
- * cluster under another ID.
- */
-async function chooseOriginal(
-  prisma: Database,
-  originals: readonly ServableTemplate[],
-): Promise<ServableTemplate | undefined> {
-  if (originals.length <= 1) return originals[0];
-  const others = await prisma.cluster.findMany({ where: { configured: false }, select: { id: true } });
-  return originals.find(({ clusterId }) => !others.some(({ id }) => id === clusterId)) ?? originals[0];
 }
 
 /** Matches the link copies of an original, including those of a build that the original has replaced. */

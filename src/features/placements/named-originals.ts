@@ -2,7 +2,7 @@
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { whereListed } from '../../store/clusters.ts';
+import { loadClusterPreference, whereListed } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
 import type { Standing } from './current-original.ts';
 import { readEvaluation } from './current.ts';
@@ -26,14 +26,18 @@ export async function findNamedOriginals(
   { store, clock }: { store: Store; clock: Pick<Clock, 'now'> },
   { name, clusterId }: { name: string; clusterId?: string },
 ): Promise<NamedOriginal[]> {
+  const where = { ...whereListed, ...whereActsAsOriginal, clusterId, OR: [{ name }, { proxmoxName: name }] };
+  const mayAnswer = await loadClusterPreference(store.prisma, where);
   const rows = await store.prisma.template.findMany({
-    where: { ...whereListed, ...whereActsAsOriginal, clusterId, OR: [{ name }, { proxmoxName: name }] },
+    where,
     orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }],
   });
   // A name means the same for a teacher, who has no evaluation. It only narrows the rows that the caller may read.
   const { clusters } = await readEvaluation({ store: store.unscoped ?? store, clock });
   return chooseNamedOriginals(
-    rows.map((row) => addStanding(row, clusters.find(({ id }) => id === row.clusterId)?.sharedNames ?? [])),
+    rows
+      .filter(mayAnswer)
+      .map((row) => addStanding(row, clusters.find(({ id }) => id === row.clusterId)?.sharedNames ?? [])),
   );
 }
 

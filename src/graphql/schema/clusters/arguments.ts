@@ -1,7 +1,7 @@
 import type { Cluster, PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
 import { describeUnknownCluster } from '../../../domain/unknown-cluster.ts';
 import { suggestAlternatives } from '../../../lib/suggestions.ts';
-import { explainUnknownCluster, whereListed } from '../../../store/clusters.ts';
+import { explainUnknownCluster, loadClusterPreference, whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import { builder } from '../builder.ts';
@@ -58,10 +58,11 @@ export async function findClusterOfTemplate(
   { template }: PrismaClient,
   vmid: number,
 ): Promise<string | undefined> {
-  const rows = await template.findMany({
+  const listed = await template.findMany({
     where: { ...whereListed, vmid },
     select: { clusterId: true, missingSince: true },
   });
+  const rows = listed.filter(await loadClusterPreference({ template }, { vmid }));
   const present = rows.filter(({ missingSince }) => missingSince === null);
   const ids = [...new Set((present.length > 0 ? present : rows).flatMap(({ clusterId }) => clusterId ?? []))];
   if (ids.length <= 1) return ids[0];
