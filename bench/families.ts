@@ -14,7 +14,7 @@ const seconds = Number(process.env['BENCH_SECONDS'] ?? 6);
 const rounds = 3;
 const fields = 'vmid name node clusterId';
 const byName = `query Named($family: String!, $node: String!) {
-  resolveTemplate(family: $family, clusterId: "cluster1", node: $node) { version reasonCode template { ${fields} } }
+  resolveTemplate(name: $family, clusterId: "cluster1", node: $node) { version reasonCode template { ${fields} } }
 }`;
 const byId = `query One($id: ID!) { template(id: $id) { ${fields} } }`;
 

@@ -32,6 +32,7 @@ import {
   type IncompleteGuest,
 } from '../features/classes/index.ts';
 import type { FamilySpec } from '../features/families/index.ts';
+import { readCurrentBaseIds } from '../features/lookups/index.ts';
 import {
   listAliasStatuses,
   listPlacements,
@@ -147,6 +148,8 @@ export interface Loaders {
   readonly classStatus: DataLoader<number, ClassStatus | undefined>;
   /** Loads the revision of a class's VM, by row ID. */
   readonly machineRevision: DataLoader<number, number | null>;
+  /** Loads the database IDs of a class's current bases, by class ID. */
+  readonly currentBaseIds: DataLoader<number, number[]>;
   readonly deployedClassState: DataLoader<number, DeployedState>;
   readonly classFailures: DataLoader<number, ClassFailure[]>;
   readonly incompleteGuests: DataLoader<number, IncompleteGuest[]>;
@@ -230,6 +233,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
       return new Map(await Promise.all([...new Set(ids)].map(load)));
     }, undefined),
     machineRevision: createLoader<number, number | null>((ids) => readRevisions(store.prisma, ids), null),
+    currentBaseIds: createLoader<number, number[]>((ids) => readCurrentBaseIds(store.prisma, ids), []),
     deployedClassState: createLoader((ids) => readDeployedStates(store.prisma, ids), 'DRAFT'),
     classFailures: createLoader<number, ClassFailure[]>((ids) => readClassFailures(store.prisma, ids), []),
     incompleteGuests: createLoader<number, IncompleteGuest[]>(

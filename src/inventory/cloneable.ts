@@ -54,7 +54,7 @@ export function findCloneObstacle(
   target: string,
   availability: Availability,
 ): CloneObstacle | undefined {
-  const { quorate, nodes, storages } = availability;
+  const { quorate, nodes } = availability;
   if (quorate === false) return { code: 'NO_QUORUM', message: 'The cluster has no quorum' };
   const involved = [target, template.node];
   const offline = nodes.find(({ name, state }) => state === 'OFFLINE' && involved.includes(name));
@@ -62,9 +62,7 @@ export function findCloneObstacle(
   if (hasHostDisk(template))
     return { code: 'HOST_DISK', message: 'The template uses a disk of its host, which Proxmox cannot clone' };
   const names = readCloneStorages(template);
-  const findOnTarget = (name: string) =>
-    storages.find((storage) => storage.node === target && storage.name === name && storage.enabled);
-  if (template.node !== target && !areShared(names, findOnTarget))
+  if (!isWithinReach(template, target, availability))
     return {
       code: 'NOT_SHARED',
       message: `The template is not on storage that is shared with node ${target}`,
@@ -77,6 +75,17 @@ export function findCloneObstacle(
     code: 'STORAGE_INACTIVE',
     message: `Storage ${inactive.name} is not active on node ${inactive.node}`,
   };
+}
+
+/** Returns whether a template is on the node `target` or on shared storage that it has, regardless of outages. */
+export function isWithinReach(
+  template: TemplateLocation,
+  target: string,
+  { storages }: Availability,
+): boolean {
+  const findOnTarget = (name: string) =>
+    storages.find((storage) => storage.node === target && storage.name === name && storage.enabled);
+  return template.node === target || areShared(readCloneStorages(template), findOnTarget) === true;
 }
 
 /** Lists the storages that are known to be inactive. A node that is not online reports nothing about its storages. */

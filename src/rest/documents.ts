@@ -34,7 +34,7 @@ export const documents = {
     }
   }`,
   channel: `query RestChannel($family: String!, $channel: String!, $node: String, $clusterId: String) {
-    resolveTemplate(family: $family, channel: $channel, node: $node, clusterId: $clusterId) {
+    resolveTemplate(name: $family, channel: $channel, node: $node, clusterId: $clusterId) {
       family
       version
       template {

@@ -66,7 +66,10 @@ export const restRoutes: Readonly<Record<string, RestRoute>> = {
   '/api/templates': createRoute(readListFilter, listTemplates, templateTables),
   '/api/templates/nodes': createRoute(readOriginal, showNodes, [...lookupTables, ...mergeTables]),
   '/api/templates/stats': createRoute(readCluster, showStats, templateTables),
-  '/api/templates/by-name/:name': createRoute(readTemplateName, listByName, lookupTables),
+  '/api/templates/by-name/:name': createRoute(readTemplateName, listByName, [
+    ...lookupTables,
+    ...mergeTables,
+  ]),
   // A scheduled revocation, or the end of a waiting period, changes this response without a write.
   '/api/families/:family/channels/:channel': createRoute(readChannelRequest, showChannel),
 };

@@ -80,6 +80,7 @@ test('in the demo, every tab shows a result, and the mutations copy and register
     NodeDistribution: {
       data: {
         nodeDistribution: { nodes: including({ node: 'pve2', isOriginal: false }) },
+        resolveTemplate: { node: 'pve2' },
         nearestTemplate: { node: 'pve2' },
       },
     },

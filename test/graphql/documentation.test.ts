@@ -21,7 +21,7 @@ function readExamples(file: string): string[] {
 const examples = globSync(['README.md', 'docs/**/*.md'], { cwd: root }).flatMap((file) =>
   readExamples(file).map((document, index) => [`${file} ${index + 1}`, document] as const),
 );
-const tabs = createGraphiqlTabs({ vmid: 9000, node: 'pve1' }).map(
+const tabs = createGraphiqlTabs({ vmid: 9000, name: 'debian', node: 'pve1' }).map(
   (document, index) => [`GraphiQL tab ${index + 1}`, document] as const,
 );
 

@@ -200,7 +200,7 @@ async function printNodes(
 
 const resolveDocument = graphql(`
   query ($family: String!, $channel: String!, $node: String, $clusterId: String) {
-    resolveTemplate(family: $family, channel: $channel, node: $node, clusterId: $clusterId) {
+    resolveTemplate(name: $family, channel: $channel, node: $node, clusterId: $clusterId) {
       family
       version
       vmid

@@ -1,8 +1,15 @@
 /** The first step of a lookup by channel, version or alias. Only families know what those mean. */
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { Evaluation } from '../placements/index.ts';
-import type { LookupContext } from './context.ts';
-import type { FoundImage, ImagePointer, ResolutionFacts, ResolutionRequest } from './plan/types.ts';
+import { readUnscopedCluster, type LookupContext } from './context.ts';
+import { listServingIds } from './plan/namesakes.ts';
+import type {
+  Destination,
+  FoundImage,
+  ImagePointer,
+  ResolutionFacts,
+  ResolutionRequest,
+} from './plan/types.ts';
 import type { LookupSubject } from './plan/wait.ts';
 import { findServableWithReplicas } from './servable.ts';
 
@@ -46,10 +53,15 @@ export interface ChannelContext extends LookupContext {
 export async function findImageByChannel(
   context: ChannelContext,
   request: ResolutionRequest,
+  { clusterIds }: Destination,
 ): Promise<FoundImage | undefined> {
   const found = await context.channels.findVersion(context, request);
   if (!found) return undefined;
   const { pointer, versionId } = found;
   if (versionId === undefined) return { pointer, instances: [] };
-  return { pointer, instances: await findServableWithReplicas(context.store, { versionId }, request) };
+  const instances = await findServableWithReplicas(context.store.prisma, { versionId });
+  const own = instances.filter(({ clusterId, node }) => clusterId === clusterIds[0] && node === request.node);
+  // An evaluation is costly, so it is read only if the node has several templates of the version.
+  const cluster = own.length > 1 ? await readUnscopedCluster(context, clusterIds) : undefined;
+  return { pointer, instances, preferredIds: cluster && listServingIds(own, cluster.originals) };
 }

@@ -1,22 +1,31 @@
 /** The first step of a lookup by template name. */
 import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import { hasYieldedName } from '../../inventory/assigned-name.ts';
+import { isWithinReach } from '../../inventory/cloneable.ts';
 import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { listCopyConditions } from '../../inventory/lineage/relatives.ts';
-import { getBuildKey } from '../../inventory/revocations.ts';
+import { getBuildKey, type Build } from '../../inventory/revocations.ts';
 import { loadClusterPreference, whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
-import type { ClusterEvaluation } from '../placements/index.ts';
-import { readUnscopedCluster } from './context.ts';
+import { readEvaluation } from '../placements/index.ts';
+import { readClassBases } from './bases.ts';
+import { readUnscopedCluster, type LookupContext } from './context.ts';
 import type { ChannelContext } from './find-by-channel.ts';
-import type { FoundImage, ResolutionRequest } from './plan/types.ts';
+import { getClassKey, isCurrent, listBaseCandidates, type ClassBase } from './plan/bases.ts';
+import { getOriginalVmid, listMeanings, listPassedOver, sortDisplacedLast } from './plan/namesakes.ts';
+import type {
+  Destination,
+  FoundImage,
+  ImagePointer,
+  ResolutionRequest,
+  ServableTemplate,
+} from './plan/types.ts';
 import {
   attachedReplica,
   findServable,
   findServableWithReplicas,
   whereCluster,
   type ClusterFilter,
-  type ServableTemplate,
 } from './servable.ts';
 
 /**
@@ -46,15 +55,35 @@ export async function findTemplatesByName(
   return found.filter(mayAnswer).filter((row) => !row.isReplica || !hasYieldedName(row.proxmoxName, name));
 }
 
+/** Lists the result of `findTemplatesByName` for clients, many of which clone the first template. */
+export async function listTemplatesByName(
+  { store, now }: LookupContext,
+  filter: ClusterFilter & { readonly name: string },
+): Promise<ServableTemplate[]> {
+  const found = await findTemplatesByName(store.prisma, filter);
+  // An evaluation is costly, and most names have one original.
+  if (new Set(found.map(getOriginalVmid)).size <= 1) return found;
+  const { clusters } = await readEvaluation({ store: store.unscoped ?? store, clock: { now: () => now } });
+  return sortDisplacedLast(found, clusters);
+}
+
 /** Finds the image that a template name means at the requested location. Undefined if no template has the name. */
 export async function findImageByName(
   context: ChannelContext,
   request: ResolutionRequest,
-  clusterIds: readonly string[],
+  destination: Destination,
 ): Promise<FoundImage | undefined> {
-  const { store, channels } = context;
-  const { prisma } = store;
-  const { family: name, node } = request;
+  return (
+    (await findBaseImage(context, request, destination)) ?? findOriginalImage(context, request, destination)
+  );
+}
+
+async function findOriginalImage(
+  context: ChannelContext,
+  { family: name, node }: ResolutionRequest,
+  { clusterIds, availability }: Destination,
+): Promise<FoundImage | undefined> {
+  const { prisma } = context.store;
   const named = await prisma.template.findMany({
     where: { ...whereListed, name, state: { notIn: ['MISSING', 'PREVIOUS'] } },
   });
@@ -62,60 +91,76 @@ export async function findImageByName(
   const cluster = await readUnscopedCluster(context, clusterIds);
   const passedOver = cluster ? listPassedOver(cluster, name, node) : [];
   const matches = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
-  const usable = matches.filter(({ id }) => !passedOver.includes(id));
-  // A revoked build does not hide a usable build of the same name.
-  const buildIds = (usable.length > 0 ? usable : named).map(getBuildKey);
-  const revocation = await prisma.revokedBuild.findFirst({
-    where: { revokedFrom: { not: null }, buildId: { in: buildIds } },
-  });
-  const revokedFrom = revocation?.revokedFrom ?? null;
-  const recordedReason = revokedFrom && (await channels.findRevocationReason(context, buildIds));
-  const revokedReason = recordedReason ?? 'no reason is recorded';
-  const local = typeof node === 'string' ? usable.filter((template) => template.node === node) : usable;
-  const originals = [...new Set(local.map(getOriginalVmid))];
-  const ids = usable.map(({ id }) => id);
+  const usable = matches.filter(({ id, isClassTemplate }) => !isClassTemplate && !passedOver.includes(id));
+  const meanings = listMeanings(usable, { originals: cluster?.originals ?? [], node, availability });
+  // Templates out of the node's reach stay, so that a failed lookup can say where the name is available.
+  const isElsewhere = (row: ServableTemplate) =>
+    typeof node === 'string' && !isWithinReach(row, node, availability);
+  const ids = usable
+    .filter((row) => meanings.includes(getOriginalVmid(row)) || isElsewhere(row))
+    .map(({ id }) => id);
   // This adds all replicas of the matching originals, including those that have yielded the name.
-  const instances = await findServableWithReplicas(store, { id: { in: ids } }, request);
+  const instances = await findServableWithReplicas(prisma, { id: { in: ids } });
+  const withoutBases = named.filter(({ isClassTemplate }) => !isClassTemplate);
   return {
-    pointer: { isChannel: false, version: null, revokedFrom, revokedReason, originals },
-    instances: instances.filter((instance) => ids.includes(instance.id)),
+    pointer: { ...(await readPointer(context, usable, withoutBases)), meanings },
+    instances: instances.filter(({ id }) => ids.includes(id)),
   };
 }
 
-/** Returns the VMID of a replica's original, if it is known, or else the template's own VMID. */
-function getOriginalVmid({ isReplica, sourceVmid, vmid }: ServableTemplate): number {
-  return isReplica && sourceVmid ? sourceVmid : vmid;
+/** Finds the current bases with a name. Undefined if the caller sees no base with it, or if it is an original's. */
+async function findBaseImage(
+  context: ChannelContext,
+  { family: name }: ResolutionRequest,
+  { clusterIds: [clusterId] }: Destination,
+): Promise<FoundImage | undefined> {
+  if (clusterId === undefined) return undefined;
+  const { store } = context;
+  const { matches, all } = await readClassBases(store.prisma, { clusterId, name });
+  if (matches.length === 0) return undefined;
+  if (await isNameOfOriginal((store.unscoped ?? store).prisma, { clusterId, name }, matches))
+    return undefined;
+  const current = matches.filter((base) => isCurrent(base, all));
+  const candidates = listBaseCandidates(current, all);
+  const vmidByClass = new Map([...matches, ...current].map((base) => [getClassKey(base), base.vmid]));
+  const pointer = await readPointer(context, candidates.instances, current);
+  return {
+    ...candidates,
+    pointer: { ...pointer, meanings: [...vmidByClass.values()], classId: matches[0]?.classId },
+  };
 }
 
 /**
- * Lists the IDs of the originals and replicas that a lookup by name passes over. A node uses the current
- * original, or else its own stand-in, or else the displaced image until the current one has arrived.
- *
- * @param node - Without it, only the current original counts.
+ * Returns whether some bases share their name with an original or its replicas. Their own original keeps the name after
+ * its deletion, or else everybody would get a class's base during a rebuild.
  */
-function listPassedOver(
-  { originals, sharedNames }: ClusterEvaluation,
-  name: string,
-  node: string | null | undefined,
-): number[] {
-  return sharedNames
-    .filter((shared) => shared.name === name)
-    .flatMap(({ namesakes }) => {
-      const rows = originals.filter(({ id }) => namesakes.some(({ row }) => row?.id === id));
-      const current = rows.flatMap(({ standing, placements }) =>
-        standing === 'CURRENT' ? placements.filter((item) => item.node === node) : [],
-      );
-      const isOwnStandIn = (vmid: number | undefined) =>
-        current.some(({ servedBy }) => servedBy && servedBy === vmid);
-      const displaced = namesakes.filter(({ standing }) => standing === 'DISPLACED');
-      const ownStandIn = displaced.find(({ row }) => isOwnStandIn(row?.vmid));
-      const isServed = !node || ownStandIn !== undefined || current.some(({ isUsable }) => isUsable);
-      const others = [
-        ...namesakes.filter(({ standing }) => standing === 'OTHER_POOL'),
-        ...displaced.filter((item) => isServed && item !== ownStandIn),
-      ].flatMap(({ row, replicas }) => [row, ...replicas]);
-      // Shared storage must not give a contested name to further nodes either.
-      const contested = rows.filter((row) => row.standing === 'CONTESTED' && node && row.node !== node);
-      return [...others, ...contested].flatMap((template) => template?.id ?? []);
-    });
+async function isNameOfOriginal(
+  prisma: Database,
+  { clusterId, name }: { clusterId: string; name: string },
+  bases: readonly ClassBase[],
+): Promise<boolean> {
+  const named = await prisma.template.findMany({ where: { clusterId, name, isClassTemplate: false } });
+  const hasOwner = named.some((row) => {
+    if (bases.some(({ sourceVmid }) => sourceVmid === row.vmid)) return true;
+    // A base may have been replicated before it was registered.
+    const isCopyOfBase = bases.some(({ vmid }) => vmid === getOriginalVmid(row));
+    return row.state !== 'MISSING' && row.state !== 'PREVIOUS' && !isCopyOfBase;
+  });
+  const id = { in: bases.flatMap(({ classId }) => classId ?? []) };
+  return hasOwner || (await prisma.class.count({ where: { id, sourceName: name } })) > 0;
+}
+
+/** Reads the revocation of a name's image. A revoked build does not hide a usable build of the same name. */
+async function readPointer(
+  context: ChannelContext,
+  usable: readonly Build[],
+  named: readonly Build[],
+): Promise<ImagePointer> {
+  const buildIds = (usable.length > 0 ? usable : named).map(getBuildKey);
+  const revocation = await context.store.prisma.revokedBuild.findFirst({
+    where: { revokedFrom: { not: null }, buildId: { in: buildIds } },
+  });
+  const revokedFrom = revocation?.revokedFrom ?? null;
+  const reason = revokedFrom && (await context.channels.findRevocationReason(context, buildIds));
+  return { isChannel: false, version: null, revokedFrom, revokedReason: reason ?? 'no reason is recorded' };
 }

@@ -6,13 +6,15 @@ import { loadClusterPreference, whereListed, type ClusterPreference } from '../.
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readClusterEvaluation, type ClusterEvaluation } from '../placements/index.ts';
+import { readClassBases } from './bases.ts';
+import { listBaseCandidates } from './plan/bases.ts';
+import type { Candidates, ServableTemplate } from './plan/types.ts';
 import {
   attachedReplica,
   findServable,
   readWithRefusals,
   whereCluster,
   type ClusterFilter,
-  type ServableTemplate,
 } from './servable.ts';
 
 /** The locations of an original and its replicas. */
@@ -29,6 +31,28 @@ interface OriginalFilter extends ClusterFilter {
   readonly vmid: number;
   /** The same VMID can exist in several clusters. Those that have this node are preferred. */
   readonly node?: string;
+}
+
+/** The templates that hold the image of a VMID, and their cluster. */
+export interface VmidImage extends Candidates {
+  readonly clusterId: string | null;
+}
+
+/** Finds the image that the VMID of an original, a replica or a class base means. Null if there is none. */
+export async function findImageByVmid(
+  context: { store: Store; clock: Pick<Clock, 'now'> },
+  filter: OriginalFilter,
+): Promise<VmidImage | null> {
+  const { prisma } = context.store;
+  const distribution = await findDistribution(context, filter);
+  const asked = { ...whereCluster(filter), vmid: filter.vmid };
+  const { matches, all } = await readClassBases(prisma, asked);
+  const bases = matches.length > 0 ? matches.filter(await loadClusterPreference(prisma, asked)) : [];
+  // The VMID can be an original's in one cluster and a base's in another.
+  const [owner] = await preferNode(prisma, distribution ? [distribution.original, ...bases] : bases, filter);
+  const base = matches.find(({ id }) => id === owner?.id);
+  if (base) return { clusterId: base.clusterId, ...listBaseCandidates([base], all) };
+  return distribution && { clusterId: distribution.original.clusterId, instances: distribution.instances };
 }
 
 /**

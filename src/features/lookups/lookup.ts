@@ -2,33 +2,43 @@
 import { whereReplica } from '../../domain/template-role.ts';
 import { readAvailability } from '../../inventory/cloneable.ts';
 import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
 import { latestChannel, readEvaluation, type Evaluation } from '../placements/index.ts';
-import { readUnscopedCluster } from './context.ts';
 import { findImageByChannel, type ChannelContext } from './find-by-channel.ts';
 import { findImageByName } from './find-by-name.ts';
-import type { Distribution } from './find-by-vmid.ts';
-import { chooseMerged, chooseNearest, chooseShared, keepServing } from './plan/choose-for-node.ts';
-import { offerInstance, postpone, resolveTemplate } from './plan/resolution.ts';
-import type { Resolution, ResolutionFacts, ResolutionReason, ResolutionRequest } from './plan/types.ts';
+import type { VmidImage } from './find-by-vmid.ts';
+import { chooseForNode } from './plan/choose-for-node.ts';
+import { postpone, resolveTemplate } from './plan/resolution.ts';
+import type {
+  Resolution,
+  ResolutionFacts,
+  ResolutionReason,
+  ResolutionRequest,
+  ServableTemplate,
+} from './plan/types.ts';
 import { explainWait } from './plan/wait.ts';
-import type { ServableTemplate } from './servable.ts';
 
-/** The reasons that a template on shared storage can overcome, or that the placements can explain. */
+/** The reasons that may end by themselves, or that the placements can explain. */
 const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
   'FAMILY_NOT_FOUND',
   'CHANNEL_EMPTY',
   'NOT_ON_NODE',
   'NOT_IN_CLUSTER',
-  'NOT_CLONEABLE',
 ]);
 
-/** Completes a lookup by VMID, which starts with `findDistribution`. Null if the node can clone no template. */
+/** Completes a lookup by VMID, which starts with `findImageByVmid`. Null if the node can clone no template. */
 export async function findNearest(
-  prisma: Database,
-  { original, instances }: Distribution,
+  store: Store,
+  image: VmidImage,
   node: string,
 ): Promise<ServableTemplate | null> {
-  return chooseNearest(instances, node, await readAvailability(prisma, original.clusterId));
+  const choice = chooseForNode(image, node, await readUnscopedAvailability(store, image.clusterId));
+  return choice && !choice.obstacle ? choice.template : null;
+}
+
+/** Teachers cannot read storages. The templates to choose from are already limited to the caller's scope. */
+function readUnscopedAvailability(store: Store, clusterId: string | null = null) {
+  return readAvailability((store.unscoped ?? store).prisma, clusterId);
 }
 
 /**
@@ -49,10 +59,15 @@ export async function readResolutionFacts(
   request: ResolutionRequest,
 ): Promise<ResolutionFacts> {
   const clusterIds = await findClusterIds(context.store.prisma, request);
-  let image = await findImageByChannel(context, request);
+  const availability = await readUnscopedAvailability(
+    context.store,
+    request.ignoreObstacles ? null : clusterIds[0],
+  );
+  const destination = { clusterIds, availability };
+  let image = await findImageByChannel(context, request, destination);
   if (!image && request.channel === latestChannel)
-    image = await findImageByName(context, request, clusterIds);
-  return { clusterIds, pointer: image?.pointer, instances: image?.instances ?? [] };
+    image = await findImageByName(context, request, destination);
+  return { ...destination, ...(image ?? { pointer: undefined, instances: [] }) };
 }
 
 /** Lists the configured clusters that match the requested node and cluster ID. */
@@ -68,27 +83,17 @@ async function findClusterIds(prisma: Database, { node, clusterId }: ResolutionR
   return clusters.map(({ id }) => id).sort();
 }
 
-/** The second step. An evaluation is costly, so it is read only if the node's own templates give no clear answer. */
+/** The second step. An evaluation is costly, so it is read only to explain a failure. */
 async function resolveForNode(
   context: ChannelContext,
   request: ResolutionRequest,
-  found: ResolutionFacts,
+  facts: ResolutionFacts,
 ): Promise<Resolution> {
   const { store, now, channels } = context;
-  const readOriginals = async () => (await readUnscopedCluster(context, found.clusterIds))?.originals ?? [];
-  const hasSeveral = found.instances.filter(({ node }) => node === request.node).length > 1;
-  const facts = hasSeveral ? keepServing(request, found, await readOriginals()) : found;
   const resolution = resolveTemplate(request, facts, now);
   const { reasonCode, reason } = resolution;
-  if (reasonCode === 'NAME_AMBIGUOUS') {
-    const instance = chooseMerged(request, facts, await readOriginals());
-    if (instance) return offerInstance(resolution, instance, instance.obstacle);
-  }
   if (!unavailableReasons.has(reasonCode)) return resolution;
   const evaluation = await readEvaluation({ store, clock: { now: () => now } });
-  const shared = chooseShared(evaluation, request, facts);
-  if (shared) return offerInstance(resolution, shared.instance, shared.obstacle);
-  if (reasonCode === 'NOT_CLONEABLE') return resolution;
   const wait = await readWait({ ...context, evaluation }, request, facts);
   if (wait !== undefined) return postpone(resolution, wait);
   const details = await channels.explainUnavailable({ ...context, evaluation }, request, facts);
@@ -102,7 +107,8 @@ async function readWait(
   facts: ResolutionFacts,
 ): Promise<string | undefined> {
   const { store, now, channels, evaluation } = context;
-  const { clusterIds } = facts;
+  const { clusterIds, pointer } = facts;
+  if (pointer?.classId) return readBaseWait(store.prisma, pointer.classId, request);
   const cluster = evaluation.clusters.find(({ id }) => id === clusterIds[0]);
   const byName = request.channel === latestChannel ? { name: request.family } : undefined;
   const subject = (await channels.findAwaitedVersions(context, request, facts)) ?? byName;
@@ -123,4 +129,18 @@ async function readWait(
     findFamily,
     now,
   });
+}
+
+/** Finds an unfinished base that has the requested name or is meant for the node, as during a publication. */
+async function readBaseWait(
+  prisma: Database,
+  classId: number,
+  { family: name, node }: ResolutionRequest,
+): Promise<string | undefined> {
+  const steps = await prisma.replicationStep.findMany({
+    where: { classId, kind: 'CLASS_BASE', finishedAt: null },
+    select: { name: true, targetNode: true },
+  });
+  const awaited = steps.find((step) => step.name === name || step.targetNode === node);
+  return awaited && `The class's new base on ${awaited.targetNode} is planned or in progress.`;
 }

@@ -1,17 +1,11 @@
 /** Reads the templates that a lookup may return, which are those that are safe to clone. */
-import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
-import {
-  availabilityColumns,
-  findCloneObstacle,
-  findCloneRefusal,
-  readRevocations,
-} from '../../inventory/cloneable.ts';
+import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
 import { areShared, readCloneStorages } from '../../inventory/shared-storage.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
-import type { Store } from '../../store/store.ts';
-import type { ResolutionRequest, VersionInstance } from './plan/types.ts';
+import type { ServableTemplate } from './plan/types.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
 export interface ClusterFilter {
@@ -40,10 +34,14 @@ const columns = {
   storageNames: true,
   cloneStorageNames: true,
   lastVerifiedAt: true,
+  state: true,
+  isClassTemplate: true,
+  classId: true,
+  sourceGeneration: true,
+  copiedAt: true,
+  discoveredAt: true,
+  createdAt: true,
 } as const;
-
-/** An original or a replica that a lookup may return. */
-export type ServableTemplate = Pick<Template, keyof typeof columns>;
 
 /** Lists the matching templates that may be cloned, sorted by ID. */
 export async function findServable(
@@ -55,8 +53,7 @@ export async function findServable(
 
 /** Lists the matching templates, sorted by ID, each with the reason why it may not be cloned, if any. */
 export async function readWithRefusals(prisma: Database, where: Prisma.TemplateWhereInput) {
-  const select = { ...columns, state: true } as const;
-  const rows = await prisma.template.findMany({ where, select, orderBy: { id: 'asc' } });
+  const rows = await prisma.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });
   const isRevoked = await readRevocations(prisma, rows);
   return rows.map((row) => ({ ...row, refusal: findCloneRefusal({ ...row, isRevoked: isRevoked(row) }) }));
 }
@@ -66,11 +63,9 @@ export const attachedReplica: Prisma.TemplateWhereInput = { ...whereReplica, sta
 
 /** Lists the matching templates and their replicas that may be served, sorted by VMID. */
 export async function findServableWithReplicas(
-  store: Store,
+  prisma: Database,
   where: Prisma.TemplateWhereInput,
-  { ignoreObstacles }: ResolutionRequest,
-): Promise<VersionInstance[]> {
-  const { prisma } = store;
+): Promise<ServableTemplate[]> {
   // Besides originals, this matches the replicas of a promoted build whose original is gone.
   const whereMember = { ...where, ...whereListed, state: { not: 'MISSING' } } as const;
   const members = await prisma.template.findMany({
@@ -88,45 +83,15 @@ export async function findServableWithReplicas(
     .map(({ clusterId, vmid }) => ({ ...wherePresentReplica, clusterId, sourceVmid: vmid }));
   const templates = await prisma.template.findMany({
     where: { OR: [whereMember, ...whereReplicas] },
-    select: {
-      id: true,
-      vmid: true,
-      name: true,
-      clusterId: true,
-      node: true,
-      isReplica: true,
-      state: true,
-      integrity: true,
-      buildId: true,
-      storageNames: true,
-      cloneStorageNames: true,
-    },
+    select: columns,
     orderBy: [{ vmid: 'asc' }, { id: 'asc' }],
   });
   const isRevoked = await readRevocations(prisma, templates);
-  // Teachers cannot read storages. The templates are already limited to the caller's scope.
-  const availabilities = await readAvailabilities(
-    (store.unscoped ?? store).prisma,
-    ignoreObstacles ? [] : templates.flatMap(({ clusterId }) => clusterId ?? []),
+  return templates.filter(
+    (row) =>
+      !findCloneRefusal({ ...row, isRevoked: isRevoked(row), isCarrier: true }) &&
+      !removals.some(({ clusterId, vmid }) => clusterId === row.clusterId && vmid === row.vmid),
   );
-  return templates.flatMap((row) => {
-    const { clusterId, node, id, vmid, name, isReplica } = row;
-    if (findCloneRefusal({ ...row, isRevoked: isRevoked(row), isCarrier: true })) return [];
-    const isBeingRemoved = removals.some((step) => step.clusterId === clusterId && step.vmid === vmid);
-    if (clusterId === null || node === null || isBeingRemoved) return [];
-    const availability = availabilities.get(clusterId);
-    const obstacle = availability && findCloneObstacle(row, node, availability);
-    return { id, vmid, name, isReplica, clusterId, node, obstacle };
-  });
-}
-
-/** Reads the availability of some clusters, by ID. */
-async function readAvailabilities(prisma: Database, clusterIds: readonly string[]) {
-  const clusters = await prisma.cluster.findMany({
-    where: { id: { in: [...new Set(clusterIds)] } },
-    select: { id: true, ...availabilityColumns },
-  });
-  return new Map(clusters.map((cluster) => [cluster.id, cluster]));
 }
 
 /** Reads a node's storages, and returns a test for whether Proxmox clones a template of another node to it. */

@@ -10,11 +10,11 @@ import {
 /** The order of the root fields, with one line for the core and one for each feature. */
 const rootFields = {
   Query: `templates template nodeDistribution stats
-    templatesByName nearestTemplate templateChanges keptImages currentOriginals
+    resolveTemplate nearestTemplate templatesByName templateChanges keptImages currentOriginals
     clusters cluster problems storageUsage
     replicationRuns replicationRun pendingRemovals
     classes class
-    families family resolveTemplate
+    families family
     links
     viewer apiTokens auditEvents webhooks server servers node
     headline placementCounts rosterPreview imagePresets listingDelays`,
@@ -49,7 +49,7 @@ const notes: Readonly<Partial<Record<string, string>>> = {
 export function presentSchema(schema: GraphQLSchema): GraphQLSchema {
   const description = [
     'Template Hub tracks the templates of Proxmox VE clusters, and copies each to the nodes that need it.',
-    'Begin with the queries `templates`, `nodeDistribution` and `stats`. `resolveTemplate` says which VMID to clone on a node.',
+    'Begin with the queries `templates`, `nodeDistribution` and `stats`. To find what to clone on a node, use `resolveTemplate` for a name, and `nearestTemplate` for a VMID.',
     'The main mutations are `replicate`, `recoverTemplate` and `registerClassTemplate`.',
   ].join('\n\n');
   const config = schema.toConfig();

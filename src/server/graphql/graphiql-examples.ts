@@ -3,28 +3,29 @@ import { whereListed } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
 
 /** The VMID and node to use in example queries if the database has no templates. */
-const defaultExample: GraphiqlExample = { vmid: 9000, node: 'pve1' };
+const defaultExample: GraphiqlExample = { vmid: 9000, name: 'debian-13', node: 'pve1' };
 
 /** Picks an existing template and a target node to use in the example queries. */
 export async function findGraphiqlExample({ prisma }: Store): Promise<GraphiqlExample> {
   const original = await prisma.template.findFirst({
     where: { ...whereListed, ...whereActsAsOriginal, state: 'PRESENT', clusterId: { not: null } },
     orderBy: { id: 'asc' },
-    select: { vmid: true, node: true, clusterId: true },
+    select: { vmid: true, name: true, node: true, clusterId: true },
   });
   if (!original) return defaultExample;
-  const { vmid, node, clusterId } = original;
+  const { vmid, name, node, clusterId } = original;
   const other = await prisma.node.findFirst({
     where: { clusterId: clusterId ?? '', name: { not: node ?? '' } },
     orderBy: { name: 'asc' },
     select: { name: true },
   });
-  return { vmid, node: other?.name ?? node ?? defaultExample.node };
+  return { vmid, name, node: other?.name ?? node ?? defaultExample.node };
 }
 
 /** The template and target node used in example queries. */
 export interface GraphiqlExample {
   readonly vmid: number;
+  readonly name: string;
   readonly node: string;
   /** Inputs that the mutation tabs really apply. Only the demo has them; otherwise both tabs are dry runs. */
   readonly demoInputs?: {
@@ -73,7 +74,7 @@ query Templates {
 }
 `;
 
-function distributionTab({ vmid, node }: GraphiqlExample): string {
+function distributionTab({ vmid, name, node }: GraphiqlExample): string {
   return `# Show which nodes have a template
 # or one of its replicas.
 query NodeDistribution {
@@ -83,6 +84,12 @@ query NodeDistribution {
     nodes { node vmid isOriginal lastVerifiedAt }
     otherClusters
   }
+  # What to clone on a node, for a name:
+  resolveTemplate(
+    name: ${JSON.stringify(name)}
+    node: ${JSON.stringify(node)}
+  ) { vmid node reason }
+  # The same for a VMID:
   nearestTemplate(vmid: ${vmid}, node: ${JSON.stringify(node)}) {
     vmid
     node

@@ -30,6 +30,8 @@ test.each(['namesake-1-x', 'namesake-1-name'])("a user's template may be named %
   await site.make(501, 'new', { name });
   await site.settle();
   expect(await site.lookUp(name)).toEqual(['new', 'new', 'new']);
+  const listed = await listByName(site, name);
+  expect([listed[0], listed.at(-1)]).toEqual([501, 500]);
   expect(await site.listWarnings()).toEqual([]);
 });
 

@@ -42,7 +42,12 @@ export async function startDemoServer(options: DemoServerOptions): Promise<DemoS
   await once(output, 'open');
   const logger = createLogger({ level: 'debug', format: 'json', output });
   const { clock, random } = context;
-  const demoExample = { vmid: demoInputs.registerClassTemplate.sourceVmid, node: 'pve2', demoInputs };
+  const demoExample = {
+    vmid: demoInputs.registerClassTemplate.sourceVmid,
+    name: 'ubuntu-22.04-template',
+    node: 'pve2',
+    demoInputs,
+  };
   const hub = await createTemplateHub({ config: buildConfig(options), logger, clock, random, demoExample });
   const { url } = await hub.start();
   return {

@@ -274,7 +274,7 @@ export type SourceCheck = NonNullable<ResultOf<typeof checkSourceDocument>['payl
 
 export const resolveDocument = graphql(`
   query Resolve($family: String!, $channel: String!, $clusterId: String!, $node: String!) {
-    resolveTemplate(family: $family, channel: $channel, clusterId: $clusterId, node: $node) {
+    resolveTemplate(name: $family, channel: $channel, clusterId: $clusterId, node: $node) {
       node
       vmid
       version

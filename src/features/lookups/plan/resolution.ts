@@ -1,28 +1,25 @@
 /** Turns the facts of a lookup by name or channel into its answer: a template, or the reason why there is none. */
-import type { CloneObstacle } from '../../../inventory/cloneable.ts';
-import { chooseAtLocation } from './choose-for-node.ts';
-import type {
-  Resolution,
-  ResolutionFacts,
-  ResolutionReason,
-  ResolutionRequest,
-  VersionInstance,
-} from './types.ts';
+import { findCloneObstacle } from '../../../inventory/cloneable.ts';
+import { chooseForNode } from './choose-for-node.ts';
+import type { Resolution, ResolutionFacts, ResolutionReason, ResolutionRequest } from './types.ts';
 
-/**
- * Selects the template to clone. Never falls back to a node other than the requested one. `now` is in epoch
- * milliseconds.
- */
+/** Selects the template to clone. `now` is in epoch milliseconds. */
 export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFacts, now: number): Resolution {
   const { family } = request;
   const version = facts.pointer?.version ?? null;
   const rejection =
     checkPointer(request, facts, now) ?? checkLocation(request, facts) ?? checkName(family, facts);
   if (rejection) return { family, version, instance: null, reasonCode: rejection[0], reason: rejection[1] };
-  const instance = chooseAtLocation(facts.instances, request);
-  if (instance) return offerInstance({ family, version }, instance, instance.obstacle);
-  const others = facts.instances.filter(
-    ({ clusterId, obstacle }) => facts.clusterIds.includes(clusterId) && !obstacle,
+  const { clusterIds, availability } = facts;
+  const instances = facts.instances.filter(({ clusterId }) => clusterId === clusterIds[0]);
+  const choice = chooseForNode({ ...facts, instances }, request.node, availability);
+  if (choice?.obstacle) {
+    const reason = `${describe(family, version)} cannot be cloned. ${choice.obstacle.message}.`;
+    return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
+  }
+  if (choice) return { family, version, instance: choice.template, reasonCode: null, reason: null };
+  const others = instances.filter(
+    (row) => row.node !== null && !findCloneObstacle(row, row.node, availability),
   );
   const where = others.map(({ node, vmid }) => `${node} (${vmid})`).join(', ');
   const elsewhere =
@@ -33,17 +30,6 @@ export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFac
       : (['NOT_IN_CLUSTER', `cluster ${request.clusterId}`] as const);
   const reason = `${describe(family, version)} is not on ${location}: ${elsewhere}.`;
   return { family, version, instance: null, reasonCode, reason };
-}
-
-/** Resolves a request to the template that was found for it, unless an obstacle keeps it from being cloned. */
-export function offerInstance(
-  { family, version }: Pick<Resolution, 'family' | 'version'>,
-  instance: VersionInstance,
-  obstacle: CloneObstacle | undefined,
-): Resolution {
-  if (!obstacle) return { family, version, instance, reasonCode: null, reason: null };
-  const reason = `${describe(family, version)} cannot be cloned. ${obstacle.message}.`;
-  return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
 }
 
 /** Tells the client to repeat a failed lookup. `wait` is a sentence that says what the lookup waits for. */
@@ -64,7 +50,7 @@ function checkPointer(
   const { version, isChannel, revokedFrom, revokedReason } = pointer;
   if (version === null && isChannel)
     return ['CHANNEL_EMPTY', `Channel ${family}@${channel} does not point to a version yet.`];
-  if (version === null && !pointer.originals)
+  if (version === null && !pointer.meanings)
     return ['CHANNEL_NOT_FOUND', `Family ${family} has no channel or version named ${channel}.`];
   if (revokedFrom === null || revokedFrom.getTime() > now) return undefined;
   return ['REVOKED', `${describe(family, version)} was revoked: ${revokedReason}`];
@@ -75,9 +61,12 @@ function describe(name: string, version: string | null): string {
 }
 
 function checkName(name: string, { pointer }: ResolutionFacts): ResolutionFailure | undefined {
-  if (!pointer?.originals || pointer.originals.length <= 1) return undefined;
-  const vmids = pointer.originals.join(', ');
-  return ['NAME_AMBIGUOUS', `Several templates are named ${name} (${vmids}). Rename all but one.`];
+  if (!pointer?.meanings || pointer.meanings.length <= 1) return undefined;
+  const vmids = pointer.meanings.join(', ');
+  return [
+    'NAME_AMBIGUOUS',
+    `Several templates are named ${name} (${vmids}). Rename all but one, or look one up by its VMID.`,
+  ];
 }
 
 function checkLocation(

@@ -1,4 +1,5 @@
-import type { CloneObstacle } from '../../../inventory/cloneable.ts';
+import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Availability } from '../../../inventory/cloneable.ts';
 
 /** A request to find the template to clone for a given family, channel and location. */
 export interface ResolutionRequest {
@@ -26,16 +27,32 @@ export type ResolutionReason =
   | 'NOT_ON_NODE'
   | 'NOT_CLONEABLE';
 
-/** An existing template, either an original or a replica, that holds the requested image. */
-export interface VersionInstance {
-  readonly id: number;
-  readonly vmid: number;
-  readonly name: string;
-  readonly clusterId: string;
-  readonly node: string;
-  readonly isReplica: boolean;
-  /** Why Proxmox cannot clone it on its own node at present. */
-  readonly obstacle?: CloneObstacle;
+/** An original, a replica or a class base that a lookup may return. */
+export type ServableTemplate = Pick<
+  Template,
+  | 'id'
+  | 'name'
+  | 'proxmoxName'
+  | 'vmid'
+  | 'clusterIp'
+  | 'clusterId'
+  | 'node'
+  | 'isReplica'
+  | 'isClassTemplate'
+  | 'sourceVmid'
+  | 'buildId'
+  | 'integrity'
+  | 'storageNames'
+  | 'cloneStorageNames'
+  | 'lastVerifiedAt'
+>;
+
+/** The result of the first step of every lookup. */
+export interface Candidates {
+  /** The templates that hold the requested image, and are safe to clone. */
+  readonly instances: readonly ServableTemplate[];
+  /** The IDs of those to use if the node can clone them, such as the class base that was asked for. */
+  readonly preferredIds?: readonly number[];
 }
 
 /** What a name, a channel or a version points to. */
@@ -45,29 +62,34 @@ export interface ImagePointer {
   readonly version: string | null;
   readonly revokedFrom: Date | null;
   readonly revokedReason: string | null;
-  /** Only for a template name: the VMIDs of the originals that it matches at the requested location. */
-  readonly originals?: readonly number[];
+  /** Only for a template name: a VMID for each original or class that it can mean at the requested location. */
+  readonly meanings?: readonly number[];
+  /** Only for the name of a class base: the class, if it is known. */
+  readonly classId?: number | null;
 }
 
 /** The result of the first step of a lookup by name or channel. */
-export interface FoundImage {
+export interface FoundImage extends Candidates {
   /** Undefined if no family or template has the name. */
   readonly pointer: ImagePointer | undefined;
-  /** The image's templates, sorted by VMID. Outdated replicas are excluded. */
-  readonly instances: readonly VersionInstance[];
+}
+
+/** What is known about the place where the clone will be created. */
+export interface Destination {
+  /** IDs of the clusters that match the requested node and cluster. */
+  readonly clusterIds: readonly string[];
+  /** The availability of the first of those clusters. */
+  readonly availability: Availability;
 }
 
 /** The input of the second step. */
-export interface ResolutionFacts extends FoundImage {
-  /** IDs of the clusters that match the requested node and cluster. */
-  readonly clusterIds: readonly string[];
-}
+export type ResolutionFacts = FoundImage & Destination;
 
 /** The template to clone, or the reason why none is available. */
 export interface Resolution {
   readonly family: string;
   readonly version: string | null;
-  readonly instance: VersionInstance | null;
+  readonly instance: ServableTemplate | null;
   readonly reasonCode: ResolutionReason | null;
   readonly reason: string | null;
 }

@@ -199,12 +199,19 @@ export const ClassRef = builder.prismaNode('Class', {
 builder.prismaObjectFields('Class', (t) => ({
   baseTemplates: t.prismaField({
     type: ['Template'],
-    description: 'The base template and its replicas, sorted by database ID.',
-    resolve: (query, { id }, _args, { loaders }) =>
-      loaders.templateList.load({
-        parent: { classId: id },
-        query: { ...query, where: { isClassTemplate: true }, orderBy: { id: 'asc' } },
-      }),
+    description:
+      'The base templates on all nodes: first the current ones, then those that were replaced or deleted, each sorted by database ID. Registered and imported bases are never replaced.',
+    resolve: async (query, { id }, _args, { loaders }) => {
+      const [bases, currentIds] = await Promise.all([
+        loaders.templateList.load({
+          parent: { classId: id },
+          query: { ...query, where: { isClassTemplate: true }, orderBy: { id: 'asc' } },
+        }),
+        loaders.currentBaseIds.load(id),
+      ]);
+      const current = new Set(currentIds);
+      return bases.toSorted((a, b) => Number(current.has(b.id)) - Number(current.has(a.id)));
+    },
   }),
   machines: t.prismaField({
     type: ['ClassMachine'],

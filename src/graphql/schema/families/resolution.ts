@@ -12,7 +12,8 @@ const ResolutionReason = defineEnum('ResolutionReason', {
     CLUSTER_NOT_FOUND: 'The cluster does not exist.',
     NODE_NOT_FOUND: 'The node does not exist.',
     NODE_AMBIGUOUS: 'Several clusters have a node with the requested name.',
-    NAME_AMBIGUOUS: 'Different templates at the requested location have the name.',
+    NAME_AMBIGUOUS:
+      'Different templates at the requested location have the name, or the bases of several classes do.',
     NOT_IN_CLUSTER: 'The cluster has no template of the requested version.',
     NOT_ON_NODE: 'The requested node has no up-to-date template of the requested version.',
     NOT_CLONEABLE:
@@ -68,10 +69,13 @@ builder.queryField('resolveTemplate', (t) =>
   t.field({
     type: TemplateResolution,
     args: {
-      family: t.arg.string({
-        required: true,
+      name: t.arg.string({
         description:
-          'Name of a family, an alias in the cluster or, with `latest`, the name of a template, in that order of precedence. An alias comes before a family of another cluster, and with `latest` stands for its own channel.',
+          'Required. Name of a family, an alias in the cluster or, with `latest`, the name of a template or else of a class base, in that order of precedence. An alias comes before a family of another cluster, and with `latest` stands for its own channel.',
+      }),
+      family: t.arg.string({
+        description: 'The former spelling of `name`.',
+        deprecationReason: 'Use `name`.',
       }),
       channel: t.arg.string({
         defaultValue: 'latest',
@@ -85,11 +89,17 @@ builder.queryField('resolveTemplate', (t) =>
       }),
     },
     description:
-      'Returns the template to clone on a node for the given family and channel, or for a template name. If that node has no copy and cannot use the template on shared storage, or if Proxmox cannot clone it at present, the result gives the reason.',
+      'Returns the template to clone on a node for a name (for a VMID, use `nearestTemplate`). The name of a class base means the current base with that name. If that node has no copy and cannot use the template on shared storage, or if Proxmox cannot clone it at present, the result gives the reason.',
     resolve: (_parent, args, { store, clock, services: { channels } }) => {
+      const name = args.name ?? args.family;
+      if (typeof name !== 'string' || name !== (args.family ?? name))
+        throw new RequestError(
+          'BAD_USER_INPUT',
+          'Specify the template with "name", which replaces "family".',
+        );
       if (typeof args.node !== 'string' && typeof args.clusterId !== 'string')
         throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');
-      return lookUpTemplate({ store, channels, now: clock.now() }, args);
+      return lookUpTemplate({ store, channels, now: clock.now() }, { ...args, family: name });
     },
   }),
 );

@@ -1,7 +1,8 @@
 import {
   findDistribution,
+  findImageByVmid,
   findNearest,
-  findTemplatesByName,
+  listTemplatesByName,
   whereRemoteCopyOf,
   type Distribution,
   type ServableTemplate,
@@ -21,29 +22,30 @@ builder.queryFields((t) => ({
     },
     complexity: { field: 1, multiplier: 20 },
     description:
-      'Lists the templates with a given name, and the replicas of originals with that name. Revoked versions, outdated replicas and templates that are not verified are excluded.',
-    resolve: async (query, _parent, args, { prisma }) => {
-      const ids = (await findTemplatesByName(prisma, args)).map(({ id }) => id);
-      return prisma.template.findMany({ ...query, where: { id: { in: ids } }, orderBy: { id: 'asc' } });
+      'Lists the templates with a given name, and the replicas of originals with that name. A displaced original and its replicas come last. Revoked versions, outdated replicas and templates that are not verified are excluded.',
+    resolve: async (query, _parent, args, { store, clock, loaders }) => {
+      const found = await listTemplatesByName({ store, now: clock.now() }, args);
+      const rows = await Promise.all(found.map(({ id }) => loaders.templates.load({ id, query })));
+      return rows.flatMap((row) => row ?? []);
     },
   }),
   nearestTemplate: t.prismaField({
     type: 'Template',
     nullable: true,
     args: {
-      vmid: t.arg.int({ required: true, description: 'VMID of the original template or of a replica.' }),
+      vmid: t.arg.int({ required: true, description: 'VMID of an original, a replica or a class base.' }),
       node: t.arg.string({ required: true, description: 'Node on which the clone will be created.' }),
       ...clusterArguments,
     },
     description:
-      'Returns the template to clone for a node: the one on that node, or else one on shared storage that it has. Null if Proxmox can clone none to the node. The candidates are those of `nodeDistribution`. Revoked versions, outdated replicas and templates that are not verified are excluded.',
+      'Returns the template to clone on a node for a VMID (for a name, use `resolveTemplate`): the one on that node, or else one on shared storage that it has. Null if Proxmox can clone none to the node. For an original or a replica, the candidates are those of `nodeDistribution`. A class base gives itself if the node can clone it, or else a base of its class with the same content. Revoked versions, outdated replicas and templates that are not verified are excluded.',
     resolve: async (query, _parent, args, context) => {
       const { prisma } = context;
       await requireCluster(prisma, args);
-      const distribution = await findDistribution(context, args);
-      if (!distribution) return null;
-      await requireNode(prisma, { clusterId: distribution.original.clusterId, name: args.node });
-      const found = await findNearest(prisma, distribution, args.node);
+      const image = await findImageByVmid(context, args);
+      if (!image) return null;
+      await requireNode(prisma, { clusterId: image.clusterId, name: args.node });
+      const found = await findNearest(context.store, image, args.node);
       return found && prisma.template.findUnique({ ...query, where: { id: found.id } });
     },
   }),

@@ -1,5 +1,5 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
-import { loadSharedStorageCheck } from '../../../features/lookups/index.ts';
+import { getBaseRevision, loadSharedStorageCheck } from '../../../features/lookups/index.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateRole, TemplateState } from '../enums.ts';
@@ -58,6 +58,13 @@ export const TemplateRef = builder.prismaNode('Template', {
         'ID of the cluster that this template was transferred from, if any. A transferred template is the source for replicas in the receiving cluster.',
     }),
     classId: t.exposeInt('classId', { nullable: true, description: 'Database ID of the associated class.' }),
+    classRevision: t.int({
+      nullable: true,
+      select: { isClassTemplate: true, sourceGeneration: true },
+      description:
+        'The revision that a class base holds (see `Class.revision`). 0 if it was not published from a teacher VM, as for registered and imported bases. Null for other templates.',
+      resolve: (row) => (row.isClassTemplate ? getBaseRevision(row) : null),
+    }),
     generation: t.exposeString('generation', {
       nullable: true,
       description: `Content fingerprint, which changes when the template is rebuilt. ${forOwnClients}`,

@@ -1,7 +1,7 @@
 import { familyChannels } from '../../../../src/features/families/channel-source.ts';
 import { readResolutionFacts } from '../../../../src/features/lookups/lookup.ts';
 import { resolveTemplate } from '../../../../src/features/lookups/plan/resolution.ts';
-import type { VersionInstance, Resolution } from '../../../../src/features/lookups/plan/types.ts';
+import type { ServableTemplate, Resolution } from '../../../../src/features/lookups/plan/types.ts';
 import type { TestEnvironment } from '../../../support/environment/environment.ts';
 import { listGuests, type Guest } from '../people/world.ts';
 import type { Ledger } from './ledger.ts';
@@ -97,23 +97,23 @@ export class ResolutionAuditor {
     return changed?.some(({ kind }) => kind === 'Template' || kind === 'Family') !== false;
   }
 
-  /** Resolves the channels on every node, with one database read per channel. */
+  /** Resolves the channels on every node, with one database read per channel and cluster. */
   async #resolve(channels: readonly string[]): Promise<ResolutionSample[]> {
     const { store, clock } = this.#environment;
     const samples: ResolutionSample[] = [];
     for (const channel of channels) {
       const request = { family: family.name, channel };
-      const sharedFacts = await readResolutionFacts(
-        { store, channels: familyChannels, now: clock.now() },
-        { ...request, clusterId: clusters[0].id },
-      );
-      for (const { id: clusterId, nodes } of clusters)
+      for (const { id: clusterId, nodes } of clusters) {
+        const facts = await readResolutionFacts(
+          { store, channels: familyChannels, now: clock.now() },
+          { ...request, clusterId },
+        );
         for (const node of nodes) {
           const location = { clusterId, node };
-          const facts = { ...sharedFacts, clusterIds: [clusterId] };
           const resolution = resolveTemplate({ ...request, ...location }, facts, clock.now());
           samples.push({ channel, ...location, resolution });
         }
+      }
     }
     return samples;
   }
@@ -138,10 +138,11 @@ export class ResolutionAuditor {
 
   /** Identifies the served build by its disk content, regardless of VMIDs, settings and lineage markers. */
   #findViolation(
-    { clusterId, vmid, node }: VersionInstance,
+    { clusterId, vmid, node }: ServableTemplate,
     { channel, version }: { channel: string; version: string },
     templates: readonly Guest[],
   ): string | undefined {
+    if (clusterId === null || node === null) return `template ${vmid} has no location`;
     const ledger = this.#ledger;
     if (ledger.isUnseen({ clusterId, vmid }, node)) return undefined;
     const guest = templates.find(

@@ -3,9 +3,26 @@ import { findPreviousVersion } from '../../../../src/domain/channel-history.ts';
 import { resolveTemplate } from '../../../../src/features/lookups/plan/resolution.ts';
 import type { ResolutionFacts } from '../../../../src/features/lookups/plan/types.ts';
 
-const instance = { id: 1, vmid: 100, name: 'x', clusterId: 'lab', node: 'pve1', isReplica: true };
+const instance = {
+  id: 1,
+  vmid: 100,
+  name: 'x',
+  clusterId: 'lab',
+  node: 'pve1',
+  isReplica: true,
+  proxmoxName: 'x',
+  clusterIp: null,
+  isClassTemplate: false,
+  sourceVmid: 200,
+  buildId: null,
+  integrity: 'VERIFIED',
+  storageNames: null,
+  cloneStorageNames: null,
+  lastVerifiedAt: null,
+} as const;
+const availability = { quorate: true, nodes: [], storages: [] };
 const pointer = { isChannel: true, version: '1', revokedFrom: new Date(1000), revokedReason: 'old' };
-const facts: ResolutionFacts = { pointer, clusterIds: ['lab'], instances: [instance] };
+const facts: ResolutionFacts = { pointer, clusterIds: ['lab'], availability, instances: [instance] };
 const request = { family: 'x', channel: 'stable', node: 'pve1' };
 
 test('a version with a scheduled revocation can still be looked up until the revocation takes effect', () => {

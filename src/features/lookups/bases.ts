@@ -1,0 +1,58 @@
+/** Reads class bases for the first step of a lookup. The rules are in `plan/bases.ts`. */
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { parsePublishedRevision } from '../../inventory/lineage/publication.ts';
+import type { Database } from '../../store/database.ts';
+import { isCurrent, type ClassBase } from './plan/bases.ts';
+import { readWithRefusals } from './servable.ts';
+
+/** What a deleted class leaves behind may hold a teacher's files, and is never served. */
+const whereBase: Prisma.TemplateWhereInput = {
+  isClassTemplate: true,
+  state: { not: 'MISSING' },
+  OR: [{ classId: null }, { class: { state: { not: 'DELETED' } } }],
+};
+
+/** Reads the bases that match a condition, and all bases of their classes. Both lists are sorted by ID. */
+export async function readClassBases(
+  prisma: Database,
+  where: Prisma.TemplateWhereInput,
+): Promise<{ matches: ClassBase[]; all: ClassBase[] }> {
+  const found = await prisma.template.findMany({
+    where: { AND: [whereBase, where] },
+    select: { id: true, classId: true },
+  });
+  if (found.length === 0) return { matches: [], all: [] };
+  const ids = found.map(({ id }) => id);
+  const inClasses = { classId: { in: [...new Set(found.flatMap(({ classId }) => classId ?? []))] } };
+  const rows = await readWithRefusals(prisma, { AND: [whereBase, { OR: [{ id: { in: ids } }, inClasses] }] });
+  const steps = await prisma.replicationStep.findMany({
+    where: { ...inClasses, kind: 'CLASS_BASE', phase: 'DONE' },
+    select: { classId: true, vmid: true, sourceGeneration: true },
+  });
+  const all = rows.map((row) => {
+    const isOfClass = ({ classId }: { classId: number | null }) =>
+      classId !== null && classId === row.classId;
+    const revision = getBaseRevision(row);
+    const isMade = revision > 0 || steps.some((step) => isOfClass(step) && step.vmid === row.vmid);
+    // A publication is in force from its first base on. Its step proves that even if the base was deleted.
+    const latestRevision = Math.max(revision, ...[...rows, ...steps].filter(isOfClass).map(getBaseRevision));
+    const addedAt = ((isMade ? row.copiedAt : row.discoveredAt) ?? row.createdAt).getTime();
+    return { ...row, isMade, revision, latestRevision, addedAt, isServable: !row.refusal };
+  });
+  return { matches: all.filter(({ id }) => ids.includes(id)), all };
+}
+
+/** Returns the publication that a base holds, or 0 if it was not published from a teacher VM. */
+export function getBaseRevision({ sourceGeneration }: { sourceGeneration: string | null }): number {
+  return parsePublishedRevision(sourceGeneration) ?? 0;
+}
+
+/** Returns the database IDs of the current bases, by class ID. */
+export async function readCurrentBaseIds(
+  prisma: Database,
+  classIds: readonly number[],
+): Promise<Map<number, number[]>> {
+  const { all } = await readClassBases(prisma, { classId: { in: [...classIds] } });
+  const current = all.filter((base) => isCurrent(base, all));
+  return new Map(classIds.map((id) => [id, current.flatMap((base) => (base.classId === id ? base.id : []))]));
+}

@@ -1,0 +1,121 @@
+/** Which image a node gets if several originals have the same name. */
+import { isWithinReach, type Availability } from '../../../inventory/cloneable.ts';
+import type { ClusterEvaluation, EvaluatedOriginal } from '../../placements/index.ts';
+import type { ServableTemplate } from './types.ts';
+
+/** Returns the VMID of a replica's original, if it is known, or else the template's own VMID. */
+export function getOriginalVmid({ isReplica, sourceVmid, vmid }: ServableTemplate): number {
+  return isReplica && sourceVmid ? sourceVmid : vmid;
+}
+
+/**
+ * Lists the IDs of the originals and replicas that a lookup by name passes over. A node uses the current
+ * original, or else its own stand-in, or else the displaced image until the current one has arrived.
+ *
+ * @param node - Without it, only the current original counts.
+ */
+export function listPassedOver(
+  { originals, sharedNames }: ClusterEvaluation,
+  name: string,
+  node: string | null | undefined,
+): number[] {
+  return sharedNames
+    .filter((shared) => shared.name === name)
+    .flatMap(({ namesakes }) => {
+      const rows = originals.filter(({ id }) => namesakes.some(({ row }) => row?.id === id));
+      const current = rows.flatMap(({ standing, placements }) =>
+        standing === 'CURRENT' ? placements.filter((item) => item.node === node) : [],
+      );
+      const isOwnStandIn = (vmid: number | undefined) =>
+        current.some(({ servedBy }) => servedBy && servedBy === vmid);
+      const displaced = namesakes.filter(({ standing }) => standing === 'DISPLACED');
+      const ownStandIn = displaced.find(({ row }) => isOwnStandIn(row?.vmid));
+      const isServed = !node || ownStandIn !== undefined || current.some(({ isUsable }) => isUsable);
+      const others = [
+        ...namesakes.filter(({ standing }) => standing === 'OTHER_POOL'),
+        ...displaced.filter((item) => isServed && item !== ownStandIn),
+      ].flatMap(({ row, replicas }) => [row, ...replicas]);
+      // Shared storage must not give a contested name to further nodes either.
+      const contested = rows.filter((row) => row.standing === 'CONTESTED' && node && row.node !== node);
+      return [...others, ...contested].flatMap((template) => template?.id ?? []);
+    });
+}
+
+interface NameFacts {
+  readonly originals: readonly EvaluatedOriginal[];
+  readonly node: string | null | undefined;
+  readonly availability: Availability;
+}
+
+/** Lists the VMIDs of the originals that a name can mean on a node, given the templates that match the name. */
+export function listMeanings(matches: readonly ServableTemplate[], facts: NameFacts): number[] {
+  const vmids = [...new Set(listClosest(matches, facts).map(getOriginalVmid))];
+  const merged = findMergedOriginal(vmids, facts);
+  return merged === undefined ? vmids : [merged];
+}
+
+/**
+ * A name means what the node has, or else what the policy lets it use on shared storage. Any other template on shared
+ * storage counts only if its right to the name is undisputed.
+ */
+function listClosest(matches: readonly ServableTemplate[], { originals, node, availability }: NameFacts) {
+  if (typeof node !== 'string') return matches;
+  const own = matches.filter((template) => template.node === node);
+  if (own.length > 0) return own;
+  const shared = matches.filter((template) => isWithinReach(template, node, availability));
+  const intended = shared.filter((template) =>
+    originals
+      .find(({ id }) => id === template.id)
+      ?.placements.some((item) => item.node === node && item.isUsable),
+  );
+  if (intended.length > 0) return intended;
+  const disputed = originals.filter(({ standing }) => standing === 'DISPLACED' || standing === 'CONTESTED');
+  return shared.filter((template) => !disputed.some(({ vmid }) => vmid === getOriginalVmid(template)));
+}
+
+/**
+ * Finds the original that takes the place of all others: the one that serves the node or, among those that count as
+ * one, preferably one that is online and selected.
+ */
+function findMergedOriginal(vmids: readonly number[], { originals, node }: NameFacts): number | undefined {
+  const placements = originals
+    .filter(({ vmid }) => vmids.includes(vmid))
+    .flatMap((source) =>
+      source.placements
+        .filter((item) => item.node === (node ?? source.node))
+        .map((item) => ({ ...item, source })),
+    )
+    .sort((a, b) => Number(b.cloneable) - Number(a.cloneable) || Number(!b.exclusion) - Number(!a.exclusion));
+  const ranked = placements.map(({ source }) => source.vmid);
+  const areAllOthers = ({ length }: readonly unknown[]) => length === vmids.length - 1;
+  return (
+    ranked.find((vmid) => node && areAllOthers(placements.filter(({ servedBy }) => servedBy === vmid))) ??
+    ranked.find((vmid) => areAllOthers(placements.filter(({ source }) => source.mergedWith.includes(vmid))))
+  );
+}
+
+/** Lists the IDs of a node's templates, without those in whose place another original serves the node. */
+export function listServingIds(
+  own: readonly ServableTemplate[],
+  originals: readonly EvaluatedOriginal[],
+): number[] {
+  const replaced = originals
+    .flatMap(({ placements }) => placements)
+    .filter(({ servedBy }) => servedBy !== undefined);
+  return own.map(({ id }) => id).filter((id) => !replaced.some(({ templateId }) => templateId === id));
+}
+
+/** Moves the replicas of displaced originals to the end, followed by those originals. */
+export function sortDisplacedLast(
+  templates: readonly ServableTemplate[],
+  clusters: readonly ClusterEvaluation[],
+): ServableTemplate[] {
+  const displaced = clusters
+    .flatMap(({ sharedNames }) => sharedNames.flatMap(({ namesakes }) => namesakes))
+    .filter(({ standing }) => standing === 'DISPLACED');
+  const last = [
+    ...displaced.flatMap(({ replicas }) => replicas),
+    ...displaced.flatMap(({ row }) => row ?? []),
+  ].map(({ id }) => id);
+  return templates.toSorted((a, b) => last.indexOf(a.id) - last.indexOf(b.id));
+}

@@ -1,0 +1,194 @@
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { z } from 'zod';
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
+import { findImageByVmid, lookUpTemplate } from '../../../src/features/lookups/index.ts';
+import { formatPublishedGeneration } from '../../../src/inventory/lineage/publication.ts';
+import { createScopedStore } from '../../../src/store/scoped-store.ts';
+import { startHub, type StartedHub } from '../../server/start-hub.ts';
+
+const clusterId = 'lab';
+const nodes = ['pve1', 'pve2', 'pve3'];
+const onNas = { cloneStorageNames: 'nas' };
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub({ empty: true });
+  const { prisma } = hub.store;
+  await prisma.cluster.create({ data: { id: clusterId, name: 'lab', host: 'lab.test', configured: true } });
+  await prisma.node.createMany({ data: nodes.map((name) => ({ clusterId, name })) });
+  const nas = {
+    clusterId,
+    name: 'nas',
+    type: 'nfs',
+    shared: true,
+    content: 'images',
+    active: true,
+    enabled: true,
+  };
+  await prisma.storage.createMany({ data: nodes.map((node) => ({ ...nas, node })) });
+  await prisma.class.createMany({
+    data: [1, 2, 3].map((id) => ({ id, clusterId, name: `Class ${id}`, ownerId: `teacher${id}` })),
+  });
+});
+afterAll(() => hub.close());
+
+beforeEach(async () => {
+  const { prisma } = hub.store;
+  await prisma.replicationRun.deleteMany();
+  await prisma.template.deleteMany();
+  await prisma.revokedBuild.deleteMany();
+  await prisma.node.updateMany({ data: { state: 'ONLINE' } });
+  await prisma.class.updateMany({ data: { state: 'DRAFT' } });
+  await prisma.template.create({
+    data: { clusterId, vmid: 9000, node: 'pve1', name: 'debian', buildId: 'a' },
+  });
+});
+
+type Columns = Partial<Prisma.TemplateCreateManyInput>;
+
+const update = (vmid: number, data: Columns) =>
+  hub.store.prisma.template.updateMany({ where: { vmid }, data });
+
+async function register(vmid: number, node: string, columns: Columns = {}) {
+  const lineage = { isReplica: true, isClassTemplate: true, classId: 1, sourceVmid: 9000, buildId: 'a' };
+  await hub.store.prisma.template.create({
+    data: { ...lineage, clusterId, vmid, node, name: 'base', ...columns },
+  });
+}
+
+/** Records a base of class 1 that Template Hub has made, or only its unfinished step. Higher VMIDs are newer. */
+async function make(vmid: number, node: string, { buildId = 'a', isDone = true } = {}) {
+  const { prisma } = hub.store;
+  const shared = { clusterId, classId: 1, name: `base-${node}`, sourceVmid: 9000, sourceGeneration: buildId };
+  const { id: runId } = await prisma.replicationRun.create({
+    data: { clusterId, classId: 1, trigger: 'TIMER' },
+  });
+  const step = {
+    runId,
+    vmid,
+    targetNode: node,
+    method: 'test',
+    token: `t${vmid}`,
+    kind: 'CLASS_BASE',
+  } as const;
+  await prisma.replicationStep.create({
+    data: { ...shared, ...step, ...(isDone && { phase: 'DONE', finishedAt: new Date(vmid) }) },
+  });
+  if (isDone) await register(vmid, node, { ...shared, buildId, copiedAt: new Date(vmid) });
+}
+
+const answer = z.object({ vmid: z.number().nullable(), reasonCode: z.string().nullish() }).nullable();
+
+/** Returns the VMID or the reason code that each node gets for a name or a VMID. */
+function lookUp(key: string | number) {
+  return Promise.all(
+    nodes.map(async (node) => {
+      const { data } = await hub.query(
+        typeof key === 'number'
+          ? `{ found: nearestTemplate(vmid: ${key}, node: "${node}") { vmid } }`
+          : `{ found: resolveTemplate(name: "${key}", node: "${node}") { vmid reasonCode } }`,
+      );
+      const found = answer.parse(data?.['found']);
+      return found && (found.vmid ?? found.reasonCode);
+    }),
+  );
+}
+
+test.each<Columns>([{ name: 'exam' }, { buildId: 'b' }, { classId: 2 }, { integrity: 'UNVERIFIED' }])(
+  'a registered base leads to its equal on another node, but not to a base with %j',
+  async (difference) => {
+    await register(101, 'pve1');
+    await register(102, 'pve2');
+    await register(103, 'pve3', difference);
+    expect(await lookUp(101)).toEqual([101, 102, null]);
+    await update(101, { integrity: 'DISK_MISSING' });
+    expect(await lookUp(101)).toEqual([null, 102, null]);
+  },
+);
+
+test('a base on shared storage gives itself until its node is off', async () => {
+  await register(101, 'pve1', onNas);
+  await register(102, 'pve2');
+  expect(await lookUp(101)).toEqual([101, 101, 101]);
+  expect(await lookUp('base')).toEqual([101, 102, 101]);
+  await hub.store.prisma.node.updateMany({ where: { name: 'pve1' }, data: { state: 'OFFLINE' } });
+  expect(await lookUp(101)).toEqual([null, 102, null]);
+  expect(await lookUp('base')).toEqual(['NOT_CLONEABLE', 102, 'NOT_CLONEABLE']);
+});
+
+test('a name never gives the old revision, even during a publication, and a VMID keeps its revision', async () => {
+  const buildId = formatPublishedGeneration(1, 'token');
+  await make(101, 'pve1');
+  await make(102, 'pve2');
+  await register(103, 'pve3');
+  await make(111, 'pve1', { buildId });
+  await make(110, 'pve2', { buildId, isDone: false });
+  expect(await lookUp('base-pve1')).toEqual([111, 'NOT_CLONEABLE', 'NOT_ON_NODE']);
+  expect(await lookUp('base-pve2')).toEqual(nodes.map(() => 'NOT_CLONEABLE'));
+  await make(112, 'pve2', { buildId });
+  expect(await lookUp('base-pve1')).toEqual([111, 112, 'NOT_ON_NODE']);
+  expect(await lookUp(101)).toEqual([101, 102, null]);
+  expect(await lookUp('base')).toContain(103);
+  const { data } = await hub.query(
+    '{ template(vmid: 111) { classRevision class { baseTemplates { vmid } } } }',
+  );
+  const baseTemplates = [103, 111, 112, 101, 102].map((vmid) => ({ vmid }));
+  expect(data).toEqual({ template: { classRevision: 1, class: { baseTemplates } } });
+});
+
+test('a base that is made again from a rebuilt original takes the name', async () => {
+  await make(101, 'pve1');
+  await make(102, 'pve2');
+  await make(111, 'pve1', { buildId: 'b' });
+  expect(await lookUp('base-pve1')).toEqual([111, 'NOT_ON_NODE', 'NOT_ON_NODE']);
+});
+
+test("an original's name and VMID give no base, even after its deletion", async () => {
+  await register(102, 'pve2', { name: 'debian' });
+  expect(await lookUp('debian')).toEqual([9000, 'NOT_ON_NODE', 'NOT_ON_NODE']);
+  expect(await lookUp(9000)).toEqual([9000, null, null]);
+  await update(9000, { state: 'MISSING' });
+  expect(await lookUp('debian')).not.toContain(102);
+  expect(await lookUp(102)).toEqual([null, 102, null]);
+});
+
+test('a name of several classes is ambiguous, except for teachers, who see only their own', async () => {
+  await register(101, 'pve1');
+  await register(102, 'pve2', { classId: 2, ...onNas });
+  expect(await lookUp('base')).toEqual(nodes.map(() => 'NAME_AMBIGUOUS'));
+  const scope = (ownerId: string) => createScopedStore(hub.store, { clusters: null, hub: false, ownerId });
+  const resolve = (ownerId: string) =>
+    lookUpTemplate(
+      { store: scope(ownerId), channels: familyChannels, now: 0 },
+      { family: 'base', channel: 'latest', node: 'pve1' },
+    );
+  expect(await resolve('teacher2')).toMatchObject({ instance: { vmid: 102 } });
+  expect(await resolve('teacher3')).toMatchObject({ reasonCode: 'FAMILY_NOT_FOUND' });
+  expect(
+    await findImageByVmid({ store: scope('teacher2'), clock: { now: () => 0 } }, { vmid: 101 }),
+  ).toBeNull();
+
+  await hub.store.prisma.class.update({ where: { id: 2 }, data: { state: 'DELETED' } });
+  expect(await lookUp('base')).toEqual([101, 'NOT_ON_NODE', 'NOT_ON_NODE']);
+  expect(await lookUp(102)).toEqual([null, null, null]);
+});
+
+test('a base of a revoked build is not returned', async () => {
+  await register(101, 'pve1');
+  await hub.store.prisma.revokedBuild.create({ data: { buildId: 'a', revokedFrom: new Date(0) } });
+  expect(await lookUp(101)).toEqual([null, null, null]);
+  expect(await lookUp('base')).toEqual(nodes.map(() => 'REVOKED'));
+});
+
+test('both lookups give a replica on shared storage to a node without a template', async () => {
+  await register(102, 'pve2', { isClassTemplate: false, classId: null, ...onNas });
+  for (const key of ['debian', 9000]) expect(await lookUp(key)).toEqual([9000, 102, 102]);
+});
+
+test.each(['', 'name: "debian", family: "rocky"'])(
+  'resolveTemplate needs one name, unlike (%s)',
+  async (names) => {
+    const { errors } = await hub.query(`{ resolveTemplate(node: "pve1", ${names}) { vmid } }`);
+    expect(errors).toMatchObject([{ extensions: { code: 'BAD_USER_INPUT' } }]);
+  },
+);
