@@ -12,7 +12,7 @@ import { ignoreProxmoxError } from '../proxmox/errors.ts';
 import { readGuestAccess, type AccessReading } from '../proxmox/guest-access.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
-import { requiredTo } from '../proxmox/privileges.ts';
+import { requiredTo, toNetworkPath } from '../proxmox/privileges.ts';
 import type { ObservedStorage } from './observation.ts';
 
 /**
@@ -22,7 +22,9 @@ import type { ObservedStorage } from './observation.ts';
 export interface ClusterFacts {
   /** The bridges and SDN networks that the account may use, by node. */
   bridges: ReadonlyMap<string, ReadonlySet<string>>;
-  /** The volume IDs of the snippet files on each storage, keyed by `node/storage`. */
+  /** The guests' bridges that may exist although no node lists them, because the account may not see them. */
+  hiddenBridges: ReadonlySet<string>;
+  /** The volume IDs of the snippet files, keyed by `node/storage`. Omits the storages that would hide them. */
   files: ReadonlyMap<string, ReadonlySet<string>>;
   /** The ISO images on each storage from which a guest boots, keyed by `node/storage`. */
   isos: ReadonlyMap<string, readonly StorageVolume[]>;
@@ -56,6 +58,7 @@ export interface GuestRequirements {
 
 export const unknownFacts: ClusterFacts = {
   bridges: new Map(),
+  hiddenBridges: new Set(),
   files: new Map(),
   isos: new Map(),
   machines: new Map(),
@@ -75,6 +78,8 @@ export interface FactsRequest {
   /** Further nodes that hold the guests. Only their ISO images are listed. */
   sourceNodes?: readonly string[];
   storages: readonly ObservedStorage[];
+  /** Returns the name that a guest's bridge will have on `nodes`. By default, it keeps its name. */
+  mapBridge?: (bridge: string) => string;
   signal?: AbortSignal;
 }
 
@@ -105,9 +110,11 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   const cpuFlags = await queryNodes(({ cpu }) => cpu?.flags.length, listCpuFlags);
   const release = needsVersion ? await ignoreProxmoxError(getVersion(client, { signal })) : undefined;
   const isos = await readIsos(request);
+  const hiddenBridges = await findHiddenBridges(request, bridges);
   signal?.throwIfAborted();
   return {
     bridges,
+    hiddenBridges,
     files,
     isos,
     machines,
@@ -120,6 +127,11 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     isRoot: client.isRoot,
     maintenance: new Set(maintenance),
   };
+}
+
+/** Returns whether a node is known to lack a bridge or SDN network. */
+export function lacksBridge({ bridges, hiddenBridges }: ClusterFacts, node: string, bridge: string): boolean {
+  return bridges.get(node)?.has(bridge) === false && !hiddenBridges.has(bridge);
 }
 
 /** Adds the `access` field (who may use which guest). Every plan that puts a copy into a pool needs it. */
@@ -139,9 +151,45 @@ async function collect(
   return new Map(results.flatMap(([key, names]) => (names ? [[key, new Set(names)] as const] : [])));
 }
 
-async function listFiles(client: ProxmoxClient, key: string, signal?: AbortSignal): Promise<string[]> {
+/**
+ * Proxmox lists only the bridges that the account may see (`index` in pve-manager's `API2/Network.pm`). Privileges
+ * are the same on every node, so a bridge that one node lists is hidden on none.
+ */
+async function findHiddenBridges(
+  request: FactsRequest,
+  listed: ClusterFacts['bridges'],
+): Promise<Set<string>> {
+  const { guests, mapBridge = (name) => name } = request;
+  const hidden = new Set<string>();
+  if (listed.size === 0) return hidden;
+  const needed = guests.flatMap(({ needs }) => needs.networkDevices.map(({ bridge }) => mapBridge(bridge)));
+  for (const bridge of unique(needed)) {
+    if ([...listed.values()].some((names) => names.has(bridge))) continue;
+    if (!(await ignoreProxmoxError(canListBridge(request, bridge)))) hidden.add(bridge);
+  }
+  return hidden;
+}
+
+/** The name may be that of a local bridge, or of an SDN network in any zone. */
+async function canListBridge({ client, signal }: FactsRequest, bridge: string): Promise<boolean> {
+  const paths = [toNetworkPath(bridge), '/sdn/zones'];
+  const granted = await Promise.all(paths.map((path) => readPrivileges(client, [path], signal)));
+  return granted.every((held) => held.has(requiredTo.useBridges));
+}
+
+/**
+ * Lists a storage's snippets. Returns undefined without Datastore.Allocate, which the standard role lacks, because
+ * Proxmox then answers with an empty list (`check_volume_access` in pve-storage).
+ */
+async function listFiles(
+  client: ProxmoxClient,
+  key: string,
+  signal?: AbortSignal,
+): Promise<string[] | undefined> {
   const slash = key.indexOf('/');
   const location = { node: key.slice(0, slash), storage: key.slice(slash + 1) };
+  const granted = await readPrivileges(client, [`/storage/${location.storage}`], signal);
+  if (!granted.has(requiredTo.manageVolumes)) return undefined;
   const volumes = await listStorageContent(client, location, { content: 'snippets', signal });
   return volumes.map(({ volume }) => volume);
 }

@@ -68,6 +68,11 @@ export const requiredTo = {
   listAllUsers: ['Sys.Audit', 'User.Modify'],
 } as const;
 
+/** Returns the ACL path that controls the use of a bridge. */
+export function toNetworkPath(bridge: string): string {
+  return `/sdn/zones/localnetwork/${bridge}`;
+}
+
 /** The privileges that classes need in addition to those for replication and for assigning `studentRole`. */
 export const classPrivileges = [requiredTo.startGuests, requiredTo.takeSnapshots, requiredTo.setMacAddresses];
 

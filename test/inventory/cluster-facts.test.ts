@@ -33,6 +33,7 @@ const responses = {
   '/access/permissions': { '/': { 'Sys.Audit': 1 } },
   '/access/permissions?path=%2Fmapping%2Fpci%2Fgpu': { '/mapping/pci/gpu': { 'Mapping.Use': 1 } },
   '/access/permissions?path=%2Fstorage%2Fgone': { '/storage/gone': { 'Datastore.Audit': 1 } },
+  '/access/permissions?path=%2Fstorage%2Flocal': { '/storage/local': { 'Datastore.Allocate': 1 } },
   '/access/permissions?path=%2Fstorage%2Fhidden': {},
   '/cluster/ha/status/current': [{ type: 'lrm', node: 'pve2', status: 'pve2 (maintenance mode, Fri)' }],
 };
@@ -40,6 +41,7 @@ const responses = {
 it('readClusterFacts reports an unlisted storage as missing only if the account has permission to list that storage', async () => {
   expect(await read(responses)).toEqual({
     bridges: new Map([['pve1', new Set(['vmbr0'])]]),
+    hiddenBridges: new Set(),
     files: new Map([['pve1/local', new Set(['local:snippets/a.pl'])]]),
     machines: new Map(),
     isos: new Map(),
@@ -62,8 +64,24 @@ it.each([
   expect(mappings).toEqual(expected);
 });
 
+it.each([
+  [['/sdn/zones', '/sdn/zones/localnetwork/vmbr0'], []],
+  [['/sdn/zones/localnetwork/vmbr0'], ['vmbr0']],
+  [['/sdn/zones'], ['vmbr0']],
+])('readClusterFacts: with SDN.Use on %j, the unlisted bridges %j may be hidden', async (paths, hidden) => {
+  const grants = paths.map(
+    (path) => [`/access/permissions?path=${encodeURIComponent(path)}`, { [path]: { 'SDN.Use': 1 } }] as const,
+  );
+  const { hiddenBridges } = await read({
+    '/nodes/pve1/network?type=any_bridge': [{ iface: 'vmbr1' }],
+    ...Object.fromEntries(grants),
+  });
+  expect([...hiddenBridges]).toEqual(hidden);
+});
+
 const empty = {
   bridges: new Map(),
+  hiddenBridges: new Set(),
   files: new Map(),
   machines: new Map(),
   isos: new Map(),
@@ -82,7 +100,11 @@ it('readClusterFacts returns empty results if Proxmox denies every request', asy
 
 it('readClusterFacts keeps an empty bridge list, and treats an empty storage list as unknown', async () => {
   const partial = { '/nodes/pve1/network?type=any_bridge': [], '/storage': [] };
-  expect(await read(partial)).toEqual({ ...empty, bridges: new Map([['pve1', new Set()]]) });
+  expect(await read(partial)).toEqual({
+    ...empty,
+    bridges: new Map([['pve1', new Set()]]),
+    hiddenBridges: new Set(['vmbr0']),
+  });
 });
 
 it('readClusterFacts rejects with the abort reason if its signal is aborted', async () => {

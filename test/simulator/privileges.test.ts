@@ -195,3 +195,34 @@ describe('the access control API', () => {
     ).toEqual(['VM.GuestAgent.FileRead', 'VM.GuestAgent.FileSystemMgmt', 'VM.GuestAgent.FileWrite']);
   });
 });
+
+test.each([
+  [['Datastore.Audit'], ['iso']],
+  [['Datastore.Audit', 'Datastore.AllocateSpace'], ['iso']],
+  [
+    ['Datastore.AllocateSpace', 'VM.Backup'],
+    ['backup', 'iso'],
+  ],
+  [
+    ['Datastore.Audit', 'Datastore.Allocate'],
+    ['backup', 'iso', 'snippets'],
+  ],
+])('an account with %j sees the storage content %j', async (privileges, visible) => {
+  const file = { storage: 'local', node: 'pve1', format: 'raw', size: 64 } as const;
+  const lab = new Lab(
+    createCluster({
+      guests: [],
+      storages: [{ id: 'local', type: 'dir', content: ['backup', 'iso', 'snippets'] }],
+      roles: [{ id: 'Reader', privileges }],
+      acl: [{ path: '/', id: 'low@pve', role: 'Reader' }],
+      volumes: [
+        { ...file, name: 'backup/vzdump-lxc-100-2026_01_01-00_00_00.tar', content: 'backup' },
+        { ...file, name: 'iso/a.iso', content: 'iso' },
+        { ...file, name: 'snippets/a.yaml', content: 'snippets' },
+      ],
+    }),
+  );
+  const headers = await lab.login('low@pve', 'low-secret');
+  const { data } = await lab.call('GET', '/nodes/pve1/storage/local/content', { headers });
+  expect(data).toMatchObject(visible.map((content) => ({ content })));
+});

@@ -11,6 +11,7 @@ import {
   listClonePrivileges,
   readClusterFacts,
   type ClusterFacts,
+  type FactsRequest,
 } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';
@@ -22,7 +23,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, readAccountAccess, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
-import { requiredTo, roles } from '../../proxmox/privileges.ts';
+import { requiredTo, toNetworkPath, roles } from '../../proxmox/privileges.ts';
 import { readFailures, readVersionFacts, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
@@ -34,7 +35,6 @@ import {
 } from './context.ts';
 import { type Link } from './link.ts';
 import { planLink } from './plan/planner.ts';
-import { toNetworkPath } from './plan/privileges.ts';
 import type { EndpointFacts, LinkPlan, LinkPlanInput } from './plan/types.ts';
 
 export interface LinkPlanOptions {
@@ -156,21 +156,22 @@ function listAclPaths({ templates }: ClusterObservation, link: Link): string[] {
  */
 async function readFacts(
   context: LinkContext,
-  { target, options: { observation, signal } }: PlanInputQuery,
+  { link, target, options: { observation, signal } }: PlanInputQuery,
 ): Promise<{ source: ClusterFacts; target: ClusterFacts }> {
   const guests = observation.templates.flatMap(({ details }) => details ?? []);
   const read = (
     { clusterId, storages }: ClusterObservation,
-    nodes: readonly string[],
-    sourceNodes?: readonly string[],
-  ) =>
-    readClusterFacts({ client: getClient(context, clusterId), guests, nodes, sourceNodes, storages, signal });
+    scope: Pick<FactsRequest, 'nodes' | 'sourceNodes' | 'mapBridge'>,
+  ) => readClusterFacts({ client: getClient(context, clusterId), guests, storages, signal, ...scope });
   const client = getClient(context, observation.clusterId);
-  const source = await read(observation, [], listOnlineNodes(observation));
+  const source = await read(observation, { nodes: [], sourceNodes: listOnlineNodes(observation) });
   const needsPool = lacksGuestPrivilege(source, requiredTo.createGuests, {});
   return {
     source: needsPool ? await addGuestAccess(client, source, signal) : source,
-    target: await read(target, listOnlineNodes(target)),
+    target: await read(target, {
+      nodes: listOnlineNodes(target),
+      mapBridge: (name) => mapName(link.bridge, name),
+    }),
   };
 }
 

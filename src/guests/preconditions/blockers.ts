@@ -2,6 +2,7 @@
 import type { Reason } from '../../domain/reason.ts';
 import {
   isEnforced,
+  lacksBridge,
   listClonePrivileges,
   type ClusterFacts,
   type GuestRequirements,
@@ -173,13 +174,10 @@ export function lacksGuestPrivilege(
 }
 
 export const findMissingBridges: Rule = ({ guest, node, purpose, facts }) => {
-  const bridges = facts.bridges.get(node);
-  // Proxmox lists only the bridges that the account may use (`index` in pve-manager's `API2/Network.pm`), so an empty
-  // list does not prove that a bridge is missing. A build is still blocked, because it would fail whether the bridge
-  // is missing or may not be used.
-  if (!guest || !bridges || (bridges.size === 0 && purpose !== 'build')) return [];
-  return guest.needs.networkDevices
-    .filter(({ bridge }) => !bridges.has(bridge))
+  // A build would fail whether the bridge is missing or may not be used.
+  const isUnusable = (bridge: string) => purpose === 'build' && facts.hiddenBridges.has(bridge);
+  return (guest?.needs.networkDevices ?? [])
+    .filter(({ bridge }) => lacksBridge(facts, node, bridge) || isUnusable(bridge))
     .map(({ key, bridge }) => ({
       code: 'BRIDGE_MISSING',
       message: `Node ${node} has no bridge or network ${bridge} (${key})`,

@@ -206,13 +206,17 @@ function classifyContent({ cluster }: ApiCall, storage: Storage, volume: Volume)
   return storage.content.includes(content) ? { ...volume, content } : undefined;
 }
 
+/** Follows `check_volume_access` in pve-storage. Any other content, such as a snippet, needs Datastore.Allocate. */
 function isVisible({ cluster, identity }: ApiCall, storage: Storage, volume: Volume): boolean {
-  if (hasAny({ cluster, identity }, storage.id, ['Datastore.Allocate'])) return true;
-  const isGuestVolume = volume.content === 'images' || volume.content === 'rootdir';
-  if (!isGuestVolume)
-    return hasAny({ cluster, identity }, storage.id, ['Datastore.AllocateSpace', 'Datastore.Audit']);
-  if (!hasAny({ cluster, identity }, storage.id, ['Datastore.Audit'])) return false;
-  return cluster.permissions.has(identity, `/vms/${volume.vmid ?? 0}`, 'VM.Config.Disk');
+  const onStorage = (...privileges: string[]) => hasAny({ cluster, identity }, storage.id, privileges);
+  const onOwner = (privilege: string) =>
+    cluster.permissions.has(identity, `/vms/${volume.vmid ?? 0}`, privilege);
+  if (onStorage('Datastore.Allocate')) return true;
+  if (['iso', 'vztmpl', 'import'].includes(volume.content))
+    return onStorage('Datastore.AllocateSpace', 'Datastore.Audit');
+  if (['images', 'rootdir'].includes(volume.content))
+    return onStorage('Datastore.Audit') && onOwner('VM.Config.Disk');
+  return volume.content === 'backup' && onStorage('Datastore.AllocateSpace') && onOwner('VM.Backup');
 }
 
 function describeContent(storage: Storage, volume: Volume): object {

@@ -37,7 +37,10 @@ clusters:
             VM.PowerMgmt,
             VM.Snapshot,
           ]
-    acl: [{ path: /, id: hub@pve, role: TemplateHub }]
+    acl:
+      - { path: /, id: hub@pve, role: TemplateHub }
+      # The standard role cannot list snippets.
+      - { path: /storage/local, id: hub@pve, role: PVEDatastoreAdmin }
     guests:
       - vmid: 9000
         node: pve1

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WorldCluster } from '../../../src/simulator/world/schema.ts';
-import { labToEdge, openScenario } from '../../support/environment/scenario.ts';
+import { labToEdge, openScenario, snippetAccess } from '../../support/environment/scenario.ts';
 
 const links = [labToEdge];
 
@@ -17,6 +17,7 @@ test('a link converts ZFS and qcow2 disks for a target that has only a thin pool
 
 test('a link plan lists guest options that are incompatible with the target cluster', async () => {
   const scenario = await openScenario('link-options', { links });
+  await scenario.control({ do: 'set-acl', cluster: 'edge', acl: snippetAccess });
   await scenario.set(9002, { machine: 'pc-q35-99.0+pve1' });
   const lines = [
     { reasonCode: 'PRIVILEGE_MISSING', reason: expect.stringMatching(/link's token.*Sys\.Modify.*startup/) },

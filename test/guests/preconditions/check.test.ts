@@ -112,7 +112,12 @@ const table: [string, Situation, ProblemCode, string][] = [
     'BRIDGE_MISSING',
     'warn block block block',
   ],
-  ['no visible bridge', { config: net, facts: { bridges: index('pve2') } }, 'BRIDGE_MISSING', '- - - block'],
+  [
+    'a hidden bridge',
+    { config: net, facts: { bridges: index('pve2', 'vmbr0'), hiddenBridges: new Set(['vmbr1']) } },
+    'BRIDGE_MISSING',
+    '- - - block',
+  ],
   [
     'a missing snippet',
     { config: { cicustom: 'user=local:snippets/a.yaml' }, facts: { files: index('pve2/local') } },

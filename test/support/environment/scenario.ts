@@ -15,6 +15,9 @@ export const labToEdge = {
   token: 'link@pve!lab=00000000-0000-4000-8000-000000000003',
 };
 
+/** Lets the account list the snippets on `local`, which the standard role cannot. */
+export const snippetAccess = { path: '/storage/local', id: 'hub@pve', role: 'PVEDatastoreAdmin' };
+
 /** Returns the definition of a family whose originals are named `<name>-<version>`. */
 export function familyOf(name: string, overrides: object = {}): object {
   return {

@@ -1,4 +1,5 @@
 import { mapName } from '../../../domain/name-map.ts';
+import { lacksBridge } from '../../../inventory/cluster-facts.ts';
 import { compareCopy, describeExpectation, type Expectation } from '../../../inventory/drift.ts';
 import { withBridges } from '../../../inventory/settings.ts';
 import { draftUpdate, type PlanTemplate, type UpdateDraft } from '../../replication/index.ts';
@@ -37,8 +38,8 @@ export function planCopyUpdate(
   if (integrity !== 'OUTDATED' || !observed || !expected || !original.observed) return undefined;
   const bridges = original.observed.details.needs.networkDevices.map(({ bridge }) => bridge);
   // Planning a transfer reports the missing bridge.
-  const visible = target.facts.bridges.get(observed.node);
-  if (visible?.size && bridges.some((name) => !visible.has(mapName(link.bridge, name)))) return undefined;
+  if (bridges.some((name) => lacksBridge(target.facts, observed.node, mapName(link.bridge, name))))
+    return undefined;
   const permissions = target.endpoints.find(({ node }) => node !== undefined)?.permissions;
   const draft = draftUpdate(
     { source: original.observed, copy: observed, expected: expected.settings, permissions },

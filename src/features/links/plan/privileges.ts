@@ -1,6 +1,6 @@
 import { mapName } from '../../../domain/name-map.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
-import { requiredTo } from '../../../proxmox/privileges.ts';
+import { requiredTo, toNetworkPath } from '../../../proxmox/privileges.ts';
 import { buildGrant } from '../../doctor/index.ts';
 import type { LinkPlanInput } from './types.ts';
 
@@ -34,11 +34,6 @@ export function listRequiredPrivileges(
     ...storages.map((name) => ({ path: `/storage/${name}`, privilege: requiredTo.allocateDisks })),
     ...networks.map((name) => ({ path: toNetworkPath(name), privilege: requiredTo.useBridges })),
   ];
-}
-
-/** Returns the ACL path that controls the use of a bridge. */
-export function toNetworkPath(bridge: string): string {
-  return `/sdn/zones/localnetwork/${bridge}`;
 }
 
 /** Returns the required privileges that are missing from the token, ignoring unreadable ACL paths. */
