@@ -1,6 +1,6 @@
 /** Tests that commands take an original's name in place of its VMID. */
 import { expect, test } from 'vitest';
-import { openScenario } from '../support/environment/scenario.ts';
+import { familyOf, openScenario } from '../support/environment/scenario.ts';
 
 async function openLab(world = 'three-nodes') {
   const scenario = await openScenario(world);
@@ -92,4 +92,78 @@ test('a name shows a deleted original, but never selects its last copies', async
   await lab.add(9100, 'firewall');
   await lab.json('replicate remove --yes --source firewall');
   expect(lab.listReplicas()).toEqual(['noble-replica pve2', 'noble-replica pve3']);
+});
+
+/** Opens two clusters, of which only the second has `jammy` (9200). */
+async function openTwoClusters() {
+  const lab = await openLab('link');
+  await lab.add(9200, 'jammy', { node: 'edge1' }, 'edge');
+  return lab;
+}
+
+test('two clusters: the run of the one that has the VMID or node is first', async () => {
+  const lab = await openTwoClusters();
+  const edgeFirst = [{ clusterId: 'edge' }, { clusterId: 'lab' }];
+  expect(await lab.json('replicate plan --vmid 9200')).toMatchObject(edgeFirst);
+  // The later requests join these runs, whose IDs are in the other order.
+  expect(await lab.json('replicate run --no-wait')).toMatchObject(edgeFirst.toReversed());
+  expect(await lab.json('replicate run --no-wait --vmid 9200')).toMatchObject(edgeFirst);
+  expect(await lab.json('replicate run --no-wait --node edge2')).toMatchObject(edgeFirst);
+});
+
+test('two clusters: no command needs --cluster for what only one has', async () => {
+  const lab = await openTwoClusters();
+  await lab.run();
+  const replica = lab.guests('edge').find(({ node }) => node === 'edge2')?.vmid;
+  for (const line of [
+    'replicate remove --dry-run --source jammy',
+    'replicate remove --dry-run --source 9200',
+    `replicate remove --dry-run ${replica}`,
+    'class create Rust --dry-run --source jammy',
+    'class create Rust --dry-run --source 9200',
+    'template resolve jammy',
+    'template recover jammy',
+    'template restore 9200',
+    'template adopt jammy --as-copy',
+    'removal approve jammy',
+  ])
+    expect(await lab.hub(...line.split(' '))).toEqual(await lab.hub(...line.split(' '), '--cluster', 'edge'));
+  expect((await lab.hub('replicate', 'remove', '--dry-run', `${replica}`)).stdout).toContain('cluster edge');
+  expect(await lab.fail('replicate remove 777')).toMatchObject({ error: { code: 'TEMPLATE_NOT_FOUND' } });
+});
+
+test('two clusters: the copies of a deleted original select its cluster', async () => {
+  const lab = await openTwoClusters();
+  await lab.run();
+  await lab.delete(9200, 'edge');
+  lab.loseDatabase();
+  expect(await lab.json('template recover jammy --node edge1 --dry-run')).toMatchObject({ vmid: 9200 });
+  expect(await lab.json('replicate remove --source 9200 --dry-run')).toMatchObject({
+    clusterId: 'edge',
+    remove: [{ node: 'edge2' }],
+  });
+  await lab.add(9300, 'jammy');
+  expect(await lab.fail('template recover jammy --yes')).toMatchObject({ error: { code: 'NAME_AMBIGUOUS' } });
+});
+
+test('two clusters: nothing is deleted if both have the name or VMID, even since the last scan', async () => {
+  const lab = await openTwoClusters();
+  await lab.run();
+  await lab.add(9200, 'jammy');
+  expect(await lab.fail('replicate remove --yes --source 9200')).toMatchObject({ error: { code: 'USAGE' } });
+  expect(await lab.fail('replicate remove --yes --source jammy')).toMatchObject({
+    error: { code: 'NAME_AMBIGUOUS' },
+  });
+  expect(await lab.fail('replicate remove --yes --all')).toMatchObject({ error: { code: 'USAGE' } });
+  expect(lab.listReplicas('edge')).toEqual(['jammy-replica edge2']);
+});
+
+test('two clusters with the same node names: a channel selects the one that has it', async () => {
+  const lab = await openScenario('one-template', {
+    families: [familyOf('debian')],
+    beside: (cluster) => ({ ...cluster, id: 'west', name: 'west', guests: [] }),
+  });
+  await lab.run();
+  expect(await lab.resolve('debian@latest', 'pve1')).toBe(9000);
+  expect(await lab.hub('class', 'create', 'Go', '--source', 'debian@latest')).toMatchObject({ code: 0 });
 });

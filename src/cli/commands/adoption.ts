@@ -9,7 +9,7 @@ import type { CliContext } from '../context.ts';
 import { formatExamples } from '../help.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
-import { selectCluster } from './clusters/view.ts';
+import { clusterOption, locateCluster } from './clusters/locate.ts';
 import { resolveOriginal } from './originals.ts';
 import { runFields } from './replication/run-view.ts';
 import {
@@ -64,11 +64,11 @@ export function registerRestore(group: Command, context: CliContext): void {
     .command('restore')
     .description('discard the edits to a copy and restore it from its original')
     .argument('<vmid>', 'VMID of the copy', parseCopyArgument)
-    .option('--cluster <id>', 'cluster that hosts the copy')
+    .option(...clusterOption)
     .addHelpText('after', '\nTo undo a rebuild or a deletion, use: template-hub template recover <name>\n');
   addApiOptions(addWatchOptions(restore)).action((vmid: number, options: AdoptOptions & WatchOptions) =>
     withApi(options, { ...context, runsJobs: true }, async (api) => {
-      const { clusterId } = await selectCluster(api, options.cluster);
+      const clusterId = await locateCluster(api, [vmid], { cluster: options.cluster, scan: true });
       const { run } = await mutate(api, restoreDocument, { clusterId, vmid });
       const runs = await followReplication(api, run ? [run] : [], { options, context });
       printRuns(runs, { options, context });
@@ -89,7 +89,7 @@ export function registerAdopt(group: Command, context: CliContext): void {
     .command('adopt')
     .description('make a template an original or a copy, or accept the edits to a copy')
     .argument('<template>', "a VMID, or an original's name", parseTemplateArgument)
-    .option('--cluster <id>', 'cluster that hosts the template')
+    .option(...clusterOption)
     .option('--as-original', 'make the template an original')
     .option('--as-copy', 'make an unverified template a replica, which is used and deleted like any other')
     .option('--yes', 'skip confirmation (required without a terminal)')
@@ -105,12 +105,12 @@ async function adoptTemplate(
   context: CliContext,
 ): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    const { clusterId } = await selectCluster(api, options.cluster);
+    const clusterId = await locateCluster(api, [reference], { cluster: options.cluster, scan: true });
     const { vmid } = await resolveOriginal(api, reference, { cluster: clusterId, scan: true });
     const input = { clusterId, vmid, asOriginal: options.asOriginal, asCopy: options.asCopy };
     let response = await api.request(adoptDocument, { input });
     if (response.adoptTemplate.userErrors[0]?.code === 'CONFIRMATION_NEEDED') {
-      const action = `use template ${vmid} in place of its original, and delete it without approval when the original changes or is retired`;
+      const action = `use template ${vmid} of cluster ${clusterId} in place of its original, and delete it without approval when the original changes or is retired`;
       const confirm = String(vmid);
       await confirmByName({ options, action, names: [confirm] }, context);
       response = await api.request(adoptDocument, { input: { ...input, confirm } });

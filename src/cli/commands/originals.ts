@@ -98,19 +98,26 @@ async function findByName(
 ): Promise<NamedOriginal> {
   const { currentOriginals } = await api.request(originalsDocument, { name, clusterId: cluster });
   const [first, second] = currentOriginals;
-  if (second) throw new CommandFailed('NAME_AMBIGUOUS', describeChoices(name, currentOriginals));
   if (!first) {
-    const rows = await collectPages(async (after) => (await api.request(namesDocument, { after })).templates);
-    const others = rows.map((row) => row.name).filter((other) => other !== name);
-    const advice = didYouMean(name, others) || '. See: template-hub template list';
     const where = cluster === undefined ? '' : ` in ${cluster}`;
+    const advice = await suggestOriginal(api, name);
     throw new CommandFailed('TEMPLATE_NOT_FOUND', `No current original${where} is named "${name}"${advice}`);
   }
-  const { vmid, state } = first.original;
-  if (state !== 'MISSING' || includeDeleted) return first;
-  throw new CommandFailed('TEMPLATE_NOT_FOUND', `The original ${name} (${vmid}) was deleted.`).suggest(
-    'template-hub status',
-  );
+  if (!includeDeleted && currentOriginals.every(({ original }) => original.state === 'MISSING')) {
+    const vmids = currentOriginals.map(({ original }) => original.vmid).join(', ');
+    throw new CommandFailed('TEMPLATE_NOT_FOUND', `The original ${name} (${vmids}) was deleted.`).suggest(
+      'template-hub status',
+    );
+  }
+  if (second) throw new CommandFailed('NAME_AMBIGUOUS', describeChoices(name, currentOriginals));
+  return first;
+}
+
+/** Returns the end of a sentence about an unknown name: a similar name, or else where to find the names. */
+export async function suggestOriginal(api: ApiClient, name: string): Promise<string> {
+  const rows = await collectPages(async (after) => (await api.request(namesDocument, { after })).templates);
+  const others = rows.map((row) => row.name).filter((other) => other !== name);
+  return didYouMean(name, others) || '. See: template-hub template list';
 }
 
 function describeChoices(name: string, choices: readonly NamedOriginal[]): string {

@@ -12,7 +12,7 @@ import { formatBytes } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
-import { selectCluster } from './clusters/view.ts';
+import { clusterOption, hasTemplateOrCopies, locateCluster } from './clusters/locate.ts';
 import { runFields } from './replication/run-view.ts';
 import {
   addWatchOptions,
@@ -82,7 +82,7 @@ export function registerRecover(group: Command, context: CliContext): void {
     .option('--vmid <number>', 'use this VMID instead of the former one', parseVmidArgument)
     .option('--node <name>', 'use this node instead of the former one')
     .option('--pool <name>', "use this pool instead of the former one ('' for none)")
-    .option('--cluster <id>', 'cluster ID (required if there are multiple clusters)')
+    .option(...clusterOption)
     .option('--dry-run', 'show which copy would become what, without changing anything')
     .option('--yes', 'skip confirmation (required without a terminal)')
     .addHelpText('after', examples);
@@ -100,7 +100,11 @@ interface Invocation {
 
 async function recoverTemplate(api: ApiClient, name: string, invocation: Invocation): Promise<void> {
   const { options, context } = invocation;
-  const { clusterId } = await selectCluster(api, options.cluster);
+  const clusterId = await locateCluster(api, [name], {
+    cluster: options.cluster,
+    has: hasTemplateOrCopies,
+    scan: true,
+  });
   const input = { clusterId, name, vmid: options.vmid, node: options.node, pool: options.pool };
   const preview = (from?: number) => mutate(api, recoverDocument, { ...input, from, dryRun: true });
   const { plan } = await preview(options.from).catch(async (error: unknown) => {
@@ -114,6 +118,7 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
   if (!plan || (options.json && options.dryRun)) return writeJson(context.stdout, plan);
   if (!options.json)
     writeBlocks(context, [
+      `In cluster ${clusterId}:`,
       ...describeKeptImages([plan.image]),
       describeRecovery(plan.source, plan),
       ...plan.warnings.map((warning) => createNote(styled('yellow', '!'), warning)),

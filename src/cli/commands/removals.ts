@@ -8,6 +8,7 @@ import type { CliContext } from '../context.ts';
 import { pluralize } from '../output/format.ts';
 import { createNote } from '../output/text.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
+import { clusterOption, locateCluster } from './clusters/locate.ts';
 import { selectCluster } from './clusters/view.ts';
 import { resolveOriginals } from './originals.ts';
 import { removalCauses } from './replication/removal.ts';
@@ -26,7 +27,7 @@ export function registerRemoval(group: Command, context: CliContext): void {
     .command('approve')
     .description('approve pending removals')
     .argument('[template...]', 'VMIDs, or names of originals (default: all in the cluster)', collectTemplates)
-    .option('--cluster <id>', 'cluster ID (required if there are multiple clusters)')
+    .option(...clusterOption)
     .option('--yes', 'skip confirmation (required without a terminal)');
   addApiOptions(approve).action((references: TemplateReference[], options: RemovalOptions) =>
     approveRemovals(references, options, context),
@@ -88,7 +89,7 @@ async function approveRemovals(
   context: CliContext,
 ): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    const { clusterId } = await selectCluster(api, options.cluster);
+    const clusterId = await locateCluster(api, references, { cluster: options.cluster, scan: true });
     const { vmids } = await resolveOriginals(api, references, { cluster: clusterId, scan: true });
     const { removals } = await mutate(api, approveDocument, { clusterId, vmids, dryRun: true });
     const subject = `the removal of ${pluralize(removals.length, 'template or replica', 'templates or replicas')} from cluster ${clusterId}`;

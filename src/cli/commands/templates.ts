@@ -6,7 +6,7 @@ import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.t
 import { graphql, type ResultOf, type VariablesOf } from '../api/graphql.ts';
 import { parseTemplateArgument, parseVmidArgument, type TemplateReference } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
-import { CommandFailed, UsageError } from '../errors.ts';
+import { CommandFailed } from '../errors.ts';
 import { formatExamples } from '../help.ts';
 import {
   formatBytes,
@@ -19,6 +19,7 @@ import {
 import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
 import { registerAdopt, registerRestore } from './adoption.ts';
+import { hasLookupResult, locateCluster } from './clusters/locate.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { resolveOriginal } from './originals.ts';
 import { describeKeptImages, keptImagesDocument, registerRecover } from './recovery.ts';
@@ -228,14 +229,16 @@ function registerResolve(group: Command, context: CliContext): void {
 }
 
 async function printVmid(name: string, options: ListOptions, context: CliContext): Promise<void> {
-  const { node, cluster: clusterId } = options;
-  if (node === undefined && clusterId === undefined)
-    throw new UsageError("Specify the clone's target with --node <name> or --cluster <id>.");
+  const { node, cluster } = options;
   const [family = '', ...rest] = name.split('@');
   const channel = rest.join('@') || 'latest';
-  const { resolveTemplate: found } = await withApi(options, context, (api) =>
-    api.request(resolveDocument, { family, channel, node, clusterId }),
-  );
+  const found = await withApi(options, context, async (api) => {
+    const resolve = async (clusterId?: string) =>
+      (await api.request(resolveDocument, { family, channel, node, clusterId })).resolveTemplate;
+    const direct = (node ?? cluster) === undefined ? undefined : await resolve(cluster);
+    if (direct && direct.reasonCode !== 'NODE_AMBIGUOUS') return direct;
+    return resolve(await locateCluster(api, [name], { cluster, has: hasLookupResult }));
+  });
   if (found.vmid === null)
     throw new CommandFailed(
       found.reasonCode ?? 'TEMPLATE_NOT_FOUND',

@@ -4,7 +4,7 @@ import type { ReplicationPolicy } from '../placements/index.ts';
 import { isRequested } from './plan/placement-rules.ts';
 import type { PlannedPlacement, PlanRequest } from './plan/types.ts';
 import { describeRemovals, partitionPlannedRemovals } from './removals.ts';
-import { validateRequest } from './requests.ts';
+import { resolveClusters } from './requests.ts';
 import type { ClusterPlan, ReplicationRuntime } from './runtime.ts';
 import type { PlanLine, PlanPreview, ReplicationRequest } from './types.ts';
 
@@ -20,8 +20,8 @@ export async function previewPlan(
   policy?: ReplicationPolicy,
 ): Promise<PlanPreview[]> {
   const { clusterId, ...scope } = request;
-  const clusters = clusterId === undefined ? [...engine.clusters.values()] : [getCluster(engine, clusterId)];
-  await validateRequest(engine, { ...scope, clusters });
+  const requested = clusterId === undefined ? [...engine.clusters.values()] : [getCluster(engine, clusterId)];
+  const clusters = await resolveClusters(engine, { ...scope, clusters: requested });
   return Promise.all(
     clusters.map(async (cluster) =>
       toPreview(cluster, await engine.stages.scanAndPlan({ engine, cluster, request: scope, policy }), scope),

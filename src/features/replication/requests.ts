@@ -24,9 +24,9 @@ export async function requestReplication(
   request: ReplicationRequest,
 ): Promise<RunRow[]> {
   const ids = request.clusterId === undefined ? [...engine.clusters.keys()] : [request.clusterId];
-  const clusters = ids.map((id) => getCluster(engine, id));
+  const requested = ids.map((id) => getCluster(engine, id));
   const { idempotencyKey, ...input } = request;
-  await validateRequest(engine, { ...request, clusters });
+  const clusters = await resolveClusters(engine, { ...request, clusters: requested });
   const runIds = await runIdempotent(
     engine,
     { key: idempotencyKey, mutation: 'replicate', input },
@@ -37,12 +37,9 @@ export async function requestReplication(
       return runs.map(({ id }) => id);
     },
   );
-  const runs = await engine.store.prisma.replicationRun.findMany({
-    where: { id: { in: runIds } },
-    orderBy: { id: 'asc' },
-  });
+  const runs = await engine.store.prisma.replicationRun.findMany({ where: { id: { in: runIds } } });
   announceRuns(engine, runs);
-  return runs;
+  return runs.toSorted((a, b) => runIds.indexOf(a.id) - runIds.indexOf(b.id));
 }
 
 interface ClusterRequest {
@@ -176,15 +173,20 @@ interface ClusterNames {
 }
 
 /**
+ * Returns the clusters of a request, starting with those that are known to have what it names.
+ *
  * Rejects unknown VMIDs and nodes, so that a typo does not produce an empty, successful run. Scans the
  * clusters before rejecting, and accepts the request if any cluster cannot be read.
  *
  * @throws {JobError} `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`
  */
-export async function validateRequest(engine: ReplicationRuntime, scope: NamedScope): Promise<void> {
-  if (listNames(scope).length === 0) return;
+export async function resolveClusters(
+  engine: ReplicationRuntime,
+  scope: NamedScope,
+): Promise<readonly EngineCluster[]> {
+  if (listNames(scope).length === 0) return scope.clusters;
   const stored = await Promise.all(scope.clusters.map((cluster) => readClusterNames(engine, cluster.id)));
-  if (findUnknownName(stored, scope) === undefined) return;
+  if (findUnknownName(stored, scope) === undefined) return orderClusters(stored, scope);
   const scanned = await Promise.all(
     scope.clusters.map(async (cluster) =>
       readClusterNames(engine, cluster.id, await engine.stages.scanOnce({ engine, cluster })),
@@ -192,6 +194,19 @@ export async function validateRequest(engine: ReplicationRuntime, scope: NamedSc
   );
   const error = findUnknownName(scanned, scope);
   if (error && scanned.every(({ mayBeIncomplete }) => !mayBeIncomplete)) throw error;
+  return orderClusters(scanned, scope);
+}
+
+/** A VMID counts for more than a node, because node names often repeat. Equal clusters keep their order. */
+function orderClusters(clusterNames: readonly ClusterNames[], scope: NamedScope): EngineCluster[] {
+  const names = listNames(scope);
+  const hasVmid = ({ originals }: ClusterNames) =>
+    names.some(({ vmid }) => vmid !== undefined && originals.has(vmid));
+  const hasNode = ({ nodes }: ClusterNames) =>
+    names.some(({ node }) => node !== undefined && nodes.has(node));
+  return clusterNames
+    .toSorted((a, b) => Number(hasVmid(b)) - Number(hasVmid(a)) || Number(hasNode(b)) - Number(hasNode(a)))
+    .flatMap(({ clusterId }) => scope.clusters.filter(({ id }) => id === clusterId));
 }
 
 async function readClusterNames(

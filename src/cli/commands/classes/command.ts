@@ -11,6 +11,7 @@ import {
 } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { hasLookupResult, locateCluster } from '../clusters/locate.ts';
 import { resolveOriginal } from '../originals.ts';
 import { addClassCommand, dhcpOption, teacherAccessOption, withClass } from './arguments.ts';
 import { registerClassAttachments, registerClassEditing } from './editing.ts';
@@ -20,7 +21,7 @@ import { addRosterOptions, withRoster, type RosterFlags } from './roster.ts';
 import { classPlanFields, describeClasses, describeClassPlan, listClasses, printClass } from './view.ts';
 
 interface CreateOptions extends RosterFlags {
-  readonly cluster: string;
+  readonly cluster?: string;
   readonly source: TemplateReference;
   readonly description?: string;
   readonly storage?: string;
@@ -42,8 +43,7 @@ interface CreateOptions extends RosterFlags {
 
 const createExample = `
 Example:
-  template-hub class create "Rust 101" --cluster lab --source noble \\
-    --roster students.csv
+  template-hub class create "Rust 101" --source noble --roster students.csv
   template-hub class deploy "Rust 101" --teacher-only
   template-hub class publish "Rust 101"
 `;
@@ -63,7 +63,7 @@ export function registerClass(group: Command, context: CliContext): void {
     .command('create')
     .description('create a class without deploying its VMs')
     .argument('<name>', 'class name')
-    .requiredOption('--cluster <id>', 'cluster to deploy to')
+    .option('--cluster <id>', 'cluster to deploy to (default: the only one with the source)')
     .requiredOption(
       '--source <template>',
       'name or VMID of an original, or family@channel',
@@ -118,10 +118,14 @@ async function exportClass(reference: string, options: ApiOptions, context: CliC
 }
 
 async function resolveSource(api: ApiClient, { source, cluster, server }: CreateOptions) {
-  if (typeof source === 'string' && source.includes('@')) return { source };
+  const isChannel = typeof source === 'string' && source.includes('@');
   // A server's caller may be a teacher, who cannot scan.
-  const { vmid } = await resolveOriginal(api, source, { cluster, scan: server === undefined });
-  return { sourceVmid: vmid };
+  const scan = server === undefined;
+  const has = isChannel ? hasLookupResult : undefined;
+  const clusterId = cluster ?? (await locateCluster(api, [source], { cluster, has, scan }));
+  if (isChannel) return { clusterId, source };
+  const { vmid } = await resolveOriginal(api, source, { cluster: clusterId, scan });
+  return { clusterId, sourceVmid: vmid };
 }
 
 function parseRange(text: string): CreateOptions['vmids'] {
@@ -135,12 +139,12 @@ const createDocument = graphql(mutation('createClass', 'class { databaseId } pla
 ]);
 
 async function createClass(name: string, options: CreateOptions, context: CliContext): Promise<void> {
-  const { cluster, teacher, students, node, pool, pattern, teacherMachine, start } = options;
+  const { teacher, students, node, pool, pattern, teacherMachine, start } = options;
   const settings = { teacher, students, nodes: node, pool, namePattern: pattern, teacherMachine, start };
   const { description, storage, snapshot, tag: tags, vmids, fullClones: allowFullClones, dryRun } = options;
   const { dhcp, teacherAccess } = options;
   const cloning = { storage, snapshot, tags, vmids, allowFullClones, dhcp, teacherAccess };
-  const input = { name, description, clusterId: cluster, dryRun, ...settings, ...cloning };
+  const input = { name, description, dryRun, ...settings, ...cloning };
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const source = await resolveSource(api, options);
     const { class: created, plan } = await withRoster({ api, flags: options, context }, (roster) =>

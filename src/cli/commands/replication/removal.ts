@@ -11,7 +11,7 @@ import { formatExamples } from '../../help.ts';
 import { pluralize } from '../../output/format.ts';
 import { createNote, styled, type Note } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
-import { selectCluster } from '../clusters/view.ts';
+import { clusterOption, hasTemplateOrCopies, locateCluster } from '../clusters/locate.ts';
 import { resolveOriginals } from '../originals.ts';
 import { runFields } from './run-view.ts';
 import {
@@ -103,7 +103,7 @@ export function registerRemove(group: Command, context: CliContext): void {
       '--exclude-sources',
       'stop copying the originals and their rebuilds, by excluding their names in the policy',
     )
-    .option('--cluster <id>', 'cluster ID (required if there are multiple clusters)')
+    .option(...clusterOption)
     .option('--dry-run', 'show which replicas would be removed or kept, without removing any')
     .option('--yes', 'skip confirmation (required without a terminal)')
     .addHelpText('after', examples);
@@ -125,7 +125,12 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
   if ([vmids.length > 0, source, excluded, all].filter(Boolean).length !== 1)
     throw new UsageError('Specify exactly one of: replica VMIDs, --source, --excluded or --all.');
   await withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, async (api) => {
-    const { clusterId } = await selectCluster(api, options.cluster);
+    const has = source && hasTemplateOrCopies;
+    const clusterId = await locateCluster(api, source ?? vmids, {
+      cluster: options.cluster,
+      has,
+      scan: true,
+    });
     const { vmids: sourceVmids } = await resolveOriginals(api, source, { cluster: clusterId, scan: true });
     const selection = { vmids: vmids.length > 0 ? vmids : undefined, sourceVmids, excluded, all };
     const { remove, keep, warnings } = await mutate(api, removeDocument, {
@@ -134,9 +139,13 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
       excludeSources,
       dryRun: true,
     });
-    if (!options.json) writeBlocks(context, describePreview({ remove, keep }, warnings, options));
+    if (!options.json)
+      writeBlocks(context, [
+        `In cluster ${clusterId}:`,
+        ...describePreview({ remove, keep }, warnings, options),
+      ]);
     if (options.dryRun) {
-      if (options.json) writeJson(context.stdout, { remove, keep, warnings });
+      if (options.json) writeJson(context.stdout, { clusterId, remove, keep, warnings });
       return;
     }
     if (remove.length === 0 && !stopsCopying(options)) {

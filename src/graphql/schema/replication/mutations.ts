@@ -19,7 +19,7 @@ const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
     runs: t.field({
       type: [ReplicationRunRef],
       description:
-        'The runs that will perform the replication, one per cluster. A run that was already queued may be reused. Empty in a dry run.',
+        'The runs that will perform the replication, one per cluster. Clusters that are known to have the requested VMIDs and nodes come first. A run that was already queued may be reused. Empty in a dry run.',
       resolve: ({ result }) => [...(result?.runs ?? [])],
     }),
     plans: t.field({
