@@ -109,7 +109,7 @@ export const hasTemplateOrCopies: Probe = async (api, clusterId, reference) => {
 
 const lookupDocument = graphql(`
   query ($clusterId: String!, $name: String!, $channel: String!) {
-    resolveTemplate(clusterId: $clusterId, family: $name, channel: $channel) {
+    resolveTemplate(clusterId: $clusterId, name: $name, channel: $channel) {
       reasonCode
     }
   }
