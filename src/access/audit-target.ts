@@ -11,6 +11,7 @@ const labels = {
   family: 'family',
   channel: 'channel',
   version: 'version',
+  cluster: 'cluster',
   clusterId: 'cluster',
   fromClusterId: 'from',
   toClusterId: 'to',

@@ -8,6 +8,7 @@ import { createFamilyService } from '../features/families/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import { createProblemService, readEditedRuleProblems } from '../features/status/index.ts';
 import type { Services } from '../graphql/services.ts';
+import { createImportedRecordService } from '../inventory/unmatched-records.ts';
 import type { JobService } from '../jobs/index.ts';
 import { createAddressRule } from '../lib/address-rule.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
@@ -294,6 +295,7 @@ function createServices(
     ),
     problems: createProblemService(dependencies),
     webhooks,
+    importedRecords: createImportedRecordService(dependencies),
     tokens: createTokenService(dependencies),
   };
 }

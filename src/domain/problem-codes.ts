@@ -309,6 +309,7 @@ const ownCodes = [
   // Template Hub itself
   'STAGE_FAILING',
   'WEBHOOK_FAILING',
+  'IMPORT_UNMATCHED',
   'CHECK_FAILED',
   'NOT_CHECKED',
   'LIST_TRUNCATED',

@@ -19,6 +19,7 @@ import type { Link, LinkKey, LinkService } from '../features/links/index.ts';
 import type { ChannelSource } from '../features/lookups/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import { requireProblem, type ProblemService } from '../features/status/index.ts';
+import type { ImportedRecordService } from '../inventory/unmatched-records.ts';
 import { getRun, JobError, type JobService } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 import { explainUnknownCluster, readTrustRule } from '../store/clusters.ts';
@@ -61,6 +62,8 @@ export interface Services {
   readonly listings?: ListingService;
   readonly problems?: ProblemService;
   readonly webhooks?: WebhookService;
+  /** Only for administrators of all clusters, so `guardServices` gives it to nobody else. */
+  readonly importedRecords?: ImportedRecordService;
   readonly tokens?: TokenService;
 }
 

@@ -79,7 +79,7 @@ const loadTransport = () => import('../../webhooks/transport.ts');
 /** Creates an API client that uses only the database and needs no cluster credentials. */
 async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promise<ApiClient> {
   const environment = overrideEnvironment(context.environment, options);
-  const { databaseUrl, webhookAllowedHosts, secretKeys, publicUrl, offline } = loadStoreConfig({
+  const { databaseUrl, webhookAllowedHosts, secretKeys, publicUrl, offline, clusters } = loadStoreConfig({
     environment,
     folder: context.folder,
   });
@@ -87,6 +87,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   const { createLocalApi } = await import('./local.ts');
   const { familyFacts } = await import('../../app/optional-features.ts');
   const { createProblemService } = await import('../../features/status/index.ts');
+  const { createImportedRecordService } = await import('../../inventory/unmatched-records.ts');
   const { createTokenService } = await import('../../access/token-service.ts');
   const { createWebhookService } = await import('../../webhooks/service.ts');
   const store = await openStore({
@@ -109,6 +110,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
       getDashboardUrl: () => publicUrl,
     }),
     problems: createProblemService({ store, clock }),
+    importedRecords: createImportedRecordService({ store, clusters }),
     tokens: createTokenService({ store, clock }),
   };
   return createLocalApi({ store, services, clock, offline, close: () => store.close() });

@@ -3,6 +3,12 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { loadStoreConfig } from '../../config/loader.ts';
+import {
+  connectionAdvice,
+  formatForgetCommand,
+  formatUnmatched,
+  type UnmatchedAddress,
+} from '../../domain/unmatched-records.ts';
 import type {
   ImportCounts,
   ImportNote,
@@ -85,6 +91,19 @@ function describeImport(report: ImportReport): string[] {
     ...describeNotes('Skipped', report.skipped),
     ...describeCandidates(report.candidates),
     ...(report.dryRun ? ['Nothing was written (--dry-run).'] : []),
+    ...describeUnmatched(report.unmatched),
+  ];
+}
+
+function describeUnmatched(addresses: readonly UnmatchedAddress[]): string[] {
+  if (addresses.length === 0) return [];
+  return [
+    '',
+    'Warning: the records of these addresses match no configured cluster:',
+    ...addresses.map((address) => `  ${formatUnmatched(address)}`),
+    connectionAdvice,
+    'If a cluster no longer exists, delete its records:',
+    ...addresses.map((address) => `  ${formatForgetCommand(address)}`),
   ];
 }
 

@@ -15,6 +15,7 @@ const searchDocument = graphql(`
       first: 8
       orderBy: [{ field: NAME, direction: ASC }]
       where: {
+        cluster: { OR: [{ configured: { eq: true } }, { lastScanAt: { isNull: false } }] }
         isReplica: { eq: false }
         isClassTemplate: { eq: false }
         OR: [{ name: { contains: $text } }, { vmid: { eq: $number } }]

@@ -1,3 +1,5 @@
+import type { UnmatchedAddress } from '../../domain/unmatched-records.ts';
+
 export interface ImportCounts {
   clusters: number;
   templates: number;
@@ -41,6 +43,8 @@ export interface ImportReport {
   readonly skipped: readonly ImportNote[];
   /** Suspected legacy replicas with no recorded original. These templates are never replicated. */
   readonly candidates: readonly ReplicaCandidate[];
+  /** The addresses that match no configured cluster. Their rows are imported too. */
+  readonly unmatched: readonly UnmatchedAddress[];
 }
 
 /** Notes for the import report about rows that were repaired or skipped. */

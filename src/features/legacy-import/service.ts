@@ -55,6 +55,7 @@ async function importTables(
     unchanged: plan.unchanged,
     ...notes,
     candidates: findReplicaCandidates(content.templates),
+    unmatched: plan.unmatched,
   };
 }
 
@@ -62,10 +63,13 @@ async function importTables(
 async function writeImport(
   database: Database,
   plan: ImportPlan,
-  { store: { provider }, random = Math.random }: ImportOptions,
+  { store: { provider }, clusters, random = Math.random }: ImportOptions,
 ): Promise<void> {
-  await database.cluster.createMany({
-    data: plan.clusters.map(({ id, name, host, port }) => ({ id, name, host, port })),
+  await database.cluster.createMany({ data: plan.clusters });
+  // An earlier import may have stored a cluster that has since been added to the clusters file.
+  await database.cluster.updateMany({
+    where: { id: { in: clusters.map(({ id }) => id) }, configured: false, lastScanAt: null },
+    data: { configured: true },
   });
   await database.class.createMany({
     data: plan.classes.map((row) => ({ ...row, markerKey: createToken(random) })),
@@ -73,12 +77,34 @@ async function writeImport(
   for (const data of chunk(plan.templates)) await database.template.createMany({ data });
   for (const { id, data } of plan.updates) await database.template.update({ where: { id }, data });
   for (const data of chunk(plan.machines)) await database.classMachine.createMany({ data });
+  await writeConnections(database, plan);
   if (plan.templates.length > 0)
     await advanceSequence(database, provider, 'templates', plan.highestIds.templates);
   if (plan.classes.length + plan.templates.length > 0) {
     await advanceSequence(database, provider, 'classes', plan.highestIds.classes);
   }
   if (plan.machines.length > 0) await advanceSequence(database, provider, 'class_machines', 0);
+}
+
+/** Gives unmatched classes their cluster, and deletes the unmatched records that the cluster's own records replace. */
+async function writeConnections(database: Database, plan: ImportPlan): Promise<void> {
+  for (const { id, clusterId } of plan.connectedClasses) {
+    await database.class.update({ where: { id }, data: { clusterId } });
+    await database.classMachine.updateMany({ where: { classId: id }, data: { clusterId } });
+  }
+  for (const { id, replacedBy } of plan.replacedTemplates) {
+    await database.class.updateMany({
+      where: { sourceTemplateId: id },
+      data: { sourceTemplateId: replacedBy },
+    });
+    await database.template.updateMany({
+      where: { originalTemplateId: id },
+      data: { originalTemplateId: replacedBy },
+    });
+    await database.template.delete({ where: { id } });
+  }
+  for (const id of plan.replacedClusterIds)
+    await database.cluster.deleteMany({ where: { id, templates: { none: {} }, classes: { none: {} } } });
 }
 
 /**

@@ -8,6 +8,7 @@ import { goneStatus } from '../../webhooks/delivery.ts';
 import { listLastFailures } from '../../webhooks/failures.ts';
 import type { ProblemSource } from './problem.ts';
 import { readFailingStages } from './stages.ts';
+import { readUnmatchedRecordProblems } from './unmatched-records.ts';
 
 const maxMissedScans = 3;
 
@@ -202,7 +203,7 @@ const readFailingWebhooks: ProblemSource = async (store) => {
   });
 };
 
-const sources = [readScanProblems, readFailingStages, readFailingWebhooks];
+const sources = [readScanProblems, readFailingStages, readFailingWebhooks, readUnmatchedRecordProblems];
 
 /** Lists the problems of Template Hub itself. A database that is not writable causes all others, so it replaces them. */
 export const readHubProblems: ProblemSource = async (store, clusterIds, clock) => {

@@ -7,6 +7,7 @@ import './classes/mutations.ts';
 import './classes/plan.ts';
 import './classes/students.ts';
 import './classes/types.ts';
+import './clusters/forget.ts';
 import './clusters/mutations.ts';
 import './clusters/types.ts';
 import './families/builds.ts';

@@ -30,6 +30,7 @@ const codes = {
   CLASS_NOT_FOUND: 'The class does not exist.',
   CLASS_TEMPLATE_AS_SOURCE:
     'The base template of one class cannot be used as the source template for another class.',
+  CLUSTER_IN_USE: 'The cluster is configured or has been scanned.',
   CLUSTER_NOT_FOUND: 'The cluster does not exist.',
   CLUSTER_UNREACHABLE: 'The cluster is unreachable.',
   CONFIRMATION_NEEDED:
@@ -215,6 +216,7 @@ export function defineMutation<Args extends InputFieldMap, Result>(
 
 /** The input field to report for each error code if the error itself does not specify a field. */
 const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
+  CLUSTER_IN_USE: ['input', 'cluster'],
   CLUSTER_NOT_FOUND: ['input', 'clusterId'],
   CLUSTER_UNREACHABLE: ['input', 'clusterId'],
   CONFIRMATION_NEEDED: ['input', 'confirm'],

@@ -21,7 +21,7 @@ const rootFields = {
   Mutation: `replicate registerClassTemplate
     cancelReplicationRun retryReplicationRun pauseReplication resumeReplication setReplicationPolicy resetReplicationPolicy
     removeReplicas approveRemovals adoptTemplate restoreTemplate recoverTemplate
-    scanCluster diagnoseCluster acknowledgeProblem unacknowledgeProblem
+    scanCluster diagnoseCluster forgetCluster acknowledgeProblem unacknowledgeProblem
     createClass updateClass deployClass publishClass setClassPower attachClassMachine deleteClass
     addStudents updateStudent resetStudent removeStudents
     saveFamily removeFamily buildFamily checkFamilySource

@@ -154,9 +154,10 @@ describe('importing lab_portal.db', () => {
 
   it('succeeds even if no clusters are configured', async () => {
     const first = await runImport(fixture.store, findSample('lab_portal'), { clusters: [] });
-    expect(first.repaired.map((note) => note.reason)).toContainEqual(
-      expect.stringMatching(/rows refer to 10\.220\.12\.6, which matches no configured cluster/),
-    );
+    expect(first.unmatched).toEqual([
+      { address: '10.220.12.6', templates: 8 },
+      { address: '10.220.15.249', templates: 28 },
+    ]);
     const second = await runImport(fixture.store, findSample('lab_portal'));
     expect(second.updated.templates).toBe(36);
     expect(await fixture.store.prisma.template.count({ where: { clusterId: null } })).toBe(0);

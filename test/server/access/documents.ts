@@ -90,6 +90,7 @@ export const mutations: Readonly<Record<string, RequestBuilder<Record<string, un
   createToken: () => ({ name: 'New', role: 'ADMIN', expiresAt: '2999-01-01T00:00:00Z' }),
   createWebhook: () => ({ url: 'https://example.org', secret: 'sixteen characters' }),
   deleteClass: ({ classId }) => ({ id: String(classId) }),
+  forgetCluster: () => ({ cluster: '192.0.2.1' }),
   deleteWebhook: () => ({ id: '1' }),
   deployClass: ({ classId }) => ({ id: String(classId) }),
   publishClass: ({ classId }) => ({ id: String(classId) }),

@@ -67,6 +67,7 @@ export function createStubServices(): Services {
     },
     problems: { acknowledge: reach, unacknowledge: reach },
     webhooks: { create: reach, check: reach, update: reach, remove: reach, test: reach },
+    importedRecords: { forget: reach },
     tokens: { create: reach, revoke: reach, rotate: reach },
   };
 }

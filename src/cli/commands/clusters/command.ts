@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { registerForget } from './forget.ts';
 import { registerPin } from './pin.ts';
 import { registerProbe } from './probe.ts';
 import { describeClusterNotes, describeClusters, listClusters } from './view.ts';
@@ -15,4 +16,5 @@ export function registerCluster(group: Command, context: CliContext): void {
   });
   registerProbe(group, context);
   registerPin(group, context);
+  registerForget(group, context);
 }

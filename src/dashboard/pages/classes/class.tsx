@@ -180,7 +180,11 @@ function Facts({ classView }: { classView: ClassView }) {
         )}
         {sourceVmid !== null && (
           <Fact name="Template">
-            <a href={`/templates/${clusterId}/${sourceVmid}`}>{sourceName ?? sourceVmid}</a>
+            {cluster ? (
+              <a href={`/templates/${clusterId}/${sourceVmid}`}>{sourceName ?? sourceVmid}</a>
+            ) : (
+              (sourceName ?? sourceVmid)
+            )}
           </Fact>
         )}
         {revision > 0 && <Fact name="Latest revision">{revision}</Fact>}

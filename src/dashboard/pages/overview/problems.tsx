@@ -239,6 +239,7 @@ function locateProblem(problem: Problem): { href: string; label: string } {
   const { subject, clusterId, vmid, action } = problem;
   if (subject === 'runs') return { href: `/runs/${String(action?.input['id'])}`, label: 'View run' };
   if (subject === 'classes') return { href: `/classes/${getDiscriminator(problem)}`, label: 'View class' };
+  if (subject === 'import') return { href: '/templates', label: 'View templates' };
   if (subject === 'link') return { href: '/links', label: 'View links' };
   if (subject === 'families') return { href: '/families', label: 'View families' };
   if (subject.startsWith('family '))

@@ -12,7 +12,7 @@ export interface Originals {
   readonly total: number;
 }
 
-/** Must agree with the filter in `originalsDocument`. */
+/** Must agree with the filter in `originalsDocument`, whose condition on the cluster only a refetch can apply. */
 function isListed({ isReplica, isClassTemplate, state }: TemplateRow): boolean {
   return !isClassTemplate && (isReplica ? state === 'ORPHANED' : state !== 'MISSING');
 }
@@ -78,6 +78,7 @@ export function sortPlacements(row: TemplateRow): TemplateRow {
   return { ...row, placements: row.placements.toSorted((a, b) => compareNames(a.node, b.node)) };
 }
 
+/** Omits imported records that match no cluster, because their nodes are unknown. */
 const originalsDocument = graphql(
   `
     query Originals($first: Int = 100, $after: String) {
@@ -86,6 +87,7 @@ const originalsDocument = graphql(
         after: $after
         orderBy: [{ field: NAME, direction: ASC }]
         where: {
+          cluster: { OR: [{ configured: { eq: true } }, { lastScanAt: { isNull: false } }] }
           isClassTemplate: { eq: false }
           OR: [{ isReplica: { eq: false } }, { state: { eq: ORPHANED } }]
         }

@@ -27,6 +27,7 @@ const listDocument = graphql(`
         vmid
         name
         clusterId
+        clusterIp
         node
         state
         integrity
@@ -122,11 +123,14 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
       name: 'Name',
       field: 'NAME',
       value: ({ name }) => name,
-      render: (row) => (
-        <a class={row.isNested && 'nested'} href={getTemplatePath(row)}>
-          {row.name}
-        </a>
-      ),
+      render: (row) =>
+        row.clusterId === null ? (
+          <span class={row.isNested && 'nested'}>{row.name}</span>
+        ) : (
+          <a class={row.isNested && 'nested'} href={getTemplatePath(row)}>
+            {row.name}
+          </a>
+        ),
     },
     {
       name: 'State',
@@ -142,7 +146,7 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
     {
       name: 'Cluster',
       field: 'CLUSTER_ID',
-      value: ({ clusterId }) => clusterNames[clusterId ?? ''] ?? clusterId,
+      value: ({ clusterId, clusterIp }) => clusterNames[clusterId ?? ''] ?? clusterId ?? clusterIp,
     },
     { name: 'Node', field: 'NODE', value: ({ node }) => node },
     {

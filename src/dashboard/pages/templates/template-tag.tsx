@@ -2,8 +2,12 @@ import { nameTemplateState } from '../../../domain/state-names.ts';
 import { StateTag } from '../../components/state-tag.tsx';
 import type { LineageRow } from './lineage-tree.ts';
 
-export function getTemplatePath({ clusterId, vmid }: Pick<LineageRow, 'clusterId' | 'vmid'>): string {
-  return `/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`;
+/** Returns the path of a template's page. An imported record without a cluster has no page. */
+export function getTemplatePath({
+  clusterId,
+  vmid,
+}: Pick<LineageRow, 'clusterId' | 'vmid'>): string | undefined {
+  return clusterId === null ? undefined : `/templates/${encodeURIComponent(clusterId)}/${vmid}`;
 }
 
 type TaggedTemplate = Pick<LineageRow, 'state' | 'integrity' | 'isReplica' | 'version' | 'clusterNode'>;

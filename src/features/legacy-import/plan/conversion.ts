@@ -1,8 +1,10 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { defaultProxmoxPort } from '../../../domain/defaults.ts';
+import { isUnmatchedCluster } from '../../../domain/unmatched-records.ts';
 import { formatEndpoint, listEndpointAliases, type ClusterEndpoints } from '../../../lib/endpoint.ts';
 import { getTable, type LegacyTable, type LegacyTables } from '../legacy-database.ts';
 import type { ImportNotes } from '../report.ts';
+import type { StoredContent } from '../stored-content.ts';
 import {
   convertDate,
   convertFlag,
@@ -25,7 +27,7 @@ export interface LegacyContent {
 
 export interface ConversionOptions {
   /** Clusters already in the database. */
-  readonly stored: readonly ClusterDraft[];
+  readonly stored: StoredContent['clusters'];
   /** Clusters from the clusters file. */
   readonly named: readonly ClusterDraft[];
   readonly now: Date;
@@ -44,13 +46,15 @@ const skippedTables: Readonly<Record<string, string>> = {
 export function convertLegacy(tables: LegacyTables, options: ConversionOptions): LegacyContent {
   const { notes, now } = options;
   const legacyClusters = convertClusters(getTable(tables, 'clusters').rows, notes);
-  const clusters = indexClusters([...options.stored, ...options.named], legacyClusters);
+  const clusters = indexClusters(
+    [...options.stored.filter((row) => !isUnmatchedCluster(row)), ...options.named],
+    [...options.stored.filter(isUnmatchedCluster), ...legacyClusters],
+  );
   const context = { clusters, users: readUsers(tables), now, notes };
   const templates = convertTemplates(getTable(tables, 'templates'), context);
   const classes = convertClasses(getTable(tables, 'classes').rows, templates, context);
   const machines = convertMachines(getTable(tables, 'vm_assignments').rows, classes, context);
   reportSkippedTables(tables, notes);
-  reportUnknownClusters(templates, notes);
   return { clusters, templates, classes, machines };
 }
 
@@ -71,17 +75,6 @@ function reportSkippedTables(tables: LegacyTables, notes: ImportNotes): void {
   }
 }
 
-function reportUnknownClusters(templates: readonly TemplateDraft[], notes: ImportNotes): void {
-  const unknown = Map.groupBy(
-    templates.filter((template) => template.clusterId === null),
-    (template) => template.clusterIp ?? 'an empty address',
-  );
-  for (const [host, rows] of unknown) {
-    const reason = `${rows.length} rows refer to ${host}, which matches no configured cluster; these rows were imported without a cluster`;
-    notes.repaired.push({ table: 'templates', reason });
-  }
-}
-
 /** A cluster without its credentials. */
 export interface ClusterDraft extends ClusterEndpoints {
   readonly id: string;
@@ -93,6 +86,8 @@ export interface ClusterIndex {
   readonly clusters: readonly ClusterDraft[];
   findByHost(host: string | null | undefined): ClusterDraft | undefined;
   has(id: string): boolean;
+  /** Returns whether the ID is that of a cluster that is configured or was ever scanned. */
+  isMatched(id: string | null | undefined): boolean;
 }
 
 function convertClusters(rows: readonly LegacyRow[], notes: ImportNotes): ClusterDraft[] {
@@ -138,6 +133,7 @@ function indexClusters(configured: readonly ClusterDraft[], legacy: readonly Clu
     clusters: [...byId.values()],
     findByHost: (host) => byId.get(idByAddress.get(host ?? '') ?? ''),
     has: (id) => byId.has(id),
+    isMatched: (id) => configured.some((cluster) => cluster.id === id),
   };
 }
 

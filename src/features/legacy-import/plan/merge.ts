@@ -1,7 +1,9 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import { countByAddress } from '../../../domain/unmatched-records.ts';
 import { isImportedVmidReused } from '../../../inventory/lineage/legacy.ts';
 import type { ImportNotes } from '../report.ts';
-import type { StoredContent, StoredTemplate } from '../stored-content.ts';
+import type { StoredContent } from '../stored-content.ts';
+import { connectTemplates, listReplacedClusters, type ConnectedTemplate } from './connection.ts';
 import type { ClassDraft, LegacyContent, MachineDraft, TemplateDraft } from './conversion.ts';
 
 /** The database changes that an import will make. */
@@ -16,12 +18,34 @@ export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes
   );
   const claimed = content.templates.map((template) => template.classId);
   const classes = mergeClasses(content.classes, { stored: stored.classes, claimed, notes });
-  const templates = mergeTemplates(content.templates, stored.templates, notes);
+  const connectedClasses = classes.existing
+    .filter(
+      ({ row, draft }) =>
+        !content.clusters.isMatched(row.clusterId) && content.clusters.isMatched(draft.clusterId),
+    )
+    .map(({ row, draft }) => ({ id: row.id, clusterId: draft.clusterId }));
+  const templates = mergeTemplates(
+    content.templates,
+    connectTemplates(stored.templates, content.clusters),
+    notes,
+  );
   const machines = mergeMachines(content.machines, stored.machines, classes.ids);
   const translateClass = createIdTranslator(classes.ids, stored.classes);
   const translateTemplate = createIdTranslator(templates.ids, stored.templates);
   return {
-    clusters,
+    clusters: clusters.map(({ id, name, host, port }) => ({
+      id,
+      name,
+      host,
+      port,
+      configured: content.clusters.isMatched(id),
+    })),
+    unmatched: countByAddress(
+      templates.distinct.filter(({ clusterId }) => !content.clusters.isMatched(clusterId)),
+    ),
+    connectedClasses,
+    replacedTemplates: templates.replaced,
+    replacedClusterIds: listReplacedClusters(stored.clusters, content.clusters),
     classes: classes.creates.map((row) => ({
       ...row,
       sourceTemplateId: translateTemplate(row.sourceTemplateId),
@@ -44,11 +68,16 @@ export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes
       classes: classes.creates.length,
       machines: machines.length,
     },
-    updated: { clusters: 0, templates: templates.updates.length, classes: 0, machines: 0 },
+    updated: {
+      clusters: 0,
+      templates: templates.updates.length,
+      classes: connectedClasses.length,
+      machines: 0,
+    },
     unchanged: {
       clusters: content.clusters.clusters.length - clusters.length,
       templates: templates.unchanged,
-      classes: classes.unchanged,
+      classes: classes.existing.length - connectedClasses.length,
       machines: content.machines.length - machines.length,
     },
   };
@@ -80,11 +109,15 @@ function mergeClasses(
   /** Maps each legacy class ID to the ID of the class after the import. */
   const ids = new Map<number, number>();
   const creates: Prisma.ClassCreateManyInput[] = [];
+  const existing: { row: StoredContent['classes'][number]; draft: ClassDraft }[] = [];
   for (const draft of drafts) {
     const row = stored.find((candidate) => isSameClass(candidate, draft));
     const id = row?.id ?? (allocator.claim(draft.legacyId) ? draft.legacyId : allocator.next());
     if (draft.legacyId !== undefined) ids.set(draft.legacyId, id);
-    if (row) continue;
+    if (row) {
+      existing.push({ row, draft });
+      continue;
+    }
     if (id !== draft.legacyId) {
       notes.repaired.push({
         table: 'classes',
@@ -94,7 +127,7 @@ function mergeClasses(
     }
     creates.push(buildClassRow(draft, { id, tokens, notes }));
   }
-  return { creates, unchanged: drafts.length - creates.length, ids, highestId: allocator.highest };
+  return { creates, existing, ids, highestId: allocator.highest };
 }
 
 function isSameClass(row: StoredContent['classes'][number], draft: ClassDraft): boolean {
@@ -138,13 +171,16 @@ function mergeMachines(
 
 /** Fields that an import can add to a row created by a scan. */
 export type TemplateUpdate = Partial<
-  Pick<TemplateDraft, 'isReplica' | 'sourceVmid' | 'sourceNode' | 'isClassTemplate' | 'classId' | 'clusterId'>
+  Pick<
+    TemplateDraft,
+    'isReplica' | 'sourceVmid' | 'sourceNode' | 'isClassTemplate' | 'classId' | 'clusterId' | 'clusterIp'
+  >
 >;
 
 /** Classifies each imported template as new, unchanged or updated. */
 function mergeTemplates(
   drafts: readonly TemplateDraft[],
-  stored: readonly StoredTemplate[],
+  stored: readonly ConnectedTemplate[],
   notes: ImportNotes,
 ) {
   const { distinct, duplicates } = dropDuplicates(drafts, notes);
@@ -179,7 +215,10 @@ function mergeTemplates(
     else unchanged += 1;
   }
   for (const [duplicate, retained] of duplicates) ids.set(duplicate, ids.get(retained) ?? retained);
-  return { creates, updates, unchanged, ids, highestId: allocator.highest };
+  // A record is replaced only if this import brings its data to the record that stays.
+  const imported = new Set<number | undefined>(ids.values());
+  const replaced = stored.filter(({ replacedBy }) => imported.has(replacedBy));
+  return { distinct, creates, updates, replaced, unchanged, ids, highestId: allocator.highest };
 }
 
 /**
@@ -224,15 +263,15 @@ function assignId(draft: TemplateDraft, allocator: IdAllocator, notes: ImportNot
  * Returns the lineage, class and cluster fields that the import adds to a stored template, or undefined if
  * there is nothing to add.
  */
-function computeUpdate(row: StoredTemplate, draft: TemplateDraft): TemplateUpdate | undefined {
+function computeUpdate(row: ConnectedTemplate, draft: TemplateDraft): TemplateUpdate | undefined {
   const addsLineage = !row.imported && !row.isReplica && row.sourceVmid === null && draft.isReplica;
   const addsClass = !row.imported && !row.isClassTemplate && draft.isClassTemplate;
-  const addsCluster = row.clusterId === null && draft.clusterId !== null;
+  const addsCluster = row.isMoved === true;
   if (!addsLineage && !addsClass && !addsCluster) return undefined;
   return {
     ...(addsLineage && { isReplica: true, sourceVmid: draft.sourceVmid, sourceNode: draft.sourceNode }),
     ...(addsClass && { isClassTemplate: true, classId: draft.classId }),
-    ...(addsCluster && { clusterId: draft.clusterId }),
+    ...(addsCluster && { clusterId: row.clusterId, clusterIp: row.clusterIp }),
   };
 }
 
@@ -254,14 +293,14 @@ function getLocationKey({ clusterId, node, vmid }: TemplateLocation): string | u
  * key, by cluster ID if the address has changed, or by legacy ID if the guest has moved. Rows without a key
  * are matched by VMID, name and location.
  */
-function createTemplateMatcher(stored: readonly StoredTemplate[]) {
+function createTemplateMatcher(stored: readonly ConnectedTemplate[]) {
   const byId = new Map(stored.map((row) => [row.id, row]));
   const byKey = new Map(stored.map((row) => [getUniqueKey(row), row]));
   const byLocation = new Map(stored.map((row) => [getLocationKey(row), row]));
   const keyless = stored.filter((row) => getUniqueKey(row) === undefined);
   const found = new Set<number>();
 
-  return function match(draft: TemplateDraft): StoredTemplate | undefined {
+  return function match(draft: TemplateDraft): ConnectedTemplate | undefined {
     const key = getUniqueKey(draft);
     const row = key === undefined ? findKeyless(draft) : (findByLocation(draft, key) ?? findMoved(draft));
     if (!row || found.has(row.id)) return undefined;
@@ -273,21 +312,21 @@ function createTemplateMatcher(stored: readonly StoredTemplate[]) {
    * Finds a stored template by location. Prefers the cluster ID to the address, because several clusters can
    * share a host.
    */
-  function findByLocation(draft: TemplateDraft, key: string): StoredTemplate | undefined {
+  function findByLocation(draft: TemplateDraft, key: string): ConnectedTemplate | undefined {
     const [sameKey, location] = [byKey.get(key), getLocationKey(draft)];
     if (location === undefined || sameKey?.clusterId === draft.clusterId) return sameKey;
     return byLocation.get(location) ?? sameKey;
   }
 
-  function findKeyless(draft: TemplateDraft): StoredTemplate | undefined {
-    const isSame = (row: StoredTemplate) => row.vmid === draft.vmid && row.name === draft.name;
-    const isSameLocation = (row: StoredTemplate) =>
+  function findKeyless(draft: TemplateDraft): ConnectedTemplate | undefined {
+    const isSame = (row: ConnectedTemplate) => row.vmid === draft.vmid && row.name === draft.name;
+    const isSameLocation = (row: ConnectedTemplate) =>
       row.clusterIp === draft.clusterIp && row.node === draft.node;
     const candidates = keyless.filter((row) => !found.has(row.id) && isSame(row) && isSameLocation(row));
     return candidates.find((row) => row.id === draft.legacyId) ?? candidates[0] ?? findMoved(draft);
   }
 
-  function findMoved(draft: TemplateDraft): StoredTemplate | undefined {
+  function findMoved(draft: TemplateDraft): ConnectedTemplate | undefined {
     const row = byId.get(draft.legacyId ?? 0);
     return row?.imported && row.vmid === draft.vmid && row.clusterIp === draft.clusterIp ? row : undefined;
   }

@@ -1,3 +1,4 @@
+import { isUnmatchedCluster } from '../../../domain/unmatched-records.ts';
 import { computeHeadline, type Headline } from '../../../features/status/index.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
@@ -48,16 +49,19 @@ builder.queryField('headline', (t) =>
     complexity: expensiveFieldCost,
     resolve: async (_parent, args, context) => {
       const { prisma, clock, loaders } = context;
-      const [problems, status, runs] = await Promise.all([
+      const [problems, status, runs, rows] = await Promise.all([
         loadProblems(args, context),
         loaders.status.load(args.clusterId ?? ''),
         prisma.replicationRun.findMany({ where: { kind: 'REPLICATION', status: 'RUNNING' } }),
+        prisma.cluster.findMany({ select: { id: true, configured: true, lastScanAt: true } }),
       ]);
+      // The headline counts what the matrix shows.
+      const unmatched = new Set(rows.filter(isUnmatchedCluster).map(({ id }) => id));
       const { clusters = [], links } = status?.evaluation ?? {};
       return computeHeadline({
         problems,
         links,
-        clusters: clusters.filter(({ id }) => id === (args.clusterId ?? id)),
+        clusters: clusters.filter(({ id }) => id === (args.clusterId ?? id) && !unmatched.has(id)),
         runs: await Promise.all(
           runs.map(async (run) => ({ ...run, wait: await loaders.runWait.load(run.id) })),
         ),

@@ -48,6 +48,7 @@ const clusterFilter = {
     'Whether the cluster is defined in the clusters file.',
   ),
   paused: columnFilter('paused', BooleanFilter, 'Whether replication is paused.'),
+  lastScanAt: columnFilter('lastScanAt', DateTimeFilter, 'When a scan last reached the cluster.'),
 };
 
 const ClusterWhere = defineFilterInput(
