@@ -1,7 +1,9 @@
 /** The first step of a lookup by channel, version or alias. Only families know what those mean. */
+import { isWithinReach } from '../../inventory/cloneable.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { Evaluation } from '../placements/index.ts';
 import { readUnscopedCluster, type LookupContext } from './context.ts';
+import { listSharedIds } from './plan/choose-for-node.ts';
 import { listServingIds } from './plan/namesakes.ts';
 import type {
   Destination,
@@ -53,15 +55,26 @@ export interface ChannelContext extends LookupContext {
 export async function findImageByChannel(
   context: ChannelContext,
   request: ResolutionRequest,
-  { clusterIds }: Destination,
+  { clusterIds, availability }: Destination,
 ): Promise<FoundImage | undefined> {
   const found = await context.channels.findVersion(context, request);
   if (!found) return undefined;
   const { pointer, versionId } = found;
   if (versionId === undefined) return { pointer, instances: [] };
   const instances = await findServableWithReplicas(context.store.prisma, { versionId });
-  const own = instances.filter(({ clusterId, node }) => clusterId === clusterIds[0] && node === request.node);
-  // An evaluation is costly, so it is read only if the node has several templates of the version.
-  const cluster = own.length > 1 ? await readUnscopedCluster(context, clusterIds) : undefined;
-  return { pointer, instances, preferredIds: cluster && listServingIds(own, cluster.originals) };
+  const { node } = request;
+  if (typeof node !== 'string') return { pointer, instances };
+  const reachable = instances.filter(
+    (row) => row.clusterId === clusterIds[0] && isWithinReach(row, node, availability),
+  );
+  const own = reachable.filter((row) => row.node === node);
+  // An evaluation is costly, so it is read only if the node has a choice or depends on shared storage.
+  if (own.length <= 1 && reachable.length === own.length) return { pointer, instances };
+  const { originals = [] } = (await readUnscopedCluster(context, clusterIds)) ?? {};
+  return {
+    pointer,
+    instances,
+    preferredIds: listServingIds(own, originals),
+    sharedIds: listSharedIds(originals, node),
+  };
 }

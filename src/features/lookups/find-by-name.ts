@@ -1,7 +1,6 @@
 /** The first step of a lookup by template name. */
 import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import { hasYieldedName } from '../../inventory/assigned-name.ts';
-import { isWithinReach } from '../../inventory/cloneable.ts';
 import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { listCopyConditions } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey, type Build } from '../../inventory/revocations.ts';
@@ -12,6 +11,7 @@ import { readClassBases } from './bases.ts';
 import { readUnscopedCluster, type LookupContext } from './context.ts';
 import type { ChannelContext } from './find-by-channel.ts';
 import { getClassKey, isCurrent, listBaseCandidates, type ClassBase } from './plan/bases.ts';
+import { listSharedIds } from './plan/choose-for-node.ts';
 import { getOriginalVmid, listMeanings, listPassedOver, sortDisplacedLast } from './plan/namesakes.ts';
 import type {
   Destination,
@@ -81,7 +81,7 @@ export async function findImageByName(
 async function findOriginalImage(
   context: ChannelContext,
   { family: name, node }: ResolutionRequest,
-  { clusterIds, availability }: Destination,
+  { clusterIds }: Destination,
 ): Promise<FoundImage | undefined> {
   const { prisma } = context.store;
   const named = await prisma.template.findMany({
@@ -92,12 +92,12 @@ async function findOriginalImage(
   const passedOver = cluster ? listPassedOver(cluster, name, node) : [];
   const matches = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
   const usable = matches.filter(({ id, isClassTemplate }) => !isClassTemplate && !passedOver.includes(id));
-  const meanings = listMeanings(usable, { originals: cluster?.originals ?? [], node, availability });
-  // Templates out of the node's reach stay, so that a failed lookup can say where the name is available.
-  const isElsewhere = (row: ServableTemplate) =>
-    typeof node === 'string' && !isWithinReach(row, node, availability);
+  const originals = cluster?.originals ?? [];
+  const sharedIds = listSharedIds(originals, node);
+  const meanings = listMeanings(usable, { originals, node, sharedIds });
+  // If the node can use none of them, all stay, so that the failed lookup can say where the name is available.
   const ids = usable
-    .filter((row) => meanings.includes(getOriginalVmid(row)) || isElsewhere(row))
+    .filter((row) => meanings.length === 0 || meanings.includes(getOriginalVmid(row)))
     .map(({ id }) => id);
   // This adds all replicas of the matching originals, including those that have yielded the name.
   const instances = await findServableWithReplicas(prisma, { id: { in: ids } });
@@ -105,6 +105,7 @@ async function findOriginalImage(
   return {
     pointer: { ...(await readPointer(context, usable, withoutBases)), meanings },
     instances: instances.filter(({ id }) => ids.includes(id)),
+    sharedIds,
   };
 }
 

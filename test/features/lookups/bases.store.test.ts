@@ -180,9 +180,10 @@ test('a base of a revoked build is not returned', async () => {
   expect(await lookUp('base')).toEqual(nodes.map(() => 'REVOKED'));
 });
 
-test('both lookups give a replica on shared storage to a node without a template', async () => {
+test('a VMID gives another node the replica on shared storage, but a name follows the policy', async () => {
   await register(102, 'pve2', { isClassTemplate: false, classId: null, ...onNas });
-  for (const key of ['debian', 9000]) expect(await lookUp(key)).toEqual([9000, 102, 102]);
+  expect(await lookUp(9000)).toEqual([9000, 102, 102]);
+  expect(await lookUp('debian')).toEqual([9000, 102, 'NOT_ON_NODE']);
 });
 
 test.each(['', 'name: "debian", family: "rocky"'])(

@@ -5,6 +5,7 @@ import {
   type Availability,
   type CloneObstacle,
 } from '../../../inventory/cloneable.ts';
+import type { EvaluatedOriginal } from '../../placements/index.ts';
 import type { Candidates, ServableTemplate } from './types.ts';
 
 interface Choice {
@@ -20,13 +21,14 @@ interface Choice {
  * @param node - Without it, each template would be cloned on its own node.
  */
 export function chooseForNode(
-  { instances, preferredIds = [] }: Candidates,
+  { instances, preferredIds = [], sharedIds }: Candidates,
   node: string | null | undefined,
   availability: Availability,
 ): Choice | undefined {
   let choices = instances.flatMap((template): Choice[] => {
     const target = node ?? template.node;
     if (target === null || !isWithinReach(template, target, availability)) return [];
+    if (template.node !== target && sharedIds && !sharedIds.includes(template.id)) return [];
     return [{ template, obstacle: findCloneObstacle(template, target, availability) }];
   });
   const preferences: ((choice: Choice) => boolean)[] = [
@@ -40,4 +42,18 @@ export function chooseForNode(
   ];
   for (const isPreferred of preferences) if (choices.some(isPreferred)) choices = choices.filter(isPreferred);
   return choices[0];
+}
+
+/**
+ * Lists the IDs of the originals that a node uses instead of a copy (`sharedStorage: skip`). A name or a channel gives
+ * no other template of another node, so that it agrees with the placements, and clients that read only the VMID work.
+ */
+export function listSharedIds(
+  originals: readonly EvaluatedOriginal[],
+  node: string | null | undefined,
+): number[] {
+  return originals.flatMap(({ id, placements }) => {
+    const placement = placements.find((item) => item.node === node);
+    return placement?.exclusion?.code === 'SHARED_STORAGE' && placement.isUsable ? id : [];
+  });
 }

@@ -1,5 +1,4 @@
 /** Which image a node gets if several originals have the same name. */
-import { isWithinReach, type Availability } from '../../../inventory/cloneable.ts';
 import type { ClusterEvaluation, EvaluatedOriginal } from '../../placements/index.ts';
 import type { ServableTemplate } from './types.ts';
 
@@ -44,7 +43,8 @@ export function listPassedOver(
 interface NameFacts {
   readonly originals: readonly EvaluatedOriginal[];
   readonly node: string | null | undefined;
-  readonly availability: Availability;
+  /** See `listSharedIds`. */
+  readonly sharedIds: readonly number[];
 }
 
 /** Lists the VMIDs of the originals that a name can mean on a node, given the templates that match the name. */
@@ -54,23 +54,11 @@ export function listMeanings(matches: readonly ServableTemplate[], facts: NameFa
   return merged === undefined ? vmids : [merged];
 }
 
-/**
- * A name means what the node has, or else what the policy lets it use on shared storage. Any other template on shared
- * storage counts only if its right to the name is undisputed.
- */
-function listClosest(matches: readonly ServableTemplate[], { originals, node, availability }: NameFacts) {
+/** A name means what the node has, or else what the policy lets it use on shared storage. */
+function listClosest(matches: readonly ServableTemplate[], { node, sharedIds }: NameFacts) {
   if (typeof node !== 'string') return matches;
   const own = matches.filter((template) => template.node === node);
-  if (own.length > 0) return own;
-  const shared = matches.filter((template) => isWithinReach(template, node, availability));
-  const intended = shared.filter((template) =>
-    originals
-      .find(({ id }) => id === template.id)
-      ?.placements.some((item) => item.node === node && item.isUsable),
-  );
-  if (intended.length > 0) return intended;
-  const disputed = originals.filter(({ standing }) => standing === 'DISPLACED' || standing === 'CONTESTED');
-  return shared.filter((template) => !disputed.some(({ vmid }) => vmid === getOriginalVmid(template)));
+  return own.length > 0 ? own : matches.filter(({ id }) => sharedIds.includes(id));
 }
 
 /**

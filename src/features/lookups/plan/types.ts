@@ -53,6 +53,8 @@ export interface Candidates {
   readonly instances: readonly ServableTemplate[];
   /** The IDs of those to use if the node can clone them, such as the class base that was asked for. */
   readonly preferredIds?: readonly number[];
+  /** The IDs of those that may be cloned from another node, over shared storage. Defaults to all. */
+  readonly sharedIds?: readonly number[];
 }
 
 /** What a name, a channel or a version points to. */
