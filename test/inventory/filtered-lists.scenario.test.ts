@@ -50,3 +50,15 @@ test("a bridge that only the link's token may see does not block a transfer", as
   await lab.apply({ do: 'set-acl', cluster: 'edge', acl });
   expect(await lab.hubJson('link', 'plan')).toMatchObject([{ lines: [{ state: 'WAITING' }] }]);
 });
+
+test('a locked clone is reported as abandoned only if the account would see its task', async () => {
+  const lab = await openScenario('one-template');
+  const acl = { path: '/nodes', id: 'hub@pve', role: 'NoAccess' };
+  await lab.apply({ do: 'set-acl', acl });
+  await lab.add(500, 'web', { template: false, disks: [], config: { lock: 'clone' } });
+  await lab.hub('scan');
+  expect(JSON.stringify(await lab.hubJson('status'))).not.toContain('LEFTOVER_GUEST');
+  await lab.apply({ do: 'remove-acl', acl });
+  await lab.hub('scan');
+  expect(JSON.stringify(await lab.hubJson('status'))).toContain('LEFTOVER_GUEST');
+});

@@ -2,6 +2,7 @@
 import { onNode } from '../../domain/host-commands.ts';
 import { isCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { listOnlineNodes, type ObservedGuest } from '../../inventory/observation.ts';
+import { canListAllTasks } from '../../inventory/proof/history.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
@@ -133,7 +134,12 @@ async function diagnoseClone(scan: LeftoverScan, guest: ObservedGuest): Promise<
   const inspection = await inspectVmid(client, guest.vmid, signal);
   if (inspection.state === 'present' && isUnmarkedClone(inspection)) {
     const reason = describeLeftover('A clone task', guest, inspection.config.lock);
-    return (await isCloning(scan)) ? 'NONE' : { reason };
+    if (await isCloning(scan)) return 'NONE';
+    // The clone may be another user's, whose task the account cannot see.
+    const areVisible = await Promise.all(
+      listOnlineNodes(scan.observation).map((node) => canListAllTasks(scan, node)),
+    );
+    return areVisible.every(Boolean) ? { reason } : 'UNKNOWN';
   }
   if (inspection.state !== 'present') return 'NONE';
   const role = await findStoppedCopy(scan, inspection);

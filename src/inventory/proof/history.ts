@@ -81,8 +81,8 @@ function mayBeBackup(
  * Without Sys.Audit, Proxmox lists only the caller's own tasks (`node_tasks` in pve-manager). Returns undefined if the
  * request fails.
  */
-async function canListAllTasks(
-  { client, signal }: HistoryContext,
+export async function canListAllTasks(
+  { client, signal }: Pick<HistoryContext, 'client' | 'signal'>,
   node: string,
 ): Promise<boolean | undefined> {
   const privileges = await ignoreProxmoxError(readPrivileges(client, [`/nodes/${node}`], signal));
