@@ -34,7 +34,8 @@ test('the upgrade neither copies nor renames a namesake', async () => {
   expect(await site.lookUp('later')).toEqual(['ours', 'ours', 'ours']);
   // 0.8.0 gave pve3 to the lower VMID. That stays until someone answers the warning, but does not spread to pve1.
   expect(await site.lookUp('together')).toEqual(['ours', 'tenant', 'tenant']);
-  expect(await site.listWarnings()).toEqual(['SAME_NAME_OTHER_POOL']);
+  // The two originals named manual were made three hours apart.
+  expect((await site.listWarnings()).sort()).toEqual(['SAME_NAME_MISMATCH', 'SAME_NAME_OTHER_POOL']);
 });
 
 test("a rebuild after the upgrade does not give its node to another pool's replica", async () => {

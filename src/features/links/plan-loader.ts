@@ -129,6 +129,7 @@ async function loadPlanInput(
     running,
     failures,
     standings: unwanted.standings,
+    firstScanAt: unwanted.firstScanAt,
     retired: unwanted.retired,
     revoked: unwanted.revoked,
     request,

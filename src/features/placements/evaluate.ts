@@ -73,6 +73,7 @@ export interface ClusterEvaluation
       | 'newWork'
       | 'dueWork'
       | 'changesAt'
+      | 'firstScanAt'
     > {
   /** The IDs of the outdated replicas and link copies whose update or replacement is running or about to start. */
   readonly updating: ReadonlySet<number>;
@@ -190,6 +191,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...names,
     sharedNames,
     yieldedNames: yields.yieldedNames,
+    firstScanAt: cluster.firstScanAt,
     changesAt: cluster.changesAt ?? Infinity,
     newUsedAliases: used.size > usedAliases.length ? [...used].sort() : undefined,
     unconfirmed,
@@ -255,7 +257,7 @@ function holdsTemplates(
 }
 
 function createRequirementContext(
-  { policy, nodes, storages, steps }: ClusterSnapshot,
+  { policy, nodes, storages, steps, firstScanAt }: ClusterSnapshot,
   replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>,
 ) {
   const storageMap = new Map(
@@ -268,6 +270,7 @@ function createRequirementContext(
   );
   return {
     policy,
+    firstScanAt,
     findStorage: (node: string, name: string) => storageMap.get(`${node} ${name}`),
     isRequested: () => false,
     isOnline: (node: string | null) => nodes.some(({ name, state }) => name === node && state === 'ONLINE'),

@@ -4,6 +4,7 @@ import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { areShared } from '../../inventory/shared-storage.ts';
 import { latestChannel, type AliasDemand } from './aliases/alias.ts';
+import { byNewestBuild } from './build-dates.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { findNodeExclusion, findTemplateExclusion } from './policy/selection.ts';
 import { canReplaceReplica, countNeededReplicas } from './replica-classes.ts';
@@ -56,6 +57,8 @@ export interface RequirementContext {
   readonly canCopy?: (vmid: number, node: string) => boolean;
   /** The other originals that have the same name and can be used instead of this one (see `groupSameNames`). */
   readonly sameNames: readonly RequiredOriginal[];
+  /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
+  readonly firstScanAt?: number;
   /** See `listOwnStandIns`. */
   readonly ownStandIns: readonly ProfiledOriginal[];
 }
@@ -213,16 +216,24 @@ function findServingOriginal(
   return present ?? chooseSource(selected, node, context);
 }
 
-/** A family's version has to be copied in any case, and a restored backup may be an old image. */
+/** Decides among the templates that a node has already. A restored backup may be an old image. */
 function bySourcePreference(a: RequiredOriginal, b: RequiredOriginal): number {
   const isRestored = ({ profile }: RequiredOriginal) => Number(profile.history === 'RESTORED');
-  return Number(!a.versionId) - Number(!b.versionId) || isRestored(a) - isRestored(b) || a.vmid - b.vmid;
+  return byVersionFirst(a, b) || isRestored(a) - isRestored(b) || a.vmid - b.vmid;
 }
 
-/** Chooses one that can reach a node among originals that count as one. */
+/** A family's version has to be copied in any case. */
+function byVersionFirst(a: RequiredOriginal, b: RequiredOriginal): number {
+  return Number(!a.versionId) - Number(!b.versionId);
+}
+
+/** Chooses the newest that can reach a node among originals that count as one. */
 function chooseSource(equals: readonly RequiredOriginal[], node: string, context: RequirementContext) {
   const { policy, isRequested, isOnline, canCopy } = context;
-  const wanted = equals.filter(({ vmid }) => policy.mode !== 'ON_DEMAND' || isRequested(vmid, node));
+  const byDate = byNewestBuild(context.firstScanAt);
+  const wanted = equals
+    .filter(({ vmid }) => policy.mode !== 'ON_DEMAND' || isRequested(vmid, node))
+    .sort((a, b) => byVersionFirst(a, b) || byDate(a, b));
   const shared = wanted.filter((item) => findSharedStorages(item, node, context));
   const copyable = shared.length > 0 ? undefined : wanted.find(({ vmid }) => canCopy?.(vmid, node));
   const sources = shared.length > 0 ? shared : wanted;

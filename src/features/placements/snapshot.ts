@@ -144,6 +144,8 @@ export interface ClusterSnapshot extends OpenSteps, Availability, UpcomingWork {
   readonly deleted?: readonly (SnapshotTemplate & { readonly profile: TemplateProfile })[];
   /** The IDs of the originals that were imported rather than discovered. */
   readonly imported?: ReadonlySet<number>;
+  /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
+  readonly firstScanAt?: number;
   /** When the next waiting period ends, in epoch milliseconds. */
   readonly changesAt?: number;
   readonly isReplicating: boolean;
@@ -282,6 +284,7 @@ export async function readClusterSnapshots(
       id: true,
       status: true,
       quorate: true,
+      firstScanAt: true,
       filePolicy: true,
       namesakes: true,
       usedAliases: true,
@@ -314,6 +317,7 @@ export async function readClusterSnapshots(
     ...describeProfiledRows(profiled.get(id) ?? [], now),
     ...(steps.get(id) ?? { steps: [], failures: [] }),
     isReplicating: cluster.runs.length > 0,
+    firstScanAt: cluster.firstScanAt?.getTime(),
     isPaused: cluster.paused,
     ...parseUpcomingWork(cluster.dueWork),
     blockers: cluster.planBlockers,

@@ -60,7 +60,7 @@ export async function readVersionFacts(
   clusterId: string,
 ) {
   const evaluation = await readClusterEvaluation(context, clusterId);
-  const { originals = [], yieldedNames } = evaluation ?? {};
+  const { originals = [], yieldedNames, firstScanAt } = evaluation ?? {};
   const { retiredOrphans, abandoned, reservedNames, aliasHolders } = evaluation ?? withoutFamilies;
   return {
     retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
@@ -73,6 +73,7 @@ export async function readVersionFacts(
     abandoned,
     reservedNames,
     yieldedNames,
+    firstScanAt,
     aliasHolders,
   };
 }

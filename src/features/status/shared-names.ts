@@ -1,21 +1,24 @@
 /** Reports the originals that have a name, but are not what the name means (see `placements/current-original.ts`). */
-import { inCluster, onNode } from '../../domain/host-commands.ts';
+import { inCluster } from '../../domain/host-commands.ts';
 import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { isWaitingSince } from '../../inventory/waiting-period.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import {
-  formatReplicaName,
   isAvailable,
   readEvaluation,
   type ClusterEvaluation,
   type EvaluatedOriginal,
   type RecordedNamesake,
   type SharedName,
-  type SnapshotTemplate,
 } from '../placements/index.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
-import { createDeleteRemedy, createRemovalRequest, createRemoveRemedy } from './template-remedies.ts';
+import {
+  createDeleteRemedy,
+  createRemovalRequest,
+  createRemoveRemedy,
+  createRenameRemedy,
+} from './template-remedies.ts';
 
 const conflict = { kind: 'CONFLICT', subject: 'templates' } as const;
 const notNewer = { ...conflict, code: 'SAME_NAME_NOT_NEWER', title: 'Conflicting templates' } as const;
@@ -170,12 +173,6 @@ function isBackup(original: NonNullable<RecordedNamesake['row']>): boolean {
 function createCleanupRemedy(clusterId: string | null, { row, replicas }: RecordedNamesake): Remedy {
   const remove = createRemoveRemedy(clusterId, replicas);
   return row ? { commands: [...createDeleteRemedy(row).commands, ...remove.commands] } : remove;
-}
-
-function createRenameRemedy({ node, kind, vmid, name }: SnapshotTemplate): Remedy {
-  const command = kind === 'LXC' ? `pct set ${vmid} --hostname` : `qm set ${vmid} --name`;
-  const newName = formatReplicaName('<name>-<vmid>', { name, vmid, node: '' });
-  return { commands: [onNode(node ?? '', `${command} ${newName}`)] };
 }
 
 /** Moves an original into a pool, or out of its own. For a link copy, that happens in the source cluster. */

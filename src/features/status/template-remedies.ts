@@ -1,9 +1,10 @@
 /** The remedies that several problems with templates share. */
-import { formatDestroyCommand } from '../../domain/host-commands.ts';
+import { formatDestroyCommand, onNode } from '../../domain/host-commands.ts';
 import type { Remedy } from '../../domain/problem.ts';
 import { describeAdoption } from '../../domain/recovery.ts';
 import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { formatReplicaName, type SnapshotTemplate } from '../placements/index.ts';
 import { createRemedy } from './causes.ts';
 
 type Replica = Pick<TemplateRow, 'node' | 'kind' | 'vmid' | 'sourceGeneration' | 'hasLostMarker'>;
@@ -37,6 +38,13 @@ export function createRemovalRequest(clusterId: string | null, vmids: readonly n
 /** Deletes a template in Proxmox, for the cases in which Template Hub may not. */
 export function createDeleteRemedy(template: Pick<TemplateRow, 'node' | 'kind' | 'vmid'>): Remedy {
   return { commands: [formatDestroyCommand(template)] };
+}
+
+/** Renames an original in Proxmox to `<name>-<vmid>`, which releases its name. */
+export function createRenameRemedy({ node, kind, vmid, name }: SnapshotTemplate): Remedy {
+  const command = kind === 'LXC' ? `pct set ${vmid} --hostname` : `qm set ${vmid} --name`;
+  const newName = formatReplicaName('<name>-<vmid>', { name, vmid, node: '' });
+  return { commands: [onNode(node ?? '', `${command} ${newName}`)] };
 }
 
 /** @param name - The name that the template will have as an original, if that is another. */

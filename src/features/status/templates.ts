@@ -2,11 +2,9 @@
 
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
-import { formatBytes } from '../../guests/index.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { waitingPeriodMs } from '../../inventory/waiting-period.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import {
   findTemplateExclusion,
@@ -22,6 +20,7 @@ import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
 import { readStorageSuggestions } from './lost-storages.ts';
+import { readMergedOriginals } from './merged-originals.ts';
 import { readUnkeptImages } from './previous-images.ts';
 import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
 import { readSharedNames } from './shared-names.ts';
@@ -239,69 +238,6 @@ function listSurplus({ id: clusterId, surplus, originals }: ClusterEvaluation): 
     });
 }
 
-/**
- * Reports originals that `sameName: merge` treats as one template although they differ. Copies made by hand often do,
- * so this is only a note, unless a rebuild has left some of them behind for longer than the waiting period.
- */
-const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) => {
-  const { clusters } = await readEvaluation({ store, clock });
-  const ids = clusters.flatMap(({ originals }) =>
-    originals.flatMap(({ id, mergedWith }) => (mergedWith.length > 0 ? id : [])),
-  );
-  if (ids.length === 0) return [];
-  const originals = await store.prisma.template.findMany({
-    where: { clusterId: { in: clusterIds }, isReplica: false, state: 'PRESENT' },
-    include: { changes: { where: { kind: 'REBUILT' }, select: { at: true } } },
-    orderBy: { vmid: 'asc' },
-  });
-  const merged = new Set(ids);
-  const groups = Map.groupBy(
-    originals.filter(({ id }) => merged.has(id)),
-    ({ clusterId, kind, name, versionId }) => `${clusterId} ${kind} ${name} ${versionId}`,
-  );
-  return [...groups.values()].flatMap((group) => {
-    const properties = {
-      'disk size': group.map(({ diskBytes }) => diskBytes),
-      cores: group.map(({ cores }) => cores),
-      memory: group.map(({ memoryBytes }) => memoryBytes),
-      'OS type': group.map(({ osType }) => osType),
-      'only some were rebuilt': group.map(({ changes }) => changes.length > 0),
-    };
-    const differences = Object.entries(properties).flatMap(([label, values]) => {
-      if (new Set<unknown>(values).size === 1) return [];
-      const shown = values.map((value) =>
-        typeof value === 'bigint' ? formatBytes(Number(value)) : (value ?? 'unset'),
-      );
-      return typeof values[0] === 'boolean' ? label : `${label} ${shown.join(' / ')}`;
-    });
-    if (differences.length === 0) return [];
-    const message = `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge) but differ (${differences.join(', ')}); rebuild them, or keep only one`;
-    const problem = createProblem(
-      { clusterId: group[0]?.clusterId, nodes: [...new Set(group.flatMap(({ node }) => node ?? []))] },
-      {
-        kind: 'CONFLICT',
-        code: 'SAME_NAME_MISMATCH',
-        subject,
-        title: 'Conflicting templates',
-        discriminator: group[0]?.name,
-        message,
-      },
-    );
-    const isPartlyRebuilt = new Set(properties['only some were rebuilt']).size > 1;
-    const isBeingRebuilt = group.some(({ changes }) =>
-      changes.some(({ at }) => Math.abs(clock.now() - at.getTime()) < waitingPeriodMs),
-    );
-    return isPartlyRebuilt && !isBeingRebuilt
-      ? { ...problem, templateName: group[0]?.name }
-      : {
-          ...problem,
-          templateName: group[0]?.name,
-          title: 'Copies made by hand differ',
-          severity: 'INFO' as const,
-        };
-  });
-};
-
 export const templateTopic: Topic = {
   rules: [listSurplus, listUnselectedAdoptions],
   sources: [
@@ -310,7 +246,7 @@ export const templateTopic: Topic = {
     readLostOriginals,
     readSharedNames,
     readUnkeptImages,
-    readDivergedOriginals,
+    readMergedOriginals,
     readClassBaseReplicas,
     readEmptyBootDrives,
   ],

@@ -51,7 +51,8 @@ export async function recordCluster(
   });
   const before = await database.cluster.findUnique({ where: { id } });
   if (before !== null && count === 0) return undefined;
-  const state = toClusterColumns(observation);
+  const isFirstScan = reachable && !observation.guestsHidden && !before?.firstScanAt;
+  const state = { ...toClusterColumns(observation), ...(isFirstScan && { firstScanAt: new Date(at) }) };
   const statusSince = before?.status === state.status ? undefined : new Date(now);
   const changed = findChangedColumns(before ?? {}, { ...state, statusSince });
   if (before === null)

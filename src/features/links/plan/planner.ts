@@ -8,6 +8,7 @@ import { findRebuild } from '../../../inventory/lineage/successors.ts';
 import { findLinkedSuccessor, toLinkCopy } from '../../../inventory/link-originals.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import {
+  byNewestBuild,
   canStandIn,
   describeModifiedCopy,
   describeSameName,
@@ -177,7 +178,7 @@ function findSameNameExclusion(original: PlanTemplate, context: TransferContext)
   const others = source.listSameNames(original).filter(isOwn);
   const selected = [original, ...others]
     .filter((item) => !findExclusion(item, { input, hasCopy: false }))
-    .sort((a, b) => a.vmid - b.vmid);
+    .sort(byNewestBuild(input.firstScanAt));
   const preferred =
     others.find((other) => input.running.has(other.vmid) || findCopy(other, context)) ??
     selected.find(isObserved) ??

@@ -27,7 +27,7 @@ export interface EndpointFacts {
 
 export interface LinkPlanInput extends Pick<
   PlanInput,
-  'failures' | 'retired' | 'revoked' | 'standings' | 'request' | 'postponed'
+  'failures' | 'retired' | 'revoked' | 'standings' | 'firstScanAt' | 'request' | 'postponed'
 > {
   link: Link;
   source: LinkSide & { facts: ClusterFacts };

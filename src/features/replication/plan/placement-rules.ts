@@ -7,7 +7,9 @@ import {
   canReplaceReplica,
   classifyReplicas,
   describeModifiedCopy,
+  describeSeparateBuilds,
   findRequirement,
+  findSeparateBuilds,
   findSharedStorages,
   listOwnStandIns,
   outdatedKept,
@@ -117,6 +119,7 @@ function toRequirementInput(
     node,
     {
       policy: input.policy,
+      firstScanAt: input.firstScanAt,
       findStorage: model.storages.find,
       isRequested: (vmid, target) =>
         input.request !== undefined && isRequested(input.request, { source: { vmid }, node: target }),
@@ -287,7 +290,11 @@ export function listSameNameNotes({ input, model }: PlanContext): string[] {
     if (!first) return [];
     const group = [first, ...model.listSameNames(first)];
     const places = group.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
-    const note = `The templates named ${first.name} (${places}) count as one, so only a node without that name gets a replica. If they are unrelated, rename them or set sameName: separate in the policy.`;
+    const builds = findSeparateBuilds(group, input.firstScanAt);
+    const advice = builds
+      ? `${describeSeparateBuilds(builds)}. If they are equal, acknowledge the warning in "template-hub status"`
+      : 'If they are unrelated, rename them or set sameName: separate in the policy';
+    const note = `The templates named ${first.name} (${places}) count as one, so only a node without that name gets a replica. ${advice}.`;
     const surplus = listExcludedReplicas({ input, model }, group).sort((a, b) => a - b);
     if (surplus.length === 0) return note;
     return `${note} To remove their surplus replicas (${surplus.join(', ')}), run: template-hub replicate remove --excluded --cluster ${input.observation.clusterId}`;

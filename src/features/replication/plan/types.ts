@@ -192,7 +192,8 @@ export interface Plan {
   /** Warnings about the policy as a whole. */
   warnings: string[];
   /**
-   * Messages that say which originals count as one template under `sameName: merge`. They do not indicate problems.
+   * Messages that say which originals count as one template under `sameName: merge`, and whether they seem
+   * to be separate builds.
    */
   notes: string[];
   /** Outdated replicas to remove once the steps have created their replacements. */
@@ -269,6 +270,8 @@ export interface PlanInput extends FamilyPlanFacts {
   policy: ReplicationPolicy;
   rows: readonly PlanRow[];
   running: readonly RunningStep[];
+  /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
+  firstScanAt?: number;
   /** The standing of each original that shares its name, by VMID. */
   standings?: ReadonlyMap<number, Standing>;
   /** The nodes on which an original's replicas yield their name to a namesake, by the VMID of the original. */

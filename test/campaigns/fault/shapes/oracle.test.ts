@@ -65,6 +65,8 @@ test.each<[string, Partial<Evidence>, ViolationKind[]]>([
     { ...full, ...report('ALIAS_MISSING', { severity: 'INFO' }) },
     ['silent'],
   ],
+  ['a full node that has an older build', { ...full, ...report('SAME_NAME_MISMATCH') }, ['silent']],
+  ['a warning about two builds', { ...bare, setup: '! The templates named os (1 on pve)' }, ['silent']],
   ['a full node that has a namesake', { ...full, ...report('ALIAS_TAKEN') }, ['silent']],
   [
     'a node without storage that the setup warns about',

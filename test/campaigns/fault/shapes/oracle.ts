@@ -68,7 +68,7 @@ function canBeServed({ guestStorage, full }: NodeShape, stage: Stage): boolean {
 
 /** The problem of a taken or shared name lists the node of the user's guest, and says nothing about that node's template. */
 function isAboutMissingCopy({ severity, code }: Problem): boolean {
-  return severity !== 'INFO' && !['ALIAS_TAKEN', 'SAME_NAME_OTHER_POOL'].includes(code);
+  return severity !== 'INFO' && !['ALIAS_TAKEN', 'SAME_NAME_MISMATCH', 'SAME_NAME_OTHER_POOL'].includes(code);
 }
 
 /** Returns whether a warning or an error names the node. Failover, a taken name and the user's own templates do not count. */
@@ -78,7 +78,8 @@ function warnsAbout(setup: string, node: string): boolean {
     .split('\n')
     .some(
       (line) =>
-        /^ *[!✗] (?!Not in the plan|Not added for failover|The name )/.test(line) && mention.test(line),
+        /^ *[!✗] (?!Not in the plan|Not added for failover|The name |The templates named )/.test(line) &&
+        mention.test(line),
     );
 }
 

@@ -19,6 +19,8 @@ import { createRandom } from '../../replication/support/random.ts';
 export interface SiteOptions {
   readonly type?: 'qemu' | 'lxc';
   readonly policy?: object;
+  /** The nodes of the cluster `lab` besides pve1 and pve2. Default: pve3. */
+  readonly moreLabNodes?: readonly string[];
   /** The nodes of the cluster `edge` besides edge1. Without this, there is no such cluster and no link. */
   readonly moreEdgeNodes?: readonly string[];
   /** Continues where a release has stopped. `now` is in epoch milliseconds. */
@@ -27,12 +29,12 @@ export interface SiteOptions {
 
 export type NamesakeSite = Awaited<ReturnType<typeof openNamesakeSite>>;
 
-function buildWorld({ moreEdgeNodes }: SiteOptions): WorldInput {
+function buildWorld({ moreLabNodes = ['pve3'], moreEdgeNodes }: SiteOptions): WorldInput {
   const build = (id: 'lab' | 'edge', moreNodes: readonly string[]) => {
     const cluster = buildCluster(id, 'shared');
     return { ...cluster, nodes: [...cluster.nodes, ...moreNodes.map((name) => ({ name }))] };
   };
-  return { clusters: [build('lab', ['pve3']), ...(moreEdgeNodes ? [build('edge', moreEdgeNodes)] : [])] };
+  return { clusters: [build('lab', moreLabNodes), ...(moreEdgeNodes ? [build('edge', moreEdgeNodes)] : [])] };
 }
 
 /** Starts a server, which talks to pve1. The caller must close `hub`. */

@@ -1,0 +1,61 @@
+/**
+ * Dates the originals that count as one template. Their disks cannot be compared, so only the dates tell whether they
+ * are one build, and which is the newest. They have no bearing on `current-original.ts`. Everything here is pure.
+ */
+import type { TemplateProfile } from '../../inventory/lineage/profile.ts';
+import { waitingPeriodMs } from '../../inventory/waiting-period.ts';
+
+interface Original {
+  readonly vmid: number;
+  readonly profile: Pick<TemplateProfile, 'builtAt' | 'discoveredAt' | 'history'>;
+}
+
+/** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded, as in `init`. */
+type FirstScanAt = number | undefined;
+
+export interface SeparateBuilds<Item> {
+  readonly newest: Item;
+  readonly others: readonly Item[];
+  /** The latest date of any of them, in epoch milliseconds. */
+  readonly lastMadeAt: number;
+}
+
+/**
+ * Returns when an original was made, in epoch milliseconds. A clone inherits its `ctime`, so that is used only for an
+ * original that existed before the first scan, whose discovery says nothing about its age.
+ */
+function dateOriginal({ profile: { builtAt, discoveredAt } }: Original, firstScanAt = Infinity): number {
+  return builtAt !== undefined && discoveredAt <= firstScanAt ? builtAt : discoveredAt;
+}
+
+/** Returns a comparator that sorts the newest first, then the lowest VMID. A restored backup may be old, and comes last. */
+export function byNewestBuild(firstScanAt: FirstScanAt): (a: Original, b: Original) => number {
+  const isRestored = ({ profile }: Original) => Number(profile.history === 'RESTORED');
+  return (a, b) =>
+    isRestored(a) - isRestored(b) ||
+    dateOriginal(b, firstScanAt) - dateOriginal(a, firstScanAt) ||
+    a.vmid - b.vmid;
+}
+
+/**
+ * Returns undefined unless one of the originals was made over two hours after the one before it. Six builds in turn, of
+ * 40 minutes each, are therefore one build.
+ */
+export function findSeparateBuilds<Item extends Original>(
+  originals: readonly Item[],
+  firstScanAt: FirstScanAt,
+): SeparateBuilds<Item> | undefined {
+  const dates = originals.map((original) => dateOriginal(original, firstScanAt)).sort((a, b) => a - b);
+  const hasGap = dates.some((date, index) => date - (dates[index - 1] ?? date) > waitingPeriodMs);
+  const [newest, ...others] = originals.toSorted(byNewestBuild(firstScanAt));
+  return newest && hasGap ? { newest, others, lastMadeAt: Math.max(...dates) } : undefined;
+}
+
+/** Says what separate builds mean and what to do, for status and plans alike. */
+export function describeSeparateBuilds({
+  newest,
+  others,
+}: SeparateBuilds<{ readonly vmid: number; readonly node: string | null }>): string {
+  const vmids = others.map(({ vmid }) => vmid).join(', ');
+  return `They were made over two hours apart, so nodes may clone different images. The newest is ${newest.vmid} on ${newest.node}. To bring it to every node, rename ${vmids}`;
+}

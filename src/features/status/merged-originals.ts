@@ -1,0 +1,121 @@
+/** Reports originals that `sameName: merge` treats as one template although they differ. */
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import { formatBytes } from '../../guests/index.ts';
+import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { isWaitingSince } from '../../inventory/waiting-period.ts';
+import {
+  describeSeparateBuilds,
+  findSeparateBuilds,
+  readEvaluation,
+  type ClusterEvaluation,
+  type EvaluatedOriginal,
+} from '../placements/index.ts';
+import { formatGuest, type ProblemSource } from './problem.ts';
+import { createRenameRemedy } from './template-remedies.ts';
+
+/** An original with the times of its rebuilds. */
+type Row = TemplateRow & { readonly changes: readonly { readonly at: Date }[] };
+
+/** Reports at most one problem for each group of originals that count as one. */
+export const readMergedOriginals: ProblemSource = async (store, clusterIds, clock) => {
+  const { clusters } = await readEvaluation({ store, clock });
+  const groups = clusters.filter(({ id }) => clusterIds.includes(id)).flatMap(listGroups);
+  if (groups.length === 0) return [];
+  const rows = await store.prisma.template.findMany({
+    where: { clusterId: { in: clusterIds }, isReplica: false, state: 'PRESENT' },
+    include: { changes: { where: { kind: 'REBUILT' }, select: { at: true } } },
+  });
+  const rowsById = new Map(rows.map((row) => [row.id, row]));
+  // Evaluations are cached, so the time is applied only here.
+  const now = clock.now();
+  return groups.flatMap(({ group, firstScanAt }) => {
+    const groupRows = group.flatMap(({ id }) => rowsById.get(id) ?? []);
+    return reportSeparateBuilds(group, firstScanAt, now) ?? reportDifferences(groupRows, now) ?? [];
+  });
+};
+
+function listGroups({ originals, firstScanAt }: ClusterEvaluation) {
+  const groups = Map.groupBy(
+    originals.filter(({ mergedWith }) => mergedWith.length > 0),
+    // Only the originals of a family's version count as one across pools.
+    ({ kind, name, versionId, profile }) => JSON.stringify([kind, name, versionId ?? profile.pool]),
+  );
+  return [...groups.values()].map((group) => ({ group, firstScanAt }));
+}
+
+/** Warns about originals that were made at different times, once nobody seems to be building on each node in turn. */
+function reportSeparateBuilds(
+  group: readonly EvaluatedOriginal[],
+  firstScanAt: number | undefined,
+  now: number,
+): Problem | undefined {
+  const handMade = group.filter((original) => isMadeByHand(original) && !original.withdrawal);
+  const builds = findSeparateBuilds(handMade, firstScanAt);
+  if (!builds || isWaitingSince(builds.lastMadeAt, now)) return undefined;
+  return createMismatch(handMade, {
+    title: 'One name, several builds',
+    // With the date in the key, an acknowledgement does not cover a later build.
+    discriminator: `${builds.newest.name}/${Math.floor(builds.lastMadeAt / 1000)}`,
+    message: `${describeGroup(handMade)}. ${describeSeparateBuilds(builds)}. If they are equal, acknowledge this warning`,
+    remedy: { commands: builds.others.flatMap((other) => createRenameRemedy(other).commands) },
+  });
+}
+
+/** The date on which Template Hub built, transferred or adopted a template says nothing about its image. */
+function isMadeByHand(original: EvaluatedOriginal): boolean {
+  return !original.builtBy && original.sourceClusterId === null && !isAdoptedOriginal(original);
+}
+
+/**
+ * Copies made by hand often differ in their settings, so this is only a note, unless a rebuild has left some of them
+ * behind for longer than the waiting period.
+ */
+function reportDifferences(group: readonly Row[], now: number): Problem | undefined {
+  const rebuilt = group.filter(({ changes }) => changes.length > 0);
+  const isPartlyRebuilt = rebuilt.length > 0 && rebuilt.length < group.length;
+  const differences = [
+    ...listDifferentSettings(group),
+    ...(isPartlyRebuilt ? ['only some were rebuilt'] : []),
+  ];
+  if (differences.length === 0) return undefined;
+  const isBeingRebuilt = rebuilt.some(({ changes }) => changes.some(({ at }) => isWaitingSince(at, now)));
+  return createMismatch(group, {
+    ...(isPartlyRebuilt && !isBeingRebuilt
+      ? { title: 'Conflicting templates' }
+      : { title: 'Copies made by hand differ', severity: 'INFO' }),
+    discriminator: group[0]?.name,
+    message: `${describeGroup(group)} but differ (${differences.join(', ')}); rebuild them, or keep only one`,
+  });
+}
+
+function listDifferentSettings(group: readonly Row[]): string[] {
+  const settings = {
+    'disk size': group.map(({ diskBytes }) => diskBytes),
+    cores: group.map(({ cores }) => cores),
+    memory: group.map(({ memoryBytes }) => memoryBytes),
+    'OS type': group.map(({ osType }) => osType),
+  };
+  return Object.entries(settings).flatMap(([label, values]) => {
+    if (new Set<unknown>(values).size <= 1) return [];
+    const shown = values.map((value) =>
+      typeof value === 'bigint' ? formatBytes(Number(value)) : (value ?? 'unset'),
+    );
+    return `${label} ${shown.join(' / ')}`;
+  });
+}
+
+function describeGroup(group: readonly (Row | EvaluatedOriginal)[]): string {
+  return `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge)`;
+}
+
+function createMismatch(
+  group: readonly (Row | EvaluatedOriginal)[],
+  details: Omit<Parameters<typeof createProblem>[1], 'kind' | 'code' | 'subject'>,
+): Problem {
+  const problem = createProblem(
+    { clusterId: group[0]?.clusterId, nodes: [...new Set(group.flatMap(({ node }) => node ?? []))] },
+    { kind: 'CONFLICT', code: 'SAME_NAME_MISMATCH', subject: 'templates', ...details },
+  );
+  return { ...problem, templateName: group[0]?.name };
+}
