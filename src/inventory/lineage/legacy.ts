@@ -1,3 +1,7 @@
+import { getTemplateRole } from '../../domain/template-role.ts';
+import type { ObservedTemplate } from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
+
 /**
  * Normalizes a name as the legacy application did: converts it to lowercase, replaces each sequence of
  * non-alphanumeric characters with a hyphen, and truncates it to 63 characters.
@@ -77,4 +81,22 @@ export function isImportedVmidReused(
   if (builtAt !== undefined && builtAt > createdAt.getTime()) return true;
   const isClone = builtAt !== undefined && builtAt === sourceBuiltAt;
   return isReplica && guest.name !== name && !isClone;
+}
+
+/**
+ * Returns whether an original with legacy replicas has got a new generation since its row was written. They have no
+ * generation to compare, so only the time of the change can show that they are outdated (`mayHaveChangedSinceCopy`).
+ *
+ * @param rows - All rows of the cluster.
+ */
+export function outdatesLegacyReplicas(
+  { details }: Pick<ObservedTemplate, 'details'>,
+  { vmid, sourceVmid, generation }: TemplateRow,
+  rows: readonly TemplateRow[],
+): boolean {
+  if (sourceVmid !== null || generation === null || !details || details.generation === generation)
+    return false;
+  return rows
+    .filter((row) => row.sourceVmid === vmid && row.state === 'PRESENT')
+    .some((row) => getTemplateRole(row) === 'replica' && row.sourceGeneration === null);
 }

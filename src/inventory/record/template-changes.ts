@@ -5,7 +5,7 @@ import { toDriftColumns } from '../drift.ts';
 import { assessIntegrity } from '../integrity.ts';
 import { resolveBuildId } from '../lineage/builds.ts';
 import { mayHaveChangedSinceCopy } from '../lineage/generation.ts';
-import { isImportedVmidReused } from '../lineage/legacy.ts';
+import { isImportedVmidReused, outdatesLegacyReplicas } from '../lineage/legacy.ts';
 import { resolveLineage, type Lineage, type PolicyRules } from '../lineage/lineage.ts';
 import { isNewlyDiscovered, readProfile } from '../lineage/profile.ts';
 import { isPublished } from '../lineage/publication.ts';
@@ -89,7 +89,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const existingRows = new Map(input.rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
   for (const template of templates) {
     const row = existingRows.get(template.vmid);
-    if (row && hasNewDisk(template, row))
+    if (row && (hasNewDisk(template, row) || outdatesLegacyReplicas(template, row, input.rows)))
       existingRows.set(row.vmid, { ...row, reopenedAt: new Date(observation.at) });
   }
 

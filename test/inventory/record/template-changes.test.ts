@@ -54,6 +54,26 @@ describe('a replica', () => {
     });
   });
 
+  it.each([
+    ['OUTDATED', 'was rebuilt between two scans', 'f'.repeat(16)],
+    ['PRESENT', 'is unchanged', generation],
+    ['PRESENT', 'is scanned for the first time', null],
+  ])('of the legacy application is %s if its original %s', (state, _title, recorded) => {
+    const source = templateRow({ name: original.name, generation: recorded });
+    const legacy = templateRow({
+      id: 2,
+      vmid: 101,
+      isReplica: true,
+      sourceVmid: 100,
+      createdAt: new Date(0),
+    });
+    const { updates } = reconcile([original, template({ vmid: 101, node: 'pve2' })], [source, legacy]);
+    expect({ ...legacy, ...updates.find(({ id }) => id === 2)?.columns }).toMatchObject({
+      state,
+      isReplica: true,
+    });
+  });
+
   it('can be marked as OUTDATED even if its node is offline', () => {
     const stored = { isReplica: true, sourceVmid: 100, sourceGeneration: 'f'.repeat(16), node: 'pve3' };
     const row = templateRow({ id: 2, vmid: 101, ...stored });
