@@ -93,14 +93,17 @@ export function listServingIds(
   return own.map(({ id }) => id).filter((id) => !replaced.some(({ templateId }) => templateId === id));
 }
 
-/** Moves the replicas of displaced originals to the end, followed by those originals. */
+/**
+ * Moves the replicas of displaced originals to the end, followed by those originals. That includes an original which
+ * leaves the name to another pool's.
+ */
 export function sortDisplacedLast(
   templates: readonly ServableTemplate[],
   clusters: readonly ClusterEvaluation[],
 ): ServableTemplate[] {
   const displaced = clusters
     .flatMap(({ sharedNames }) => sharedNames.flatMap(({ namesakes }) => namesakes))
-    .filter(({ standing }) => standing === 'DISPLACED');
+    .filter(({ standing }) => standing === 'DISPLACED' || standing === 'OTHER_POOL');
   const last = [
     ...displaced.flatMap(({ replicas }) => replicas),
     ...displaced.flatMap(({ row }) => row ?? []),
