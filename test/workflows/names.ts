@@ -5,13 +5,12 @@ import {
   expectCopy,
   expectRemoved,
   expectReplaced,
-  listClusters,
   listHolders,
   listWarnings,
   lookUp,
   publish,
 } from './support/aftermath.ts';
-import { clusterId } from './support/lab.ts';
+import { clusterId, listClusters } from './support/lab.ts';
 import {
   applyRemedy,
   expectCalm,

@@ -85,6 +85,11 @@ export class Administrator {
     return this.#observer.originals;
   }
 
+  /** The names that the nodes need, even if their originals are gone. */
+  get names(): ReadonlySet<string> {
+    return this.#observer.names;
+  }
+
   /** Creates or clones a guest, writes a label to its disk, and converts it. */
   async make({
     from,

@@ -2,10 +2,10 @@
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
 import { HubError } from '../../../src/lib/hub-error.ts';
-import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
 import type { Administrator } from './administrator.ts';
+import { findDisagreement } from './agreement.ts';
 import { listOwnGuests, listProblems, type Guest, type Problem } from './diagnosis.ts';
-import { clusterId, type Cluster, type Lab } from './lab.ts';
+import { clusterId, listClusters, listOnlineNodes, type Cluster, type Lab } from './lab.ts';
 import type { Template } from './observer.ts';
 import { findExposure, isPreviousImage } from './previous-images.ts';
 import { paste } from './printed-commands.ts';
@@ -21,15 +21,6 @@ export const imageLost = 'IMAGE_LOST';
 interface LabeledTemplate extends Guest {
   /** Undefined if it has no disk. */
   readonly label: string | undefined;
-}
-
-export function listClusters(lab: Lab): Cluster[] {
-  return [{ ...lab, id: clusterId }, ...(lab.linkTarget ? [lab.linkTarget] : [])];
-}
-
-async function listOnlineNodes({ client, nodes }: Cluster): Promise<string[]> {
-  const { members } = await getClusterStatus(client);
-  return nodes.filter((node) => members.some(({ name, online }) => name === node && online));
 }
 
 export async function listTemplates(cluster: Cluster): Promise<LabeledTemplate[]> {
@@ -66,6 +57,14 @@ export async function withSlack(lab: Lab, check: () => Promise<void>): Promise<v
       await lab.sleep(minuteMs / 2);
     }
   }
+}
+
+/** Checks that the lookups of a name give no node different images, unless a warning names the template. */
+export function expectAgreement(lab: Lab, name: string): Promise<void> {
+  return withSlack(lab, async () => {
+    const defect = await findDisagreement(lab, name);
+    ok(defect === undefined, defect);
+  });
 }
 
 /** Checks that no template has an image any more. */
@@ -113,6 +112,7 @@ export async function expectSurvival(
       `No warning names ${mention}`,
     );
   });
+  await expectAgreement(lab, good.name);
 }
 
 /** Returns the label of the template that a lookup returns on a node, or undefined if it returns none there. */

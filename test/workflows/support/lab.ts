@@ -1,6 +1,7 @@
 /** What a workflow may use: Proxmox's API, Template Hub's API, and a label on a disk. */
 import type { z } from 'zod';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
+import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import type { Outcome } from '../../cli/support.ts';
 
@@ -97,6 +98,15 @@ export interface Lab extends Labels {
   skip(ms: number): Promise<void>;
   /** Turns a node off, and on again. Only the simulator can. */
   reboot(node: string): Promise<void>;
+}
+
+export function listClusters(lab: Lab): Cluster[] {
+  return [{ ...lab, id: clusterId }, ...(lab.linkTarget ? [lab.linkTarget] : [])];
+}
+
+export async function listOnlineNodes({ client, nodes }: Cluster): Promise<string[]> {
+  const { members } = await getClusterStatus(client);
+  return nodes.filter((node) => members.some(({ name, online }) => name === node && online));
 }
 
 /** How many guests the people in a workflow may create. */

@@ -2,9 +2,9 @@
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
 import type { Administrator } from './administrator.ts';
-import { listClusters, listTemplates, listWarnings, lookUp } from './aftermath.ts';
+import { expectAgreement, listTemplates, listWarnings, lookUp } from './aftermath.ts';
 import { listProblems, type Problem } from './diagnosis.ts';
-import { clusterId, type Cluster, type Lab } from './lab.ts';
+import { clusterId, listClusters, type Cluster, type Lab } from './lab.ts';
 import type { Template } from './observer.ts';
 import { paste } from './printed-commands.ts';
 
@@ -89,7 +89,8 @@ export async function passHours({ lab }: Administrator, hours: number): Promise<
 
 /**
  * The assertion that the workflows about names share. Once things have settled, the name gives the image that people
- * last meant on every node, or a warning names the template. No node has two replicas under that name.
+ * last meant on every node, or a warning names the template. The same holds for the agreement of the lookups. No
+ * node has two replicas under that name.
  */
 export async function expectMeaning(admin: Administrator, meant: Template): Promise<void> {
   await passHours(admin, 2);
@@ -98,6 +99,7 @@ export async function expectMeaning(admin: Administrator, meant: Template): Prom
   const defect = await findOtherImage(admin, meant);
   const isReported = (await listWarnings(admin.lab)).some((warning) => mentions(warning, meant.name));
   ok(defect === undefined || isReported, `${defect}, and no warning names ${meant.name}`);
+  await expectAgreement(admin.lab, meant.name);
 }
 
 /** Like `expectMeaning`, where nothing is left to warn about. */

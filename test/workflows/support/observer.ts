@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { describeError } from '../../../src/lib/hub-error.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
+import { findDisagreement } from './agreement.ts';
 import { listOwnGuests, listProblems, type Guest } from './diagnosis.ts';
 import type { HeadlineWatch } from './headline-watch.ts';
 import type { Lab } from './lab.ts';
@@ -60,6 +61,10 @@ export class Observer {
 
   get originals(): readonly Template[] {
     return this.#originals;
+  }
+
+  get names(): ReadonlySet<string> {
+    return this.#names;
   }
 
   /** Returns a label that no disk has had yet. */
@@ -141,7 +146,8 @@ export class Observer {
         this.#findGuestDefect(guests, outcome) ??
         (await this.#findApiDefect(guests, outcome)) ??
         (await this.#findLabelDefect(guests, outcome)) ??
-        (await this.#previous.findDefect(guests, this.#originals)),
+        (await this.#previous.findDefect(guests, this.#originals)) ??
+        (await this.#findDisagreement()),
       { extraMs: outcome.extraMs },
     );
     this.#previous.noteSettled(
@@ -239,6 +245,14 @@ export class Observer {
         if (found !== source.label)
           return `${holder.name} on ${node} has ${found} instead of ${source.label}`;
       }
+    }
+    return undefined;
+  }
+
+  async #findDisagreement(): Promise<string | undefined> {
+    for (const name of this.#names) {
+      const defect = await findDisagreement(this.#lab, name);
+      if (defect !== undefined) return defect;
     }
     return undefined;
   }

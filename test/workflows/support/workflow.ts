@@ -1,5 +1,6 @@
 import type { GuestKind } from '../../../src/proxmox/guests/address.ts';
 import { Administrator } from './administrator.ts';
+import { expectAgreement } from './aftermath.ts';
 import { describeFailure } from './diagnosis.ts';
 import { HeadlineWatch, type Expectations } from './headline-watch.ts';
 import type { LabSettings, OpenLab } from './lab.ts';
@@ -55,7 +56,9 @@ export async function runWorkflow(
   try {
     const headline = workflow.isAccident ? undefined : new HeadlineWatch(lab, workflow);
     const replicaSuffix = namePattern.replace('<name>', '');
-    await workflow.run(new Administrator(lab, { kind, replicaSuffix, isSlow: workflow.isSlow, headline }));
+    const admin = new Administrator(lab, { kind, replicaSuffix, isSlow: workflow.isSlow, headline });
+    await workflow.run(admin);
+    for (const name of admin.names) await expectAgreement(lab, name);
     await headline?.finish();
   } catch (error) {
     throw new Error(await describeFailure(lab, error), { cause: error });
