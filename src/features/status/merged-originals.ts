@@ -2,6 +2,7 @@
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
+import { readProfile } from '../../inventory/lineage/profile.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { isWaitingSince } from '../../inventory/waiting-period.ts';
 import {
@@ -72,14 +73,18 @@ function isMadeByHand(original: EvaluatedOriginal): boolean {
  * behind for longer than the waiting period.
  */
 function reportDifferences(group: readonly Row[], now: number): Problem | undefined {
-  const rebuilt = group.filter(({ changes }) => changes.length > 0);
-  const isPartlyRebuilt = rebuilt.length > 0 && rebuilt.length < group.length;
+  const rebuilds = group.flatMap(({ changes }) => changes);
+  // A rebuild can leave behind only an original that existed before it.
+  const isPartlyRebuilt = group.some(
+    (row) =>
+      row.changes.length === 0 && rebuilds.some(({ at }) => readProfile(row).discoveredAt < at.getTime()),
+  );
   const differences = [
     ...listDifferentSettings(group),
     ...(isPartlyRebuilt ? ['only some were rebuilt'] : []),
   ];
   if (differences.length === 0) return undefined;
-  const isBeingRebuilt = rebuilt.some(({ changes }) => changes.some(({ at }) => isWaitingSince(at, now)));
+  const isBeingRebuilt = rebuilds.some(({ at }) => isWaitingSince(at, now));
   return createMismatch(group, {
     ...(isPartlyRebuilt && !isBeingRebuilt
       ? { title: 'Conflicting templates' }
