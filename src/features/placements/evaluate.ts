@@ -429,13 +429,14 @@ function listUnneededReplicas(
       .filter((row) => row.node === node)
       .some((row) => canReplaceReplica(toSelectable(row), toSelectable(original), policy));
     const { integrity, demand, standing, placements, mergedWith } = original;
-    const servedBy = placements.find((placement) => placement.node === node)?.servedBy;
+    const { servedBy, exclusion } = placements.find((placement) => placement.node === node) ?? {};
     const isServedByCopy = standing === 'CURRENT' && mergedWith.some((vmid) => vmid === servedBy);
     const classes = classifyReplicas(replicas, {
       integrity,
       demand,
       hasOriginal,
       isServedByCopy,
+      reachesSharedOriginal: exclusion?.code === 'SHARED_STORAGE',
       aliasHolders,
     });
     surplus.push(...classes.surplus);

@@ -22,7 +22,16 @@ import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
 /** A template as it is now. `name` is its regular name, and its current name is `assignedName ?? name`. */
 export interface NamedGuest extends Pick<
   Template,
-  'vmid' | 'name' | 'assignedName' | 'isReplica' | 'state' | 'integrity' | 'versionId' | 'onSharedStorage'
+  | 'vmid'
+  | 'kind'
+  | 'pool'
+  | 'name'
+  | 'assignedName'
+  | 'isReplica'
+  | 'state'
+  | 'integrity'
+  | 'versionId'
+  | 'onSharedStorage'
 > {
   readonly node: string;
   /** Template Hub, the legacy application, or `other` for users' originals and class templates. */
@@ -139,7 +148,7 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
  * |            | Integrity OUTDATED                        | Its original got more memory   | `outdated` |
  * |            | An OUTDATED replica that is no carrier    | Its original was rebuilt       | `outdated` |
  * | Displaced  | `mustYield`                               | Its original was a bad build   | `namesake` |
- * | Old orphan | `hasLostName`                             | Its rebuild was deleted too    | `outdated` |
+ * | Old orphan | `hasLostName`                             | Its rebuild is a new version   | `outdated` |
  * | Current    | The state is not OUTDATED                 | Its original is unchanged      | none       |
  * | In channel | A carrier with `aliases`                  | `stable` points to its version | none       |
  * | Replaced   | A template on its node `replaces` it      | A new `deb-1` has arrived      | `outdated` |
@@ -161,10 +170,22 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   return undefined; // Last copy
 }
 
-/** Returns whether a template was withdrawn, and another template on its node now has its regular name. */
-function hasLostName({ vmid, name, assignedName }: NamedGuest, onNode: readonly NamedGuest[]): boolean {
-  if (assignedName === null || isAliasName(assignedName, vmid)) return false;
-  return onNode.some((other) => other.isReplica && getProxmoxName(other) === name);
+/**
+ * Returns whether an orphan must leave its regular name to another replica on its node. It yields the name to a current
+ * replica, and does not take it back from any replica.
+ */
+function hasLostName(orphan: NamedGuest, onNode: readonly NamedGuest[]): boolean {
+  const { vmid, name, assignedName } = orphan;
+  const wasWithdrawn = assignedName !== null && !isAliasName(assignedName, vmid);
+  return onNode
+    .filter((other) => other.isReplica && getProxmoxName(other) === name)
+    .some((other) => wasWithdrawn || isCurrentBearer(other, orphan));
+}
+
+/** Returns whether a replica is current and keeps an orphan's name. Another pool's replica may belong to a tenant. */
+function isCurrentBearer(other: NamedGuest, { name, kind, pool }: NamedGuest): boolean {
+  const isCurrent = other.state === 'PRESENT' && !findCloneRefusal(other);
+  return isCurrent && other.policyName === name && other.kind === kind && (other.pool ?? pool) === pool;
 }
 
 const refusalLabels: Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string> = {

@@ -23,6 +23,8 @@ export interface NodeFacts {
   readonly hasOriginal: boolean;
   /** Whether the original is current, and a copy of it made by hand serves the node. */
   readonly isServedByCopy?: boolean;
+  /** Whether the node clones the original from shared storage, and so gets no replica of a new build. */
+  readonly reachesSharedOriginal?: boolean;
   readonly demand: AliasDemand | undefined;
   /** The VMIDs of the templates that have an alias or are about to get one. */
   readonly aliasHolders: ReadonlySet<number> | undefined;
@@ -50,7 +52,9 @@ export function classifyReplicas<Item extends Replica>(
     const isEdited = replica.state === 'PRESENT' && replica.integrity === 'MODIFIED';
     const mayGo = facts.integrity === 'VERIFIED' && !isEdited;
     if (isUpToDate(replica)) return mayGo && surplus.includes(replica) ? 'surplus' : 'current';
-    return mayGo && isServed ? 'replaced' : 'outdated';
+    // A replica of the present build is updated in place instead.
+    const isRebuiltShared = facts.reachesSharedOriginal && replica.state === 'OUTDATED';
+    return mayGo && (isServed || isRebuiltShared) ? 'replaced' : 'outdated';
   });
   return { current: [], outdated: [], replaced: [], surplus: [], ...classes };
 }

@@ -8,6 +8,8 @@ import {
 } from '../../../src/features/placements/names.ts';
 
 const replica: Omit<NamedGuest, 'vmid'> = {
+  kind: 'QEMU',
+  pool: null,
   name: 'v1',
   assignedName: null,
   node: 'pve1',
@@ -24,6 +26,8 @@ const replica: Omit<NamedGuest, 'vmid'> = {
 const holder = { assignedName: 'os' };
 const next = { name: 'v2', aliases: ['os'] };
 const outdated = { state: 'OUTDATED' } as const;
+const orphan = { state: 'ORPHANED' } as const;
+const bearer = { policyName: 'v1' };
 const carrier = { ...outdated, versionId: 1 };
 const linkCopy = { ...carrier, ...holder, isReplica: false, aliases: ['os'] };
 const unrecorded = { ...holder, isRecorded: false };
@@ -83,6 +87,13 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
     [{ state: 'ORPHANED', assignedName: 'outdated-100-v1' }, { state: 'ORPHANED' }],
     ['outdated-100-v1', 'v1'],
   ],
+  ['an orphan yields a name that a current replica has', [orphan, bearer], ['outdated-100-v1', 'v1'], true],
+  ['but not to another orphan', [orphan, orphan], ['v1', 'v1']],
+  ['or to a replica on another node', [orphan, { ...bearer, node: 'pve2' }], ['v1', 'v1']],
+  ['or to a replica in another pool', [orphan, { ...bearer, pool: 'tenant' }], ['v1', 'v1']],
+  ['or to a container', [orphan, { ...bearer, kind: 'LXC' }], ['v1', 'v1']],
+  ['or to a damaged replica', [orphan, { ...bearer, integrity: 'DISK_MISSING' }], ['v1', 'damaged-101-v1']],
+  ['or to a replica that gives the name up', [orphan, { policyName: 'v2' }], ['v1', 'v2']],
   ['an outdated copy waits for the run', [outdated], ['v1'], true],
   ['an outdated copy is withdrawn after the run', [outdated], ['outdated-100-v1']],
   ['an outdated copy is withdrawn once it is replaced', [outdated, {}], ['outdated-100-v1', 'v1'], true],

@@ -51,6 +51,14 @@ test.each([
     [old, { ...intact, integrity: 'UNVERIFIED' }],
     {},
   ],
+  ['an old build of a shared original', 'replaced', [old], { reachesSharedOriginal: true }],
+  ['the present build of a shared original', 'current', [intact], { reachesSharedOriginal: true }],
+  [
+    'the same with old settings',
+    'outdated',
+    [{ ...intact, integrity: 'OUTDATED' }],
+    { reachesSharedOriginal: true },
+  ],
   ['an old build of a damaged original', 'outdated', [old, intact], { integrity: 'DISK_MISSING' }],
   [
     'a damaged replica beside an intact one',

@@ -27,6 +27,8 @@ interface BuildOptions {
   readonly pool?: string;
   readonly node?: string;
   readonly disks?: number;
+  /** The storage. */
+  readonly on?: string;
 }
 
 async function openLab({
@@ -69,7 +71,7 @@ async function openLab({
   /** What the user's script does, an hour later. */
   const build = async (
     image: string,
-    { vmid = 500, name = 'noble', node = 'pve1', disks = 1, pool }: BuildOptions = {},
+    { vmid = 500, name = 'noble', node = 'pve1', disks = 1, on = 'data', pool }: BuildOptions = {},
   ) => {
     lab.clock.skip(hour);
     if (find(vmid)) await destroy(vmid);
@@ -80,7 +82,7 @@ async function openLab({
         ? { net0: `name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:0${builds}`, unprivileged: '1' }
         : { smbios1: `uuid=00000000-0000-4000-9000-00000000000${builds}` };
     const config = { ...identity, tags: 'web', description: 'Made by Packer' };
-    const volumes = keys.map((key) => ({ key, storage: 'data', size: '1G', data: '64M', image }));
+    const volumes = keys.map((key) => ({ key, storage: on, size: '1G', data: '64M', image }));
     await lab.apply({ do: 'add-guest', cluster, guest: { vmid, name, node, type, config, disks: volumes } });
     if (pool) await lab.admin('PUT', `/pools/${pool}`, { vms: String(vmid) });
     await lab.admin('POST', `/nodes/${node}/${type}/${vmid}/template`);
@@ -237,6 +239,42 @@ test.each(['lvmthin', 'zfs'] as const)(
     await lab.expectSettled('good');
   },
 );
+
+test("a family's deleted version leaves its name to the rebuild, and can be recovered", async () => {
+  const family = {
+    originals: { names: ['noble'] },
+    version: { from: 'CREATED' as const },
+    keep: { versions: 2 },
+  };
+  const lab = await openAfterBadBuild({ families: [familyOf('noble', family)] });
+  const listNamed = () =>
+    lab
+      .guests()
+      .filter(({ name }) => name === 'noble-replica')
+      .map(({ vmid }) => lab.readImage(vmid));
+  expect(listNamed()).toEqual(['bad', 'bad']);
+  await lab.destroy();
+  await lab.recover(...lab.from);
+  expect(listNamed()).toEqual(['good', 'good']);
+});
+
+test('a rebuild onto shared storage replaces the local replicas, and can be undone', async () => {
+  const lab = await openLab({ policy: { sharedStorage: 'skip' } });
+  await lab.apply({ do: 'set-storage', storage: { id: 'ceph', ...storages.shared } });
+  await lab.build('good');
+  await lab.build('bad', { on: 'ceph' });
+  await lab.expectSettled('bad');
+  const kept = lab.findCopy('good');
+  expect(
+    lab
+      .guests()
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual(['noble', `previous-${kept}-noble`]);
+  await lab.destroy();
+  await lab.recover();
+  await lab.expectSettled('good');
+});
 
 test('a linked cluster follows', async () => {
   const lab = await openLab({ world: 'link', links: [labToEdge] });

@@ -170,11 +170,12 @@ export function classifyNodeReplicas({ source, node }: CopyCandidate, context: P
   const replicas = (model.replicas.get(formatPlacementKey(source.vmid, node)) ?? []).map(
     (replica) => ({ ...replica, state: isSameBuild(replica, source) ? 'PRESENT' : 'OUTDATED' }) as const,
   );
-  const isServing = ({ vmid }: PlanTemplate) =>
-    vmid === findRequirement(...toRequirementInput({ source, node }, context)).servedBy;
+  const requirement =
+    replicas.length > 0 ? findRequirement(...toRequirementInput({ source, node }, context)) : undefined;
+  const isServing = ({ vmid }: PlanTemplate) => vmid === requirement?.servedBy;
   return classifyReplicas(replicas, {
-    isServedByCopy:
-      source.standing === 'CURRENT' && replicas.length > 0 && model.listSameNames(source).some(isServing),
+    isServedByCopy: source.standing === 'CURRENT' && model.listSameNames(source).some(isServing),
+    reachesSharedOriginal: requirement?.exclusion?.code === 'SHARED_STORAGE',
     integrity: source.integrity,
     hasOriginal: listReplacingOriginals({ source, node }, context).length > 0,
     demand: input.aliases.get(source.vmid),
