@@ -32,6 +32,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/removals': ['features/replication', ...placed],
   'features/links': ['features/doctor', 'features/replication', ...placed],
   'features/status': [
+    'features/removals',
     'features/builds',
     'features/doctor',
     'features/families',

@@ -15,7 +15,7 @@ import {
   findFailedSuccessor,
   latestChannel,
   normalizeTag,
-  readClusterEvaluation,
+  readEvaluation,
   toCandidate,
 } from '../placements/index.ts';
 import type { PlannedRemoval } from '../replication/index.ts';
@@ -56,24 +56,28 @@ export async function readCandidates<Selected extends SelectedTemplate>(
 async function readFacts({ store, clock, inputs }: RemovalContext, clusterId: string) {
   const { prisma } = store;
   const exists = { state: { not: 'MISSING' } } as const;
-  const [rows, originals, families, evaluation, pending, databaseLoss] = await Promise.all([
+  const [rows, originals, families, { clusters, revoked, built }, pending, databaseLoss] = await Promise.all([
     prisma.template.findMany({ where: { clusterId, ...exists } }),
     prisma.template.findMany({
       where: { ...exists, ...whereActsAsOriginal, sourceClusterId: null },
       select: { id: true, buildId: true, integrity: true, cluster: { select: { configured: true } } },
     }),
     inputs.readGateFamilies(prisma),
-    readClusterEvaluation({ store, clock }, clusterId),
+    readEvaluation({ store, clock }),
     prisma.pendingRemoval.findMany({ where: { clusterId } }),
     readDatabaseLoss(store, clusterId),
   ]);
+  const evaluation = clusters.find(({ id }) => id === clusterId);
   const versions = families.flatMap((family) => family.versions.map((version) => ({ ...version, family })));
   const members = rows.filter(
-    (row) => getTemplateRole(row) !== 'class-base' && row.integrity !== 'UNVERIFIED',
+    (row) =>
+      getTemplateRole(row) !== 'class-base' && row.integrity !== 'UNVERIFIED' && row.state !== 'PREVIOUS',
   );
   return {
     now: clock.now(),
     databaseLoss,
+    revoked,
+    built,
     families,
     findFamily: await inputs.loadFamilyLookup(prisma, clusterId),
     operatorBuilds: await inputs.listOperatorBuilds(prisma),
@@ -81,6 +85,7 @@ async function readFacts({ store, clock, inputs }: RemovalContext, clusterId: st
     templates: new Map(rows.map((row) => [row.vmid, row])),
     originals: evaluation?.originals ?? [],
     keepsPreviousImages: evaluation?.policy.keepPreviousDays !== 0,
+    previousImages: rows.filter(({ state }) => state === 'PREVIOUS'),
     onlineNodes: new Set(evaluation?.nodes.flatMap(({ name, state }) => (state === 'ONLINE' ? name : []))),
     byBuild: Map.groupBy(members, getBuildKey),
     byVersion: Map.groupBy(members, ({ versionId }) => versionId),
@@ -141,7 +146,7 @@ function describeCandidate(
     mayBeNewer: row.mayBeNewer || (endsBuild && mayBeMisdated(row, { version, successors }, facts)),
     failedSuccessor: cause === 'ORPHANED' ? findFailedSuccessorVmid(row, facts) : undefined,
     isKeptImage: row.state === 'PREVIOUS' && !hasExpired(row, facts.now),
-    lacksPreviousImage: lacksPreviousImage(row, replacement, facts),
+    lacksPreviousImage: lacksPreviousImage(row, source, facts),
     isLastCopy: isLast,
     isGivenUp: !facts.existingBuilds.has(build) && !version?.family.removesOriginals,
     ...listChannels(build, version, facts),
@@ -153,10 +158,10 @@ function describeCandidate(
 }
 
 /** A kept copy on a node that is off cannot be checked, so the other replicas wait for that node. */
-function lacksPreviousImage(row: TemplateRow, replacement: TemplateRow | undefined, facts: Facts): boolean {
-  if (!replacement || !facts.keepsPreviousImages || !needsPreviousImage(row, replacement, facts))
-    return false;
-  const kept = findKeptCopy(row, facts.byBuild.get(getBuildKey(row)) ?? []);
+function lacksPreviousImage(row: TemplateRow, source: TemplateRow | undefined, facts: Facts): boolean {
+  const replacement = row.state === 'OUTDATED' ? source : undefined;
+  if (!facts.keepsPreviousImages || !needsPreviousImage(row, replacement, facts)) return false;
+  const kept = findKeptCopy(row, facts.previousImages);
   return !facts.onlineNodes.has(kept?.node ?? '');
 }
 

@@ -3,7 +3,7 @@
  * rules in `plan/` decide whether each is removed, kept or submitted for approval. `service.ts` applies the gate
  * to plans and again before each deletion, and stores approvals. `database-loss.ts` detects an empty or restored
  * database.
- * `previous-images.ts` keeps one replica of each replaced image.
+ * `previous-images.ts` keeps one replica of each replaced or deleted image.
  */
 
 export { recordDatabaseLoss } from './database-loss.ts';
@@ -15,4 +15,5 @@ export {
   listPendingRemovals,
 } from './service.ts';
 export type { GateFamily, GateInputs } from './inputs.ts';
+export { listCountedImages, maxPreviousImages } from './plan/previous-images.ts';
 export { keepPreviousImages } from './previous-images.ts';

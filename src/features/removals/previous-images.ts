@@ -5,22 +5,31 @@ import {
   hasForeignTask,
   inspectVmid,
   isPlannedGuest,
+  readTaskHistory,
 } from '../../guests/index.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { formatProfile, readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
+import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { computeKeptUntil, getImageKey, hasExpired, isIntactCopy } from '../../inventory/previous-images.ts';
+import { computeKeptUntil, getImageKey, hasExpired } from '../../inventory/previous-images.ts';
+import { isRevoked } from '../../inventory/revocations.ts';
 import { hasLostDisk } from '../../inventory/scan/volumes.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { StepFailure, type StepContext } from '../../jobs/index.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { partitionPlannedRemovals, type PreviousImageInput } from '../replication/index.ts';
+import type { GateInputs } from './inputs.ts';
 import {
   choosePreviousImage,
   dateImage,
   findKeptCopy,
+  hasLostOriginal,
+  isFailedAttempt,
+  listCountedImages,
+  listCurrentTemplates,
   readFormerProfile,
   sharesLimit,
   sum,
@@ -28,10 +37,14 @@ import {
   type ImageHistory,
 } from './plan/previous-images.ts';
 
-/** An image whose replicas have been replaced. */
-interface ReplacedImage {
-  /** The original that has taken its place. */
-  readonly replacement: TemplateRow;
+interface ChoiceInput extends PreviousImageInput {
+  readonly findFamily: FamilyLookup;
+}
+
+/** An image whose replicas are about to be removed. */
+interface OutgoingImage {
+  /** The original that has taken its place, if any. */
+  readonly replacement: TemplateRow | undefined;
   readonly profile: TemplateProfile;
   /** All of its replicas, including those whose nodes still need them or are off. */
   readonly siblings: readonly TemplateRow[];
@@ -40,25 +53,55 @@ interface ReplacedImage {
   readonly previous: readonly TemplateRow[];
 }
 
+/** Brings a cluster's previous images up to date before a run removes anything. Returns whether anything was stored. */
+export async function keepPreviousImages(inputs: GateInputs, input: PreviousImageInput): Promise<boolean> {
+  const hasReleased = await releaseRevokedImages(inputs, input);
+  if (input.vmids.length === 0) return hasReleased;
+  const findFamily = await inputs.loadFamilyLookup(input.store.prisma, input.observation.clusterId);
+  return (await chooseImages({ ...input, findFamily })) || hasReleased;
+}
+
+/** Ends the days of the previous images whose build an administrator has revoked. An operator may not delete them. */
+async function releaseRevokedImages(
+  inputs: GateInputs,
+  { store, observation: { clusterId, at } }: PreviousImageInput,
+): Promise<boolean> {
+  const now = new Date(at);
+  const images = await store.prisma.template.findMany({
+    where: { clusterId, state: 'PREVIOUS', keptUntil: { gt: now } },
+    select: { id: true, buildId: true },
+  });
+  if (images.length === 0) return false;
+  const revoked = (await inputs.readGateFamilies(store.prisma))
+    .flatMap(({ versions }) => versions)
+    .filter((version) => version.revokedByAdmin && isRevoked(version, at))
+    .flatMap(({ acceptedBuilds }) => acceptedBuilds);
+  const ids = images.filter(({ buildId }) => revoked.includes(buildId ?? '')).map(({ id }) => id);
+  if (ids.length === 0) return false;
+  await store.transaction(({ template }) =>
+    template.updateMany({ where: { id: { in: ids } }, data: { keptUntil: now } }),
+  );
+  return true;
+}
+
 /**
  * Chooses one replica of each image among `input.vmids`, and stores it as a previous image. If none has room, stores that
  * instead. Either releases the others. Returns whether anything was stored.
  */
-export async function keepPreviousImages(input: PreviousImageInput): Promise<boolean> {
-  const { store, observation, vmids } = input;
+async function chooseImages(input: ChoiceInput): Promise<boolean> {
+  const { store, client, signal, observation, vmids } = input;
+  let sized: ClusterObservation | undefined;
   const decided = new Set<number>();
   for (const vmid of vmids) {
     if (decided.has(vmid)) continue;
     // The rows are read for each image, because the choice for one can change those of another with its name.
     const rows = await store.prisma.template.findMany({
-      where: {
-        clusterId: observation.clusterId,
-        OR: [{ state: { in: ['OUTDATED', 'PREVIOUS'] } }, { isReplica: false, state: 'PRESENT' }],
-      },
+      where: { clusterId: observation.clusterId, state: { not: 'MISSING' } },
     });
     const image = await describeImage(vmid, rows, input);
     if (!image) continue;
-    await storeChoice(input, image, await choose(input, image));
+    sized ??= await readSizes(client, observation, { vmids: rows.map((row) => row.vmid), signal });
+    await storeChoice(input, image, await choose({ ...input, observation: sized }, image, rows));
     for (const sibling of image.siblings) decided.add(sibling.vmid);
   }
   return decided.size > 0;
@@ -68,23 +111,20 @@ export async function keepPreviousImages(input: PreviousImageInput): Promise<boo
 async function describeImage(
   vmid: number,
   rows: readonly TemplateRow[],
-  input: PreviousImageInput,
-): Promise<ReplacedImage | undefined> {
+  input: ChoiceInput,
+): Promise<OutgoingImage | undefined> {
   const { at } = input.observation;
   const replica = rows.find((row) => row.vmid === vmid);
-  const replacement = rows.find((row) => row.vmid === replica?.sourceVmid);
-  if (!replica || !replacement || findKeptCopy(replica, rows)) return undefined;
+  if (!replica || !hasLostOriginal(replica) || findKeptCopy(replica, rows)) return undefined;
+  const replacement =
+    replica.state === 'OUTDATED' ? rows.find((row) => row.vmid === replica.sourceVmid) : undefined;
   const profile = readFormerProfile(replica, replacement);
-  const siblings = rows.filter(
-    (row) => row.state === 'OUTDATED' && getImageKey(row) === getImageKey(replica),
-  );
-  const previous = rows
-    .filter((row) => row.state === 'PREVIOUS' && isIntactCopy(row) && !hasExpired(row, at))
-    // Images whose dates were lost with the database are never displaced, because any of them may be the good one.
-    .filter((row) => row.replacedAt !== null && sharesLimit(profile, readLostProfile(row)));
+  const siblings = rows.filter((row) => hasLostOriginal(row) && getImageKey(row) === getImageKey(replica));
+  const previous = listCountedImages(profile, rows, { now: at, findFamily: input.findFamily });
   const { currentSince, replacedAt } = dateImage({
     original: profile,
-    replacement: readProfile(replacement),
+    replacement: replacement && readProfile(replacement),
+    orphanedAt: replica.orphanedAt?.getTime(),
     earlier: previous.map(readLostProfile),
     namesakes: await readNamesakes(input, profile),
     copiedAt: Math.min(...siblings.map((row) => Number(row.discoveredAt ?? row.createdAt))),
@@ -103,7 +143,7 @@ async function describeImage(
  * copies made by hand, are omitted, because they never replaced an image on other nodes.
  */
 async function readNamesakes(
-  { store: { prisma }, observation: { clusterId, at } }: PreviousImageInput,
+  { store: { prisma }, observation: { clusterId, at }, findFamily }: ChoiceInput,
   profile: TemplateProfile,
 ): Promise<ImageHistory['namesakes']> {
   const originals = await prisma.template.findMany({
@@ -114,19 +154,20 @@ async function readNamesakes(
     select: { buildId: true },
   });
   return originals
-    .filter((row) => sharesLimit(readProfile(row), profile))
+    .filter((row) => sharesLimit(readProfile(row), profile, findFamily))
     .filter((row) => replicas.some(({ buildId }) => buildId === row.buildId))
     .map((row) => ({ from: readProfile(row).discoveredAt, until: row.missingSince?.getTime() ?? at }));
 }
 
-async function choose(input: PreviousImageInput, { replacement, siblings, previous, times }: ReplacedImage) {
-  const { client, signal, policy } = input;
+async function choose(
+  input: PreviousImageInput,
+  { replacement, siblings, previous, times }: OutgoingImage,
+  rows: readonly TemplateRow[],
+) {
+  const { client, signal, policy, observation } = input;
   const replicas = siblings.filter(({ vmid }) => input.vmids.includes(vmid));
   const vmids = [...replicas, ...previous].map(({ vmid }) => vmid);
-  const observation = await readSizes(client, input.observation, {
-    vmids: [...vmids, replacement.vmid],
-    signal,
-  });
+  const current = listCurrentTemplates(rows).map(({ vmid }) => vmid);
   const targets = observation.templates.flatMap(({ vmid, node, details }) =>
     vmids.includes(vmid) && details?.marker ? { vmid, node, sourceVmid: details.marker.source } : [],
   );
@@ -139,7 +180,7 @@ async function choose(input: PreviousImageInput, { replacement, siblings, previo
     currentSince: Number(currentSince),
     replacedAt: Number(replacedAt),
     mustStay: lasting.some((target) => target.vmid === vmid),
-    bytes: measureDisks(observation, vmid),
+    bytes: measureDisks(observation, [vmid]),
   });
   const free = observation.storages.flatMap(({ available, total = 0, ...storage }) =>
     available === undefined
@@ -152,7 +193,9 @@ async function choose(input: PreviousImageInput, { replacement, siblings, previo
     {
       previous: previous.map(describe),
       free: new Map(free),
-      rebuildBytes: sum(measureDisks(observation, replacement.vmid).values()),
+      current: measureDisks(observation, current),
+      hasReplacement: replacement !== undefined,
+      rebuildBytes: replacement ? sum(measureDisks(observation, [replacement.vmid]).values()) : 0,
     },
   );
 }
@@ -171,34 +214,45 @@ async function listDoubtfulCopies(
 }
 
 /**
- * Returns the bytes of a template's disks by storage key. LVM-thin does not report the data of a template, which is then
+ * Returns the bytes of some templates' disks by storage key. LVM-thin does not report the data of a template, which is then
  * at most its size, and at most what the storage holds.
  */
-function measureDisks({ templates, storages }: ClusterObservation, vmid: number): Map<string, number> {
-  const template = templates.find((item) => item.vmid === vmid);
+function measureDisks(
+  { templates, storages }: ClusterObservation,
+  vmids: readonly number[],
+): Map<string, number> {
+  const byNode = Map.groupBy(
+    templates.filter(({ vmid }) => vmids.includes(vmid)),
+    ({ node }) => node,
+  );
   const bytes = new Map<string, number>();
-  for (const storage of storages.filter(({ node }) => node === template?.node)) {
-    const { name, written, total = Infinity, available = 0 } = storage;
-    const disks =
-      template?.details?.disks.filter((disk) => isCopiedDisk(disk) && disk.storage === name) ?? [];
+  for (const storage of storages) {
+    const { name, node, written, total = Infinity, available = 0 } = storage;
+    const disks = (byNode.get(node) ?? [])
+      .flatMap(({ details }) => details?.disks ?? [])
+      .filter((disk) => isCopiedDisk(disk) && disk.storage === name);
     const data = sum(disks.map(({ volume = '', size = 0 }) => written?.get(volume) ?? size));
-    if (disks.length > 0) bytes.set(getStorageKey(storage), Math.min(data, total - available));
+    // A shared storage has one key for all nodes.
+    const key = getStorageKey(storage);
+    if (disks.length > 0) bytes.set(key, Math.min((bytes.get(key) ?? 0) + data, total - available));
   }
   return bytes;
 }
 
 function storeChoice(
-  { store, observation: { clusterId, at }, vmids }: PreviousImageInput,
-  { replacement, profile, siblings, previous, times }: ReplacedImage,
+  { store, observation: { clusterId, at }, vmids, policy }: PreviousImageInput,
+  { replacement, profile, siblings, previous, times }: OutgoingImage,
   choice: ReturnType<typeof choosePreviousImage>,
 ): Promise<void> {
   const now = new Date(at);
   const whereSibling = { id: { in: siblings.map(({ id }) => id) } };
+  const whereDeleted = { clusterId, vmid: profile.vmid, state: 'MISSING' } as const;
   return store.transaction(async ({ template }) => {
-    await template.updateMany({
-      where: { id: replacement.id },
-      data: { previousLostAt: choice ? null : now },
-    });
+    if (replacement || !isFailedAttempt(times))
+      await template.updateMany({
+        where: replacement ? { id: replacement.id } : whereDeleted,
+        data: { previousLostAt: choice ? null : now },
+      });
     await template.updateMany({ where: whereSibling, data: times });
     if (!choice) {
       // A replica that is replaced later may have more room, so only these are released.
@@ -214,16 +268,25 @@ function storeChoice(
         state: 'PREVIOUS',
         sourceVmid: null,
         orphanedAt: null,
+        versionId: null,
+        mayBeNewer: false,
+        previousLostAt: null,
         sourceProfile: formatProfile(profile),
         integrity: 'VERIFIED',
         integrityDetail: null,
       },
     });
-    for (const { vmid, buildId, replacedAt } of previous) {
-      if (!choice.dropped.some((image) => image.vmid === vmid)) continue;
-      // Siblings that linked clones or an outage have kept must not bring the image back.
+    const dropped = previous.filter((row) => choice.dropped.some(({ vmid }) => vmid === row.vmid));
+    // Siblings that linked clones or an outage have kept must not bring the image back.
+    for (const { buildId, replacedAt } of dropped)
       await template.updateMany({ where: { clusterId, buildId, replacedAt }, data: { keptUntil: now } });
-    }
+    const deadlines = dropped.flatMap((row) => (isFailedAttempt(row) ? [] : Number(row.keptUntil)));
+    if (deadlines.length === 0) return;
+    // A displaced image loses its row, so the other images of its name record when its days began.
+    await template.updateMany({
+      where: { clusterId, vmid: { in: [choice.kept, ...previous].map(({ vmid }) => vmid) } },
+      data: { previousLostAt: computeKeptUntil(Math.max(...deadlines), -policy.keepPreviousDays) },
+    });
   });
 }
 
@@ -237,18 +300,24 @@ export async function checkKeptCopy(
   key: { clusterId: string; vmid: number },
 ): Promise<void> {
   const { template } = store.prisma;
-  const replica = await template.findFirst({ where: { ...key, state: 'OUTDATED' } });
+  const replica = await template.findFirst({ where: { ...key, state: { in: ['OUTDATED', 'ORPHANED'] } } });
   if (!replica || hasExpired(replica, clock.now())) return;
   const kept = findKeptCopy(
     replica,
     await template.findMany({ where: { clusterId: key.clusterId, state: 'PREVIOUS' } }),
   );
   if (!kept) return;
+  // A guest without a `vmgenid` keeps its generation if a backup is restored over it.
+  const wasRestored = async (address: GuestAddress) => {
+    const since = Math.floor(Number(kept.lastVerifiedAt) / 1000);
+    return (await readTaskHistory(client, address, { since, signal })).restores.length > 0;
+  };
   const guest = await inspectVmid(client, kept.vmid, signal);
   const isIntact =
     guest.state === 'present' &&
     isPlannedGuest(guest, { generation: kept.generation, isTemplate: true }) &&
-    !(await hasLostDisk({ node: guest.address.node, disks: guest.config.disks }, { client, signal }));
+    !(await hasLostDisk({ node: guest.address.node, disks: guest.config.disks }, { client, signal })) &&
+    !(await wasRestored(guest.address));
   if (isIntact) return;
   const message = `Template ${key.vmid} is kept because the previous image ${kept.vmid} was deleted or changed.`;
   throw new StepFailure('replan', { code: 'PREVIOUS_IMAGE_PENDING', message });

@@ -72,7 +72,7 @@ export interface PlanningInputs {
 
 export interface PreviousImageInput extends Pick<PlannerContext, 'store' | 'client' | 'observation'> {
   readonly policy: ReplicationPolicy;
-  /** The VMIDs of the replaced replicas that the gate holds for no other reason. */
+  /** The VMIDs of the replicas that the gate holds for no other reason. */
   readonly vmids: readonly number[];
   readonly signal?: AbortSignal;
 }

@@ -1,37 +1,82 @@
-/** Previous images are no problem. Status mentions them only where space is short. */
+/** Previous images are no problem. Status mentions them only if one goes early, or where space is short. */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
+import { readLostProfile } from '../../inventory/lineage/adoption.ts';
+import { readProfile } from '../../inventory/lineage/profile.ts';
 import { computeKeptUntil } from '../../inventory/previous-images.ts';
 import { readCloneStorages } from '../../inventory/shared-storage.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { loadFamilyLookup } from '../families/index.ts';
 import { readEvaluation, type Evaluation } from '../placements/index.ts';
+import { listCountedImages, maxPreviousImages } from '../removals/index.ts';
 import { addSentence, type ProblemSource } from './problem.ts';
 import { createRemoveRemedy } from './template-remedies.ts';
 
-/** Notes each rebuild whose previous image had no room, for as long as that image would have stayed. */
+/** Notes each image that was not kept or was displaced, for as long as it would have stayed. */
 export const readUnkeptImages: ProblemSource = async (store, clusterIds, clock) => {
-  const originals = await store.prisma.template.findMany({
+  const { prisma } = store;
+  const now = clock.now();
+  const marked = await prisma.template.findMany({
     where: {
       clusterId: { in: clusterIds },
-      isReplica: false,
-      state: 'PRESENT',
       previousLostAt: { not: null },
+      OR: [{ isReplica: false }, { state: 'PREVIOUS' }],
     },
   });
-  if (originals.length === 0) return [];
-  const { clusters } = await readEvaluation({ store, clock });
-  return originals.flatMap((row) => {
-    const days = clusters.find(({ id }) => id === row.clusterId)?.policy.keepPreviousDays ?? 0;
-    if (computeKeptUntil(Number(row.previousLostAt), days).getTime() <= clock.now()) return [];
-    return createProblem(row, {
-      kind: 'DEGRADED',
-      code: 'PREVIOUS_IMAGE_NOT_KEPT',
-      severity: 'INFO',
-      subject: 'templates',
-      title: 'Previous image not kept',
-      message: `The image that ${formatTemplate(row)} replaced was not kept, because no storage would have had room for the next rebuild. Free some space so that later rebuilds can be undone, or set keepPreviousDays: 0 in the policy`,
+  if (marked.length === 0) return [];
+  const problems: Problem[] = [];
+  for (const { id, policy } of (await readEvaluation({ store, clock })).clusters) {
+    const recent = marked
+      .filter(({ clusterId }) => clusterId === id)
+      .filter((row) => computeKeptUntil(Number(row.previousLostAt), policy.keepPreviousDays).getTime() > now);
+    if (recent.length === 0) continue;
+    const findFamily = await loadFamilyLookup(prisma, id);
+    const images = await prisma.template.findMany({
+      where: { clusterId: id, state: 'PREVIOUS' },
+      orderBy: [{ currentSince: 'asc' }, { vmid: 'asc' }],
     });
-  });
+    for (const row of recent) {
+      const original = row.isReplica ? readLostProfile(row) : readProfile(row);
+      const kept = listCountedImages(original, images, { now, findFamily });
+      if (!row.isReplica) problems.push(describeUnkept(row, kept));
+      // All images of a name record a displacement, and the oldest reports it.
+      else if (row.id === kept[0]?.id) problems.push(describeDisplacement(row, kept));
+    }
+  }
+  return problems;
 };
+
+const note = { kind: 'DEGRADED', severity: 'INFO', subject: 'templates' } as const;
+
+function describeUnkept(original: TemplateRow, kept: readonly TemplateRow[]): Problem {
+  const image =
+    original.state === 'MISSING'
+      ? `An image of the deleted template ${formatTemplate(original)}`
+      : `The image that ${formatTemplate(original)} replaced`;
+  return createProblem(original, {
+    ...note,
+    code: 'PREVIOUS_IMAGE_NOT_KEPT',
+    title: 'Previous image not kept',
+    message: `${image} was not kept, because ${explainLoss(kept)}`,
+  });
+}
+
+function describeDisplacement(oldest: TemplateRow, kept: readonly TemplateRow[]): Problem {
+  return createProblem(oldest, {
+    ...note,
+    code: 'PREVIOUS_IMAGE_DISPLACED',
+    title: 'Previous image removed early',
+    message: `A previous image of ${readLostProfile(oldest).name} gave way to a later one before its date, because ${explainLoss(kept)}`,
+  });
+}
+
+/** Says why an image went, and how far back the undo reaches. `kept` has the name's remaining images, the oldest first. */
+function explainLoss(kept: readonly TemplateRow[]): string {
+  const day = kept[0]?.currentSince?.toISOString().slice(0, 10);
+  const reach = day ? `The undo now reaches back to the image of ${day}` : 'No rebuild can be undone';
+  if (kept.length >= maxPreviousImages) return `a name keeps at most ${maxPreviousImages}. ${reach}`;
+  return `no storage would have had enough room for later rebuilds. ${reach}. Free some space, or lower keepPreviousDays in the policy`;
+}
 
 const spaceCodes = new Set<Problem['code']>(['NO_SPACE', 'NO_SPACE_ON_SOURCE', 'STORAGE_LOW']);
 

@@ -1,12 +1,25 @@
 import type { Reason } from '../../../domain/reason.ts';
 import type { DeferralCode } from '../../replication/index.ts';
-import { approvalRules, isPruning, protections, type Hold, type RemovalCandidate } from './keep-rules.ts';
+import {
+  approvalRules,
+  expiryRules,
+  isPruning,
+  protections,
+  type Hold,
+  type RemovalCandidate,
+} from './keep-rules.ts';
 
 /**
  * Maximum number of builds per family that can be removed at once without approval. Builds without a family
  * count as one group.
  */
 const maxRoutineBuilds = 2;
+
+const pendingPreviousImage: Hold = {
+  code: 'PREVIOUS_IMAGE_PENDING',
+  because:
+    'a run has yet to choose or check the one replica that stays as the previous image. That run removes the others',
+};
 
 /** The reason why the removal gate defers a template's removal. */
 interface Deferral extends Reason<DeferralCode> {
@@ -16,20 +29,24 @@ interface Deferral extends Reason<DeferralCode> {
 
 /**
  * Decides which of a cluster's removal candidates must be kept, and returns the reasons by VMID. Protections outrank
- * approvals, and the bulk rule applies last, to the candidates that both have released.
+ * approvals, and the bulk rule applies to the candidates that both have released. The previous image comes last, so
+ * that it covers every removal that would otherwise proceed.
  */
 export function findHolds(candidates: readonly RemovalCandidate[]): ReadonlyMap<number, Deferral> {
   const holds = new Map<number, Deferral>();
   for (const candidate of candidates) {
-    const { vmid, previous } = candidate;
-    const [protection] = protections.flatMap((rule) => rule(candidate) ?? []);
-    const [doubt] = approvalRules.flatMap((rule) => rule(candidate) ?? []);
+    const { vmid, cause, previous } = candidate;
+    const apply = (rules: typeof protections) => rules.flatMap((rule) => rule(candidate) ?? []);
+    const [protection] = apply(cause === 'EXPIRED' ? expiryRules : protections);
+    const [doubt] = cause === 'EXPIRED' ? [] : apply(approvalRules);
     if (protection) holds.set(vmid, protect(vmid, protection));
     else if (doubt && previous !== 'APPROVED') holds.set(vmid, requireApproval(vmid, doubt));
   }
   const because = `more than ${maxRoutineBuilds} versions or unrelated templates were selected for removal at once`;
   for (const { vmid } of listBulkRemovals(candidates, holds))
     holds.set(vmid, requireApproval(vmid, { code: 'MANY_BUILDS', because }));
+  for (const { vmid, lacksPreviousImage } of candidates)
+    if (lacksPreviousImage && !holds.has(vmid)) holds.set(vmid, protect(vmid, pendingPreviousImage));
   return holds;
 }
 
@@ -43,13 +60,14 @@ function requireApproval(vmid: number, { code, because }: Hold): Deferral {
 }
 
 /**
- * Returns the VMIDs that the gate allows once their successors are usable. That wait is a delay like a grace period:
- * builds that were retired one by one must not become a bulk removal when it ends.
+ * Returns the VMIDs that the gate allows once their successors are usable and their previous image is chosen. That wait
+ * is a delay like a grace period: builds that were retired one by one must not become a bulk removal when it ends.
  */
 export function findRoutineRemovals(candidates: readonly RemovalCandidate[]): ReadonlySet<number> {
   const holds = findHolds(
     candidates.map(({ version, ...rest }) => ({
       ...rest,
+      lacksPreviousImage: false,
       version: version && { ...version, missingSuccessors: 0 },
     })),
   );

@@ -2,12 +2,9 @@
  * The rules by which the removal gate keeps a template. Each is a pure function that returns a hold or nothing, and
  * states its own exemptions. One hold is enough to keep a template.
  *
- * A new rule can still lead to more removals, in two ways:
- *
- * - If an approval rule holds a replica, `keepPreviousImage` does not ask for a previous image. The approval can then
- *   remove the last copy of the image.
- * - The bulk rule in `gate.ts` counts only the templates that no rule holds. For example, the orphans of three builds
- *   need approval, but if a rule holds those of one build, the others are removed without it.
+ * A new rule can still lead to more removals, because the bulk rule in `gate.ts` counts only the templates that no rule
+ * holds. For example, the orphans of three builds need approval, but if a rule holds those of one build, the others are
+ * removed without it.
  */
 import type { DeferralCode, PlannedRemoval } from '../../replication/index.ts';
 
@@ -101,6 +98,9 @@ export const approvalRules: readonly KeepRule[] = [
   keepRetiredByOperator,
 ];
 
+/** The only rules for a previous image, which passed the others before it was chosen and belongs to no version. */
+export const expiryRules: readonly KeepRule[] = [keepUnverified, keepPreviousImage];
+
 /** Returns whether a copy gives way to a new copy of the same build, whose original is intact. */
 function isRecopied({ isReplacedBySameBuild, hasLostReplacement }: RemovalCandidate): boolean {
   return isReplacedBySameBuild && !hasLostReplacement;
@@ -181,19 +181,13 @@ function keepLastCopy(candidate: RemovalCandidate): Hold | undefined {
   return { code: 'LAST_COPY', because };
 }
 
-/** A removal that needs approval is exempt, because an administrator then decides about the image. */
-function keepPreviousImage(candidate: RemovalCandidate): Hold | undefined {
-  if (candidate.isKeptImage)
-    return { code: 'STILL_WANTED', because: 'its days as a previous image are not over' };
-  if (!candidate.lacksPreviousImage || approvalRules.some((rule) => rule(candidate))) return undefined;
-  const because =
-    'a run has yet to choose or check the one replica that stays as the previous image. That run removes the others';
-  return { code: 'PREVIOUS_IMAGE_PENDING', because };
+function keepPreviousImage({ isKeptImage }: RemovalCandidate): Hold | undefined {
+  if (!isKeptImage) return undefined;
+  return { code: 'STILL_WANTED', because: 'its days as a previous image are not over' };
 }
 
-/** A previous image is exempt, because its days have started again. */
 function keepAfterRecovery(candidate: RemovalCandidate): Hold | undefined {
-  if (candidate.cause === 'EXPIRED' || keepsBuild(candidate) || !candidate.isRecovered) return undefined;
+  if (keepsBuild(candidate) || !candidate.isRecovered) return undefined;
   const because = 'the database was empty or restored, so promotions may have been lost';
   return { code: 'DATABASE_RECOVERED', because };
 }

@@ -1,32 +1,57 @@
-/** Decides which replaced images keep a copy, which replica that is, and which earlier ones give way. It is pure. */
+/** Decides which images keep a copy, which replica that is, and which earlier ones give way. It is pure. */
 import { getTemplateRole } from '../../../domain/template-role.ts';
+import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
 import { parseProfile, readProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
-import { isInOtherPool, isSameGuest, type FamilyLookup } from '../../../inventory/lineage/successors.ts';
+import {
+  isInOtherPool,
+  isSameGuest,
+  shareFamily,
+  type FamilyLookup,
+} from '../../../inventory/lineage/successors.ts';
 import { getImageKey, hasExpired, isIntactCopy } from '../../../inventory/previous-images.ts';
+import { getBuildKey } from '../../../inventory/revocations.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
+import type { Evaluation } from '../../placements/index.ts';
 
-const maxPreviousImages = 3;
+/** The most previous images that a name keeps: a week of nightly builds, and the repairs. */
+export const maxPreviousImages = 10;
+
+/** A name keeps more images than this only on a storage with ample room (see `hasAmpleRoom`). */
+const basicPreviousImages = 3;
 
 /** An image that was replaced sooner than this was probably a failed attempt. */
 const minCurrentMs = 12 * 3_600_000;
 
+/** Returns whether a replica's original was rebuilt, changed in place or deleted. */
+export function hasLostOriginal({ state }: Pick<TemplateRow, 'state'>): boolean {
+  return state === 'OUTDATED' || state === 'ORPHANED';
+}
+
 /**
- * Returns whether a replica holds replaced disk content of which one copy must stay. Families and classes keep their own
- * versions, and a link's target can get an image from its source again.
+ * Returns whether one copy of a replica's image must stay, whatever the cause of its removal. Classes and cloud images keep
+ * their own versions, and a link's target can get an image from its source again. An original that Template Hub deletes
+ * needs no exemption, because its replicas go first.
+ *
+ * @param replacement - The template that an outdated replica follows. An orphan has none.
  */
 export function needsPreviousImage(
   replica: TemplateRow,
-  replacement: TemplateRow,
-  { now, findFamily }: { now: number; findFamily: FamilyLookup },
+  replacement: TemplateRow | undefined,
+  { now, revoked, built }: { now: number } & Pick<Evaluation, 'revoked' | 'built'>,
 ): boolean {
-  if (replica.state !== 'OUTDATED' || !isIntactCopy(replica) || hasExpired(replica, now)) return false;
-  const original = readFormerProfile(replica, replacement);
-  const isLocal = getTemplateRole(replacement) === 'original' && original.clusterId === undefined;
-  return isLocal && replica.classId === null && findFamily(original) === undefined;
+  if (!hasLostOriginal(replica) || !isIntactCopy(replica) || hasExpired(replica, now)) return false;
+  if (getTemplateRole(replica) !== 'replica' || replica.classId !== null) return false;
+  if (revoked.has(getBuildKey(replica)) || built.has(getBuildKey(replica))) return false;
+  if (replacement && getTemplateRole(replacement) !== 'original') return false;
+  return readFormerProfile(replica, replacement).clusterId === undefined;
 }
 
-/** Returns the profile of a replaced replica's original. One that was reopened has no earlier profile. */
-export function readFormerProfile(replica: TemplateRow, replacement: TemplateRow): TemplateProfile {
+/** Returns the profile of the original that a replica was copied from. One that was reopened has no earlier profile. */
+export function readFormerProfile(
+  replica: TemplateRow,
+  replacement: TemplateRow | undefined,
+): TemplateProfile {
+  if (!replacement) return readLostProfile(replica);
   return parseProfile(replica.sourceProfile) ?? readProfile(replacement);
 }
 
@@ -38,15 +63,52 @@ export function findKeptCopy(replica: TemplateRow, rows: readonly TemplateRow[])
   );
 }
 
-/** Another pool's template with the same name is unrelated, so its rebuilds must not push an image out. */
-export function sharesLimit(later: TemplateProfile, earlier: TemplateProfile): boolean {
-  return later.name === earlier.name && later.kind === earlier.kind && !isInOtherPool(later, earlier);
+/**
+ * Returns whether two images count towards one limit, and can displace each other. A family counts as one name. Another
+ * pool's template with the same name is unrelated, so its rebuilds must not push an image out.
+ */
+export function sharesLimit(
+  later: TemplateProfile,
+  earlier: TemplateProfile,
+  findFamily: FamilyLookup,
+): boolean {
+  const hasSameName = later.name === earlier.name || shareFamily(later, earlier, findFamily);
+  return hasSameName && later.kind === earlier.kind && !isInOtherPool(later, earlier);
 }
 
-/** What is known about the age of a replaced image. Times are in epoch milliseconds. */
+/**
+ * Lists the previous images that count towards the limit of an original's name at `now`, in epoch milliseconds. Images
+ * whose dates were lost with the database do not, because any of them may be the good one.
+ */
+export function listCountedImages(
+  original: TemplateProfile,
+  rows: readonly TemplateRow[],
+  { now, findFamily }: { now: number; findFamily: FamilyLookup },
+): TemplateRow[] {
+  return rows
+    .filter((row) => row.state === 'PREVIOUS' && isIntactCopy(row) && !hasExpired(row, now))
+    .filter((row) => row.replacedAt !== null && sharesLimit(original, readLostProfile(row), findFamily));
+}
+
+/**
+ * Lists the templates whose next builds need room. An outdated replica counts until its replacement is on its node, and an
+ * orphan counts because most rebuilds begin with a deletion.
+ */
+export function listCurrentTemplates<Row extends Pick<TemplateRow, 'vmid' | 'node' | 'state' | 'sourceVmid'>>(
+  rows: readonly Row[],
+): Row[] {
+  const present = rows.filter(({ state }) => state === 'PRESENT');
+  const served = new Set(present.map(({ vmid, sourceVmid, node }) => `${sourceVmid ?? vmid} ${node}`));
+  const waiting = rows.filter((row) => hasLostOriginal(row) && !served.has(`${row.sourceVmid} ${row.node}`));
+  return [...present, ...waiting];
+}
+
+/** What is known about the age of an image. Times are in epoch milliseconds. */
 export interface ImageHistory {
   readonly original: TemplateProfile;
-  readonly replacement: TemplateProfile;
+  readonly replacement: TemplateProfile | undefined;
+  /** When its original was found deleted. This ends an image that has no replacement. */
+  readonly orphanedAt?: number;
   /** The originals of the name's previous images. */
   readonly earlier: readonly TemplateProfile[];
   /** When each replicated original with its name existed. */
@@ -64,6 +126,7 @@ export interface ImageHistory {
 export function dateImage({
   original,
   replacement,
+  orphanedAt,
   earlier,
   namesakes,
   copiedAt,
@@ -71,6 +134,7 @@ export function dateImage({
 }: ImageHistory): Pick<ImageCopy, 'currentSince' | 'replacedAt'> {
   const wasChangedInPlace = earlier.some((other) => isSameGuest(other, original));
   const currentSince = wasChangedInPlace ? copiedAt : Math.min(copiedAt, original.discoveredAt);
+  if (!replacement) return { currentSince, replacedAt: orphanedAt ?? now };
   const later = namesakes.filter(({ from }) => from > Math.max(currentSince, original.discoveredAt));
   let replacedAt = replacement.discoveredAt > original.discoveredAt ? replacement.discoveredAt : now;
   for (const { from, until } of later.toSorted((a, b) => b.from - a.from))
@@ -78,7 +142,7 @@ export function dateImage({
   return { currentSince, replacedAt };
 }
 
-/** A replica of a replaced image. Times are in epoch milliseconds. */
+/** A replica of a replaced or deleted image. Times are in epoch milliseconds. */
 export interface ImageCopy {
   readonly vmid: number;
   readonly currentSince: number;
@@ -96,6 +160,10 @@ export interface ChoiceFacts {
   readonly previous: readonly ImageCopy[];
   /** The free bytes above the reserve, by storage key. A storage without an entry is unlimited. */
   readonly free: ReadonlyMap<string, number>;
+  /** The bytes of the current templates of all names, by storage key. */
+  readonly current: ReadonlyMap<string, number>;
+  /** Whether a rebuild has taken the image's place. */
+  readonly hasReplacement: boolean;
   /** The size of the new image in bytes. The next rebuild is expected to be as large, or as large as the old image. */
   readonly rebuildBytes: number;
 }
@@ -107,11 +175,18 @@ interface Choice {
 
 /**
  * Chooses the replica of an image that stays, and the previous images that it displaces. A replica that must stay anyway
- * is preferred, and then the one with the most room. Returns undefined if each would leave no room for the next rebuild.
+ * is preferred, then one with ample room, and then the one with the most room. Returns undefined if none can stay.
  *
  * A doubtful replica stays only if no other can, because it can still be cloned by hand.
  *
- * A name keeps three images, or as many as fit. A failed attempt never takes another image's space.
+ * Any replica that stays must leave room for the next rebuild. The first row that one of them satisfies applies:
+ *
+ * | The image                               | Its name has     | Ample room | It displaces             |
+ * | --------------------------------------- | ---------------- | ---------- | ------------------------ |
+ * | Was replaced                            | Fewer than three | Not needed | None                     |
+ * | Was replaced or deleted                 | Fewer than ten   | Needed     | None                     |
+ * | Was replaced                            | Three or more    | Not needed | The most expendable      |
+ * | Was replaced after twelve hours or more | Any number       | Not needed | One more, for that space |
  */
 export function choosePreviousImage(replicas: readonly ImageCopy[], facts: ChoiceFacts): Choice | undefined {
   const recoverable = replicas.filter(({ isDoubtful }) => !isDoubtful);
@@ -119,17 +194,49 @@ export function choosePreviousImage(replicas: readonly ImageCopy[], facts: Choic
 }
 
 function chooseAmong(replicas: readonly ImageCopy[], facts: ChoiceFacts): Choice | undefined {
-  const expendable = sortByExpendability(facts.previous);
-  const overLimit = expendable.slice(0, Math.max(0, expendable.length + 1 - maxPreviousImages));
-  const others = replicas.some(isFailedAttempt) ? [] : expendable.slice(overLimit.length);
-  for (const dropped of [overLimit, ...others.map((other) => [...overLimit, other])]) {
-    const room = (replica: ImageCopy) => measureRoom(replica, dropped, facts);
-    const [kept] = replicas
-      .filter((replica) => replica.mustStay || room(replica) >= 0)
-      .toSorted((a, b) => Number(b.mustStay) - Number(a.mustStay) || room(b) - room(a) || a.vmid - b.vmid);
-    if (kept) return { kept, dropped };
+  const { previous, hasReplacement } = facts;
+  const isBasic = hasReplacement && previous.length < basicPreviousImages;
+  if (previous.length < maxPreviousImages) {
+    const eligible = replicas.filter(
+      (replica) => isBasic || replica.mustStay || hasAmpleRoom(replica, facts),
+    );
+    const choice = chooseReplica(eligible, [], facts);
+    if (choice) return choice;
   }
-  return undefined;
+  // Deleting a bad build must not push out the good image.
+  if (!hasReplacement) return undefined;
+  const expendable = sortByExpendability(previous);
+  const overLimit = isBasic ? [] : expendable.slice(0, 1);
+  const others = replicas.some(isFailedAttempt) ? [] : expendable.slice(overLimit.length);
+  return [overLimit, ...others.map((other) => [...overLimit, other])]
+    .map((dropped) => chooseReplica(replicas, dropped, facts))
+    .find((choice) => choice !== undefined);
+}
+
+function chooseReplica(
+  replicas: readonly ImageCopy[],
+  dropped: readonly ImageCopy[],
+  facts: ChoiceFacts,
+): Choice | undefined {
+  const room = (replica: ImageCopy) => measureRoom(replica, dropped, facts);
+  const ample = (replica: ImageCopy) => Number(hasAmpleRoom(replica, facts));
+  const [kept] = replicas
+    .filter((replica) => replica.mustStay || room(replica) >= 0)
+    .toSorted(
+      (a, b) =>
+        Number(b.mustStay) - Number(a.mustStay) ||
+        ample(b) - ample(a) ||
+        room(b) - room(a) ||
+        a.vmid - b.vmid,
+    );
+  return kept && { kept, dropped };
+}
+
+/** Returns whether all current templates on each storage of a replica would fit there twice more, above the reserve. */
+function hasAmpleRoom({ bytes }: ImageCopy, { free, current }: ChoiceFacts): boolean {
+  return [...bytes.keys()].every(
+    (storage) => (free.get(storage) ?? Infinity) >= 2 * (current.get(storage) ?? 0),
+  );
 }
 
 /** Sorts the failed attempts first, from the newest, and then the other images, from the oldest. */
@@ -141,8 +248,12 @@ function sortByExpendability(images: readonly ImageCopy[]): ImageCopy[] {
   ];
 }
 
-function isFailedAttempt({ currentSince, replacedAt }: ImageCopy): boolean {
-  return replacedAt - currentSince < minCurrentMs;
+/** Returns whether an image was current for under twelve hours. Numbers are epoch milliseconds. */
+export function isFailedAttempt({
+  currentSince,
+  replacedAt,
+}: Record<'currentSince' | 'replacedAt', Date | number | null>): boolean {
+  return Number(replacedAt) - Number(currentSince) < minCurrentMs;
 }
 
 /** Returns the bytes that the next rebuild would leave on the fullest storage of a replica that stays. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findHolds } from '../../../../src/features/removals/plan/gate.ts';
+import { findHolds, findRoutineRemovals } from '../../../../src/features/removals/plan/gate.ts';
 import type {
   CandidateVersion,
   RemovalCandidate,
@@ -48,6 +48,9 @@ const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Chang
   PREVIOUS_IMAGE_PENDING: {
     needsApproval: false,
     cases: [
+      { lacksPreviousImage: true, isLastCopy: true, isGivenUp: true },
+      { cause: 'ORPHANED', version: null, lacksPreviousImage: true },
+      { cause: 'REPLACED', lacksPreviousImage: true, mayBeNewer: true, previous: 'APPROVED' },
       { cause: 'REPLACED', version: null, lacksPreviousImage: true },
       { cause: 'REPLACED', version: null, lacksPreviousImage: true, isReplacedBySameBuild: true },
     ],
@@ -123,6 +126,7 @@ test.each<Change>([
   { cause: 'REPLACED', isReplacedBySameBuild: true, channels: ['debian@stable'], isRecovered: true },
   { cause: 'REPLACED', isLastCopy: true, version: { isRetired: false, revokedBy: 'OPERATOR' } },
   { cause: 'ORPHANED', isLastCopy: true, version: null },
+  { cause: 'EXPIRED', channels: ['debian@stable'], formerChannels: ['old@stable'], isRecovered: true },
   { cause: 'RETIRED_ORIGINAL', isLastCopy: true },
   { isLastCopy: true, version: { gracePeriod: 'ENDED' } },
   { version: { revokedBy: 'ADMIN', missingSuccessors: 1, isRetiredByOperator: true } },
@@ -132,6 +136,7 @@ test.each<Change>([
 
 test.each<[string, Change, number[]]>([
   ['a third build', {}, [100, 101, 102]],
+  ['a third build that lacks its previous image', { lacksPreviousImage: true }, [100, 101, 102]],
   ['another copy of one of them', { build: 'a' }, []],
   ['a build of another family', { version: { family: 'ubuntu' } }, []],
   ['a replaced replica', { cause: 'REPLACED' }, []],
@@ -148,6 +153,11 @@ test('the last copies of a retired version go if someone has deleted its origina
   const orphan = { isLastCopy: true, isGivenUp: true };
   expect(findHold(orphan)).toBeUndefined();
   expect(findHold({ ...orphan, version: { missingSuccessors: 1 } })?.code).toBe('SUCCESSOR_NOT_READY');
+});
+
+test('an approval comes before the choice of a previous image, and that wait is routine', () => {
+  expect(findHold({ lacksPreviousImage: true, mayBeNewer: true })?.code).toBe('MAY_BE_NEWER');
+  expect([...findRoutineRemovals([buildCandidate({ lacksPreviousImage: true })])]).toEqual([100]);
 });
 
 test('a new copy of a build that passed the gate earlier does not count towards MANY_BUILDS', () => {

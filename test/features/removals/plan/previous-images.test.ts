@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import {
   choosePreviousImage,
   dateImage,
+  listCurrentTemplates,
   sharesLimit,
   type ImageHistory,
   type ChoiceFacts,
@@ -20,6 +21,10 @@ function copy(vmid: number, storage = 'a', change: Partial<ImageCopy> = {}): Ima
 const attempt = (vmid: number) => copy(vmid, 'a', { currentSince: vmid * day - 60_000 });
 const room = (a: number, b: number) => ({ free: new Map(Object.entries({ a, b })) });
 const pair = [copy(10), copy(11, 'b')];
+const nights = (count: number) => Array.from({ length: count }, (_, index) => copy(index));
+/** The current templates take 300 bytes on each storage, so they fit twice more on `b` only. */
+const ample = room(599, 600);
+const deleted = { hasReplacement: false };
 const held = { mustStay: true };
 
 test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped: number[]] | undefined]>([
@@ -32,7 +37,27 @@ test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped:
   ['a larger rebuild needs more', pair, { ...room(150, 150), rebuildBytes: 200 }, undefined],
   ['a smaller rebuild does not need less', pair, { ...room(99, 99), rebuildBytes: 1 }, undefined],
   ['a third image displaces none', pair, { previous: [copy(1), attempt(2)] }, [10]],
-  ['a fourth displaces the oldest', pair, { previous: [copy(2), copy(1), copy(3)] }, [10, 1]],
+  ['nor does a fourth with ample room', pair, { ...ample, previous: nights(3) }, [11]],
+  ['nor a tenth', pair, { ...ample, previous: nights(9) }, [11]],
+  ['an eleventh displaces one', pair, { ...ample, previous: nights(10) }, [11, 0]],
+  ['an eighth without ample room displaces only one', [copy(10)], { ...ample, previous: nights(7) }, [10, 0]],
+  ['unless it must stay anyway', [copy(10, 'a', held)], { previous: nights(7) }, [10]],
+  [
+    'ample room outranks the most room',
+    pair,
+    { ...room(500, 200), current: room(300, 100).free, previous: nights(3) },
+    [11],
+  ],
+  ['a deleted image stays with ample room', pair, { ...deleted, ...ample, previous: nights(9) }, [11]],
+  ['it needs that room even as the first', [copy(10)], { ...deleted, ...ample }, undefined],
+  ['it displaces none for space', pair, { ...deleted, previous: nights(3) }, undefined],
+  ['it displaces none at the limit', pair, { ...deleted, ...ample, previous: nights(10) }, undefined],
+  [
+    'a fourth without ample room displaces the oldest',
+    pair,
+    { previous: [copy(2), copy(1), copy(3)] },
+    [10, 1],
+  ],
   ['or the newest failed attempt', [attempt(10)], { previous: [attempt(1), attempt(2), copy(3)] }, [10, 2]],
   [
     'an image takes the space of an older one',
@@ -46,10 +71,25 @@ test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped:
   const choice = choosePreviousImage(replicas, {
     previous: [],
     ...room(500, 500),
+    current: new Map(Object.entries({ a: 300, b: 300 })),
+    hasReplacement: true,
     rebuildBytes: 100,
     ...facts,
   });
   expect(choice && [choice.kept, ...choice.dropped].map(({ vmid }) => vmid)).toEqual(expected);
+});
+
+test('each template on a node counts as current once, also during its rebuild', () => {
+  const rows = listCurrentTemplates([
+    { vmid: 1, node: 'a', state: 'PRESENT', sourceVmid: null },
+    { vmid: 2, node: 'b', state: 'PRESENT', sourceVmid: 1 },
+    { vmid: 3, node: 'c', state: 'OUTDATED', sourceVmid: 1 },
+    { vmid: 4, node: 'b', state: 'ORPHANED', sourceVmid: 9 },
+    { vmid: 5, node: 'a', state: 'OUTDATED', sourceVmid: 1 },
+    { vmid: 6, node: 'b', state: 'OUTDATED', sourceVmid: 1 },
+    { vmid: 7, node: 'b', state: 'PREVIOUS', sourceVmid: null },
+  ]);
+  expect(rows.map(({ vmid }) => vmid)).toEqual([1, 2, 3, 4]);
 });
 
 const discovered = (discoveredAt: number) =>
@@ -67,6 +107,7 @@ test.each<[string, Partial<ImageHistory>, currentSince: number, replacedAt: numb
   ['an image is dated by its original and the replacement', {}, 10, 30],
   ['one that a change in place has made begins with its copies', { earlier: [discovered(10)] }, 20, 30],
   ['one that a change in place has replaced ends now', { replacement: discovered(10) }, 10, 40],
+  ['one without a replacement ends with its original', { replacement: undefined, orphanedAt: 25 }, 10, 25],
   ['a build beside it ends it', { namesakes: [{ from: 25, until: 35 }] }, 10, 25],
   [
     'so does the first of several that overlap',
@@ -89,12 +130,17 @@ test.each<[string, Partial<ImageHistory>, currentSince: number, replacedAt: numb
   });
 });
 
+const findFamily = ({ name }: { name: string }) =>
+  name.startsWith('noble') ? { family: 'ubuntu', version: name, hasRetention: false } : undefined;
+
 test.each<[string, boolean, Partial<TemplateProfile>]>([
   ['the same name', true, {}],
   ['the same name and another VMID', true, { vmid: 501 }],
   ['another name', false, { name: 'rocky' }],
+  ['another name in its family', true, { name: 'noble-2' }],
+  ['its family and another pool', false, { name: 'noble-2', pool: 'tenant' }],
   ['another kind', false, { kind: 'lxc' }],
   ['another pool', false, { pool: 'tenant' }],
 ])('a later image with %s counts towards the same limit: %s', (_title, expected, change) => {
-  expect(sharesLimit({ ...discovered(30), ...change }, discovered(10))).toBe(expected);
+  expect(sharesLimit({ ...discovered(30), ...change }, discovered(10), findFamily)).toBe(expected);
 });
