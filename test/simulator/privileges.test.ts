@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
 import { Lab, createCluster } from './support.ts';
 
 type Acl = NonNullable<Parameters<typeof createCluster>[0]>['acl'];
@@ -225,4 +226,21 @@ test.each([
   const headers = await lab.login('low@pve', 'low-secret');
   const { data } = await lab.call('GET', '/nodes/pve1/storage/local/content', { headers });
   expect(data).toMatchObject(visible.map((content) => ({ content })));
+});
+
+test("a registered tag needs Sys.Modify, and its refusal leaves a VM's other options pending", async () => {
+  const acl = [{ path: '/vms', id: 'low@pve', role: 'PVEVMAdmin' }];
+  const lab = new Lab(createCluster({ acl, options: { 'registered-tags': 'gold;prod' } }));
+  const headers = await lab.login('low@pve', 'low-secret');
+  const path = '/nodes/pve1/qemu/9000/config';
+  const put = async (body: Record<string, string>) => (await lab.call('PUT', path, { headers, body })).status;
+  const { digest } = z.object({ digest: z.string() }).parse((await lab.call('GET', path)).data);
+
+  expect(await put({ delete: 'tags' })).toBe(403);
+  expect(await put({ tags: 'gold;prod', name: 'renamed', digest })).toBe(403);
+  expect(lab.guest(9000)?.config).toMatchObject({ name: 'golden', tags: 'gold' });
+  expect(await put({ name: 'renamed', digest })).toBe(500);
+  expect(await put({ tags: 'gold;web' })).toBe(200);
+  expect(lab.guest(9000)?.config).toMatchObject({ name: 'renamed', tags: 'gold;web' });
+  expect((await lab.call('PUT', path, { body: { tags: 'prod' } })).status).toBe(200);
 });

@@ -10,7 +10,7 @@ import {
 } from '../engine/drives.ts';
 import { describeConfigPath, digestGuest, requireUnprotected, type Guest } from '../engine/guests.ts';
 import { splitList } from '../engine/property-string.ts';
-import { serverError } from '../errors.ts';
+import { permissionError, serverError } from '../errors.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { applyPending, setOption, type ConfigChange } from './config-change.ts';
 import { detachDrive, attachDrive } from './drives.ts';
@@ -55,6 +55,7 @@ export async function applyChange(call: StorageCall, guest: Guest, change: Confi
   const { cluster } = call;
   cluster.requireWritable(call.node, describeConfigPath(guest.type, guest.node, guest.vmid));
   checkValues(cluster, guest, change);
+  checkRegisteredTags(cluster, guest, change);
   const values = new Map<string, string>();
   for (const [key, value] of change.set) values.set(key, await prepareValue(call, guest, { key, value }));
   const boot = chooseBootOrder(cluster, guest, change);
@@ -71,6 +72,27 @@ export async function applyChange(call: StorageCall, guest: Guest, change: Confi
     ([key, value]) => isDriveKey(key) && isCloudinit(parseDrive(key, value)),
   );
   if (hasNewCloudinit && !guest.running) call.worker.log('generating cloud-init ISO');
+}
+
+/**
+ * Refuses to add or remove one of the datacenter's `registered-tags` without Sys.Modify on `/` (`assert_tag_permissions`
+ * in pve-guest-common). A VM's options are written as pending one by one, in random order (`update_vm_api` in
+ * qemu-server), so the refused request can change the digest. Here, the tags come after all options except drives.
+ */
+function checkRegisteredTags(cluster: Cluster, guest: Guest, { set, remove, identity }: ConfigChange): void {
+  if (!set.has('tags') && !remove.includes('tags')) return;
+  const before = splitList(guest.config.get('tags') ?? '');
+  const after = splitList(set.get('tags') ?? '');
+  const refused = splitList(cluster.options.get('registered-tags') ?? '').find(
+    (tag) => before.includes(tag) !== after.includes(tag),
+  );
+  if (refused === undefined || cluster.permissions.has(identity, '/', 'Sys.Modify')) return;
+  const written = [...remove, ...set.keys()].filter((key) => key !== 'tags' && !isDriveKey(key));
+  if (guest.type === 'qemu')
+    cluster.guests.change(guest, () => {
+      for (const key of written) guest.pending.set(key, set.get(key));
+    });
+  throw permissionError(`/, Sys.Modify for modifying tag '${refused}'`);
 }
 
 /** Lists the drives whose volume is being replaced. */
