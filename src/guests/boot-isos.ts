@@ -97,7 +97,6 @@ export async function insertBootIsos(
     if (failure.action === 'retry' && !isLastAttempt(context, step, { failure, attempts: step.attempts + 1 }))
       throw error;
     logger.warn({ vmid: address.vmid }, `A copy keeps an empty CD drive: ${error.message}`);
-    return guest;
   }
   return { ...guest, config: await getGuestConfig(client, address, { signal }) };
 }

@@ -19,7 +19,8 @@ export async function configurePhase(
   step: StepRow,
   adjust?: (options: GuestConfig['options']) => CloneOptions['set'],
 ): Promise<StepRow> {
-  const guest = await findOwnGuest(context, step, ['qmconfig', 'qmclone', 'vzclone']);
+  const findGuest = () => findOwnGuest(context, step, ['qmconfig', 'qmclone', 'vzclone']);
+  const guest = await findGuest();
   if (guest === undefined) return step;
   await verifyClone(context, step, guest);
   const { address, config } = guest;
@@ -28,20 +29,26 @@ export async function configurePhase(
   const { client, logger, signal } = context;
   if (bootOrder !== state.bootOrder)
     return context.journal.writeStep(step, { parameters: formatCloneState({ ...state, bootOrder }) });
-  const apply = async (set: CloneOptions['set']) => {
-    const change = config.template ? undefined : computeChange(config, { ...recipe, set });
-    if (change) await updateGuestConfig(client, address, { ...change, digest: config.digest, signal });
+  const apply = async (current: GuestConfig, set: CloneOptions['set']) => {
+    const change = current.template ? undefined : computeChange(current, { ...recipe, set });
+    if (change) await updateGuestConfig(client, address, { ...change, digest: current.digest, signal });
   };
-  await apply({ ...recipe.set, ...adjust?.(config.options) }).catch(async (error: unknown) => {
+  try {
+    await apply(config, { ...recipe.set, ...adjust?.(config.options) });
+  } catch (error) {
     const { tags, ...others } = recipe.set;
     if (!recipe.convert || tags === undefined || !isProxmoxError(error, 'FORBIDDEN')) throw error;
     if (recipe.capture) {
       const message = `The published template must not keep the tags of the teacher VM. Ask an administrator to remove them from that VM. ${error.message}`;
       throw new StepFailure('give-up', { code: 'FORBIDDEN', message }, error);
     }
-    await apply(others);
+    // The refused request may have changed the digest.
+    const reread = await findGuest();
+    if (reread === undefined) return step;
+    await verifyClone(context, step, reread);
+    await apply(reread.config, others);
     logger.warn({ vmid: address.vmid }, `A copy keeps its inherited tags: ${error.message}`);
-  });
+  }
   // Restore the boot order in a separate request. Proxmox applies the options of one request in random order
   // (`update_vm_api` in qemu-server), so ejecting an ISO in the same request could overwrite the boot order.
   if (bootOrder !== undefined && canSetBootOrder(config.options, bootOrder))

@@ -86,7 +86,10 @@ export interface GuestConfigChange {
   set?: Readonly<Record<string, ParameterValue>>;
   /** Names of the options to remove from the guest configuration. */
   remove?: readonly string[];
-  /** Expected digest. The update fails with `DIGEST_MISMATCH` if the configuration has changed. */
+  /**
+   * Expected digest. The update fails with `DIGEST_MISMATCH` if the configuration has changed. Use it only once: even a
+   * refused update may leave some options pending (`update_vm_api` in qemu-server), which changes the digest.
+   */
   digest?: string;
 }
 

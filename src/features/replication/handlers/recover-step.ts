@@ -52,14 +52,14 @@ async function claimPhase(context: StepContext, step: StepRow): Promise<StepRow>
   if (step.vmid !== null) return allocatePhase(context, step);
   const vmid = requireVmid({ ...step, vmid: readCloneState(step).recipe.vmid ?? null });
   if (!(await isVmidFree(context.client, vmid, context.signal))) {
-    const message = `Another guest has taken VMID ${vmid}, and was left untouched. Recover ${step.name} again with --vmid.`;
+    const message = `Another guest has taken VMID ${vmid}, and was left untouched. Recover ${step.name} again under another VMID.`;
     throw new StepFailure('leave', { code: 'VMID_TAKEN', message });
   }
   const volumes = await findConflictingVolumes(context, step, vmid);
   if (volumes.length > 0) {
     const list = volumes.map(({ volume, node }) => `${volume} on ${node}`).join(', ');
     const earlier = step.errorMessage ? ` The last attempt failed: ${step.errorMessage}` : '';
-    const message = `VMID ${vmid} still has volumes: ${list}. Remove them, or recover ${step.name} with --vmid.${earlier}`;
+    const message = `VMID ${vmid} still has volumes: ${list}. Remove them, or recover ${step.name} under another VMID.${earlier}`;
     throw new StepFailure('leave', { code: 'VOLUME_EXISTS', message });
   }
   return allocatePhase(context, await context.journal.writeStep(step, { vmid }));
@@ -69,10 +69,38 @@ async function publishPhase(context: StepContext, step: StepRow): Promise<StepRo
   const found = await inspectVmid(context.client, getOwnGuestLookup(step), context.signal);
   // An earlier attempt may have ended between its request and the record.
   if (found.state === 'present' && isPublished(found, step)) return recordOriginal(context, step, found);
+  return publishWithTags(context, step, readCloneState(step).recipe.finalTags ?? []);
+}
+
+/**
+ * Publishes the guest with as many of its tags as the datacenter allows, and warns about the others. Each request follows
+ * a new read, because a refused one can change the digest.
+ */
+async function publishWithTags(
+  context: StepContext,
+  step: StepRow,
+  tags: readonly string[],
+  warnings: readonly Reason[] = [],
+): Promise<StepRow> {
   const guest = await findOwnGuest(context, step, ['qmconfig', 'vzdump']);
   if (guest === undefined) return step;
   await checkNotRevoked(context.store.prisma, step);
-  return recordOriginal(context, step, guest, await publish(context, step, guest));
+  try {
+    await publish(context, guest, { name: step.name, tags });
+  } catch (error) {
+    if (tags.length === 0 || !isProxmoxError(error, 'FORBIDDEN')) throw error;
+    const allowed = omitRefusedTag(tags, error.message);
+    const missing = readCloneState(step).recipe.finalTags?.filter((tag) => !allowed.includes(tag));
+    const message = `Give ${step.name} its tags ${missing?.join(';')} in Proxmox: ${error.message}`;
+    return publishWithTags(context, step, allowed, [{ code: 'FORBIDDEN', message }]);
+  }
+  return recordOriginal(context, step, guest, warnings);
+}
+
+/** Omits the tag that a refusal names (`assert_tag_permissions` in pve-guest-common), or all if it names none of them. */
+function omitRefusedTag(tags: readonly string[], refusal: string): string[] {
+  const others = tags.filter((tag) => !refusal.includes(`tag '${tag}'`));
+  return others.length < tags.length ? others : [];
 }
 
 function isPublished(guest: PresentGuest, step: StepRow): boolean {
@@ -89,36 +117,23 @@ async function checkNotRevoked(database: Database, { clusterId, sourceVmid: vmid
   throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
 }
 
-/** Returns a warning if the datacenter restricts the tags (`assert_tag_permissions` in pve-guest-common). */
 async function publish(
   { client, signal }: StepContext,
-  step: StepRow,
   { address, config }: PresentGuest,
-): Promise<Reason[]> {
-  const { name } = step;
+  { name, tags }: { name: string; tags: readonly string[] },
+): Promise<void> {
   const unmarked = writeBaselineNote(stripMarkers(config.description), undefined).replace(
     omittedScriptNote,
     '',
   );
   const description = writeNameNote(unmarked, { vmid: address.vmid, regular: name, assigned: null });
-  const update = (tags: string) => {
-    const set = {
-      ...(config.name !== name && { [address.kind === 'qemu' ? 'name' : 'hostname']: name }),
-      ...(description && { description }),
-      ...(tags && { tags }),
-    };
-    const remove = description ? [] : ['description'];
-    return updateGuestConfig(client, address, { set, remove, digest: config.digest, signal });
+  const set = {
+    ...(config.name !== name && { [address.kind === 'qemu' ? 'name' : 'hostname']: name }),
+    ...(description && { description }),
+    ...(tags.length > 0 && { tags: tags.join(';') }),
   };
-  const tags = readCloneState(step).recipe.finalTags?.join(';') ?? '';
-  try {
-    await update(tags);
-    return [];
-  } catch (error) {
-    if (!tags || !isProxmoxError(error, 'FORBIDDEN')) throw error;
-    await update('');
-    return [{ code: 'FORBIDDEN', message: `Give ${name} its tags ${tags} in Proxmox: ${error.message}` }];
-  }
+  const remove = description ? [] : ['description'];
+  await updateGuestConfig(client, address, { set, remove, digest: config.digest, signal });
 }
 
 function recordOriginal(
