@@ -19,7 +19,10 @@ export function signalExitCode({ signal }: InterruptedError): number {
 }
 
 /** An expected command failure, printed without a stack trace. */
-export class CommandFailed extends HubError {}
+export class CommandFailed extends HubError {
+  /** The path of the input that a mutation has rejected, such as `['input', 'vmid']`. */
+  declare readonly field?: readonly string[] | null;
+}
 
 /** Thrown when the command-line arguments are invalid. */
 export class UsageError extends HubError {

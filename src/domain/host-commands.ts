@@ -6,17 +6,22 @@ export function onNode(node: string, command: string): string {
   return `${command} # as root on ${quoteShell(node)}`;
 }
 
-/** Returns the command that deletes a guest. */
-export function formatDestroyCommand({
-  node,
-  kind,
-  vmid,
-}: {
+interface Guest {
   node: string | null;
   kind: 'QEMU' | 'LXC';
   vmid: number;
-}): string {
-  return onNode(node ?? '', `${kind === 'LXC' ? 'pct' : 'qm'} destroy ${vmid}`);
+}
+
+const guestTools = { QEMU: 'qm', LXC: 'pct' };
+
+/** Returns the command that deletes a guest. */
+export function formatDestroyCommand({ node, kind, vmid }: Guest): string {
+  return onNode(node ?? '', `${guestTools[kind]} destroy ${vmid}`);
+}
+
+/** Returns the command that allows a protected guest to be deleted. */
+export function formatUnprotectCommand({ node, kind, vmid }: Guest): string {
+  return onNode(node ?? '', `${guestTools[kind]} set ${vmid} --protection 0`);
 }
 
 /** Marks a Proxmox command for a cluster other than the one that is reported on. */

@@ -9,11 +9,20 @@ interface Original extends Guest {
   readonly name: string;
   readonly pool?: string | null;
   readonly tags?: readonly string[];
+  readonly storages?: readonly string[];
 }
 
-export function describeRecovery(source: Guest, { name, vmid, node, pool, tags = [] }: Original): string {
+/** Proxmox deletes a guest's ACL entries with it, and a copy has neither its protection nor its MAC addresses. */
+export const unrecoveredSettings =
+  'Permissions on the VMID, protection and MAC addresses do not come back. Set them again if you need them';
+
+export function describeRecovery(
+  source: Guest,
+  { name, vmid, node, pool, tags = [], storages = [] }: Original,
+): string {
   const parts = [
     `A full clone of ${source.vmid} on ${source.node} becomes the original ${name} (${vmid}) on ${node}`,
+    ...(storages.length > 0 ? [`on storage ${storages.join(' and ')}`] : []),
     ...(pool ? [`in pool ${pool}`] : []),
     ...(tags.length > 0 ? [`tagged ${tags.join(', ')}`] : []),
   ];

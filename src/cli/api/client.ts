@@ -97,13 +97,16 @@ export async function mutate<Payload, Input>(
   input: NoInfer<Input>,
 ): Promise<Payload> {
   const withErrors: TadaDocumentNode<{ payload: Payload & { userErrors: UserError[] } }, { input: Input }> =
-    parse(print(document).replace(/payload:[^{]*\{/, '$& userErrors { code message command commands }'));
+    parse(
+      print(document).replace(/payload:[^{]*\{/, '$& userErrors { code message field command commands }'),
+    );
   const { payload } = await api.request(withErrors, { input });
   throwOnUserErrors(payload.userErrors);
   return payload;
 }
 
 type UserError = Readonly<Record<'code' | 'message', string>> & {
+  readonly field?: readonly string[] | null;
   readonly command?: string | null;
   readonly commands?: readonly string[];
 };
@@ -114,7 +117,7 @@ export function throwOnUserErrors(errors: readonly UserError[]): void {
   const message = joinMessages(errors);
   if (!first) return;
   const error = new CommandFailed(first.code, message).suggest(first.command ?? undefined);
-  throw Object.assign(error, { commands: first.commands });
+  throw Object.assign(error, { commands: first.commands, field: first.field });
 }
 
 interface Page<Row> {

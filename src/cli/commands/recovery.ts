@@ -62,7 +62,7 @@ export const keptImagesDocument = graphql(
 const recoverDocument = graphql(
   mutation(
     'recoverTemplate',
-    'plan { image { ...ImageFields } source { vmid node } name vmid node pool tags warnings } run { ...RunFields }',
+    'plan { image { ...ImageFields } source { vmid node } name vmid node pool tags storages warnings } run { ...RunFields }',
   ),
   [imageFields, runFields],
 );
@@ -88,9 +88,25 @@ export function registerRecover(group: Command, context: CliContext): void {
     .addHelpText('after', examples);
   addApiOptions(addWatchOptions(command)).action((name: string, options: RecoverOptions) =>
     withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, (api) =>
-      recoverTemplate(api, name, { options, context }),
+      recoverTemplate(api, name, { options, context }).catch(addFlagHint),
     ),
   );
+}
+
+/** The flags that answer a refusal, by the input that it names. */
+const flagHints: Partial<Record<string, string>> = {
+  from: 'Use --from to choose the copy.',
+  vmid: 'Use --from to choose the copy, and --vmid to choose the VMID.',
+  node: 'Use --node to choose the node.',
+  pool: "Use --pool to choose the pool, or --pool '' for none.",
+};
+
+/** Rethrows an error. The API's refusals mention no flags, because the dashboard shows them too. */
+function addFlagHint(error: unknown): never {
+  if (!(error instanceof CommandFailed)) throw error;
+  const hint = flagHints[error.field?.at(-1) ?? ''];
+  if (hint) error.message += `\n${hint}`;
+  throw error;
 }
 
 interface Invocation {

@@ -30,13 +30,13 @@ import {
   chooseImage,
   chooseTarget,
   draftRecovery,
-  listRecoveryWarnings,
   needsAdoption,
   refuseOccupiedVmid,
   refuseRecovery,
   type RecoveryDraft,
   type RecoveryFacts,
 } from './plan/recover.ts';
+import { listRecoveryWarnings } from './plan/recovery-differences.ts';
 import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 import { isReached } from './scan.ts';
 import type { RecoveryChoice, RecoveryRequest, RecoveryResult, RecoveryTarget, Replicator } from './types.ts';
@@ -112,7 +112,7 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
   const policy = await readPolicy(engine, cluster.id);
   const facts = { observation, policy, pools: await listPools(cluster.client) };
   const target = chooseTarget(image, choice, facts);
-  const { source, step, route, warnings } = await chooseDraft(
+  const { source, step, route, storages, warnings } = await chooseDraft(
     options,
     { image, target, from: choice.from },
     facts,
@@ -125,8 +125,11 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
     where: { clusterId: cluster.id, ...whereRole.original, state: 'PRESENT' },
   });
   const deleted = images.filter(({ keptUntil }) => keptUntil === null).map(({ original }) => original);
-  const differences = listRecoveryWarnings(image, target, [...originals.map(readProfile), ...deleted]);
-  return { ...target, image, source, step, warnings: [...warnings, ...differences] };
+  const differences = listRecoveryWarnings(image, { ...target, storages }, [
+    ...originals.map(readProfile),
+    ...deleted,
+  ]);
+  return { ...target, image, source, step, storages, warnings: [...warnings, ...differences] };
 }
 
 async function checkNotRunning(database: Database, key: { clusterId: string; name: string }): Promise<void> {
@@ -182,7 +185,7 @@ async function chooseDraft(
   });
   const reasons = new Set<string>();
   for (const copy of copies) {
-    const draft = draftRecovery(copy, target, { ...known, facts });
+    const draft = draftRecovery(copy, target, { ...known, facts, original: image.original });
     if ('reason' in draft) reasons.add(draft.reason.message);
     else if (
       await hasForeignTask({ client, store }, { clusterId }, { node: copy.node ?? '', vmid: copy.vmid })
@@ -198,7 +201,7 @@ async function chooseDraft(
 async function checkVmid(
   { engine, cluster }: ScanOptions,
   { image, target }: Recovery,
-  { observation: { guests }, policy }: RecoveryFacts,
+  { observation: { guests, templates }, policy }: RecoveryFacts,
 ): Promise<void> {
   const { name, vmid } = target;
   if (await isVmidFree(cluster.client, vmid)) return;
@@ -212,10 +215,11 @@ async function checkVmid(
     const reason = `Run ${failed.runId} has left an incomplete guest with VMID ${vmid}, which the next replication run removes`;
     throw refuseRecovery(name, reason, 'vmid').suggest(`template-hub replicate run --cluster ${cluster.id}`);
   }
+  const isProtected = templates.find((item) => item.vmid === vmid)?.details?.protection;
   throw refuseOccupiedVmid(
     image,
     target,
-    { row, guest: guests.find((guest) => guest.vmid === vmid) },
+    { row, isProtected, guest: guests.find((guest) => guest.vmid === vmid) },
     policy,
   );
 }

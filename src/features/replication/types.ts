@@ -261,6 +261,8 @@ export interface RecoveryPlan extends RecoveryTarget {
   readonly image: KeptImage;
   /** The copy that is cloned. */
   readonly source: TemplateRow;
+  /** The storages that get the disks. */
+  readonly storages: readonly string[];
   readonly warnings: readonly string[];
 }
 

@@ -1,7 +1,7 @@
 /** Advises on recovering a deleted original from its replicas, and reports what a failed recovery has left. */
 import { formatDestroyCommand } from '../../domain/host-commands.ts';
 import { createProblem, type Remedy } from '../../domain/problem.ts';
-import { describeRecovery } from '../../domain/recovery.ts';
+import { describeRecovery, unrecoveredSettings } from '../../domain/recovery.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { quoteShell } from '../../lib/shell.ts';
@@ -62,7 +62,7 @@ export function suggestRecovery(
     label: 'Recover',
     mutation: 'recoverTemplate',
     input: { clusterId: cluster.id, name, from: copy.vmid, node },
-    confirmation: describeRecovery(copy, { name, vmid, node }),
+    confirmation: `${describeRecovery(copy, { name, vmid, node })} ${unrecoveredSettings}.`,
   };
   return { advice, remedy: createRemedy(command, action) };
 }

@@ -7,7 +7,7 @@ import { TemplateHistory, type Integrity } from '../../../prisma/generated/sqlit
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import { fromRowKind, type TemplateRow } from '../template-rows.ts';
-import { isDataDisk } from './generation.ts';
+import { isDataDisk, listStorageNames } from './generation.ts';
 
 const profileSchema = z.object({
   /** Set if the original is in the source cluster of a link. */
@@ -18,6 +18,8 @@ const profileSchema = z.object({
   pool: z.string().optional(),
   kind: z.enum(['qemu', 'lxc']),
   dataDisks: z.int(),
+  /** The storages of its disks, sorted. Release 0.9.0 did not record them. */
+  storages: z.array(z.string()).readonly().optional(),
   /** When a scan first found the template, in epoch milliseconds. */
   discoveredAt: z.number(),
   /**
@@ -53,6 +55,7 @@ export const profileColumns = {
   pool: true,
   kind: true,
   dataDisks: true,
+  storageNames: true,
   createdAt: true,
   discoveredAt: true,
   builtAt: true,
@@ -82,6 +85,7 @@ function readOwnProfile(row: ProfileRow): TemplateProfile {
     pool: row.pool ?? undefined,
     kind: fromRowKind(row.kind ?? 'QEMU'),
     dataDisks: row.dataDisks ?? 1,
+    storages: row.storageNames ? splitNames(row.storageNames) : undefined,
     discoveredAt: (row.discoveredAt ?? row.createdAt)?.getTime() ?? 0,
     builtAt: row.builtAt?.getTime(),
     history: row.history ?? 'UNKNOWN',
@@ -117,6 +121,7 @@ export function toProfile(
     history: ownRow?.history ?? template.history ?? 'UNKNOWN',
     ...(details && {
       dataDisks: details.disks.filter(isDataDisk).length,
+      storages: listStorageNames(details.disks),
       builtAt: details.builtAt,
       generation: details.generation,
     }),

@@ -42,7 +42,7 @@ export function useKeptImages(clusterId: string, vmid: number) {
 const recoverDocument = graphql(
   mutation(
     'recoverTemplate',
-    'plan { source { vmid node } name vmid node pool tags warnings } run { databaseId }',
+    'plan { source { vmid node } name vmid node pool tags storages warnings } run { databaseId }',
   ),
 );
 

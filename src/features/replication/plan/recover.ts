@@ -1,5 +1,5 @@
 /** Decides from which kept copy an original is made again, where, and by which route. Everything here is pure. */
-import { formatDestroyCommand } from '../../../domain/host-commands.ts';
+import { formatDestroyCommand, formatUnprotectCommand } from '../../../domain/host-commands.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { isTrusted } from '../../../domain/trust.ts';
@@ -18,26 +18,23 @@ import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { KeptImage } from '../../../inventory/kept-images.ts';
 import { wasCopyReopened } from '../../../inventory/lineage/generation.ts';
-import { readProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
+import { readProfile } from '../../../inventory/lineage/profile.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import { isIntactCopy } from '../../../inventory/previous-images.ts';
-import { omittedScriptNote } from '../../../inventory/settings.ts';
 import { toRowKind, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import {
-  getTargetStorage,
-  isOwnTag,
-  latestChannel,
-  type Evaluation,
-  type ReplicationPolicy,
-} from '../../placements/index.ts';
+import { isOwnTag, latestChannel, type Evaluation, type ReplicationPolicy } from '../../placements/index.ts';
 import type { RecoveryChoice, RecoveryTarget } from '../types.ts';
 import type { ObservedPlanTemplate } from './cluster-model.ts';
-import { findRoute, toRouteOptions, type CopyRoute } from './routes.ts';
+import { chooseRecoveryRoute, listCopyOmissions } from './recovery-differences.ts';
+import { toRouteOptions, type CopyRoute } from './routes.ts';
 
-/** Builds the error for a recovery that cannot be made. `field` names the input that would change that. */
+/**
+ * Builds the error for a recovery that cannot be made. `field` names the input that would change that. The dashboard
+ * shows these messages too, so only the CLI adds flags.
+ */
 export function refuseRecovery(name: string, reason: string, field?: keyof RecoveryChoice): JobError {
   return new JobError('RECOVERY_NOT_POSSIBLE', `Cannot recover ${name}. ${reason}.`, {
     field: field && [field],
@@ -57,7 +54,7 @@ export function chooseImage(all: readonly KeptImage[], { name, from }: RecoveryC
       all.map(({ original }) => original.name),
     );
     const advice =
-      '. Replicas count once Proxmox no longer lists their original or its rebuild. Under orphans: remove, pause replication before you delete either. See docs/guides/recover-a-template.md.';
+      '. Undo needs a replica, and sharedStorage: skip makes none of a template on shared storage. See docs/guides/recover-a-template.md.';
     throw new JobError('TEMPLATE_NOT_FOUND', `No image of ${name} is kept${suggestion || advice}`, {
       field: ['name'],
     });
@@ -66,7 +63,7 @@ export function chooseImage(all: readonly KeptImage[], { name, from }: RecoveryC
     ({ copies }) => from === undefined || copies.some(({ vmid }) => vmid === from),
   );
   if (chosen && !other) return chosen;
-  const choices = `Choose one with --from: ${images.map(({ copy }) => copy.vmid).join(', ')}.`;
+  const choices = `Choose a copy: ${images.map(({ copy }) => copy.vmid).join(', ')}.`;
   throw chosen
     ? new JobError('IMAGE_AMBIGUOUS', `Several images of ${name} are kept. ${choices}`, { field: ['from'] })
     : new JobError('TEMPLATE_NOT_FOUND', `${from} is not a kept copy of ${name}. ${choices}`, {
@@ -112,9 +109,8 @@ export function chooseTarget(
   const vmid = choice.vmid ?? (isEstimate ? marked?.details?.marker?.source : original.vmid);
   const node = choice.node ?? copy.sourceNode;
   const recordedPool = isEstimate && original.pool === facts.policy.pool ? undefined : original.pool;
-  if (vmid === undefined)
-    throw refuseRecovery(name, 'Its VMID is not recorded. Choose one with --vmid', 'vmid');
-  if (node === null) throw refuseRecovery(name, 'Its node is not recorded. Choose one with --node', 'node');
+  if (vmid === undefined) throw refuseRecovery(name, 'Its VMID is not recorded. Choose a free one', 'vmid');
+  if (node === null) throw refuseRecovery(name, 'Its node is not recorded. Choose one', 'node');
   const pool = (choice.pool ?? recordedPool) || undefined;
   const target = { name, vmid, node, pool, tags: isEstimate ? [] : original.tags.filter(isOwnTag) };
   checkTarget(target, facts);
@@ -129,18 +125,14 @@ function checkTarget(
     throw refuseRecovery(name, 'A VMID must be between 100 and 999999999', 'vmid');
   const online = listOnlineNodes(observation);
   if (!online.includes(node))
-    throw refuseRecovery(
-      name,
-      `No node ${node} is online. Choose one with --node: ${online.join(', ')}`,
-      'node',
-    );
+    throw refuseRecovery(name, `No node ${node} is online. Choose another: ${online.join(', ')}`, 'node');
   if (pool !== undefined && !pools.includes(pool)) {
-    const reason = `Pool ${pool} does not exist, or the Proxmox account lacks ${requiredTo.readPools} on it. Choose another with --pool, or none with --pool ''`;
+    const reason = `Pool ${pool} does not exist, or the Proxmox account lacks ${requiredTo.readPools} on it. Choose another pool, or none`;
     throw refuseRecovery(name, reason, 'pool');
   }
   if (!isTrusted(observation.trust, { vmid, pool })) {
     const reason =
-      "It would be outside the cluster's trusted pools and VMID ranges. Choose a trusted place with --pool or --vmid";
+      "It would be outside the cluster's trusted pools and VMID ranges. Choose a trusted pool or VMID";
     throw refuseRecovery(name, reason, 'pool');
   }
 }
@@ -150,6 +142,8 @@ export interface RecoveryDraft {
   readonly source: TemplateRow;
   readonly step: Omit<CloneStepSpec, 'token'>;
   readonly route: CopyRoute;
+  /** The storages that get the disks. */
+  readonly storages: readonly string[];
   readonly warnings: readonly string[];
 }
 
@@ -157,7 +151,12 @@ export interface RecoveryDraft {
 export function draftRecovery(
   source: TemplateRow,
   target: RecoveryTarget,
-  { observation, policy, facts }: RecoveryFacts & { readonly facts: ClusterFacts },
+  {
+    observation,
+    policy,
+    facts,
+    original,
+  }: RecoveryFacts & Pick<KeptImage, 'original'> & { readonly facts: ClusterFacts },
 ): RecoveryDraft | { reason: Reason } {
   const template = formatTemplate(source);
   const observed = observation.templates.find(({ vmid, isRead }) => vmid === source.vmid && isRead);
@@ -175,14 +174,10 @@ export function draftRecovery(
   const storages = createStorageMap(observation.storages);
   const layout = resolveCopySource({ kind, node, disks: details.disks }, storages);
   if ('reason' in layout) return layout;
-  // Without the nodes' versions, no route uses a linked clone. The original must share nothing with a copy that expires.
-  const result = findRoute({
-    source: layout.source,
-    target: target.node,
-    policyStorage: getTargetStorage(policy, target.node),
-    storages,
-    fullCloneOnly: policy.fullCloneOnly === 'replicate',
-  });
+  const result = chooseRecoveryRoute(
+    { source: layout.source, target: target.node, original },
+    { storages: observation.storages, policy, permissions: facts.permissions },
+  );
   if ('reason' in result) return result;
   const { route } = result;
   const cluster = { nodes: observation.nodes, storages, facts };
@@ -205,10 +200,8 @@ export function draftRecovery(
     migration,
   });
   const step = toStep({ ...observed, details }, target, { route, prepare, policy });
-  const lostScript = details.description.includes(omittedScriptNote)
-    ? [`${template} lacks the original's hook script`]
-    : [];
-  return { source, step, route, warnings: [...warnings.map(({ message }) => message), ...lostScript] };
+  const omissions = listCopyOmissions(template, details);
+  return { source, step, ...result, warnings: [...warnings.map(({ message }) => message), ...omissions] };
 }
 
 /** Returns whether the scans have found a copy unchanged, and with its marker. */
@@ -249,25 +242,30 @@ function toStep(
   };
 }
 
-/**
- * Builds the error for a VMID that is in use. Only the rebuild of the image's original gets a command that deletes it.
- *
- * @param occupant.row - The guest's row, if it is a template.
- */
+interface Occupant {
+  readonly guest: { name?: string; node: string } | undefined;
+  /** The guest's row, if it is a template. */
+  readonly row: TemplateRow | undefined;
+  readonly isProtected?: boolean;
+}
+
+/** Builds the error for a VMID that is in use. Only the rebuild of the image's original gets a command that deletes it. */
 export function refuseOccupiedVmid(
   { original, copy, keptUntil }: KeptImage,
   { name, vmid }: RecoveryTarget,
-  { guest, row }: { guest: { name?: string; node: string } | undefined; row: TemplateRow | undefined },
+  { guest, row, isProtected }: Occupant,
   { orphans, paused }: ReplicationPolicy,
 ): JobError {
-  const otherwise = 'choose a free VMID with --vmid';
+  const otherwise = 'choose a free VMID';
   if (row && isRebuild(row, { original, copy })) {
     if (keptUntil === null && orphans === 'remove' && !paused) {
       const danger = `VMID ${vmid} is in use by its rebuild, whose deletion would let a run remove the last copies (orphans: remove). Pause replication and try again, or ${otherwise}`;
       return refuseRecovery(name, danger, 'vmid').suggest(`template-hub replicate pause ${row.clusterId}`);
     }
-    const reason = `VMID ${vmid} is in use by its rebuild on ${row.node}. Delete that and try again with --from ${copy.vmid}, or ${otherwise}`;
-    return Object.assign(refuseRecovery(name, reason, 'vmid'), { commands: [formatDestroyCommand(row)] });
+    const rebuild = isProtected ? 'protected rebuild' : 'rebuild';
+    const reason = `VMID ${vmid} is in use by its ${rebuild} on ${row.node}. Delete that and try again with copy ${copy.vmid}, or ${otherwise}`;
+    const commands = [...(isProtected ? [formatUnprotectCommand(row)] : []), formatDestroyCommand(row)];
+    return Object.assign(refuseRecovery(name, reason, 'vmid'), { commands });
   }
   const occupant = guest
     ? `${guest.name ?? 'a guest'} on ${guest.node}`
@@ -287,25 +285,4 @@ function isRebuild(row: TemplateRow, { original, copy }: Pick<KeptImage, 'origin
     row.name === original.name && row.kind === copy.kind && (row.pool ?? original.pool) === original.pool;
   const isLater = original.isEstimate === true || readProfile(row).discoveredAt >= original.discoveredAt;
   return isNamesake && isLater;
-}
-
-/**
- * Lists what will differ from the former original, or keep the nodes from following.
- *
- * @param others - The cluster's originals, including the deleted ones that still have replicas.
- */
-export function listRecoveryWarnings(
-  { original }: KeptImage,
-  { name, vmid, pool }: RecoveryTarget,
-  others: readonly TemplateProfile[],
-): string[] {
-  const rivals = others
-    .filter((other) => other.name === name && other.vmid !== vmid && other.pool !== pool && !other.isEstimate)
-    .map(
-      (other) =>
-        `It does not replace ${formatTemplate(other)}, which is not in the same pool. If it should, add --pool ${other.pool ?? "''"}`,
-    );
-  const unrecorded =
-    'The database has no record of the original. Check the pool, and add its tags afterwards';
-  return original.isEstimate ? [unrecorded, ...rivals] : rivals;
 }

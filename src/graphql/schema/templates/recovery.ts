@@ -72,6 +72,7 @@ const RecoveryPlanRef = builder.objectRef<RecoveryPlan>('RecoveryPlan').implemen
     node: t.exposeString('node', { description: 'Node of the new original.' }),
     pool: t.exposeString('pool', { nullable: true, description: 'Pool of the new original, if any.' }),
     tags: t.exposeStringList('tags', { description: 'Tags of the new original.' }),
+    storages: t.exposeStringList('storages', { description: "Storages of the new original's disks." }),
     warnings: t.exposeStringList('warnings', { description: 'What to know before confirming.' }),
   }),
 });
