@@ -13,11 +13,12 @@ import {
   withoutAppendedDrives,
   writeBaselineNote,
 } from '../inventory/settings.ts';
-import { fromRowKind } from '../inventory/template-rows.ts';
+import { fromRowKind, type TemplateRow } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
 import type { Vault } from '../lib/vault.ts';
 import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
+import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { getSourceLookup } from './expected-address.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from './inspection.ts';
@@ -226,22 +227,60 @@ async function isUnmodified(
   return hasSamePassword && isPlannedGuest(guest, { generation: known.generation });
 }
 
-/** Applies `includesForeignChange` to the tasks of a copy. @throws {ProxmoxError} If they cannot be read. */
+/**
+ * Applies `includesForeignChange` to the tasks of a copy. Only a recovery accepts a migration, because it has no
+ * original to copy instead.
+ *
+ * @throws {ProxmoxError} If the tasks cannot be read.
+ */
 export async function hasForeignTask(
   { client, signal, store }: Pick<StepContext, 'client' | 'store'> & { signal?: AbortSignal },
-  { clusterId }: Pick<StepRow, 'clusterId'>,
+  { clusterId, kind }: { clusterId: string; kind?: StepKind },
   { node, vmid }: Pick<GuestAddress, 'node' | 'vmid'>,
 ): Promise<boolean> {
   const tasks = await listNodeTasks(client, node, { source: 'all', vmid, signal });
   const row = await store.prisma.template.findFirst({
     where: { clusterId, vmid, state: { not: 'MISSING' } },
   });
-  return includesForeignChange(tasks, {
+  return includesForeignChange(kind === 'RECOVER' ? withoutMigrations(tasks) : tasks, {
     account: client.account ?? '',
     recordedAt: row?.createdAt.getTime() ?? 0,
   });
 }
 
+/**
+ * Returns what other users have done to a copy on any of `nodes`. A task stays in the history of the node that ran it,
+ * so the copy's own node knows nothing of the time that it spent elsewhere.
+ *
+ * @throws {ProxmoxError} If the tasks of the copy's own node cannot be read.
+ */
+export async function readCopyHistory(
+  client: StepContext['client'],
+  { node, vmid, createdAt, copiedAt }: TemplateRow,
+  nodes: readonly string[],
+): Promise<'UNTOUCHED' | 'MIGRATED' | 'CHANGED'> {
+  const readTasks = (name: string) => listNodeTasks(client, name, { source: 'all', vmid });
+  const readOtherNode = (name: string) =>
+    readTasks(name).catch((error: unknown) => {
+      // A failing node may be the reason for the recovery.
+      if (isProxmoxError(error)) return [];
+      throw error;
+    });
+  const elsewhere = await Promise.all(nodes.filter((name) => name !== node).map(readOtherNode));
+  const tasks = [
+    ...(await readTasks(node ?? '')),
+    ...elsewhere.flat().filter(({ startTime }) => startTime * 1000 > (copiedAt ?? createdAt).getTime()),
+  ];
+  const copy = { account: client.account ?? '', recordedAt: createdAt.getTime() };
+  if (includesForeignChange(withoutMigrations(tasks), copy)) return 'CHANGED';
+  return includesForeignChange(tasks, copy) ? 'MIGRATED' : 'UNTOUCHED';
+}
+
+function withoutMigrations<Task extends Pick<TaskStatus, 'type'>>(tasks: readonly Task[]): Task[] {
+  return tasks.filter(({ type }) => !migrationTaskTypes.has(type));
+}
+
+const migrationTaskTypes = new Set(['qmigrate', 'vzmigrate', 'hamigrate']);
 const readOnlyTaskTypes = new Set(['qmclone', 'vzclone', 'vzdump']);
 /** Allows for a difference between the clocks of Template Hub and the node. */
 const clockToleranceMs = 60_000;

@@ -6,7 +6,7 @@
  * exist; the feature modules decide only whether they can resume work on such a guest instead of removing it.
  */
 
-export { describeLineage, hasForeignTask } from './clone-source.ts';
+export { describeLineage, hasForeignTask, readCopyHistory } from './clone-source.ts';
 export { cloneStepPhases, cloneStepTraits } from './clone-step.ts';
 export { fullCloneGroup } from './concurrency.ts';
 export { computeBytesAfterClone } from './copy-progress.ts';

@@ -1,9 +1,11 @@
-/** Lists the images from which an original can be recovered: previous images, and those of deleted originals. */
-import { whereReplica } from '../domain/template-role.ts';
+/** Lists the images that only replicas still hold, because their original was deleted, rebuilt or has lost a disk. */
+import { whereActsAsOriginal, whereReplica } from '../domain/template-role.ts';
 import type { Database } from '../store/database.ts';
 import { readLostProfile } from './lineage/adoption.ts';
-import type { TemplateProfile } from './lineage/profile.ts';
+import { wasCopyReopened } from './lineage/generation.ts';
+import { readProfile, type TemplateProfile } from './lineage/profile.ts';
 import { getImageKey, isIntactCopy } from './previous-images.ts';
+import { getBuildKey } from './revocations.ts';
 import type { TemplateRow } from './template-rows.ts';
 
 /** Disk content that only copies still hold. */
@@ -18,35 +20,65 @@ export interface KeptImage {
   readonly since: Date | null;
   /** When it was replaced or its original was found deleted, if that is known. */
   readonly until: Date | null;
-  /** When a previous image expires. Null for the replicas of a deleted original. */
+  /** When a previous image expires. Null for any other image. */
   readonly keptUntil: Date | null;
+  /** Set if the original still exists, but has lost a disk. */
+  readonly damagedOriginal?: TemplateRow;
+  /** Whether its build is or will be revoked. */
+  readonly hasRevocation?: boolean;
 }
 
 /** Reads a cluster's kept images, the newest first. A legacy replica is omitted, because nothing proves its content. */
 export async function readKeptImages(
-  database: Pick<Database, 'template'>,
+  database: Pick<Database, 'template' | 'revokedBuild'>,
   clusterId: string,
 ): Promise<KeptImage[]> {
+  const originals = await database.template.findMany({
+    where: { clusterId, ...whereActsAsOriginal, state: { not: 'MISSING' } },
+  });
+  const damaged = originals.filter(({ integrity }) => integrity === 'DISK_MISSING');
   const rows = await database.template.findMany({
     where: {
       clusterId,
       ...whereReplica,
-      state: { in: ['PREVIOUS', 'ORPHANED'] },
+      OR: [
+        { state: { in: ['PREVIOUS', 'ORPHANED', 'OUTDATED'] } },
+        { state: 'PRESENT', sourceVmid: { in: damaged.map(({ vmid }) => vmid) } },
+      ],
       classId: null,
       sourceGeneration: { not: null },
     },
   });
-  return [...Map.groupBy(rows.toSorted(byPreference), getImageKey).values()]
-    .flatMap((copies) => describeImage(copies) ?? [])
+  const revocations = await database.revokedBuild.findMany({ where: { revokedFrom: { not: null } } });
+  const revoked = new Set(revocations.map(({ buildId }) => buildId));
+  return [...Map.groupBy(rows.toSorted(byPreference), getContentKey).values()]
+    .flatMap((copies) => describeImage(copies, originals, revoked) ?? [])
     .toSorted((a, b) => Number(b.since) - Number(a.since) || b.copy.vmid - a.copy.vmid);
 }
 
+/** Returns whether the scans have found a copy unchanged, and with its marker. */
+export function isUnchangedCopy(copy: TemplateRow): boolean {
+  return isIntactCopy(copy) && !copy.hasLostMarker && !copy.passwordChangedAt && !wasCopyReopened(copy);
+}
+
+/** A restored container can have the build ID of the image that it replaced, whose copies await approval undated. */
+function getContentKey(copy: TemplateRow): string {
+  return `${getImageKey(copy)} ${copy.replacedAt === null && copy.mayBeNewer}`;
+}
+
 /** Returns undefined for an image that came over a link, because its original belongs in another cluster. */
-function describeImage(copies: readonly TemplateRow[]): KeptImage | undefined {
+function describeImage(
+  copies: readonly TemplateRow[],
+  originals: readonly TemplateRow[],
+  revoked: ReadonlySet<string>,
+): KeptImage | undefined {
   const [copy] = copies;
   if (!copy) return undefined;
-  const original = readLostProfile(copy);
-  if (original.clusterId !== undefined) return undefined;
+  const source =
+    copy.state === 'ORPHANED' ? undefined : originals.find(({ vmid }) => vmid === copy.sourceVmid);
+  // A replica has no record of an original that still has the generation from which it was copied.
+  const original = source?.generation === copy.sourceGeneration ? readProfile(source) : readLostProfile(copy);
+  if (original.clusterId !== undefined || (original.isEstimate && source?.sourceClusterId)) return undefined;
   return {
     original,
     copy,
@@ -54,12 +86,14 @@ function describeImage(copies: readonly TemplateRow[]): KeptImage | undefined {
     since: copy.currentSince ?? (original.isEstimate ? copy.builtAt : new Date(original.discoveredAt)),
     until: copy.replacedAt ?? copy.orphanedAt,
     keptUntil: copies.find(({ state }) => state === 'PREVIOUS')?.keptUntil ?? null,
+    damagedOriginal: copy.state === 'PRESENT' ? source : undefined,
+    hasRevocation: revoked.has(getBuildKey(copy)),
   };
 }
 
 function byPreference(a: TemplateRow, b: TemplateRow): number {
   return (
-    Number(isIntactCopy(b)) - Number(isIntactCopy(a)) ||
+    Number(isUnchangedCopy(b)) - Number(isUnchangedCopy(a)) ||
     Number(b.state === 'PREVIOUS') - Number(a.state === 'PREVIOUS') ||
     a.vmid - b.vmid
   );

@@ -10,9 +10,10 @@ import { CommandFailed } from '../errors.ts';
 import { formatExamples } from '../help.ts';
 import { formatBytes } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
-import { createNote, styled } from '../output/text.ts';
+import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 import { clusterOption, hasTemplateOrCopies, locateCluster } from './clusters/locate.ts';
+import { listRollbackCommands } from './families/rollback-hint.ts';
 import { runFields } from './replication/run-view.ts';
 import {
   addWatchOptions,
@@ -145,6 +146,10 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
   const runs = await followReplication(api, run ? [run] : [], invocation);
   printRuns(runs, invocation);
   assertRunsSucceeded(runs);
+  if (options.json) return;
+  const rollbacks = await listRollbackCommands(api, { clusterId, vmid: plan.vmid });
+  if (rollbacks.length > 0)
+    writeBlocks(context, [`To move the family back to ${name}:`, ...describeCommands(rollbacks)]);
 }
 
 /** Formats kept images as a table, and says so if the bad build may be among them. */

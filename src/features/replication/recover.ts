@@ -2,12 +2,12 @@ import assert from 'node:assert';
 /** Checks a request to recover an original against the cluster, and queues its run. */
 import { z } from 'zod';
 import { whereRole } from '../../domain/template-role.ts';
-import { createSpaceLedger, hasForeignTask, isVmidFree, toNewStep } from '../../guests/index.ts';
+import { createSpaceLedger, isVmidFree, readCopyHistory, toNewStep } from '../../guests/index.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import { readProfile } from '../../inventory/lineage/profile.ts';
-import type { ClusterObservation } from '../../inventory/observation.ts';
+import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { expireCache } from '../../inventory/scan/cache.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import {
@@ -25,17 +25,16 @@ import type { Database } from '../../store/database.ts';
 import { readEvaluation } from '../placements/index.ts';
 import { followOwnDelivery } from './deliveries.ts';
 import { readPolicy } from './effective-policy.ts';
-import { hasRevocation } from './handlers/recover-step.ts';
 import {
   chooseImage,
   chooseTarget,
   draftRecovery,
-  needsAdoption,
   refuseOccupiedVmid,
   refuseRecovery,
   type RecoveryDraft,
   type RecoveryFacts,
 } from './plan/recover.ts';
+import { findRecoveryObstacle } from './plan/recoverable.ts';
 import { listRecoveryWarnings } from './plan/recovery-differences.ts';
 import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 import { isReached } from './scan.ts';
@@ -148,14 +147,16 @@ async function scanCluster(options: ScanOptions): Promise<ClusterObservation> {
   throw new JobError('CLUSTER_UNREACHABLE', `Cannot use cluster "${options.cluster.id}": ${cause}`);
 }
 
+/** Changed copies are left to `chooseDraft`, which gives the reason for each. */
 async function checkBuild(engine: ReplicationRuntime, image: KeptImage): Promise<void> {
   const {
     original: { name },
     copy,
   } = image;
-  if (await hasRevocation(engine.store.prisma, copy))
+  const obstacle = findRecoveryObstacle(image, await readEvaluation(engine));
+  if (obstacle === 'REVOKED')
     throw refuseRecovery(name, 'Its build is revoked', 'from').suggest('template-hub family unrevoke');
-  if (needsAdoption(image, await readEvaluation(engine)))
+  if (obstacle === 'NEEDS_ADOPTION')
     throw refuseRecovery(
       name,
       'Its family accepts only the build that was promoted or built, so adopt a copy instead',
@@ -167,9 +168,9 @@ interface Recovery {
   readonly target: RecoveryTarget;
 }
 
-/** Plans with the first usable copy of the image, starting with the one that was named. */
+/** Plans with the first usable copy of the image, starting with the one that was named. A migrated copy comes last. */
 async function chooseDraft(
-  { engine: { store }, cluster: { id: clusterId, client } }: ScanOptions,
+  { cluster: { client } }: ScanOptions,
   { image, target, from }: Recovery & { from?: number },
   known: RecoveryFacts,
 ): Promise<RecoveryDraft> {
@@ -184,16 +185,25 @@ async function chooseDraft(
     storages,
   });
   const reasons = new Set<string>();
+  const nodes = listOnlineNodes(known.observation);
+  let migrated: RecoveryDraft | undefined;
   for (const copy of copies) {
     const draft = draftRecovery(copy, target, { ...known, facts, original: image.original });
-    if ('reason' in draft) reasons.add(draft.reason.message);
-    else if (
-      await hasForeignTask({ client, store }, { clusterId }, { node: copy.node ?? '', vmid: copy.vmid })
-    )
+    if ('reason' in draft) {
+      reasons.add(draft.reason.message);
+      continue;
+    }
+    const history = await readCopyHistory(client, copy, nodes);
+    if (history === 'UNTOUCHED') return draft;
+    if (history === 'MIGRATED') migrated ??= draft;
+    else
       reasons.add(
         `Another user has run a task that may have changed ${formatTemplate(copy)}. If you trust that copy, clone it in Proxmox`,
       );
-    else return draft;
+  }
+  if (migrated) {
+    const warning = `Another user has migrated ${formatTemplate(migrated.source)}. No other change is known, and no untouched copy can be used`;
+    return { ...migrated, warnings: [...migrated.warnings, warning] };
   }
   throw refuseRecovery(target.name, [...reasons].join('. '));
 }

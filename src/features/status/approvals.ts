@@ -8,13 +8,15 @@ import { readLostName } from '../../inventory/lineage/adoption.ts';
 import { parseProfile } from '../../inventory/lineage/profile.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { readEvaluation } from '../placements/index.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
-import { adoptAsOriginal } from './template-remedies.ts';
+import { readImagesOf, suggestAdoption, suggestRecovery, type RecoveryAdvice } from './recoveries.ts';
 
 const common = { kind: 'PENDING_APPROVAL', subject: 'removals', title: 'Removal needs approval' } as const;
 
 /** Reports one problem for each image that may be newer than its replacement, and one for each other reason. */
-export const readPendingApprovals: ProblemSource = async ({ prisma }, clusterIds) => {
+export const readPendingApprovals: ProblemSource = async (store, clusterIds, clock) => {
+  const { prisma } = store;
   const waiting = await prisma.pendingRemoval.findMany({
     where: { clusterId: { in: clusterIds }, needsApproval: true },
     orderBy: { vmid: 'asc' },
@@ -31,8 +33,14 @@ export const readPendingApprovals: ProblemSource = async ({ prisma }, clusterIds
   const kept = rows.filter((row) =>
     doubtful.some(({ clusterId, vmid }) => clusterId === row.clusterId && vmid === row.vmid),
   );
-  const images = Map.groupBy(kept, (row) => `${row.clusterId} ${getBuildKey(row)}`);
-  return [...others, ...[...images.values()].flatMap((copies) => describeKeptImage(copies, rows))];
+  const evaluation = await readEvaluation({ store, clock });
+  const images = await readImagesOf(
+    prisma,
+    rows.filter(({ state }) => state !== 'PRESENT'),
+  );
+  const recover = (copy: TemplateRow) => suggestRecovery(copy, images, evaluation, { isChosen: true });
+  const builds = Map.groupBy(kept, (row) => `${row.clusterId} ${getBuildKey(row)}`);
+  return [...others, ...[...builds.values()].flatMap((copies) => describeKeptImage(copies, rows, recover))];
 };
 
 function describeApproval(removal: PendingRemoval, waiting: readonly PendingRemoval[]): Problem | [] {
@@ -52,7 +60,11 @@ function describeApproval(removal: PendingRemoval, waiting: readonly PendingRemo
   });
 }
 
-function describeKeptImage(copies: readonly TemplateRow[], rows: readonly TemplateRow[]): Problem | [] {
+function describeKeptImage(
+  copies: readonly TemplateRow[],
+  rows: readonly TemplateRow[],
+  recover: (copy: TemplateRow) => RecoveryAdvice | undefined,
+): Problem | [] {
   const [first] = copies;
   if (!first?.clusterId) return [];
   const { clusterId, state, sourceVmid } = first;
@@ -60,6 +72,8 @@ function describeKeptImage(copies: readonly TemplateRow[], rows: readonly Templa
   const source = rows.find((row) => row.clusterId === clusterId && row.vmid === sourceVmid);
   const replacement = state === 'OUTDATED' && source ? formatGuest(source) : 'The next version';
   const adoptable = findAdoptableCopy(rows.filter((row) => getBuildKey(row) === getBuildKey(first)));
+  const wayBack =
+    recover(adoptable ?? first) ?? (adoptable && suggestAdoption(adoptable, readLostName(adoptable)));
   return createProblem(
     { ...first, nodes: [...new Set(copies.flatMap(({ node }) => node ?? []))] },
     {
@@ -67,14 +81,13 @@ function describeKeptImage(copies: readonly TemplateRow[], rows: readonly Templa
       code: 'MAY_BE_NEWER',
       discriminator: getBuildKey(first),
       message: addSentence(
-        `${replacement} may be an older backup or lack a disk, so the previous image of ${readLostName(first)} is kept in ${copies.map(formatGuest).join(', ')}. If you no longer need that image, approve the removal`,
-        adoptable &&
-          'To return to it, adopt a copy as the original, and then delete the template that replaced it',
+        `${replacement} may be an older backup or lack a disk, so the previous image of ${readLostName(first)} is kept in ${copies.map(formatGuest).join(', ')}. If you no longer need that image, approve the removal of these last copies`,
+        wayBack && `To return to it, ${wayBack.advice}`,
       ),
       remedy: {
         commands: [formatCommand(clusterId, vmids)],
         ...offerAction(clusterId, vmids, vmids.length),
-        ...(adoptable && { alternative: adoptAsOriginal(adoptable, readLostName(adoptable)) }),
+        ...(wayBack && { alternative: wayBack.remedy }),
       },
     },
   );

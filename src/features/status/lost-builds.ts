@@ -34,7 +34,11 @@ export function suggestForLostBuild(
     ),
   );
   if (channels.length === 0)
-    return { severity: 'INFO', advice: 'No channel needs this version', remedy: cleanup };
+    return {
+      severity: 'INFO',
+      advice: 'No channel needs this version, so even its last copies can be deleted',
+      remedy: cleanup,
+    };
   const family = channels.find(({ name }) => name === latestChannel)?.family;
   if (family?.buildCluster === undefined || family.dormant) return undefined;
   return {

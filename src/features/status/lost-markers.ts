@@ -15,7 +15,7 @@ export const readLostMarkers: ProblemSource = async (store, clusterIds, clock) =
   return copies.map((copy) => {
     const isDisposable = disposable.has(copy.id);
     const advice = isDisposable
-      ? 'Another template has replaced it, so delete it in Proxmox'
+      ? 'Another template has replaced it, so delete it in Proxmox. It may be the last copy of its image, so clone it first if you need that'
       : 'Put the notes back, or delete it in Proxmox once it is no longer needed';
     return createProblem(copy, {
       kind: 'DEGRADED',

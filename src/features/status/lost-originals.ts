@@ -6,7 +6,7 @@ import {
   whereActsAsOriginal,
   whereReplica,
 } from '../../domain/template-role.ts';
-import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
+import type { KeptImage } from '../../inventory/kept-images.ts';
 import { readLostName, readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle, type StandInObstacle } from '../../inventory/lineage/successors.ts';
@@ -24,8 +24,8 @@ import {
 } from '../placements/index.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
-import { suggestRecovery } from './recoveries.ts';
-import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
+import { readImagesOf, suggestAdoption, suggestRecovery } from './recoveries.ts';
+import { createRemoveRemedy } from './template-remedies.ts';
 
 const orphanColumns = {
   ...profileColumns,
@@ -53,8 +53,7 @@ interface Facts {
   /** The IDs of the builds that a channel points to. */
   readonly released: ReadonlySet<string | null>;
   readonly revoked: ReadonlySet<string | null>;
-  /** By cluster ID. */
-  readonly images: ReadonlyMap<string | null, readonly KeptImage[]>;
+  readonly images: readonly KeptImage[];
   /** See `readPassedOver`. */
   readonly passedOver: ReadonlySet<Orphan>;
 }
@@ -95,11 +94,8 @@ export const readLostOriginals: ProblemSource = async (store, clusterIds, clock)
     select: originalColumns,
   });
   const revoked = (await prisma.revokedBuild.findMany()).filter((build) => isRevoked(build, clock.now()));
-  const images = new Map<string | null, KeptImage[]>();
-  for (const clusterId of new Set(orphans.flatMap((orphan) => orphan.clusterId ?? [])))
-    images.set(clusterId, await readKeptImages(prisma, clusterId));
   const facts: Facts = {
-    images,
+    images: await readImagesOf(prisma, orphans),
     evaluation,
     originals,
     passedOver: await readPassedOver(store, orphans),
@@ -223,35 +219,36 @@ function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
     };
   // An edited replica would change the build.
   const intact = replicas.find(({ integrity }) => integrity === 'VERIFIED');
-  if (!intact) return {};
-  const adopt = adoptAsOriginal(intact, build.name);
   const current = findCurrentNamesake(first, evaluation);
-  if (current) {
-    const advice = `The name now means ${formatGuest(current)}. Remove these copies, unless you want their image back`;
-    return { advice, remedy: { ...remove, alternative: adopt } };
-  }
+  const recovery = suggestRecovery(first, facts.images, evaluation, {
+    isChosen: current !== undefined || failedSuccessor?.isIntact,
+  });
+  const wayBack = recovery ?? (intact && suggestAdoption(intact, build.name));
+  if (!wayBack) return {};
+  if (current)
+    return {
+      advice: `The nodes have returned to ${formatGuest(current)}; rename that template to prevent this. Removing the replicas deletes the last copies of their image. To get that image back instead, ${wayBack.advice}`,
+      remedy: { ...remove, alternative: wayBack.remedy },
+    };
   const automation = suggestAutomaticRemoval(build, facts);
-  const recovery = suggestRecovery(first, facts.images.get(first.clusterId) ?? [], evaluation);
   if (recovery && !failedSuccessor)
     return {
       advice: addSentence(
-        `To get it back, ${recovery.advice}. If nobody needs the template, remove the copies`,
+        `To get it back, ${recovery.advice}. If nobody needs the template, remove these last copies`,
         automation,
       ),
       remedy: { ...recovery.remedy, alternative: remove },
     };
-  if (recovery && !failedSuccessor?.isIntact)
-    return { advice: `To get the original back, ${recovery.advice}`, remedy: recovery.remedy };
   if (!failedSuccessor) {
-    const choice = offerChoice({ remove, adopt }, released.has(first.buildId));
+    const choice = offerChoice({ remove, adopt: wayBack.remedy }, released.has(first.buildId));
     return { ...choice, advice: addSentence(choice.advice, automation) };
   }
-  const advice = 'To go on using the image in these copies, adopt one as the original';
+  const advice = `To get the original back, ${wayBack.advice}`;
   // An attempt to rebuild the template shows that it is still wanted.
-  if (rebuildObstacles.has(failedSuccessor.obstacle)) return { advice, remedy: adopt };
+  if (rebuildObstacles.has(failedSuccessor.obstacle)) return { advice, remedy: wayBack.remedy };
   return {
-    advice: `${advice}. Remove them only if nobody needs that image`,
-    remedy: { ...adopt, alternative: remove },
+    advice: `${advice}. Remove these last copies only if nobody needs their image`,
+    remedy: { ...wayBack.remedy, alternative: remove },
   };
 }
 
@@ -329,11 +326,11 @@ function offerChoice(
   if (isReleased)
     return {
       advice:
-        'A channel points to it, so adopt a copy as the original. If you deleted it on purpose, remove the copies instead',
+        'A channel points to it, so adopt a copy as the original. If you deleted it on purpose, remove these last copies instead',
       remedy: { ...adopt, alternative: remove },
     };
   return {
-    advice: 'If you deleted it on purpose, remove the copies. Otherwise, adopt one as the original',
+    advice: 'If you deleted it on purpose, remove these last copies. Otherwise, adopt one as the original',
     remedy: { ...remove, alternative: adopt },
   };
 }

@@ -1,11 +1,14 @@
 /** Advises on an original whose node lacks its storage, as after its configuration was moved off a dead node. */
 import { onNode } from '../../domain/host-commands.ts';
+import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import { findServable } from '../lookups/index.ts';
+import type { Evaluation } from '../placements/index.ts';
 import type { Suggestion } from './lost-builds.ts';
+import { suggestReplacement } from './recoveries.ts';
 import { adoptAsOriginal } from './template-remedies.ts';
 
 type Guest = Pick<
@@ -25,6 +28,7 @@ type Guest = Pick<
 export async function readStorageSuggestions(
   prisma: Database,
   guests: readonly Guest[],
+  { images, evaluation }: { images: readonly KeptImage[]; evaluation: Evaluation },
 ): Promise<Map<number, Suggestion>> {
   const suggestions = new Map<number, Suggestion>();
   for (const guest of guests) {
@@ -45,10 +49,12 @@ export async function readStorageSuggestions(
     });
     const replica = replicas.find((row) => row.node === node) ?? replicas[0];
     if (replica === undefined) continue;
+    const setAside = formatSetAside({ ...guest, node });
+    const recovery = suggestReplacement(guest, images, evaluation, () => setAside);
+    const wayBack = recovery ? 'recover the original from a replica' : 'adopt a replica as the original';
     suggestions.set(id, {
-      advice:
-        'If the storage still exists, make it available on that node, or move the configuration file back. Otherwise, set that file aside and adopt a replica as the original',
-      remedy: { commands: [formatSetAside({ ...guest, node }), ...adoptAsOriginal(replica).commands] },
+      advice: `If the storage still exists, make it available on that node, or move the configuration file back. Otherwise, set that file aside and ${wayBack}`,
+      remedy: recovery?.remedy ?? { commands: [setAside, ...adoptAsOriginal(replica).commands] },
     });
   }
   return suggestions;

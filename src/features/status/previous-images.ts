@@ -92,7 +92,7 @@ export function offerPreviousImages(problem: Problem, { clusters }: Evaluation):
         onSharedStorage || (cause.node ? [cause.node] : nodes).includes(node ?? ''),
     );
   if (images.length === 0) return problem;
-  const advice = `If no rebuild has to be undone, remove the previous images on that storage: ${images.map(formatTemplate).join(', ')}`;
+  const advice = `If no rebuild has to be undone, remove the previous images on that storage: ${images.map(formatTemplate).join(', ')}. Each is the last copy of its image, so first recover any that you need`;
   return {
     ...problem,
     message: addSentence(message, advice),

@@ -1,56 +1,71 @@
-/** Advises on recovering a deleted original from its replicas, and reports what a failed recovery has left. */
+/** Advises on recovering an original from its replicas, and reports what a failed recovery has left. */
 import { formatDestroyCommand } from '../../domain/host-commands.ts';
 import { createProblem, type Remedy } from '../../domain/problem.ts';
 import { describeRecovery, unrecoveredSettings } from '../../domain/recovery.ts';
-import type { KeptImage } from '../../inventory/kept-images.ts';
+import { isUnchangedCopy, readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { quoteShell } from '../../lib/shell.ts';
-import type { ClusterEvaluation, Evaluation } from '../placements/index.ts';
-import { isRecoverable, needsAdoption } from '../replication/index.ts';
+import type { Database } from '../../store/database.ts';
+import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from '../placements/index.ts';
+import { findRecoveryObstacle } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
-import { addSentence, type ProblemSource } from './problem.ts';
+import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
+import { adoptAsOriginal } from './template-remedies.ts';
 
 /** How to recover an original. `advice` completes "To get it back,". */
-interface RecoveryAdvice {
+export interface RecoveryAdvice {
   readonly advice: string;
   readonly remedy: Remedy;
 }
 
-/**
- * Returns undefined if the command would be refused: the image needs adoption, or its VMID belongs to a namesake that
- * must not be deleted.
- *
- * @param images - The kept images of the orphan's cluster.
- */
+interface RecoveryOptions {
+  /** Whether the problem is about getting this very image back, so that the command names it. */
+  readonly isChosen?: boolean;
+  /** The command that frees the VMID of a template that may go. Defaults to its deletion. */
+  readonly formatRemoval?: typeof formatDestroyCommand;
+}
+
+/** Reads the kept images of the clusters that these templates are in. */
+export async function readImagesOf(
+  database: Database,
+  templates: readonly Pick<TemplateRow, 'clusterId'>[],
+): Promise<KeptImage[]> {
+  const images = [];
+  for (const clusterId of new Set(templates.flatMap((row) => row.clusterId ?? [])))
+    images.push(...(await readKeptImages(database, clusterId)));
+  return images;
+}
+
+/** Says how to recover the image of a replica. Returns undefined if the command would be refused. */
 export function suggestRecovery(
-  orphan: Pick<TemplateRow, 'clusterId' | 'vmid'>,
-  images: readonly KeptImage[],
+  replica: Pick<TemplateRow, 'clusterId' | 'vmid'>,
+  allImages: readonly KeptImage[],
   evaluation: Evaluation,
+  { isChosen = false, formatRemoval = formatDestroyCommand }: RecoveryOptions = {},
 ): RecoveryAdvice | undefined {
-  const cluster = evaluation.clusters.find(({ id }) => id === orphan.clusterId);
-  const image = images.find(({ copies }) => copies.some(({ vmid }) => vmid === orphan.vmid));
+  const cluster = evaluation.clusters.find(({ id }) => id === replica.clusterId);
+  const images = allImages.filter(({ copy }) => copy.clusterId === replica.clusterId);
+  const image = images.find(({ copies }) => copies.some(({ vmid }) => vmid === replica.vmid));
   const isOnline = (node: string | null) =>
     cluster?.nodes.some(({ name, state }) => name === node && state === 'ONLINE');
-  const copy = image?.copies.find((row) => isRecoverable(row) && isOnline(row.node));
-  if (!cluster || !image || !copy || needsAdoption(image, evaluation)) return undefined;
+  const copy = image?.copies.find((row) => isUnchangedCopy(row) && isOnline(row.node));
+  if (!cluster || !image || !copy || findRecoveryObstacle(image, evaluation)) return undefined;
   const { name, isEstimate } = image.original;
   const formerVmid = (isEstimate ? copy.sourceVmid : null) ?? image.original.vmid;
   const holder = cluster.originals.find((row) => row.vmid === formerVmid);
-  const isReused = holder !== undefined && holder.name !== name;
+  const occupant = holder?.name === name && isDispensable(holder, copy) ? holder : undefined;
+  const isReused = holder !== undefined && !occupant;
   const vmid = isReused ? suggestVmid(formerVmid, cluster) : formerVmid;
-  const occupant = isReused ? undefined : holder;
-  if (occupant && occupant.integrityCode !== 'EMPTY') return undefined;
-  // Only that template keeps a run from removing the copies.
-  if (occupant && cluster.policy.orphans === 'remove') return undefined;
 
   const node = isOnline(copy.sourceNode) ? copy.sourceNode : copy.node;
   const place = node === copy.sourceNode ? '' : ` --node ${quoteShell(node ?? '')}`;
-  const command = `template-hub template recover ${quoteShell(name)} --cluster ${cluster.id}${place}${isReused ? ` --vmid ${vmid}` : ''}`;
-  const deletion = occupant ? [formatDestroyCommand(occupant)] : [];
-  const first = occupant ? 'delete the empty template and ' : '';
+  const from = isChosen ? ` --from ${copy.vmid}` : '';
+  const command = `template-hub template recover ${quoteShell(name)} --cluster ${cluster.id}${from}${place}${isReused ? ` --vmid ${vmid}` : ''}`;
+  const deletion = occupant ? [formatRemoval(occupant)] : [];
+  const first = occupant ? `delete ${formatGuest(occupant)} and then ` : '';
   const where = isReused ? ` under any free VMID, because ${holder.name} now has ${formerVmid}` : '';
   // The original may have been deleted because it was broken, so no remedy chooses among several images.
-  if (images.some((other) => other !== image && other.original.name === name))
+  if (!isChosen && images.some((other) => other !== image && other.original.name === name))
     return {
       advice: `${first}recover it${where}. Several images are kept, so choose an earlier one if this one was broken`,
       remedy: { commands: [...deletion, command] },
@@ -65,6 +80,33 @@ export function suggestRecovery(
     confirmation: `${describeRecovery(copy, { name, vmid, node })} ${unrecoveredSettings}.`,
   };
   return { advice, remedy: createRemedy(command, action) };
+}
+
+/** The way back for an image that cannot be recovered. `name` is that of the lost original. */
+export function suggestAdoption(
+  replica: Pick<TemplateRow, 'clusterId' | 'vmid' | 'node'>,
+  name: string,
+): RecoveryAdvice {
+  return { advice: 'adopt a copy as the original', remedy: adoptAsOriginal(replica, name) };
+}
+
+/** Says how to recover an original that has lost a disk, or returns undefined if no replica allows that. */
+export function suggestReplacement(
+  original: Pick<TemplateRow, 'id'>,
+  images: readonly KeptImage[],
+  evaluation: Evaluation,
+  formatRemoval?: RecoveryOptions['formatRemoval'],
+): RecoveryAdvice | undefined {
+  const image = images.find(({ damagedOriginal }) => damagedOriginal?.id === original.id);
+  return image && suggestRecovery(image.copy, [image], evaluation, { isChosen: true, formatRemoval });
+}
+
+/**
+ * Returns whether a remedy may delete the namesake that has the original's VMID: it is empty, or the copy follows it as
+ * its damaged original or its rebuild. Any other may be a stranger's, or have a detached disk.
+ */
+function isDispensable(holder: EvaluatedOriginal, copy: TemplateRow): boolean {
+  return holder.integrityCode === 'EMPTY' || (copy.state !== 'ORPHANED' && copy.sourceVmid === holder.vmid);
 }
 
 /** Returns the next VMID that no original or replica has. Other guests are not recorded, so the command checks it. */

@@ -43,7 +43,7 @@ function listDisplaced(
 ): Problem[] {
   const winner = originals.find(({ id }) => id === current?.row?.id);
   if (!winner || !current || !isAvailable(current)) return [];
-  return namesakes.filter(isAvailable).flatMap(({ row, standing, discoveredAt }) => {
+  return namesakes.filter(isAvailable).flatMap(({ row, standing, discoveredAt, replicas }) => {
     if (!row || standing !== 'DISPLACED') return [];
     const remedy = { ...createRenameRemedy(row), alternative: createDeleteRemedy(row) };
     const isOverruled = isBackup(row) && isAdoptedOriginal(winner);
@@ -60,6 +60,7 @@ function listDisplaced(
     const effect = servesNode
       ? `${row.node} still clones the older image. Rebuild, rename or delete ${row.vmid}`
       : `Lookups by name no longer return it, but a tool that searches Proxmox may. Rename ${row.vmid}, or delete it once no linked clone needs it`;
+    const fallback = `While it has the name, the nodes return to it ${replicas.length > 0 ? 'at once ' : ''}if ${winner.vmid} is deleted. Renaming it prevents that, and keeps what may be the last copy of its image`;
     // Someone may be building on each node in turn.
     const isWaiting = isWaitingSince(current.discoveredAt, now);
     return createProblem(row, {
@@ -67,7 +68,7 @@ function listDisplaced(
       code: 'SAME_NAME_OLDER',
       title: 'Older original',
       severity: servesNode && !isWaiting ? 'WARNING' : 'INFO',
-      message: `${formatGuest(row)} has given way to ${formatGuest(winner)}. ${effect}`,
+      message: `${formatGuest(row)} has given way to ${formatGuest(winner)}. ${effect}. ${fallback}`,
       remedy,
     });
   });
@@ -85,7 +86,7 @@ function listLostLinkCopies({ current, namesakes }: SharedName): Problem[] {
       code: 'ORIGINAL_MISSING',
       title: 'Original deleted',
       severity: missing === 'WAITING' ? 'INFO' : 'WARNING',
-      message: `The original of ${formatGuest(row)} was deleted in cluster ${row.sourceClusterId}, and the name now means ${formatGuest(winner)}. Remove this copy and its replicas, unless you want their image back`,
+      message: `The original of ${formatGuest(row)} was deleted in cluster ${row.sourceClusterId}, and the name now means ${formatGuest(winner)}. This copy and its replicas may be the last of their image. If you want it back, recover it in that cluster first. Otherwise, remove them`,
       remedy: createCleanupRemedy(row.clusterId, lost),
     });
   });
@@ -119,7 +120,7 @@ function describePools({ name, current, namesakes }: SharedName): Problem | unde
   const places = others.map(describePlace).join(', and ');
   if (current?.missing) {
     const alternative = createCleanupRemedy(clusterId, current);
-    const message = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}, but ${places}. The old copies therefore keep the name. If ${vmid} should replace them, move it, which makes it their rebuild, or remove them, which gives up their image`;
+    const message = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}, but ${places}. The old copies therefore keep the name. If ${vmid} should replace them, move it, which makes it their rebuild, or remove them, which deletes the last copies of their image. To keep that image, recover the deleted original instead`;
     return report({ severity: 'WARNING', message, remedy: { ...move, alternative } });
   }
   const effect = current

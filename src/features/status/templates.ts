@@ -3,6 +3,7 @@
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
@@ -23,6 +24,7 @@ import { readStorageSuggestions } from './lost-storages.ts';
 import { readMergedOriginals } from './merged-originals.ts';
 import { readUnkeptImages } from './previous-images.ts';
 import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
+import { readImagesOf, suggestReplacement } from './recoveries.ts';
 import { readSharedNames } from './shared-names.ts';
 import { adoptAsOriginal, createDeleteRemedy, createRemoveRemedy } from './template-remedies.ts';
 
@@ -76,7 +78,11 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     ...known.map(({ name }) => stripReplicaSuffix(name)),
     ...clusters.flatMap(({ reservedNames }) => [...reservedNames]),
   ]);
-  const forLostStorage = await readStorageSuggestions(prisma, rows);
+  const images = await readImagesOf(
+    prisma,
+    rows.filter(({ integrity }) => integrity === 'DISK_MISSING'),
+  );
+  const forLostStorage = await readStorageSuggestions(prisma, rows, { images, evaluation });
   return rows.flatMap(({ integrity: code, integrityCode, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
     const cluster = clusters.find(({ id }) => id === guest.clusterId);
@@ -86,6 +92,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       forLostStorage.get(guest.id) ??
       (isLost ? suggestForDamagedBuild(guest, evaluation) : undefined) ??
       (isLost ? suggestForDiskless({ ...guest, integrityCode }, cluster) : undefined) ??
+      suggestForRecoverable(guest, images, evaluation) ??
       (integrityCode === 'RESTORED' ? suggestForRestored(guest, known) : undefined) ??
       (integrityCode === 'PUBLICATION_UNVERIFIED'
         ? { advice: 'If a class still uses it, adopt it as a copy; otherwise delete it' }
@@ -124,6 +131,15 @@ function suggestForDiskless(
     advice: 'If its build failed, delete it. If it is meant to have no disk, give it a name of its own',
     remedy: createDeleteRemedy(guest),
   };
+}
+
+function suggestForRecoverable(
+  guest: Pick<TemplateRow, 'id'>,
+  images: readonly KeptImage[],
+  evaluation: Evaluation,
+): Suggestion | undefined {
+  const recovery = suggestReplacement(guest, images, evaluation);
+  return recovery && { ...recovery, advice: `If the disk is lost for good, ${recovery.advice}` };
 }
 
 function suggestForDamagedBuild(guest: Guest, evaluation: Evaluation): Suggestion | undefined {

@@ -132,15 +132,16 @@ test('a replica serves in place of an original that was moved to a node without 
   await lab.run();
   expect(await listProblems(lab)).toMatchObject([{ code: 'DISK_MISSING' }]);
   expect(await lab.resolve('ubuntu', 'pve2')).toBe(replica);
+  const recovery = `template recover ubuntu --cluster lab --from ${replica}`;
   const commands = [
     'mv /etc/pve/nodes/pve2/qemu-server/300.conf /root/ # as root on pve2',
-    `template-hub template adopt ${replica} --cluster lab --as-original`,
+    `template-hub ${recovery}`,
   ];
   expect(await lab.hubJson('status')).toContainEqual(expect.objectContaining({ vmid: 300, commands }));
 
   await lab.delete(300);
-  expect(await lab.hub('template', 'adopt', String(replica), '--as-original')).toMatchObject({ code: 0 });
+  expect(await lab.hub(...recovery.split(' '), '--yes')).toMatchObject({ code: 0, stderr: '' });
   await lab.run();
   expect(await listProblems(lab)).toEqual([]);
-  expect(await lab.resolve('ubuntu', 'pve2')).toBe(replica);
+  expect(await lab.resolve('ubuntu', 'pve2')).toBe(300);
 });

@@ -203,10 +203,10 @@ test('a channel whose original exists only in another cluster is an error where 
 
 test.each([
   { vmid: 100, name: 'other', mutations: ['recoverTemplate', 'removeReplicas'] },
-  { vmid: 100, name: 'deb-100', mutations: ['adoptTemplate', 'removeReplicas'] },
+  { vmid: 100, name: 'deb-100', mutations: ['recoverTemplate', 'removeReplicas'] },
   { vmid: 200, name: 'deb-200', mutations: ['adoptTemplate', 'removeReplicas'] },
 ])(
-  'adoption comes first for lost original $vmid beside $name only if the name is taken or a channel needs the build',
+  'adoption comes first for lost original $vmid beside $name only if a channel needs the build',
   async ({ vmid, name, mutations }) => {
     await change(vmid, { state: 'MISSING' });
     await change(vmid + 1, { state: 'ORPHANED', name: `deb-${vmid}-replica` });

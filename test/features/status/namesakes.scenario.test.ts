@@ -16,9 +16,17 @@ async function openLab(options: Parameters<typeof openScenario>[1] = {}, world =
   const lab = await openScenario(world, options);
   for (const { vmid } of lab.guests()) await lab.delete(vmid);
   let containers = 10;
+  let images = 1;
   const make = (kind: Kind, vmid: number, name: string, node = 'pve1') => {
-    if (kind === 'qemu') return lab.add(vmid, name, { node });
-    const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
+    const disks = [
+      {
+        key: kind === 'qemu' ? 'scsi0' : 'rootfs',
+        storage: 'local-lvm',
+        size: '1G',
+        image: `image-${images++}`,
+      },
+    ];
+    if (kind === 'qemu') return lab.add(vmid, name, { node, disks });
     const config = { net0: `name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:${containers++}` };
     const guest = { vmid, name, node, type: kind, template: true, disks, config };
     return lab.apply({ do: 'add-guest', cluster: 'lab', guest });
@@ -37,6 +45,13 @@ async function openLab(options: Parameters<typeof openScenario>[1] = {}, world =
   return {
     ...lab,
     make,
+    readImage: (vmid: number | null, cluster = 'lab') =>
+      z.string().parse(
+        lab.simulator
+          .state()
+          .clusters.find(({ id }) => id === cluster)
+          ?.volumes.find((volume) => volume.vmid === vmid)?.image,
+      ),
     settle,
     listWarnings,
     findRemedy: async (code: string) => (await listWarnings()).find((item) => item.code === code),
@@ -48,8 +63,12 @@ async function openLab(options: Parameters<typeof openScenario>[1] = {}, world =
       await settle();
     },
     follow: async (remedy: z.output<typeof commands> | null | undefined) => {
-      const words = remedy?.commands[0]?.split(' ').slice(1) ?? [];
-      expect(await lab.hub(...words, '--yes')).toMatchObject({ code: 0 });
+      expect(remedy?.commands.length).toBeGreaterThan(0);
+      for (const command of remedy?.commands ?? []) {
+        const words = command.split(' ').slice(1);
+        if (words[0] === 'destroy') await lab.delete(Number(words[1]));
+        else expect(await lab.hub(...words, '--yes')).toMatchObject({ code: 0, stderr: '' });
+      }
       await settle();
     },
   };
@@ -66,27 +85,21 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.make(kind, 500, 'web');
     await lab.settle();
     const copies = [await lab.resolve('web', 'pve2'), await lab.resolve('web', 'pve3')];
+    const good = lab.readImage(500);
     await lab.delete(500);
     await lab.restore(kind, vmid, 'web');
 
     const remedy = await lab.findRemedy('MAY_BE_NEWER');
     expect(remedy?.commands).toEqual([`template-hub removal approve ${copies.join(' ')} --cluster lab`]);
     await lab.follow(remedy?.alternative);
-    expect((await lab.findRemedy('SAME_NAME_NOT_NEWER'))?.commands[0]).toContain(`destroy ${vmid}`);
-    await lab.delete(vmid);
-    await lab.settle();
 
-    expect([await lab.resolve('web', 'pve2'), await lab.resolve('web', 'pve3')]).toEqual(copies);
-    expect(
-      lab
-        .guests()
-        .map(({ name }) => name)
-        .toSorted(),
-    ).toEqual(['previous-102-web', 'web', 'web', 'web']);
+    expect(await lab.resolve('web', 'pve1')).toBe(500);
+    for (const node of ['pve1', 'pve2', 'pve3'])
+      expect(lab.readImage(await lab.resolve('web', node))).toBe(good);
     expect(await lab.listWarnings()).toEqual([]);
   });
 
-  test('a link follows the adopted copy', async () => {
+  test('a link follows the recovered original', async () => {
     const lab = await openLab(
       {
         links: [labToEdge],
@@ -101,17 +114,16 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
       },
       'link',
     );
-    await lab.add(500, 'web');
+    await lab.make('qemu', 500, 'web');
     await lab.settle();
-    const copies = lab.listVmids('edge');
+    const good = lab.readImage(500);
     await lab.delete(500);
     await lab.restore('qemu', vmid, 'web');
 
     await lab.follow((await lab.findRemedy('MAY_BE_NEWER'))?.alternative);
-    await lab.delete(vmid);
-    await lab.settle();
 
-    expect(lab.listVmids('edge')).toEqual(copies);
+    for (const node of ['edge1', 'edge2'])
+      expect(lab.readImage(await lab.resolve('web', node), 'edge')).toBe(good);
     expect(await lab.listWarnings()).toEqual([]);
   });
 

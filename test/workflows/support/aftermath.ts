@@ -183,7 +183,7 @@ export async function listWarnings(lab: Lab): Promise<Problem[]> {
     .toSorted((left, right) => Number(right.clusterId === clusterId) - Number(left.clusterId === clusterId));
 }
 
-/** What the administrator wants, if a warning offers a choice about the copies of a lost original. */
+/** What the administrator wants, if a warning offers a choice about the copies of a lost original. `adopt` includes recovery. */
 export type Decision = 'adopt' | 'remove';
 
 function chooseCommands({ commands, alternative }: Problem, decision: Decision): string[] {
@@ -191,7 +191,7 @@ function chooseCommands({ commands, alternative }: Problem, decision: Decision):
   if (commands.some((command) => command.startsWith('pveum pool ')))
     return decision === 'remove' ? (alternative?.commands ?? []) : [];
   const isWanted =
-    alternative?.commands.some((command) => command.includes(' adopt ')) === (decision === 'adopt');
+    alternative?.commands.some((command) => / (adopt|recover) /.test(command)) === (decision === 'adopt');
   return alternative && isWanted ? alternative.commands : commands;
 }
 

@@ -42,7 +42,7 @@ export const recoverStepHandler: StepHandler = {
 };
 
 /** Returns whether a copy's build is or will be revoked. A recovered original is a new build, and would escape that. */
-export async function hasRevocation(database: Database, copy: Build): Promise<boolean> {
+async function hasRevocation(database: Database, copy: Build): Promise<boolean> {
   const where = { buildId: getBuildKey(copy), revokedFrom: { not: null } };
   return (await database.revokedBuild.count({ where })) > 0;
 }

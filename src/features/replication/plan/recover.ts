@@ -16,16 +16,14 @@ import {
 } from '../../../guests/index.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
-import type { KeptImage } from '../../../inventory/kept-images.ts';
-import { wasCopyReopened } from '../../../inventory/lineage/generation.ts';
+import { isUnchangedCopy, type KeptImage } from '../../../inventory/kept-images.ts';
 import { readProfile } from '../../../inventory/lineage/profile.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
-import { isIntactCopy } from '../../../inventory/previous-images.ts';
 import { toRowKind, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import { isOwnTag, latestChannel, type Evaluation, type ReplicationPolicy } from '../../placements/index.ts';
+import { isOwnTag, type ReplicationPolicy } from '../../placements/index.ts';
 import type { RecoveryChoice, RecoveryTarget } from '../types.ts';
 import type { ObservedPlanTemplate } from './cluster-model.ts';
 import { chooseRecoveryRoute, listCopyOmissions } from './recovery-differences.ts';
@@ -69,19 +67,6 @@ export function chooseImage(all: readonly KeptImage[], { name, from }: RecoveryC
     : new JobError('TEMPLATE_NOT_FOUND', `${from} is not a kept copy of ${name}. ${choices}`, {
         field: ['from'],
       });
-}
-
-/**
- * Returns whether only adoption can bring an image back. A recovered original is a new build, which neither a promoted
- * version nor a family with a source accepts.
- */
-export function needsAdoption({ copies }: KeptImage, { built, families }: Evaluation): boolean {
-  const promoted = families.flatMap(({ channels }) => channels).filter(({ name }) => name !== latestChannel);
-  return copies.some(
-    ({ buildId, versionId }) =>
-      built.has(buildId ?? '') ||
-      (versionId !== null && promoted.some((channel) => channel.versionId === versionId)),
-  );
 }
 
 export interface RecoveryFacts {
@@ -166,7 +151,7 @@ export function draftRecovery(
       `${template} cannot be read. Check that node ${source.node} is online`,
     );
   const { kind, vmid, node, details } = observed;
-  if (!isRecoverable(source))
+  if (!isUnchangedCopy(source))
     return blockedBy(
       'SOURCE_CHANGED',
       `${template} is not an unchanged copy. ${source.integrityDetail ?? 'It was edited in Proxmox'}`,
@@ -202,11 +187,6 @@ export function draftRecovery(
   const step = toStep({ ...observed, details }, target, { route, prepare, policy });
   const omissions = listCopyOmissions(template, details);
   return { source, step, ...result, warnings: [...warnings.map(({ message }) => message), ...omissions] };
-}
-
-/** Returns whether the scans have found a copy unchanged, and with its marker. */
-export function isRecoverable(copy: TemplateRow): boolean {
-  return isIntactCopy(copy) && !copy.hasLostMarker && !copy.passwordChangedAt && !wasCopyReopened(copy);
 }
 
 function toStep(
@@ -262,8 +242,8 @@ export function refuseOccupiedVmid(
       const danger = `VMID ${vmid} is in use by its rebuild, whose deletion would let a run remove the last copies (orphans: remove). Pause replication and try again, or ${otherwise}`;
       return refuseRecovery(name, danger, 'vmid').suggest(`template-hub replicate pause ${row.clusterId}`);
     }
-    const rebuild = isProtected ? 'protected rebuild' : 'rebuild';
-    const reason = `VMID ${vmid} is in use by its ${rebuild} on ${row.node}. Delete that and try again with copy ${copy.vmid}, or ${otherwise}`;
+    const holder = copy.state === 'PRESENT' ? 'damaged original' : 'rebuild';
+    const reason = `VMID ${vmid} is in use by its ${isProtected ? 'protected ' : ''}${holder} on ${row.node}. Delete that and try again with copy ${copy.vmid}, or ${otherwise}`;
     const commands = [...(isProtected ? [formatUnprotectCommand(row)] : []), formatDestroyCommand(row)];
     return Object.assign(refuseRecovery(name, reason, 'vmid'), { commands });
   }
@@ -281,6 +261,8 @@ export function refuseOccupiedVmid(
 /** A script that deletes a template and makes it again often leaves it outside its pool. */
 function isRebuild(row: TemplateRow, { original, copy }: Pick<KeptImage, 'original' | 'copy'>): boolean {
   if (getTemplateRole(row) !== 'original' || row.history === 'RECOVERED') return false;
+  // Deleting a guest also destroys its detached disks (`destroy_vm` in qemu-server).
+  if (row.integrity === 'DISK_MISSING' && row.dataDisks === 0 && row.integrityCode !== 'EMPTY') return false;
   const isNamesake =
     row.name === original.name && row.kind === copy.kind && (row.pool ?? original.pool) === original.pool;
   const isLater = original.isEstimate === true || readProfile(row).discoveredAt >= original.discoveredAt;

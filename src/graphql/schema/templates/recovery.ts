@@ -1,4 +1,9 @@
-import type { RecoveryPlan, RecoveryResult } from '../../../features/replication/index.ts';
+import { readEvaluation } from '../../../features/placements/index.ts';
+import {
+  findRecoveryObstacle,
+  type RecoveryPlan,
+  type RecoveryResult,
+} from '../../../features/replication/index.ts';
 import { readKeptImages, type KeptImage } from '../../../inventory/kept-images.ts';
 import { readLostName } from '../../../inventory/lineage/adoption.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
@@ -49,11 +54,13 @@ builder.queryField('keptImages', (t) =>
     },
     description:
       'Lists the images from which `recoverTemplate` can make an original again, the newest first.',
-    resolve: async (_parent, { clusterId, name, vmid }, { prisma }) => {
+    resolve: async (_parent, { clusterId, name, vmid }, context) => {
+      const { prisma } = context;
       await requireCluster(prisma, { clusterId });
-      const images = (await readKeptImages(prisma, clusterId)).filter(
-        ({ original }) => !isDefined(name) || original.name === name,
-      );
+      const evaluation = await readEvaluation(context);
+      const images = (await readKeptImages(prisma, clusterId))
+        .filter((image) => !findRecoveryObstacle(image, evaluation))
+        .filter(({ original }) => !isDefined(name) || original.name === name);
       if (!isDefined(vmid)) return images;
       const rows = await prisma.template.findMany({ where: { clusterId, vmid } });
       const names = new Set(rows.map((row) => (row.isReplica ? readLostName(row) : row.name)));

@@ -19,7 +19,7 @@ export function listRootCommands(commands: readonly string[]): { command: string
 
 /** The campaign deletes originals by accident, so its administrator recovers them or, where the status asks, adopts a replica. */
 function chooseAnswer({ commands, alternative }: Problem): string[] {
-  return alternative?.commands.some((command) => command.includes(' adopt '))
+  return alternative?.commands.some((command) => / (adopt|recover) /.test(command))
     ? alternative.commands
     : commands;
 }

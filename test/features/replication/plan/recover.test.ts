@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { validatePolicy } from '../../../../src/features/placements/policy/validation.ts';
-import { isRecoverable, refuseOccupiedVmid } from '../../../../src/features/replication/plan/recover.ts';
+import { refuseOccupiedVmid } from '../../../../src/features/replication/plan/recover.ts';
+import { isUnchangedCopy } from '../../../../src/inventory/kept-images.ts';
 import { readProfile, type TemplateProfile } from '../../../../src/inventory/lineage/profile.ts';
 import type { TemplateRow } from '../../../../src/inventory/template-rows.ts';
 import { templateRow } from '../../../inventory/support/template-row.ts';
@@ -60,7 +61,7 @@ describe('a kept copy', () => {
     ['is unchanged', {}],
     ["only lacks the original's later settings", { integrity: 'OUTDATED' }],
   ])('is recoverable if it %s', (_title, change) => {
-    expect(isRecoverable({ ...copy, ...change })).toBe(true);
+    expect(isUnchangedCopy({ ...copy, ...change })).toBe(true);
   });
 
   test.each<Case>([
@@ -69,6 +70,6 @@ describe('a kept copy', () => {
     ['has a changed password', { passwordChangedAt: later }],
     ['was reopened', { reopenedAt: later }],
   ])('is not recoverable if it %s', (_title, change) => {
-    expect(isRecoverable({ ...copy, ...change })).toBe(false);
+    expect(isUnchangedCopy({ ...copy, ...change })).toBe(false);
   });
 });

@@ -9,7 +9,13 @@ const hour = 3_600_000;
 const nodes = ['pve1', 'pve2', 'pve3'];
 const commands = z.array(z.string());
 const problemsSchema = z.array(
-  z.object({ code: z.string(), severity: z.string(), message: z.string(), commands }),
+  z.object({
+    code: z.string(),
+    severity: z.string(),
+    message: z.string(),
+    commands,
+    alternative: z.object({ commands }).nullable(),
+  }),
 );
 const errorSchema = z.object({
   error: z.object({ code: z.string(), message: z.string(), commands: commands.default([]) }),

@@ -1,0 +1,28 @@
+/** Decides whether a kept image can be recovered. The list of images, the command and the remedies all ask here. */
+import { isUnchangedCopy, type KeptImage } from '../../../inventory/kept-images.ts';
+import { latestChannel, type Evaluation } from '../../placements/index.ts';
+
+/**
+ * Why an image cannot be recovered. A recovered original is a new build, which explains the first two.
+ * - REVOKED: it would escape a revocation, which may also be a scheduled one.
+ * - NEEDS_ADOPTION: neither a promoted version nor a family with a source would accept it.
+ * - CHANGED: scans have found every copy edited or damaged.
+ */
+type RecoveryObstacle = 'REVOKED' | 'NEEDS_ADOPTION' | 'CHANGED';
+
+/** Returns undefined if the records allow a recovery. The command also checks the target, and the copies' tasks. */
+export function findRecoveryObstacle(image: KeptImage, evaluation: Evaluation): RecoveryObstacle | undefined {
+  if (image.hasRevocation) return 'REVOKED';
+  if (needsAdoption(image, evaluation)) return 'NEEDS_ADOPTION';
+  return image.copies.some(isUnchangedCopy) ? undefined : 'CHANGED';
+}
+
+function needsAdoption({ copies, damagedOriginal }: KeptImage, { built, families }: Evaluation): boolean {
+  const promoted = families.flatMap(({ channels }) => channels).filter(({ name }) => name !== latestChannel);
+  // Replicas get their version only once their original is gone.
+  return [...copies, ...(damagedOriginal ? [damagedOriginal] : [])].some(
+    ({ buildId, versionId }) =>
+      built.has(buildId ?? '') ||
+      (versionId !== null && promoted.some((channel) => channel.versionId === versionId)),
+  );
+}
