@@ -76,7 +76,7 @@ export async function registerClassTemplate(
   input: RegisterClassTemplateInput,
 ): Promise<RegistrationResult> {
   const facts = await validateRegistration(context, parseClassInput(registerClassTemplateSchema, input));
-  const { registration, confirmed, original } = facts;
+  const { registration, confirmed } = facts;
   const described = describeRegistration(facts);
   if (registration.dryRun) return { registration: described, template: null };
   if (registration.writeMarker && confirmed !== undefined) {
@@ -84,7 +84,7 @@ export async function registerClassTemplate(
     await markTemplate({ client, vault: context.store.vault }, confirmed, {
       ...registration,
       classKey: facts.owner.markerKey ?? undefined,
-      generation: original.generation,
+      generation: findRegisteredBuild(facts).sourceGeneration,
     });
   }
   const now = new Date(context.clock.now());
@@ -92,6 +92,26 @@ export async function registerClassTemplate(
     recordRegistration(database, described, { ...facts, now }),
   );
   return { registration: described, template };
+}
+
+/** Returns whether the template is already recorded as a base of this class and original. */
+function isRepeated({ existingRow: row, registration }: RegistrationFacts): boolean {
+  return (
+    row?.isClassTemplate === true &&
+    row.classId === registration.classId &&
+    row.sourceVmid === registration.sourceVmid
+  );
+}
+
+/**
+ * A base holds the build that its original had at the first registration. Lookups match bases by that build, so
+ * repeating the call after a rebuild must not change it.
+ */
+function findRegisteredBuild(facts: RegistrationFacts): Pick<TemplateRow, 'sourceGeneration' | 'buildId'> {
+  const { existingRow: row, original } = facts;
+  return row?.sourceGeneration && row.state !== 'MISSING' && isRepeated(facts)
+    ? { sourceGeneration: row.sourceGeneration, buildId: row.buildId }
+    : { sourceGeneration: original.generation, buildId: original.buildId };
 }
 
 function describeRegistration(facts: RegistrationFacts): ClassTemplateRegistration {
@@ -246,8 +266,9 @@ async function rejectFamilyMember(database: Database, { clusterId, vmid }: Regis
 async function recordRegistration(
   database: Database,
   registration: ClassTemplateRegistration,
-  { original, existingRow, host, confirmed, now }: RegistrationFacts & { now: Date },
+  facts: RegistrationFacts & { now: Date },
 ): Promise<TemplateRow> {
+  const { original, existingRow, host, confirmed, now } = facts;
   const { clusterId, vmid, node, classId, sourceVmid, name } = registration;
   const lineage = {
     isReplica: true,
@@ -257,8 +278,7 @@ async function recordRegistration(
     sourceVmid,
     sourceClusterId: null,
     sourceNode: original.node,
-    sourceGeneration: original.generation,
-    buildId: original.buildId,
+    ...findRegisteredBuild(facts),
   };
   const location = { node, clusterId, clusterIp: host };
   const data = {
@@ -271,12 +291,7 @@ async function recordRegistration(
   const row = existingRow
     ? await database.template.update({ where: { id: existingRow.id }, data })
     : await database.template.create({ data: { ...data, vmid } });
-  if (
-    existingRow?.isClassTemplate &&
-    existingRow.classId === classId &&
-    existingRow.sourceVmid === sourceVmid
-  )
-    return row;
+  if (isRepeated(facts)) return row;
   const change = {
     at: now,
     kind: 'REGISTERED',

@@ -88,6 +88,36 @@ describe('registerClassTemplate', () => {
     },
   );
 
+  it.each([false, true])(
+    'keeps the build of a base that is registered again, until it is made again (writeMarker: %s)',
+    async (writeMarker) => {
+      const { id } = await open();
+      const { simulator, clock, store } = environment;
+      const makeAgain = async (vmid: number) => {
+        const name = environment.guests().find((guest) => guest.vmid === vmid)?.config['name'];
+        await environment.drive(clock.sleep(60_000));
+        await simulator.control({ do: 'remove-guest', vmid });
+        const guest = {
+          ...createGuestInput(vmid, { storage: 'data', bytes: 2 ** 21 }),
+          template: true,
+          name,
+        };
+        await simulator.control({ do: 'add-guest', guest });
+        await simulator.control({ do: 'broadcast' });
+      };
+      const first = await register(id);
+      await makeAgain(original);
+      await register(id, { writeMarker });
+      await scan();
+      const rebuilt = await store.prisma.template.findFirstOrThrow({ where: { vmid: original } });
+      expect(rebuilt.buildId).not.toBe(first?.buildId);
+      expect((await findBase()).buildId).toBe(first?.buildId);
+
+      await makeAgain(base);
+      expect((await register(id))?.buildId).toBe(rebuilt.buildId);
+    },
+  );
+
   it('looks up the cluster and the node', async () => {
     const { id } = await open();
     const row = await register(id, { clusterId: undefined, node: undefined });
