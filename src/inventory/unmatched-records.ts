@@ -88,12 +88,14 @@ interface Selection {
   readonly templates: Prisma.TemplateWhereInput;
 }
 
-/** An ID takes precedence over an address. Unmatched records may share their address with a cluster that is in use. */
+/** An ID takes precedence over an address. Records with the address of a cluster in use may describe its guests. */
 async function selectRecords(database: Database, target: string): Promise<Selection> {
   const clusters = await database.cluster.findMany({ orderBy: { id: 'asc' } });
   const byId = clusters.find(({ id }) => id === target);
   const named = byId ? [byId] : clusters.filter((row) => [row.host, formatEndpoint(row)].includes(target));
-  const clusterIds = named.filter(isUnmatchedCluster).map(({ id }) => id);
+  const used = named.find((row) => !isUnmatchedCluster(row));
+  if (used) throw createRefusal(used);
+  const clusterIds = named.map(({ id }) => id);
   const addresses = target === unknownAddress ? [target, '', null] : [target];
   const atAddress = byId ? [] : addresses.map((clusterIp) => ({ clusterIp }));
   const templates = { AND: [whereUnmatched, { OR: [{ clusterId: { in: clusterIds } }, ...atAddress] }] };
@@ -102,8 +104,6 @@ async function selectRecords(database: Database, target: string): Promise<Select
     const classIds = await selectClasses(database, clusterIds, new Set(rows.map(({ id }) => id)));
     return { clusterIds, classIds, templates };
   }
-  const [used] = named;
-  if (used) throw createRefusal(used);
   const known = (await readUnmatchedAddresses(database)).map(({ address }) => address).join(', ') || 'none';
   const message = `No imported records have the cluster ID or address "${target}". Unmatched addresses: ${known}.`;
   throw new HubError('CLUSTER_NOT_FOUND', message);
@@ -111,7 +111,7 @@ async function selectRecords(database: Database, target: string): Promise<Select
 
 function createRefusal({ id, configured }: { id: string; configured: boolean }): HubError {
   const reason = configured ? 'is configured' : 'has been scanned';
-  const message = `Cluster ${id} ${reason}, so its records are kept. Only imported records that match no cluster can be forgotten.`;
+  const message = `Cluster ${id} ${reason}, so its records are kept. Only imported records that match no cluster can be forgotten. If some have this cluster's address, repeat the import to connect them.`;
   return new HubError('CLUSTER_IN_USE', message);
 }
 

@@ -63,6 +63,11 @@ describe.each([
     expect(await dumpStore(store)).toEqual(before);
   });
 
+  test('stay if their address is that of a configured cluster', async () => {
+    await store.prisma.cluster.update({ where: { id: lab.id }, data: { host: old.host } });
+    await expect(forget(old.host)).rejects.toMatchObject({ code: 'CLUSTER_IN_USE' });
+  });
+
   test('leave a class that has a template in a configured cluster', async () => {
     await store.prisma.template.updateMany({ where: { clusterId: 'lab' }, data: { classId: 1 } });
     await forget(target);
