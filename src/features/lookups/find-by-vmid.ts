@@ -45,14 +45,10 @@ export async function findImageByVmid(
 ): Promise<VmidImage | null> {
   const { prisma } = context.store;
   const distribution = await findDistribution(context, filter);
-  const asked = { ...whereCluster(filter), vmid: filter.vmid };
-  const { matches, all } = await readClassBases(prisma, asked);
-  const bases = matches.length > 0 ? matches.filter(await loadClusterPreference(prisma, asked)) : [];
-  // The VMID can be an original's in one cluster and a base's in another.
-  const [owner] = await preferNode(prisma, distribution ? [distribution.original, ...bases] : bases, filter);
-  const base = matches.find(({ id }) => id === owner?.id);
-  if (base) return { clusterId: base.clusterId, ...listBaseCandidates([base], all) };
-  return distribution && { clusterId: distribution.original.clusterId, instances: distribution.instances };
+  if (distribution) return { clusterId: distribution.original.clusterId, instances: distribution.instances };
+  const { matches, all } = await readClassBases(prisma, whereAsked(filter));
+  const base = matches.find(await loadVmidPreference(prisma, filter));
+  return base ? { clusterId: base.clusterId, ...listBaseCandidates([base], all) } : null;
 }
 
 /**
@@ -96,13 +92,11 @@ function listSubstituteIds(
  * original may not be served, unless it has only lost a disk and still has an intact replica.
  */
 export async function findInstances(prisma: Database, filter: OriginalFilter): Promise<Distribution | null> {
-  const asked = { ...whereCluster(filter), vmid: filter.vmid };
-  const mayAnswer = await loadClusterPreference(prisma, asked);
-  const candidates = await preferNode(prisma, await findCandidates(prisma, filter), filter);
-  const found = toDistribution(candidates, mayAnswer);
+  const mayAnswer = await loadVmidPreference(prisma, filter);
+  const found = toDistribution(await findCandidates(prisma, filter), mayAnswer);
   if (found) return found;
-  const replicas = await findServable(prisma, { ...asked, ...attachedReplica });
-  const [replica] = await preferNode(prisma, replicas.filter(mayAnswer), filter);
+  const replicas = await findServable(prisma, { ...whereAsked(filter), ...attachedReplica });
+  const replica = replicas.find(mayAnswer);
   if (!replica || replica.sourceVmid === null) return null;
   const rows = await findCandidates(prisma, { ...filter, vmid: replica.sourceVmid });
   return toDistribution(
@@ -135,15 +129,20 @@ async function findCandidates(
   return [...servable, ...damagedOriginals];
 }
 
-async function preferNode(
-  prisma: Database,
-  rows: readonly ServableTemplate[],
-  { node: name }: OriginalFilter,
-): Promise<readonly ServableTemplate[]> {
-  if (name === undefined || new Set(rows.map(({ clusterId }) => clusterId)).size <= 1) return rows;
-  const nodes = await prisma.node.findMany({ where: { name }, select: { clusterId: true } });
-  const nearby = rows.filter((row) => nodes.some(({ clusterId }) => clusterId === row.clusterId));
-  return nearby.length > 0 ? nearby : rows;
+function whereAsked(filter: OriginalFilter): Prisma.TemplateWhereInput {
+  return { ...whereCluster(filter), vmid: filter.vmid };
+}
+
+/** Among the clusters that may answer for a VMID, prefers those with the node, whatever role the VMID has in each. */
+async function loadVmidPreference(prisma: Database, filter: OriginalFilter): Promise<ClusterPreference> {
+  const mayAnswer = await loadClusterPreference(prisma, whereAsked(filter));
+  if (filter.node === undefined) return mayAnswer;
+  const withNode = await prisma.template.findMany({
+    where: { AND: [whereAsked(filter), { cluster: { nodes: { some: { name: filter.node } } } }] },
+    select: { clusterId: true },
+  });
+  const nearby = new Set(withNode.filter(mayAnswer).map(({ clusterId }) => clusterId));
+  return nearby.size === 0 ? mayAnswer : ({ clusterId }) => nearby.has(clusterId);
 }
 
 function toDistribution(

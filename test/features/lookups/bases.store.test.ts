@@ -186,6 +186,19 @@ test('a VMID gives another node the replica on shared storage, but a name follow
   expect(await lookUp('debian')).toEqual([9000, 102, 'NOT_ON_NODE']);
 });
 
+test("a VMID means the template in the node's cluster, whatever it is in another", async () => {
+  const { prisma } = hub.store;
+  await prisma.cluster.create({ data: { id: 'edge', name: 'edge', host: 'edge.test', configured: true } });
+  await prisma.node.create({ data: { clusterId: 'edge', name: 'edge1' } });
+  await prisma.template.createMany({
+    data: [101, 102].map((vmid) => ({ clusterId: 'edge', vmid, node: 'edge1', name: 'rocky' })),
+  });
+  await register(101, 'pve1');
+  await register(102, 'pve2', { isClassTemplate: false, classId: null });
+  expect(await lookUp(101)).toEqual([101, null, null]);
+  expect(await lookUp(102)).toEqual([9000, 102, null]);
+});
+
 test.each(['', 'name: "debian", family: "rocky"'])(
   'resolveTemplate needs one name, unlike (%s)',
   async (names) => {
