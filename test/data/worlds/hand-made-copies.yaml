@@ -1,4 +1,4 @@
-# One template, built by hand on two of three nodes.
+# One template, built by hand on two of three nodes, 40 minutes apart.
 clusters:
   - id: lab
     name: lab
@@ -58,6 +58,6 @@ clusters:
             memory: '1024',
             net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0',
             smbios1: uuid=00000000-0000-4000-8000-000000009001,
-            meta: 'creation-qemu=9.0.2,ctime=1780086400',
+            meta: 'creation-qemu=9.0.2,ctime=1780002400',
           }
         disks: [{ key: scsi0, storage: local-lvm, size: 2G, data: 100M }]
