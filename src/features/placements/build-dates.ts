@@ -2,8 +2,10 @@
  * Dates the originals that count as one template. Their disks cannot be compared, so only the dates tell whether they
  * are one build, and which is the newest. They have no bearing on `current-original.ts`. Everything here is pure.
  */
+import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import type { TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { waitingPeriodMs } from '../../inventory/waiting-period.ts';
+import type { SnapshotTemplate } from './snapshot.ts';
 
 interface Original {
   readonly vmid: number;
@@ -35,6 +37,17 @@ export function byNewestBuild(firstScanAt: FirstScanAt): (a: Original, b: Origin
     isRestored(a) - isRestored(b) ||
     dateOriginal(b, firstScanAt) - dateOriginal(a, firstScanAt) ||
     a.vmid - b.vmid;
+}
+
+/**
+ * Returns whether an original counts for `findSeparateBuilds`. The date on which Template Hub built, transferred or
+ * adopted a template says nothing about its image, and a withdrawn one is no longer replicated.
+ */
+export function hasBuildDate(
+  original: SnapshotTemplate & { readonly builtBy?: string; readonly withdrawal?: string },
+): boolean {
+  const { builtBy, sourceClusterId, withdrawal } = original;
+  return !builtBy && sourceClusterId === null && !isAdoptedOriginal(original) && !withdrawal;
 }
 
 /**

@@ -163,8 +163,14 @@ export {
   type AttemptInputs,
   type RetryDecision,
 } from './retries.ts';
-export { byNewestBuild, describeSeparateBuilds, findSeparateBuilds } from './build-dates.ts';
-export { canStandIn, groupSameNames, listOwnStandIns, toCandidate } from './same-names.ts';
+export { byNewestBuild, describeSeparateBuilds, findSeparateBuilds, hasBuildDate } from './build-dates.ts';
+export {
+  canStandIn,
+  groupMergedOriginals,
+  groupSameNames,
+  listOwnStandIns,
+  toCandidate,
+} from './same-names.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
 export { canReplaceReplica, classifyReplicas } from './replica-classes.ts';

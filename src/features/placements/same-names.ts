@@ -78,6 +78,16 @@ export function groupSameNames<Item extends ProfiledOriginal>(
   };
 }
 
+/** Splits originals that each count as one with some other into the groups that status and plans report. */
+export function groupMergedOriginals<Item extends Pick<ProfiledOriginal, 'name' | 'versionId' | 'profile'>>(
+  merged: readonly Item[],
+): Item[][] {
+  // Only the originals of a family's version count as one across pools.
+  const toKey = ({ name, versionId, profile }: Item) =>
+    JSON.stringify([profile.kind, name, versionId ?? profile.pool]);
+  return [...Map.groupBy(merged, toKey).values()];
+}
+
 /** Lists the displaced originals that serve their own nodes instead of a current one, the last discovered first. */
 export function listOwnStandIns<Item extends ProfiledOriginal>(
   original: Item,

@@ -2,7 +2,7 @@
 
 import { readTemplateRows } from '../../inventory/template-rows.ts';
 import { finalPhases, type EngineCluster } from '../../jobs/index.ts';
-import { readClusterEvaluation, type FailedAttempt } from '../placements/index.ts';
+import { hasBuildDate, readClusterEvaluation, type FailedAttempt } from '../placements/index.ts';
 import { withoutFamilies, type PlanInput, type PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 
@@ -69,6 +69,7 @@ export async function readVersionFacts(
     standings: new Map(
       originals.flatMap(({ vmid, standing }) => (standing ? [[vmid, standing] as const] : [])),
     ),
+    undated: new Set(originals.flatMap((original) => (hasBuildDate(original) ? [] : original.vmid))),
     retiredOrphans,
     abandoned,
     reservedNames,

@@ -1,13 +1,14 @@
 /** Reports originals that `sameName: merge` treats as one template although they differ. */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { formatBytes } from '../../guests/index.ts';
-import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { readProfile } from '../../inventory/lineage/profile.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { isWaitingSince } from '../../inventory/waiting-period.ts';
 import {
   describeSeparateBuilds,
   findSeparateBuilds,
+  groupMergedOriginals,
+  hasBuildDate,
   readEvaluation,
   type ClusterEvaluation,
   type EvaluatedOriginal,
@@ -37,12 +38,8 @@ export const readMergedOriginals: ProblemSource = async (store, clusterIds, cloc
 };
 
 function listGroups({ originals, firstScanAt }: ClusterEvaluation) {
-  const groups = Map.groupBy(
-    originals.filter(({ mergedWith }) => mergedWith.length > 0),
-    // Only the originals of a family's version count as one across pools.
-    ({ kind, name, versionId, profile }) => JSON.stringify([kind, name, versionId ?? profile.pool]),
-  );
-  return [...groups.values()].map((group) => ({ group, firstScanAt }));
+  const merged = originals.filter(({ mergedWith }) => mergedWith.length > 0);
+  return groupMergedOriginals(merged).map((group) => ({ group, firstScanAt }));
 }
 
 /** Warns about originals that were made at different times, once nobody seems to be building on each node in turn. */
@@ -51,7 +48,7 @@ function reportSeparateBuilds(
   firstScanAt: number | undefined,
   now: number,
 ): Problem | undefined {
-  const handMade = group.filter((original) => isMadeByHand(original) && !original.withdrawal);
+  const handMade = group.filter(hasBuildDate);
   const builds = findSeparateBuilds(handMade, firstScanAt);
   if (!builds || isWaitingSince(builds.lastMadeAt, now)) return undefined;
   return createMismatch(handMade, {
@@ -61,11 +58,6 @@ function reportSeparateBuilds(
     message: `${describeGroup(handMade)}. ${describeSeparateBuilds(builds)}. If they are equal, acknowledge this warning`,
     remedy: { commands: builds.others.flatMap((other) => createRenameRemedy(other).commands) },
   });
-}
-
-/** The date on which Template Hub built, transferred or adopted a template says nothing about its image. */
-function isMadeByHand(original: EvaluatedOriginal): boolean {
-  return !original.builtBy && original.sourceClusterId === null && !isAdoptedOriginal(original);
 }
 
 /**

@@ -11,6 +11,7 @@ import {
   findRequirement,
   findSeparateBuilds,
   findSharedStorages,
+  groupMergedOriginals,
   listOwnStandIns,
   outdatedKept,
   permitsUpdate,
@@ -286,12 +287,13 @@ function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Re
 export function listSameNameNotes({ input, model }: PlanContext): string[] {
   if (input.policy.sameName !== 'merge') return [];
   const merged = model.sources.filter((source) => model.listSameNames(source).length > 0);
-  const groups = Map.groupBy(merged, ({ kind, name, row }) => `${kind} ${name} ${row?.versionId ?? ''}`);
-  return [...groups.values()].flatMap(([first]) => {
+  return groupMergedOriginals(merged).flatMap((members) => {
+    const [first] = members;
     if (!first) return [];
     const group = [first, ...model.listSameNames(first)];
     const places = group.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
-    const builds = findSeparateBuilds(group, input.firstScanAt);
+    const dated = members.filter(({ vmid }) => !input.undated?.has(vmid));
+    const builds = findSeparateBuilds(dated, input.firstScanAt);
     const advice = builds
       ? `${describeSeparateBuilds(builds)}. If they are equal, acknowledge the warning in "template-hub status"`
       : 'If they are unrelated, rename them or set sameName: separate in the policy';

@@ -272,6 +272,8 @@ export interface PlanInput extends FamilyPlanFacts {
   running: readonly RunningStep[];
   /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
   firstScanAt?: number;
+  /** VMIDs of the recorded originals that do not count as separate builds (see `hasBuildDate`). */
+  undated?: ReadonlySet<number>;
   /** The standing of each original that shares its name, by VMID. */
   standings?: ReadonlyMap<number, Standing>;
   /** The nodes on which an original's replicas yield their name to a namesake, by the VMID of the original. */

@@ -38,6 +38,17 @@ describe('originals with the same name', () => {
     ]);
   });
 
+  it('get one note for each pool', () => {
+    const inPool = byHand.map(({ vmid, node }) => ({
+      ...template({ vmid: vmid + 100, node, name: 'debian' }),
+      pool: 'tenant',
+    }));
+    expect(plan({}, [...byHand, ...inPool]).notes).toEqual([
+      expect.stringContaining('100 on pve1, 101 on pve2'),
+      expect.stringContaining('200 on pve1, 201 on pve2'),
+    ]);
+  });
+
   it('are not merged with the base templates of classes', () => {
     const marker = { kind: 'class-base', source: 900, classId: 5 } as const;
     const base = template({ vmid: 300, node: 'pve3', name: 'debian', marker });
