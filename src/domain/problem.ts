@@ -18,6 +18,14 @@ const defaultSeverities = {
   PENDING: 'INFO',
 } as const;
 
+/** Inputs of `recoverTemplate`. `vmid` and `node` are set only if the former ones cannot be used. */
+export interface SuggestedRecovery {
+  readonly name: string;
+  readonly from?: number;
+  readonly vmid?: number;
+  readonly node?: string | null;
+}
+
 /** What resolves a problem or shows its details. */
 export interface Remedy {
   /** Shell commands, to be run in order where `groupByHost` says. Built from codes and fields, never from the text of a message. */
@@ -32,6 +40,8 @@ export interface Remedy {
     /** Whether it deletes a guest, or discards edits or work in progress. Default: false. */
     readonly isDestructive?: boolean;
   };
+  /** Set if the commands recover an original. Unlike `action`, it may leave the choice of the image to a person. */
+  readonly recovery?: SuggestedRecovery;
   /** What to do instead, if the right answer depends on what the administrator intended. */
   readonly alternative?: Omit<Remedy, 'alternative'>;
 }
@@ -46,6 +56,8 @@ export interface Problem extends Reason {
   readonly subject: string;
   /** A few words that make sense without the message, because they can become the headline of the status. */
   readonly title: string;
+  /** Two sentences that can stand in for a long message. */
+  readonly summary?: string;
   /** Null if the problem is not specific to a cluster. */
   readonly clusterId: string | null;
   readonly nodes: readonly string[];

@@ -33,10 +33,10 @@ export function describeAdoption({ vmid, node }: Guest, name?: string): string {
   return `${vmid} on ${node} becomes the original${name ? ` ${name}` : ''}. It keeps its own VMID and node.`;
 }
 
-/** Cautions that a deleted bad build is listed beside the images that it replaced. Returns undefined if it cannot be. */
+/** Says how to choose between a deleted build and the images before it. Returns undefined if there is no such choice. */
 export function describeDeletedImages(
-  images: readonly { readonly keptUntil: string | null }[],
+  images: readonly { readonly isDeletedBuild: boolean }[],
 ): string | undefined {
-  if (images.length < 2 || images.every(({ keptUntil }) => keptUntil !== null)) return undefined;
-  return '"Deleted" marks what the nodes had when the original was deleted. That may be a bad build, so check the dates.';
+  if (images.length < 2 || !images.some(({ isDeletedBuild }) => isDeletedBuild)) return undefined;
+  return 'Choose the deleted build only if it was deleted by mistake. If it was bad, choose the last image that worked.';
 }

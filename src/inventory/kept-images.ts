@@ -1,6 +1,7 @@
 /** Lists the images that only replicas still hold, because their original was deleted, rebuilt or has lost a disk. */
 import { whereActsAsOriginal, whereReplica } from '../domain/template-role.ts';
 import type { Database } from '../store/database.ts';
+import { markDeletedBuilds } from './deleted-builds.ts';
 import { readLostProfile } from './lineage/adoption.ts';
 import { wasCopyReopened } from './lineage/generation.ts';
 import { readProfile, type TemplateProfile } from './lineage/profile.ts';
@@ -16,6 +17,8 @@ export interface KeptImage {
   readonly copy: TemplateRow;
   /** The intact ones come first. */
   readonly copies: readonly TemplateRow[];
+  /** See `markDeletedBuilds`. */
+  readonly isDeletedBuild: boolean;
   /** When the image came into use, if that is known. */
   readonly since: Date | null;
   /** When it was replaced or its original was found deleted, if that is known. */
@@ -28,7 +31,10 @@ export interface KeptImage {
   readonly hasRevocation?: boolean;
 }
 
-/** Reads a cluster's kept images, the newest first. A legacy replica is omitted, because nothing proves its content. */
+/**
+ * Reads a cluster's kept images, the newest first and deleted builds last. A legacy replica is omitted, because
+ * nothing proves its content.
+ */
 export async function readKeptImages(
   database: Pick<Database, 'template' | 'revokedBuild'>,
   clusterId: string,
@@ -51,9 +57,11 @@ export async function readKeptImages(
   });
   const revocations = await database.revokedBuild.findMany({ where: { revokedFrom: { not: null } } });
   const revoked = new Set(revocations.map(({ buildId }) => buildId));
-  return [...Map.groupBy(rows.toSorted(byPreference), getContentKey).values()]
+  const images = [...Map.groupBy(rows.toSorted(byPreference), getContentKey).values()]
     .flatMap((copies) => describeImage(copies, originals, revoked) ?? [])
     .toSorted((a, b) => Number(b.since) - Number(a.since) || b.copy.vmid - a.copy.vmid);
+  const builds = originals.filter(({ history }) => history !== 'RECOVERED').map((row) => readProfile(row));
+  return markDeletedBuilds(images, builds);
 }
 
 /** Returns whether the scans have found a copy unchanged, and with its marker. */
@@ -71,7 +79,7 @@ function describeImage(
   copies: readonly TemplateRow[],
   originals: readonly TemplateRow[],
   revoked: ReadonlySet<string>,
-): KeptImage | undefined {
+): Omit<KeptImage, 'isDeletedBuild'> | undefined {
   const [copy] = copies;
   if (!copy) return undefined;
   const source =

@@ -27,6 +27,7 @@ const changePhrases: Readonly<Record<ChangeKind, string>> = {
   MISSING: 'was deleted',
   REAPPEARED: 'has reappeared',
   REPLICATED: 'was created as a replica',
+  RECOVERED: 'was recovered',
   REBUILT: 'was rebuilt',
   OUTDATED: 'is outdated because its original has changed',
   MODIFIED: 'was modified',

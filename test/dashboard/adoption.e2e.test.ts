@@ -74,11 +74,8 @@ test('the replicas of a deleted original stay in the matrix until the problem re
 
   const overview = await dashboard.open('/');
   await overview.locator('.can-wait > summary').click();
-  const answers = overview
-    .locator('.problems li', { hasText: 'Original deleted' })
-    .locator('.actions button');
-  await expect.poll(() => answers.allTextContents()).toEqual(['Recover', 'Remove replicas', 'Acknowledge']);
-  await answers.nth(1).click();
+  await overview.locator('.problems summary').click();
+  await overview.getByRole('button', { name: 'Remove replicas' }).click();
   // Neither the problem's button nor the one that confirms it is primary.
   await expect
     .poll(() => overview.locator('button.danger:not(.primary)', { hasText: 'Remove replicas' }).count())
@@ -104,7 +101,7 @@ test("a deleted original's page lists its image and recovers it", async () => {
   const dialog = page.getByRole('dialog');
   await dialog.getByText('(9000) on pve1').waitFor();
   await dialog.getByRole('button', { name: 'Recover' }).click();
-  await page.getByRole('cell', { name: /^Replaced/ }).waitFor();
+  await page.locator('td[data-name="Kept until"]', { hasText: /\d/ }).waitFor();
   await previousImages.getByText(/^[1-9]/).waitFor();
   const recovered = await dashboard.hub().store.prisma.template.findFirst({ where: { vmid: 9000 } });
   expect(recovered).toMatchObject({ state: 'PRESENT', history: 'RECOVERED', integrity: 'VERIFIED' });

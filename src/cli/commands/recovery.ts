@@ -38,6 +38,7 @@ const imageFields = graphql(`
     since
     until
     keptUntil
+    isDeletedBuild
     copy {
       vmid
       node
@@ -155,12 +156,12 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
 /** Formats kept images as a table, and says so if the bad build may be among them. */
 export function describeKeptImages(images: readonly ImageView[]): Block[] {
   const hasPools = new Set(images.map(({ copy }) => copy.pool)).size > 1;
-  const rows = images.map(({ copy, since, until, keptUntil }) => [
+  const rows = images.map(({ copy, since, until, keptUntil, isDeletedBuild }) => [
     copy.vmid,
     copy.node,
     hasPools ? copy.pool : null,
     since ? formatMinute(since) : 'unknown',
-    `${keptUntil ? 'replaced' : 'deleted'} ${until ? formatMinute(until) : ''}`.trim(),
+    until ? `${isDeletedBuild ? 'deleted' : 'replaced'} ${formatMinute(until)}` : null,
     copy.diskBytes === null ? null : formatBytes(copy.diskBytes),
     keptUntil?.slice(0, 10) ?? null,
   ]);

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { Advice, Commands } from '../components/snippet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError, type FieldError } from '../live/client.ts';
+import { omitFlags } from '../texts/flags.ts';
 
 export type { FieldError };
 
@@ -77,11 +78,22 @@ export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
     <div class="notice bad" role="alert" ref={revealInDialog}>
       {errors.map(({ message, field, commands = [] }) => (
         <div key={`${field?.join('.')} ${message}`}>
-          {message.includes('\n') ? <Advice message={message} /> : message}
-          {commands.length > 0 && <p>An administrator can fix this.</p>}
-          <Commands commands={commands} label="commands for a Proxmox node" />
+          {message.includes('\n') ? <Advice message={omitFlags(message)} /> : omitFlags(message)}
+          <ErrorCommands commands={commands} />
         </div>
       ))}
     </div>
+  );
+}
+
+function ErrorCommands({ commands }: { commands: readonly string[] }) {
+  if (commands.length === 0) return null;
+  // Proxmox commands are the only way forward, but most users of the dashboard do not need those of the CLI.
+  const isForCli = commands.every((command) => command.startsWith('template-hub '));
+  return (
+    <details open={!isForCli}>
+      <summary>An administrator can fix this.</summary>
+      <Commands commands={commands} label="commands for a Proxmox node" />
+    </details>
   );
 }

@@ -12,6 +12,7 @@ const phrases: Readonly<Record<ChangeRow['kind'], readonly [event: string, prepo
   REVOKED: ['revoked'],
   UNREVOKED: ['no longer revoked'],
   REBUILT: ['rebuilt', 'on'],
+  RECOVERED: ['recovered', 'on'],
   REGISTERED: ['registered for a class', 'on'],
   REMOVED: ['removed', 'from'],
   RENAMED: ['renamed', 'on'],

@@ -69,6 +69,7 @@ export const changeLabels: Readonly<Record<ChangeKind, string>> = {
   REVOKED: 'Revoked',
   UNREVOKED: 'Revocation undone',
   REBUILT: 'Rebuilt',
+  RECOVERED: 'Recovered',
   REGISTERED: 'Registered for a class',
   REMOVED: 'Removed',
   RENAMED: 'Renamed',

@@ -161,7 +161,7 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
     text ? `. ${text}` : [],
   );
   const remains = replicas.map(formatGuest).join(', ');
-  return createProblem(
+  const problem = createProblem(
     { ...first, nodes: [...new Set(replicas.flatMap(({ node }) => node ?? []))] },
     {
       discriminator: first.buildId ?? first.sourceVmid,
@@ -174,6 +174,11 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
       ...suggestion,
     },
   );
+  const recovery = problem.remedy?.recovery;
+  if (!recovery) return problem;
+  const state = failedSuccessor?.explanation ?? 'only copies of it remain';
+  const choice = recovery.from === undefined ? ', or an earlier image if this one was bad' : ' from a copy';
+  return { ...problem, summary: `${original} was deleted, and ${state}. You can recover it${choice}.` };
 }
 
 /** Says what will happen to the replicas without anyone acting. Returns undefined if a person must decide. */

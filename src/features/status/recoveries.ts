@@ -64,22 +64,24 @@ export function suggestRecovery(
   const deletion = occupant ? [formatRemoval(occupant)] : [];
   const first = occupant ? `delete ${formatGuest(occupant)} and then ` : '';
   const where = isReused ? ` under any free VMID, because ${holder.name} now has ${formerVmid}` : '';
+  const recovery = { name, ...(isReused && { vmid }), ...(place && { node }) };
   // The original may have been deleted because it was broken, so no remedy chooses among several images.
   if (!isChosen && images.some((other) => other !== image && other.original.name === name))
     return {
       advice: `${first}recover it${where}. Several images are kept, so choose an earlier one if this one was broken`,
-      remedy: { commands: [...deletion, command] },
+      remedy: { commands: [...deletion, command], recovery },
     };
   const advice = `${first}recover it from a copy${where}`;
-  // A button can neither delete a template nor ask for another VMID.
-  if (holder) return { advice, remedy: { commands: [...deletion, command] } };
+  const chosen = { ...recovery, from: image.copy.vmid };
+  // A mutation can neither delete a template nor ask for another VMID.
+  if (holder) return { advice, remedy: { commands: [...deletion, command], recovery: chosen } };
   const action = {
     label: 'Recover',
     mutation: 'recoverTemplate',
     input: { clusterId: cluster.id, name, from: copy.vmid, node },
     confirmation: `${describeRecovery(copy, { name, vmid, node })} ${unrecoveredSettings}.`,
   };
-  return { advice, remedy: createRemedy(command, action) };
+  return { advice, remedy: { ...createRemedy(command, action), recovery: chosen } };
 }
 
 /** The way back for an image that cannot be recovered. `name` is that of the lost original. */

@@ -166,6 +166,7 @@ export const ChangeKind = defineEnum<stored.ChangeKind>('ChangeKind', {
     MISSING: 'A complete scan of the cluster found that the template no longer exists.',
     REAPPEARED: 'A scan found a template that had previously been marked as missing.',
     REPLICATED: 'A run created the replica.',
+    RECOVERED: 'A recovery made the original again from a kept copy.',
     REBUILT: "The template's content was replaced.",
     OUTDATED: 'The copy became outdated because the content or the settings of its original changed.',
     MODIFIED: 'A scan found that the copy was edited by hand.',

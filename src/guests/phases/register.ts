@@ -92,7 +92,8 @@ export function recordCreatedOriginal(
 ): Promise<void> {
   const source = { sourceVmid: null, sourceNode: null, sourceGeneration: null, copiedAt: null };
   const lineage = { isReplica: false, isClassTemplate: false, ...source, buildId };
-  return saveTemplate(database, step, { lineage, now, kind: 'DISCOVERED', detail });
+  const kind = step.kind === 'RECOVER' ? 'RECOVERED' : 'DISCOVERED';
+  return saveTemplate(database, step, { lineage, now, kind, detail });
 }
 
 /** Saves a transferred template without waiting for the next scan of the target cluster. */
@@ -152,7 +153,7 @@ export async function recordDeletedTemplate(
 }
 
 interface SavedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
-  readonly kind: 'REPLICATED' | 'DISCOVERED';
+  readonly kind: 'REPLICATED' | 'DISCOVERED' | 'RECOVERED';
   readonly lineage: Pick<
     TemplateRow,
     | 'isReplica'

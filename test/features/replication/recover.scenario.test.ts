@@ -164,7 +164,12 @@ test('once the bad build is deleted, nothing chooses its image unasked', async (
   expect(await lab.readRemedy()).toEqual(['template-hub template recover noble --cluster lab']);
   expect(await lab.refuse('noble')).toMatchObject({ code: 'IMAGE_AMBIGUOUS' });
   expect(await lab.hubJson('template', 'show', '500')).toMatchObject([
-    { keptImages: [{ copy: { vmid: lab.findCopy('bad') }, keptUntil: null }, { copy: { vmid: lab.kept } }] },
+    {
+      keptImages: [
+        { copy: { vmid: lab.kept }, isDeletedBuild: false },
+        { copy: { vmid: lab.findCopy('bad') }, keptUntil: null, isDeletedBuild: true },
+      ],
+    },
   ]);
 });
 

@@ -6,6 +6,7 @@ import { usePreview } from '../../actions/use-preview.ts';
 import { Lines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
 import { graphql, type VariablesOf } from '../../live/graphql.ts';
+import { omitFlags } from '../../texts/flags.ts';
 import { pluralize } from '../../texts/format.ts';
 import { classFieldTexts, parseStudents, type ClassForm } from './class-form.ts';
 
@@ -138,7 +139,7 @@ function RosterPreview({ value: { students, rosterOptions }, change }: RosterPro
       />
       {plan.warnings.map((warning) => (
         <p key={warning} class="notice warn">
-          {warning}
+          {omitFlags(warning)}
         </p>
       ))}
       <p>{pluralize(plan.students.length, 'student')}:</p>

@@ -7,6 +7,7 @@ import { Commands, ErrorNotice } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusters } from '../../live/use-clusters.ts';
+import { omitFlags } from '../../texts/flags.ts';
 import { ImageFacts } from './builds.tsx';
 import { checkSourceDocument, presetsDocument, type Definition, type SourceCheck } from './documents.ts';
 import { ruleFieldTexts, type RulesForm } from './family-form.ts';
@@ -73,10 +74,7 @@ export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
         <>
           {hasPreset && <TextField {...bind('source.mirror')} type="url" />}
           <TextField {...bind('source.packages')} />
-          <small>
-            Other settings are kept. To see them, run{' '}
-            <code>template-hub family show {form.name} --definition</code>
-          </small>
+          <small>Other settings are kept.</small>
         </>
       )}
     </>
@@ -163,7 +161,7 @@ function CheckResult({ check }: { check: SourceCheck }) {
           {action === 'REVOKED' && `The newest version, ${version}, was revoked. Waiting for the next image.`}
         </p>
       ) : (
-        !isExplained && <ErrorNotice message={reason} />
+        !isExplained && <ErrorNotice message={omitFlags(reason)} />
       )}
       {check.preconditions.map(({ isBlocking, message, commands }) => (
         <div key={message} class={isBlocking ? 'notice bad' : 'notice warn'}>

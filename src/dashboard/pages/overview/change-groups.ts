@@ -49,6 +49,7 @@ const maxGapMs = 24 * 3_600_000;
 const causesOfCopies: ReadonlySet<TemplateEvent['kind']> = new Set([
   'DISCOVERED',
   'REBUILT',
+  'RECOVERED',
   'REAPPEARED',
   'EDITED',
   'REPLICA_LOST',
@@ -77,6 +78,7 @@ export function describeChangeGroup({ kind, fromNode, members }: ChangeGroup): s
   const copies = formatNodes(members.filter((member) => member.kind !== kind).map(({ node }) => node));
   if (kind === 'USED_FOR_CLASS') return `used for a class on ${formatNodes(nodes)}`;
   if (kind === 'REBUILT') return copies ? `rebuilt, and copied to ${copies}` : 'rebuilt';
+  if (kind === 'RECOVERED') return copies ? `recovered, and copied to ${copies}` : 'recovered';
   if (kind === 'EDITED') {
     // An update in place records no change, but makes the replica match again.
     const updated = formatNodes(

@@ -11,7 +11,9 @@ import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { refetchAll } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
+import { omitFlags } from '../../texts/flags.ts';
 import { formatDateTime, formatNumber, pluralize } from '../../texts/format.ts';
+import { RecoverSheet } from '../templates/recover-sheet.tsx';
 import { appearances } from './headline.tsx';
 
 export const problemFields = graphql(`
@@ -23,6 +25,7 @@ export const problemFields = graphql(`
     subject
     title
     message
+    summary
     clusterId
     vmid
     warnsAt
@@ -36,8 +39,20 @@ export const problemFields = graphql(`
       confirmation
       isDestructive
     }
+    recovery {
+      name
+      from
+      vmid
+      node
+    }
     alternative {
       commands
+      recovery {
+        name
+        from
+        vmid
+        node
+      }
       action {
         label
         mutation
@@ -109,17 +124,15 @@ interface ProblemItemProps {
 }
 
 function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
-  const { key, severity, title, message, action, acknowledged, acknowledgedUntil } = problem;
+  const { key, severity, title, message, summary, acknowledged, acknowledgedUntil } = problem;
   const { alternative, warnsAt } = problem;
   const { color, Icon } = appearances[acknowledged ? 'INFO' : severity];
-  const [dialog, setDialog] = useState<'action' | 'alternative' | 'acknowledge'>();
-  const chosen = dialog === 'alternative' ? alternative?.action : dialog === 'action' && action;
+  const [isAcknowledging, setAcknowledging] = useState(false);
   const [day, setDay] = useState('');
   const { href, label } = locateProblem(problem);
   const canAct = canActAs('OPERATOR');
   // Repeating a blocked copy helps only once someone has removed the obstacle.
-  const isRemedy = action !== null && canAct && !isBlockedCopy(problem);
-  const close = () => setDialog(undefined);
+  const isRemedy = canApply(problem) && !isBlockedCopy(problem);
   // Without a time, the date would be read as UTC.
   const acknowledge = () =>
     execute('acknowledgeProblem', { key, until: day ? new Date(`${day}T00:00`) : null });
@@ -131,14 +144,14 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
             <Icon /> {title} {cluster && <small>· {cluster}</small>}
           </h2>
         )}
-        <div>{message}</div>
+        <div>{summary ?? message}</div>
         {warnsAt !== null && !acknowledged && (
           <small>Becomes a warning on {formatDateTime(Date.parse(warnsAt))}</small>
         )}
         {acknowledgedUntil !== null && (
           <small>Acknowledged until {formatDateTime(Date.parse(acknowledgedUntil))}</small>
         )}
-        <ProblemCommands problem={problem} />
+        <ProblemDetails problem={problem} />
       </div>
       <div class="actions">
         {!isRemedy && (
@@ -146,36 +159,24 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
             {label}
           </a>
         )}
-        {action && canAct && (
-          <button
-            type="button"
-            class={getButtonClass({ isDestructive: action.isDestructive, isPreferred: isRemedy })}
-            onClick={() => setDialog('action')}
-          >
-            {action.label}
-          </button>
-        )}
-        {canAct && alternative?.action && (
-          <button
-            type="button"
-            class={getButtonClass({ isDestructive: alternative.action.isDestructive, isPreferred: false })}
-            onClick={() => setDialog('alternative')}
-          >
-            {alternative.action.label}
-          </button>
-        )}
+        <RemedyButton problem={problem} remedy={problem} isPreferred={isRemedy} />
+        {alternative && summary === null && <RemedyButton problem={problem} remedy={alternative} />}
         {canAct && acknowledged && (
           <ActionButton action={() => execute('unacknowledgeProblem', { key })}>Reopen</ActionButton>
         )}
         {canAct && !acknowledged && (
-          <button type="button" onClick={() => setDialog('acknowledge')}>
+          <button type="button" onClick={() => setAcknowledging(true)}>
             Acknowledge
           </button>
         )}
       </div>
-      {chosen && <RemedySheet problem={problem} action={chosen} onClose={close} />}
-      {dialog === 'acknowledge' && (
-        <FormSheet title={title} onClose={close} start="Acknowledge" action={acknowledge}>
+      {isAcknowledging && (
+        <FormSheet
+          title={title}
+          onClose={() => setAcknowledging(false)}
+          start="Acknowledge"
+          action={acknowledge}
+        >
           <p>The problem stays out of the headline and notifications unless it gets worse or recurs.</p>
           <TextField name="until" type="date" label="Until (optional)" value={day} change={setDay} />
         </FormSheet>
@@ -184,19 +185,62 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
   );
 }
 
-function ProblemCommands({ problem: { title, commands, action, alternative } }: { problem: Problem }) {
-  if (commands.length === 0) return null;
+/** Folds away the commands. If a summary stands in for the message, that and the alternative's button are here too. */
+function ProblemDetails({ problem }: { problem: Problem }) {
+  const { title, message, summary, commands, action, alternative } = problem;
+  if (commands.length === 0 && summary === null) return null;
   return (
-    <details open={!action && (commands.length > 1 || alternative !== null)}>
-      <summary>Commands</summary>
+    <details open={!action && summary === null && (commands.length > 1 || alternative !== null)}>
+      <summary>{summary === null ? 'Commands' : 'Details and other options'}</summary>
+      {summary !== null && <p>{message}</p>}
       <Commands commands={commands} label={title} />
       {alternative && (
         <>
-          <p>Or instead:</p>
+          <p>
+            {alternative.action ? `Or ${alternative.action.label.toLowerCase()} instead:` : 'Or instead:'}
+          </p>
           <Commands commands={alternative.commands} label={`${title}, alternative`} />
+          {summary !== null && <RemedyButton problem={problem} remedy={alternative} />}
         </>
       )}
     </details>
+  );
+}
+
+type Remedy = Pick<Problem, 'action' | 'recovery'>;
+
+function canApply({ action, recovery }: Remedy): boolean {
+  return recovery ? canActAs('ADMIN') : action !== null && canActAs('OPERATOR');
+}
+
+interface RemedyButtonProps {
+  readonly problem: Problem;
+  readonly remedy: Remedy;
+  readonly isPreferred?: boolean;
+}
+
+/** Renders a remedy's button and its dialog, if the user may apply it. */
+function RemedyButton({ problem, remedy, isPreferred = false }: RemedyButtonProps) {
+  const [isOpen, setOpen] = useState(false);
+  if (!canApply(remedy)) return null;
+  const { action, recovery } = remedy;
+  const close = () => setOpen(false);
+  const sheet = recovery ? (
+    <RecoverSheet clusterId={problem.clusterId ?? ''} suggestion={recovery} onClose={close} />
+  ) : (
+    action && <RemedySheet problem={problem} action={action} onClose={close} />
+  );
+  return (
+    <>
+      <button
+        type="button"
+        class={getButtonClass({ isDestructive: action?.isDestructive ?? false, isPreferred })}
+        onClick={() => setOpen(true)}
+      >
+        {recovery ? 'Recover' : action?.label}
+      </button>
+      {isOpen && sheet}
+    </>
   );
 }
 
@@ -217,7 +261,7 @@ function RemedySheet({ problem, action, onClose }: RemedySheetProps) {
       action={() => execute(action.mutation, action.input)}
       onClose={onClose}
     >
-      <p>{action.confirmation ?? problem.message}</p>
+      <p>{omitFlags(action.confirmation ?? problem.message)}</p>
       <a href={href}>{label}</a>
     </FormSheet>
   );

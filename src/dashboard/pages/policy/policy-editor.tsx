@@ -40,7 +40,7 @@ const sourceDescriptions = {
   DEFAULT: 'This cluster uses the default policy.',
 } satisfies Record<Policy['source'], string>;
 
-const jsonLabel = 'JSON for the clusters file or “template-hub replicate policy set --file”';
+const jsonLabel = 'JSON for the clusters file or the command line';
 
 /** Shows the policy form with a live preview of how the edits affect the plan. */
 export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {

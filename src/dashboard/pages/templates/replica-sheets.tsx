@@ -4,6 +4,7 @@ import { ActionSheet, FormSheet, type ActionRequest, type ActionResult } from '.
 import { formatGuest, formatReason, Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
+import { omitFlags } from '../../texts/flags.ts';
 import { pluralize } from '../../texts/format.ts';
 
 const replicateDocument = graphql(mutation('replicate', 'runs { databaseId } plans { ...Plan }'), [
@@ -143,7 +144,7 @@ function describeRemoval({ remove, keep, warnings }: RemovalPreview) {
       <Lines items={remove.map(formatGuest)} />
       {warnings.map((text) => (
         <p key={text}>
-          <strong>{text}</strong>
+          <strong>{omitFlags(text)}</strong>
         </p>
       ))}
       {keep.length > 0 && <p>{pluralize(keep.length, 'replica')} would be kept:</p>}

@@ -18,9 +18,11 @@ import { osLabels } from '../../texts/states.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
 import { hasReplicas, isCopied, lacksCopies } from './filter.ts';
-import { KeptImages, useKeptImages } from './kept-images.tsx';
+import { useKeptImages } from './image-parts.tsx';
+import { KeptImages } from './kept-images.tsx';
 import { Lineage } from './lineage.tsx';
 import { sortPlacements } from './originals.ts';
+import { AfterRecovery } from './recovery-progress.tsx';
 import { RemoveSheet, ReplicateSheet, RestoreSheet, StopCopyingSheet } from './replica-sheets.tsx';
 import { TemplateTag } from './template-tag.tsx';
 
@@ -63,6 +65,12 @@ type Template = NonNullable<TemplateData['template']>;
 
 /** Shows a template's lineage, details and clone commands, and the history of it and its copies. */
 export function TemplatePage() {
+  const runNumber = parseInteger(useRoute().query['recovery'] ?? '');
+  const page = <TemplateLoader />;
+  return runNumber > 0 ? <AfterRecovery runNumber={runNumber}>{page}</AfterRecovery> : page;
+}
+
+function TemplateLoader() {
   const { clusterId = '', vmid = '' } = useRoute().params;
   const variables = { clusterId, vmid: parseInteger(vmid) };
   const result = useQuery(templateDocument, variables, {
@@ -133,7 +141,7 @@ interface TemplateDetailsProps {
 function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
   const [dialog, open] = useState<Dialog>();
   const { name, vmid, clusterId, isReplica, integrityDetail } = template;
-  const kept = useKeptImages(clusterId ?? '', vmid);
+  const kept = useKeptImages({ clusterId: clusterId ?? '', vmid });
   const close = () => {
     open(undefined);
     void refetch();

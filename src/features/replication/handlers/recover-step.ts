@@ -151,7 +151,7 @@ function recordOriginal(
       await recordCreatedOriginal(database, done, {
         now,
         buildId,
-        detail: `recovered from ${step.sourceVmid}`,
+        detail: `from copy ${step.sourceVmid}`,
       });
       await database.template.updateMany({
         where: { clusterId: step.clusterId, vmid: address.vmid, state: 'PRESENT' },

@@ -1,4 +1,4 @@
-import type { Problem, Remedy } from '../../../domain/problem.ts';
+import type { Problem, Remedy, SuggestedRecovery } from '../../../domain/problem.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
@@ -50,6 +50,22 @@ const ProblemAction = builder.objectRef<NonNullable<Remedy['action']>>('ProblemA
   }),
 });
 
+const ProblemRecovery = builder.objectRef<SuggestedRecovery>('ProblemRecovery').implement({
+  description: 'Suggested inputs of `recoverTemplate`.',
+  fields: (t) => ({
+    name: t.exposeString('name', { description: 'Name of the original.' }),
+    from: t.exposeInt('from', {
+      nullable: true,
+      description: 'VMID of a kept copy. Null if a person must choose among the `keptImages`.',
+    }),
+    vmid: t.exposeInt('vmid', { nullable: true, description: 'Another VMID, if the former one is taken.' }),
+    node: t.exposeString('node', {
+      nullable: true,
+      description: 'Another node, if the former one is offline.',
+    }),
+  }),
+});
+
 const ProblemAlternative = builder.objectRef<Remedy>('ProblemAlternative').implement({
   description: 'Another way to resolve a problem.',
   fields: (t) => ({
@@ -59,6 +75,11 @@ const ProblemAlternative = builder.objectRef<Remedy>('ProblemAlternative').imple
       nullable: true,
       description: 'The mutation that does the same. Null if there is none.',
       resolve: ({ action }) => action,
+    }),
+    recovery: t.expose('recovery', {
+      type: ProblemRecovery,
+      nullable: true,
+      description: 'The recovery that `commands` make. Null if they make none.',
     }),
   }),
 });
@@ -97,6 +118,10 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
       resolve: ({ waiting }) => (waiting ? new Date(waiting.until) : null),
     }),
     message: t.exposeString('message', { description: 'Human-readable explanation.' }),
+    summary: t.exposeString('summary', {
+      nullable: true,
+      description: 'Two sentences that can stand in for a long `message`. Null for most problems.',
+    }),
     commands: t.stringList({
       description:
         'Commands that resolve the problem or show its details, to be run in order. One that ends with `# as root on <node>` runs there, other Proxmox tools run on any node of the cluster, and the rest on the Template Hub host.',
@@ -113,6 +138,12 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
       nullable: true,
       description: 'What to do instead of `commands` or `action`. Null if the problem has only one answer.',
       resolve: ({ remedy }) => remedy?.alternative,
+    }),
+    recovery: t.field({
+      type: ProblemRecovery,
+      nullable: true,
+      description: 'The recovery that `commands` make. Null if they make none.',
+      resolve: ({ remedy }) => remedy?.recovery,
     }),
     since: t.expose('since', {
       type: 'DateTime',

@@ -33,6 +33,9 @@ const KeptImageRef = builder.objectRef<KeptImage>('KeptImage').implement({
       nullable: true,
       description: 'When it was replaced, or its original was found deleted. Null if unknown.',
     }),
+    isDeletedBuild: t.exposeBoolean('isDeletedBuild', {
+      description: 'Whether its original was deleted and no rebuild followed, as happens to a bad build.',
+    }),
     keptUntil: t.expose('keptUntil', {
       type: 'DateTime',
       nullable: true,
@@ -53,7 +56,7 @@ builder.queryField('keptImages', (t) =>
       }),
     },
     description:
-      'Lists the images from which `recoverTemplate` can make an original again, the newest first.',
+      'Lists the images from which `recoverTemplate` can make an original again, the newest first. Deleted builds come last.',
     resolve: async (_parent, { clusterId, name, vmid }, context) => {
       const { prisma } = context;
       await requireCluster(prisma, { clusterId });

@@ -132,3 +132,11 @@ test('more than three nodes are counted', () => {
   const copies = [2, 3, 4, 5].map((index) => ({ ...copied, vmid: 900 + index, node: `pve${index}` }));
   expect(summarize(copies)).toEqual(['web copied to 4 nodes']);
 });
+
+test('a recovery after a deletion is not a rebuild', () => {
+  const recovered: Change = { kind: 'RECOVERED', step: { ...step, kind: 'RECOVER', sourceVmid: 900 } };
+  expect(summarize([missing], [recovered], [copied])).toEqual([
+    'web deleted from pve1',
+    'web recovered, and copied to pve2',
+  ]);
+});

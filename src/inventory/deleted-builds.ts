@@ -1,0 +1,25 @@
+/** Tells which kept image was deleted without a rebuild. People delete a build because it is bad, so lists put it last. */
+import type { TemplateProfile } from './lineage/profile.ts';
+
+type Build = Pick<TemplateProfile, 'name' | 'pool' | 'discoveredAt'>;
+
+/**
+ * Marks the last build of each name and pool if its original is gone, and moves it behind the other images. The state
+ * of the copies cannot tell that, because a script that rebuilds a template also deletes the good original first.
+ *
+ * @param images - The newest first.
+ * @param originals - The existing originals, except recovered ones, which are not a further build.
+ */
+export function markDeletedBuilds<Image extends { readonly original: Build; readonly until: Date | null }>(
+  images: readonly Image[],
+  originals: readonly Build[],
+): (Image & { isDeletedBuild: boolean })[] {
+  const marked = images.map((image) => {
+    const { name, pool, discoveredAt } = image.original;
+    const isNamesake = (other: Build) => other.name === name && other.pool === pool;
+    const isNewest = images.find(({ original }) => isNamesake(original)) === image;
+    const hasOriginal = originals.some((other) => isNamesake(other) && other.discoveredAt >= discoveredAt);
+    return { ...image, isDeletedBuild: image.until !== null && isNewest && !hasOriginal };
+  });
+  return marked.toSorted((a, b) => Number(a.isDeletedBuild) - Number(b.isDeletedBuild));
+}

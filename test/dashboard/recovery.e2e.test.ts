@@ -1,0 +1,77 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { worldSchema } from '../../src/simulator/world/schema.ts';
+import { buildTemplate, buildWorld } from '../features/replication/support/small-world.ts';
+import { openDashboard } from './support/open-dashboard.ts';
+
+/** Rebuilds 9000, and deletes the result once it is replicated. `good` and `bad` are the VMIDs of the two images' copies. */
+async function openAfterDeletedBuild() {
+  const dashboard = await openDashboard({
+    world: worldSchema.parse(buildWorld({ storage: 'data', nodes: 2, shared: 0 })),
+    speed: 200,
+    config: { scanInterval: 1000, replicationInterval: 3_600_000 },
+  });
+  onTestFinished(() => dashboard.close());
+  const { jobs, store } = dashboard.hub();
+  const waitForCopy = async (state: 'PREVIOUS' | 'ORPHANED') => {
+    await expect.poll(() => store.prisma.template.count({ where: { state } })).toBe(1);
+    await jobs?.settled();
+    return (await store.prisma.template.findFirstOrThrow({ where: { state } })).vmid;
+  };
+  const destroy = () =>
+    dashboard.simulator.control({ do: 'remove-guest', cluster: 'lab', vmid: 9000, task: true });
+  await jobs?.settled();
+  await destroy();
+  const template = buildTemplate(9000, 'pve1', { storage: 'data', bytes: 2 ** 20 });
+  const identity = {
+    smbios1: 'uuid=00000000-0000-4000-8000-000000000bad',
+    meta: 'creation-qemu=9.0.2,ctime=1730000000',
+  };
+  const guest = { ...template, config: { ...template.config, ...identity } };
+  await dashboard.simulator.control({ do: 'add-guest', cluster: 'lab', guest });
+  // A requested run does not wait for the debounce.
+  await fetch(`${dashboard.url}/graphql`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ query: 'mutation { replicate(input: { clusterId: "lab" }) { __typename } }' }),
+  });
+  const good = await waitForCopy('PREVIOUS');
+  await destroy();
+  return { dashboard, good, bad: await waitForCopy('ORPHANED') };
+}
+
+test('the note about a deleted bad build leads to the good image, and then to the recovered template', async () => {
+  const { dashboard, good, bad } = await openAfterDeletedBuild();
+  const page = await dashboard.open(`/templates/lab/${bad}`);
+  const copies = page.getByRole('table', { name: 'Previous images' }).getByRole('rowheader');
+  await expect
+    .poll(() => copies.allInnerTexts())
+    .toEqual([`${good} on pve2`, expect.stringContaining('Deleted build')]);
+
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await page.locator('.can-wait > summary').click();
+  const note = page.locator('.problems li', { hasText: 'Original deleted' });
+  expect((await note.locator('.problem > div').innerText()).split('. ')).toHaveLength(2);
+  expect(await note.getByRole('button').allInnerTexts()).toEqual(['Recover', 'Acknowledge']);
+  await note.getByRole('button', { name: 'Recover' }).click();
+
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('radio', { name: String(good), checked: true }).waitFor();
+  await dialog.getByLabel('VMID').fill(String(bad));
+  await dialog.getByRole('alert').waitFor();
+  expect(await dialog.innerText()).not.toContain('--');
+  // The page of another VMID does not exist until the recovery ends.
+  await dialog.getByLabel('VMID').fill('9001');
+  await dialog.getByText('(9001) on pve1').waitFor();
+  await dialog.getByRole('button', { name: 'Recover' }).click();
+  await page.waitForURL(/\/templates\/lab\/9001/);
+  await page
+    .locator('.timeline li', { hasText: 'recovered on pve1' })
+    .getByText(`from copy ${good}`)
+    .waitFor();
+
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await page.locator('.recent-changes').getByText('recovered, and copied to pve2').waitFor();
+  await page.getByRole('link', { name: 'Activity' }).first().click();
+  await page.getByRole('row', { name: '9001' }).getByText('Recovered', { exact: true }).waitFor();
+  expect(dashboard.violations).toEqual([]);
+});
