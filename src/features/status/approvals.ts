@@ -4,11 +4,13 @@ import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { findConfirmationError } from '../../guests/index.ts';
+import type { KeptImage } from '../../inventory/kept-images.ts';
 import { readLostName } from '../../inventory/lineage/adoption.ts';
 import { parseProfile } from '../../inventory/lineage/profile.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { readEvaluation } from '../placements/index.ts';
+import { findRecoveryObstacle } from '../replication/index.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { readImagesOf, suggestAdoption, suggestRecovery, type RecoveryAdvice } from './recoveries.ts';
 
@@ -21,10 +23,15 @@ export const readPendingApprovals: ProblemSource = async (store, clusterIds, clo
     where: { clusterId: { in: clusterIds }, needsApproval: true },
     orderBy: { vmid: 'asc' },
   });
+  if (waiting.length === 0) return [];
+  const evaluation = await readEvaluation({ store, clock });
+  const recoverable = (await readImagesOf(prisma, waiting)).filter(
+    (image) => !findRecoveryObstacle(image, evaluation),
+  );
   const doubtful = waiting.filter(({ reasonCode }) => isCode(reasonCode, 'MAY_BE_NEWER'));
   const others = waiting
     .filter((removal) => !doubtful.includes(removal))
-    .flatMap((removal) => describeApproval(removal, waiting));
+    .flatMap((removal) => describeApproval(removal, waiting, recoverable));
   if (doubtful.length === 0) return others;
   const rows = await prisma.template.findMany({
     where: { state: { not: 'MISSING' } },
@@ -33,7 +40,7 @@ export const readPendingApprovals: ProblemSource = async (store, clusterIds, clo
   const kept = rows.filter((row) =>
     doubtful.some(({ clusterId, vmid }) => clusterId === row.clusterId && vmid === row.vmid),
   );
-  const evaluation = await readEvaluation({ store, clock });
+  // A link's target gets its image back through a recovery in the source cluster.
   const images = await readImagesOf(
     prisma,
     rows.filter(({ state }) => state !== 'PRESENT'),
@@ -43,16 +50,27 @@ export const readPendingApprovals: ProblemSource = async (store, clusterIds, clo
   return [...others, ...[...builds.values()].flatMap((copies) => describeKeptImage(copies, rows, recover))];
 };
 
-function describeApproval(removal: PendingRemoval, waiting: readonly PendingRemoval[]): Problem | [] {
+function describeApproval(
+  removal: PendingRemoval,
+  waiting: readonly PendingRemoval[],
+  recoverable: readonly KeptImage[],
+): Problem | [] {
   const { clusterId, vmid, reasonCode: code, reason } = removal;
   if (code === null) return [];
   const inCluster = waiting.filter((other) => other.clusterId === clusterId);
   const alike = inCluster.flatMap((other) => (other.reasonCode === code ? other.vmid : []));
+  const names = recoverable
+    .filter(({ copies }) => copies.every((copy) => copy.clusterId === clusterId && alike.includes(copy.vmid)))
+    .map(({ original }) => original.name);
+  const caution =
+    names.length === 0
+      ? undefined
+      : `The approval covers the last copies of an image of ${[...new Set(names)].join(', ')}. If you need that image, recover it first`;
   return createProblem(removal, {
     ...common,
     code: parseProblemCode(code),
     discriminator: null,
-    message: `${formatGuest(removal)} has not been removed yet: ${reason ?? code}`,
+    message: addSentence(`${formatGuest(removal)} has not been removed yet: ${reason ?? code}`, caution),
     remedy: {
       commands: [formatCommand(clusterId, alike.length === inCluster.length ? [] : alike)],
       ...offerAction(clusterId, [vmid], inCluster.length),

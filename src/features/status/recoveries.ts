@@ -53,7 +53,7 @@ export function suggestRecovery(
   const { name, isEstimate } = image.original;
   const formerVmid = (isEstimate ? copy.sourceVmid : null) ?? image.original.vmid;
   const holder = cluster.originals.find((row) => row.vmid === formerVmid);
-  const occupant = holder?.name === name && isDispensable(holder, copy) ? holder : undefined;
+  const occupant = holder?.name === name && isDispensable(holder, copy, cluster) ? holder : undefined;
   const isReused = holder !== undefined && !occupant;
   const vmid = isReused ? suggestVmid(formerVmid, cluster) : formerVmid;
 
@@ -63,7 +63,7 @@ export function suggestRecovery(
   const command = `template-hub template recover ${quoteShell(name)} --cluster ${cluster.id}${from}${place}${isReused ? ` --vmid ${vmid}` : ''}`;
   const deletion = occupant ? [formatRemoval(occupant)] : [];
   const first = occupant ? `delete ${formatGuest(occupant)} and then ` : '';
-  const where = isReused ? ` under any free VMID, because ${holder.name} now has ${formerVmid}` : '';
+  const where = isReused ? ` under any free VMID, because ${holder.name} has ${formerVmid}` : '';
   const recovery = { name, ...(isReused && { vmid }), ...(place && { node }) };
   // The original may have been deleted because it was broken, so no remedy chooses among several images.
   if (!isChosen && images.some((other) => other !== image && other.original.name === name))
@@ -97,17 +97,35 @@ export function suggestReplacement(
   original: Pick<TemplateRow, 'id'>,
   images: readonly KeptImage[],
   evaluation: Evaluation,
-  formatRemoval?: RecoveryOptions['formatRemoval'],
+  formatRemoval = formatDestroyCommand,
 ): RecoveryAdvice | undefined {
   const image = images.find(({ damagedOriginal }) => damagedOriginal?.id === original.id);
-  return image && suggestRecovery(image.copy, [image], evaluation, { isChosen: true, formatRemoval });
+  if (!image?.damagedOriginal) return undefined;
+  const cluster = evaluation.clusters.find(({ id }) => id === image.copy.clusterId);
+  const { name, pool, discoveredAt } = image.original;
+  const successor = cluster?.originals.find(
+    ({ profile, integrity }) =>
+      integrity === 'VERIFIED' &&
+      profile.name === name &&
+      profile.pool === pool &&
+      profile.discoveredAt > discoveredAt &&
+      profile.history === 'RECOVERED',
+  );
+  if (successor)
+    return {
+      advice: `delete this template, because it has been recovered as ${formatGuest(successor)}`,
+      remedy: { commands: [formatRemoval(image.damagedOriginal)] },
+    };
+  return suggestRecovery(image.copy, [image], evaluation, { isChosen: true, formatRemoval });
 }
 
 /**
  * Returns whether a remedy may delete the namesake that has the original's VMID: it is empty, or the copy follows it as
  * its damaged original or its rebuild. Any other may be a stranger's, or have a detached disk.
  */
-function isDispensable(holder: EvaluatedOriginal, copy: TemplateRow): boolean {
+function isDispensable(holder: EvaluatedOriginal, copy: TemplateRow, { policy }: ClusterEvaluation): boolean {
+  // Without that template, a run may remove the copies before the recovery starts, unless they await approval.
+  if (policy.orphans === 'remove' && !copy.mayBeNewer) return false;
   return holder.integrityCode === 'EMPTY' || (copy.state !== 'ORPHANED' && copy.sourceVmid === holder.vmid);
 }
 

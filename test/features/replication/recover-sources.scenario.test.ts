@@ -39,6 +39,18 @@ describe('a replica is a source', () => {
     await lab.expectSettled('good');
   });
 
+  test('before its damaged original is deleted, under orphans: remove', async () => {
+    const lab = await openLab({ policy: { orphans: 'remove' } });
+    await lab.build('good');
+    await lab.apply({ do: 'remove-volume', storage: 'data', node: 'pve1', name: 'base-500-disk-0' });
+    await lab.hub('scan');
+    await lab.paste((await findProblem(lab, 'DISK_MISSING'))?.commands[0]);
+    expect((await findProblem(lab, 'DISK_MISSING'))?.commands).toEqual([deletion]);
+    await lab.destroy();
+    await lab.run();
+    await lab.expectSettled('good');
+  });
+
   test('beside an original whose disk was detached, which no command deletes', async () => {
     const lab = await openLab();
     await lab.build('good');

@@ -156,8 +156,8 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.delete(vmid);
     await lab.settle();
 
-    // If its VMID is free, the original is recovered, and the copy stays as a previous image.
-    expect(lab.guests()).toHaveLength(vmid === 500 ? 2 : 3);
+    // The original is recovered, and the copy stays as a previous image.
+    expect(lab.guests()).toHaveLength(3);
     expect(await lab.listWarnings()).toEqual([]);
   });
 
