@@ -210,6 +210,7 @@ test.each([
   async ({ vmid, name, mutations }) => {
     await change(vmid, { state: 'MISSING' });
     await change(vmid + 1, { state: 'ORPHANED', name: `deb-${vmid}-replica` });
+    await reconcileFamilies({ store, clock });
     await store.prisma.template.create({
       data: { clusterId, clusterIp: 'lab', vmid: 300, name, node: 'pve1', buildId: 'restored' },
     });

@@ -75,7 +75,7 @@ async function openLab(options: Parameters<typeof openScenario>[1] = {}, world =
 }
 
 describe.each([500, 501])('after original 500 is lost, and %i takes its name', (vmid) => {
-  test.each(['qemu', 'lxc'] as const)('adopting a kept %s copy undoes a restore', async (kind) => {
+  test.each(['qemu', 'lxc'] as const)('recovering a kept %s copy undoes a restore', async (kind) => {
     const lab = await openLab({ policy: { namePattern: '<name>' } }, 'three-nodes');
     // The world's role cannot rename containers.
     await lab.admin('PUT', '/access/acl', { path: '/', users: 'hub@pve', roles: 'PVEVMAdmin' });
