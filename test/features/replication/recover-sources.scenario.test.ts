@@ -12,6 +12,8 @@ describe('a replica is a source', () => {
     await lab.admin('POST', `/nodes/${lab.find(vmid)?.node}/qemu/${vmid}/migrate`, { target });
     await lab.advance(60_000);
     expect(lab.find(vmid)?.node).toBe(target);
+    // A server scans after each move. Otherwise, the recreated volume looks like a replaced disk.
+    await lab.hub('scan');
   }
 
   test('while its removal awaits approval', async () => {
