@@ -8,7 +8,8 @@ type Build = Pick<TemplateProfile, 'name' | 'pool' | 'discoveredAt'>;
  * of the copies cannot tell that, because a script that rebuilds a template also deletes the good original first.
  *
  * @param images - The newest first.
- * @param originals - The existing originals, except recovered ones, which are not a further build.
+ * @param originals - The existing originals, and deleted ones that left no image, such as an empty rebuild. A recovered
+ * original is not a further build, so it must be omitted.
  */
 export function markDeletedBuilds<Image extends { readonly original: Build; readonly until: Date | null }>(
   images: readonly Image[],

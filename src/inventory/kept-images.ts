@@ -39,9 +39,8 @@ export async function readKeptImages(
   database: Pick<Database, 'template' | 'revokedBuild'>,
   clusterId: string,
 ): Promise<KeptImage[]> {
-  const originals = await database.template.findMany({
-    where: { clusterId, ...whereActsAsOriginal, state: { not: 'MISSING' } },
-  });
+  const recorded = await database.template.findMany({ where: { clusterId, ...whereActsAsOriginal } });
+  const originals = recorded.filter(({ state }) => state !== 'MISSING');
   const damaged = originals.filter(({ integrity }) => integrity === 'DISK_MISSING');
   const rows = await database.template.findMany({
     where: {
@@ -60,7 +59,12 @@ export async function readKeptImages(
   const images = [...Map.groupBy(rows.toSorted(byPreference), getContentKey).values()]
     .flatMap((copies) => describeImage(copies, originals, revoked) ?? [])
     .toSorted((a, b) => Number(b.since) - Number(a.since) || b.copy.vmid - a.copy.vmid);
-  const builds = originals.filter(({ history }) => history !== 'RECOVERED').map((row) => readProfile(row));
+  const kept = new Set(rows.map(({ buildId }) => buildId));
+  const builds = recorded
+    .filter(
+      ({ history, state, buildId }) => history !== 'RECOVERED' && (state !== 'MISSING' || !kept.has(buildId)),
+    )
+    .map((row) => readProfile(row));
   return markDeletedBuilds(images, builds);
 }
 

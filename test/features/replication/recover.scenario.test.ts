@@ -178,6 +178,10 @@ test('the remedy for an empty rebuild deletes it and recovers the original', asy
   const [deletion, recovery] = await lab.readRemedy();
   expect(deletion).toBe('qm destroy 500 # as root on pve1');
   await lab.destroy();
+  await lab.hubJson('scan');
+  expect(await lab.hubJson('template', 'show', '500')).toMatchObject([
+    { keptImages: [{ isDeletedBuild: false }] },
+  ]);
   await lab.paste(recovery);
   await lab.expectSettled('good');
 });
