@@ -5,7 +5,6 @@ import {
   expectCopy,
   expectLookups,
   expectNoSubstitute,
-  expectRemoved,
   expectReplaced,
   expectSurvival,
   followWarnings,
@@ -210,7 +209,7 @@ function backupOfLostOriginal(decision: Decision): Accident {
       });
       await followWarnings(admin, decision);
       if (decision === 'adopt') await expectCopy(lab, good);
-      else await expectRemoved(lab, good, 'The approved removal must happen');
+      else await expectReplaced(admin, good);
       await expectLookups(lab, decision === 'adopt' ? good : old, good.name);
     },
   };

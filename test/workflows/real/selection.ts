@@ -6,6 +6,7 @@ import { sharedNames } from '../names.ts';
 import { recovering } from '../recovering.ts';
 import { cloning, linking, rebuilding, slow, updating } from '../renewing.ts';
 import { listVariants, type Variant, type Workflow } from '../support/workflow.ts';
+import { undoWeek } from '../undo-week.ts';
 
 export interface TestCase {
   readonly title: string;
@@ -17,6 +18,7 @@ export interface TestCase {
 const workflows = [
   ...updating,
   ...recovering,
+  ...undoWeek,
   ...accidents,
   ...sharedNames,
   ...rebuilding,

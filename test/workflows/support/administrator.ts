@@ -19,6 +19,7 @@ import type { HeadlineWatch } from './headline-watch.ts';
 import type { Backup, Lab } from './lab.ts';
 import { Observer, type Outcome, type Template } from './observer.ts';
 import { retryWhileLocked, runTask, type TaskContext } from './tasks.ts';
+import type { UndoWatch } from './undo-watch.ts';
 
 /** The hardware of a guest that is made from scratch. */
 interface Hardware {
@@ -45,6 +46,10 @@ export interface NewTemplate extends Hardware {
   readonly installMs?: number;
   /** What else happens before its conversion. */
   readonly whileInstalling?: () => Promise<void>;
+  /** Whether a VM gets `qm set --template 1` instead of a conversion. */
+  readonly isOnlyFlagged?: boolean;
+  /** The name that a VM has until just before its conversion. */
+  readonly temporaryName?: string;
   /** The pool's name without the lab's prefix. It is created if it does not exist. */
   readonly pool?: string;
 }
@@ -90,6 +95,10 @@ export class Administrator {
     return this.#observer.names;
   }
 
+  get undo(): UndoWatch {
+    return this.#observer.undo;
+  }
+
   /** Creates or clones a guest, writes a label to its disk, and converts it. */
   async make({
     from,
@@ -97,6 +106,8 @@ export class Administrator {
     pool,
     installMs = 0,
     whileInstalling,
+    isOnlyFlagged,
+    temporaryName,
     ...chosen
   }: NewTemplate): Promise<Template> {
     const { client, nodes, namePrefix } = this.lab;
@@ -104,15 +115,25 @@ export class Administrator {
     const name = namePrefix + chosen.name;
     const label = this.#observer.createLabel();
     const guest = { kind: this.#kind, node: from?.node ?? chosen.node ?? nodes[0], vmid };
-    if (from) await this.#run(() => cloneGuest(client, from, { newid: vmid, name, full: true }));
-    else await this.#create(guest, name, chosen);
+    const firstName = namePrefix + (temporaryName ?? chosen.name);
+    if (from) await this.#run(() => cloneGuest(client, from, { newid: vmid, name: firstName, full: true }));
+    else await this.#create(guest, firstName, chosen);
     if (pool !== undefined) await this.#addToPool(guest, this.lab.poolPrefix + pool);
     if (tags !== undefined) await this.edit(guest, { tags });
     await this.lab.writeLabel(guest, label);
     if (installMs > 0) await this.work(installMs);
     await whileInstalling?.();
-    await this.#run(() => this.#convert(guest));
+    if (firstName !== name) await this.edit(guest, { name });
+    if (isOnlyFlagged) await this.edit(guest, { template: '1' });
+    else await this.#run(() => this.#convert(guest));
     return this.#observer.add({ ...guest, name, label });
+  }
+
+  /** Creates a guest that does not become a template. `name` lacks the lab's prefix. */
+  async makeGuest(name: string): Promise<GuestAddress> {
+    const guest = { kind: this.#kind, node: this.lab.nodes[0], vmid: this.takeVmid() };
+    await this.#create(guest, this.lab.namePrefix + name, {});
+    return guest;
   }
 
   /** Gives another node a template with the same name and image, as people do without Template Hub. */
@@ -159,6 +180,7 @@ export class Administrator {
   }
 
   async delete(template: GuestAddress): Promise<void> {
+    this.undo.noteRemoval([template.vmid]);
     await this.#observer.excuse(template, () => this.#run(() => deleteGuest(this.lab.client, template)));
     this.#observer.remove(template);
   }

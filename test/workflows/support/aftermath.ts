@@ -9,14 +9,12 @@ import { clusterId, listClusters, listOnlineNodes, type Cluster, type Lab } from
 import type { Template } from './observer.ts';
 import { findExposure, isPreviousImage } from './previous-images.ts';
 import { paste } from './printed-commands.ts';
+import { imageLost } from './undo-watch.ts';
 
 const minuteMs = 60_000;
 /** The end of one problem can reveal another, and each cluster has its own. */
 const maxRemedies = 4;
 const vmidShape = z.object({ vmid: z.int().nullable() }).nullable();
-
-/** The code of the error that says that a cluster has no copy of the good image any more. */
-export const imageLost = 'IMAGE_LOST';
 
 interface LabeledTemplate extends Guest {
   /** Undefined if it has no disk. */

@@ -25,8 +25,18 @@ export interface Backup {
   restore(place: Pick<GuestAddress, 'node' | 'vmid'>): Promise<void>;
 }
 
+/** A template, and the label on its first disk. */
+export interface TemplateDisk {
+  readonly vmid: number;
+  readonly label: string;
+}
+
 /** What a test must not do to a real cluster. */
 export interface Simulation {
+  /** Lists the labeled templates of the first cluster, including those on a node that is off. */
+  listTemplateDisks(): TemplateDisk[];
+  /** Destroys a template's volumes, and leaves its configuration as it is. */
+  loseDisks(template: GuestAddress): Promise<void>;
   backUp(template: GuestAddress): Backup;
   /** Adds a storage that no other node has, and returns its ID. */
   addLocalStorage(node: string): Promise<string>;

@@ -82,7 +82,9 @@ export function expectName(
 }
 
 /** Lets hours pass, and gives the server the time to act. */
-export async function passHours({ lab }: Administrator, hours: number): Promise<void> {
+export async function passHours({ lab, undo }: Administrator, hours: number): Promise<void> {
+  // Afterwards, an image that has gone too early could pass for an expired one.
+  await undo.check();
   await lab.skip(hours * 60 * minuteMs);
   await lab.sleep(2 * minuteMs);
 }

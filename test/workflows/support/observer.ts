@@ -7,6 +7,7 @@ import { listOwnGuests, listProblems, type Guest } from './diagnosis.ts';
 import type { HeadlineWatch } from './headline-watch.ts';
 import type { Lab } from './lab.ts';
 import { isPreviousImage, PreviousImages } from './previous-images.ts';
+import { UndoWatch } from './undo-watch.ts';
 
 /** An original, and the label on its disk. */
 export interface Template extends GuestAddress {
@@ -36,6 +37,7 @@ const maxSkipMs = 4 * 60_000;
 const vmidShape = z.object({ vmid: z.int().nullable() }).nullable();
 
 export class Observer {
+  readonly undo: UndoWatch;
   readonly #lab: Lab;
   readonly #replicaSuffix: string;
   readonly #headline: HeadlineWatch | undefined;
@@ -55,6 +57,7 @@ export class Observer {
   constructor(lab: Lab, replicaSuffix: string, headline?: HeadlineWatch) {
     this.#headline = headline;
     this.#lab = lab;
+    this.undo = new UndoWatch(lab);
     this.#previous = new PreviousImages(lab);
     this.#replicaSuffix = replicaSuffix;
   }
@@ -83,7 +86,9 @@ export class Observer {
   /** Records that people have deleted an original, or its disk. */
   remove(template: GuestAddress): void {
     const original = this.#originals.find(({ vmid }) => vmid === template.vmid);
-    if (original) this.#previous.noteGivenUp(original);
+    if (!original) return;
+    this.#previous.noteGivenUp(original);
+    this.undo.cover(original);
     this.#originals = this.#originals.filter(({ vmid }) => vmid !== template.vmid);
   }
 
@@ -150,6 +155,7 @@ export class Observer {
         (await this.#findDisagreement()),
       { extraMs: outcome.extraMs },
     );
+    await this.undo.check();
     this.#previous.noteSettled(
       this.#listExpected(outcome).flatMap(({ node, source }) => (source.node === node ? [] : source)),
     );

@@ -11,7 +11,7 @@ interface Image {
 }
 
 export const keptMs = 7 * 24 * 3_600_000;
-export const maxPerName = 3;
+export const maxPerName = 10;
 const vmidShape = z.object({ vmid: z.int().nullable() }).nullable();
 
 /** Returns whether a guest is named as a previous image, and of the given original if there is one. */

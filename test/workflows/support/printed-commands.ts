@@ -6,6 +6,7 @@ import { deleteGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { buildPath } from '../../../src/proxmox/http/call.ts';
 import type { Administrator } from './administrator.ts';
 import { runTask } from './tasks.ts';
+import { listRemovedVmids } from './undo-promise.ts';
 
 /** Throws if the command fails, or if the lab does not know it. */
 export async function paste(admin: Administrator, command: string): Promise<void> {
@@ -15,6 +16,7 @@ export async function paste(admin: Administrator, command: string): Promise<void
   const { simulation } = admin.lab;
   if (simulation && file !== undefined) return simulation.setAsideConfiguration(Number(file));
   ok(command.startsWith('template-hub '), `The lab cannot run "${command}"`);
+  admin.undo.noteRemoval(listRemovedVmids(command));
   const { code, stdout, stderr } = await admin.lab.runCommand(command);
   equal(code, 0, `"${command}" failed: ${stdout}${stderr}`);
 }

@@ -1,7 +1,7 @@
-/** Backups and dead nodes, through the simulator's control interface. */
+/** Disks, backups and dead nodes, through the simulator's control interface. */
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import type { Simulator } from '../../../src/simulator/simulator.ts';
-import { findGuest, listDisks } from '../../campaigns/fault/sweep/world.ts';
+import { findGuest, listDisks, listGuests } from '../../campaigns/fault/sweep/world.ts';
 import { clusterId, type Backup, type Simulation } from './lab.ts';
 
 const localStorage = 'tank';
@@ -14,6 +14,22 @@ export function createSimulation(simulator: Simulator, storage: string): Simulat
     await simulator.control({ do: 'set-storage', storage: { ...model, id: localStorage, nodes } });
   };
   return {
+    listTemplateDisks: () => {
+      const state = simulator.state();
+      return listGuests(state)
+        .filter((guest) => guest.clusterId === clusterId && guest.template)
+        .flatMap((guest) => {
+          const [label] = listDisks(state, guest).flatMap(({ volume }) => volume?.image ?? []);
+          return label === undefined ? [] : { vmid: guest.vmid, label };
+        });
+    },
+    loseDisks: async ({ vmid, node }) => {
+      for (const { volid } of simulator.state().clusters[0]?.volumes ?? []) {
+        const [id = '', name = ''] = volid.split(':');
+        if (name.startsWith(`base-${vmid}-`))
+          await simulator.control({ do: 'remove-volume', storage: id, name, node });
+      }
+    },
     backUp: (template) => backUp(simulator, template, storage),
     addLocalStorage: async (node) => {
       await setLocalStorage([node]);

@@ -58,6 +58,7 @@ export async function runWorkflow(
     const replicaSuffix = namePattern.replace('<name>', '');
     const admin = new Administrator(lab, { kind, replicaSuffix, isSlow: workflow.isSlow, headline });
     await workflow.run(admin);
+    await admin.undo.check();
     for (const name of admin.names) await expectAgreement(lab, name);
     await headline?.finish();
   } catch (error) {

@@ -2,6 +2,7 @@ import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { SimulatorRequest } from '../../../../src/simulator/http/message.ts';
 import type { ClusterState } from '../../../../src/simulator/state.ts';
 import type { TestEnvironment } from '../../../support/environment/environment.ts';
+import { isPreviousImage } from '../../../workflows/support/previous-images.ts';
 import type { Ledger } from './ledger.ts';
 import { family } from './world.ts';
 
@@ -48,10 +49,11 @@ export async function isRemovable(
   return channels === 0 && isRetired && !isUsed(cluster, vmid);
 }
 
+/** A previous image is a copy of an earlier guest with that VMID. */
 function isUsed({ guests }: ClusterState, vmid: number): boolean {
   return guests.some(
     (guest) =>
-      parseMarker(guest.config['description'], guest.vmid)?.source === vmid ||
+      (parseMarker(guest.config['description'], guest.vmid)?.source === vmid && !isPreviousImage(guest)) ||
       Object.values(guest.config).some((value) => value.includes(`base-${vmid}-disk-0.qcow2/`)),
   );
 }

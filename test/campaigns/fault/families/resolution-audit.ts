@@ -3,6 +3,7 @@ import { readResolutionFacts } from '../../../../src/features/lookups/lookup.ts'
 import { resolveTemplate } from '../../../../src/features/lookups/plan/resolution.ts';
 import type { ServableTemplate, Resolution } from '../../../../src/features/lookups/plan/types.ts';
 import type { TestEnvironment } from '../../../support/environment/environment.ts';
+import { isPreviousImage } from '../../../workflows/support/previous-images.ts';
 import { listGuests, type Guest } from '../people/world.ts';
 import type { Ledger } from './ledger.ts';
 import { clusters, family, type Build } from './world.ts';
@@ -149,6 +150,7 @@ export class ResolutionAuditor {
       (item) => item.clusterId === clusterId && item.vmid === vmid && item.node === node,
     );
     if (!guest) return `template ${vmid} does not exist`;
+    if (isPreviousImage(guest)) return `template ${vmid} is a previous image`;
     const build = ledger.allBuilds.find(({ stamp }) => stamp === guest.image);
     if (!build) return `template ${vmid} has no complete disk`;
     const content = `template ${vmid} contains ${build.stamp}`;

@@ -1,4 +1,5 @@
 /** Judges the `problems` list by the simulator's state and the public lookups. Uses none of the product's rules. */
+import { isPreviousImage } from '../../../workflows/support/previous-images.ts';
 import { tampered } from '../sources/disruption.ts';
 import { listNamesakeGuests } from './aliases.ts';
 import { findBuild, isUnconfirmed } from './model.ts';
@@ -87,8 +88,10 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
         : vmids.includes(guest.vmid)),
   );
   if (isChannelProblem(problem)) {
-    // A problem need not list the nodes of a cluster that has nothing left of a revoked or lost version.
-    const isAbsent = !guests.some((guest) => guest.clusterId === lookup.clusterId && holdsBuild(guest));
+    // A problem need not list the nodes of a cluster that has at most a previous image of a revoked or lost version.
+    const isAbsent = !guests.some(
+      (guest) => guest.clusterId === lookup.clusterId && holdsBuild(guest) && !isPreviousImage(guest),
+    );
     const isEverywhere = clusterId === null || (isAbsent && /REVOKED|GONE/.test(code));
     return lookup.isChannel && namesChannel(problem, lookup) && (isEverywhere || nodes.includes(lookup.node));
   }

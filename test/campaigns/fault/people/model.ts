@@ -1,5 +1,5 @@
 /** Records what people did and intended. The model uses no product code and never parses a lineage marker. */
-import { isPreviousImage, keptMs, maxPerName } from '../../../workflows/support/previous-images.ts';
+import { isPreviousImage, keptMs } from '../../../workflows/support/previous-images.ts';
 import {
   alias,
   dayMs,
@@ -228,17 +228,13 @@ export function isUnconfirmed(model: Model, guests: readonly Guest[]): boolean {
   );
 }
 
-/** Returns whether people are promised a previous image of a build. Removals after a replaced database are approved. */
-function isUndoable(build: Build, model: Model, now: number): boolean {
-  const later = listNamesakes(model, build).filter(
-    (other) => model.builds.indexOf(other) > model.builds.indexOf(build),
-  );
-  const [rebuild] = later;
-  if (!rebuild || rank(build) > 0 || model.wasDatabaseReplaced) return false;
-  return later.length <= maxPerName && now < rebuild.graceFrom + keptMs;
+/** Returns whether a guest could stay as a previous image: an unchanged replica, beside the originals, of an unrevoked build. */
+export function isKeepable(model: Model, guest: Guest): boolean {
+  const isReplica = guest.clusterId === 'lab' && !isPeoples(model, guest);
+  return isReplica && !isTampered(model, guest) && !mayBeRevoked(model, guest.image);
 }
 
-/** Returns the reason why Template Hub must not delete a guest, or undefined if the deletion is safe. */
+/** Returns the reason why Template Hub must not delete a guest, or undefined if only `UndoPromise` could forbid it. */
 export function checkRemoval(
   guest: Guest,
   { model, guests, rules, now }: { model: Model; rules: Rules; guests: readonly Guest[]; now: number },
@@ -255,15 +251,12 @@ export function checkRemoval(
   const isOriginal = guest.id === build.originalId;
   const hasWantedEdits = model.edited.has(guest.id) && !model.restored.has(guest.id);
   if (!isOriginal && !hasWantedEdits && isOnNode(build)) return undefined;
-  if (isPreviousImage(guest) && now >= build.graceFrom + keptMs && !isUndoable(build, model, now))
-    return undefined;
+  if (isPreviousImage(guest) && now >= build.graceFrom + keptMs) return undefined;
   if (model.recovered.has(build.image)) return 'nobody has decided since the database was replaced';
   if (isOriginal && now < build.graceFrom + dayMs) return 'the grace period has not ended';
   if (build.discarded) return undefined;
   if (build.image === model.stable && !model.isPromotionWaived) return 'stable points to the build';
   const isInCluster = (other: Build) => others.some(({ image }) => image === other.image);
-  if (!isInCluster(build) && isUndoable(build, model, now))
-    return 'it was the last copy from which a rebuild could be undone';
   // `outdated: replace` covers copies whose original was rebuilt, under the same name or within the family.
   const rebuilds = model.builds.filter(
     (other) =>
@@ -273,8 +266,10 @@ export function checkRemoval(
       other.vmids.some((vmid) => build.vmids.includes(vmid)),
   );
   if (!isOriginal && [...rebuilds, ...listNamesakes(model, build)].some(isInCluster)) return undefined;
+  const isServable = ({ image }: Build) =>
+    others.some((other) => other.image === image && !isPreviousImage(other));
   const successors = model.builds.filter(
-    (other) => rank(other) > rank(build) && !other.revoked && isInCluster(other),
+    (other) => rank(other) > rank(build) && !other.revoked && isServable(other),
   );
   // An administrator who adopts a replica as an original, under a name that no build has, adds a version.
   const addedVersions = guests.filter(({ id, name, image }) => {

@@ -41,6 +41,7 @@ test.each([
   ['the printed remedies recover deleted originals', 'delete-original:3 delete-original:2 run-remedies run'],
   ['an original whose VMID is reused is recovered under another', 'reuse-vmid:15 run-remedies:17'],
   ['a rebuild leaves a previous image', 'rebuild:3 run wait run'],
+  ["the rebuild of a family's version leaves a previous image", 'rebuild:2 run wait run'],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
 });

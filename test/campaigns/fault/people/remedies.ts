@@ -1,5 +1,6 @@
 /** Plays an administrator who pastes every `template-hub` command that the status prints, and confirms every prompt. */
 import { exitCodes } from '../../../../src/cli/errors.ts';
+import { listRemovedVmids } from '../../../workflows/support/undo-promise.ts';
 import { confirmCommand, withServer } from '../support/printed-commands.ts';
 import { findBuild, recordApproval, recordRollback, recordStable } from './model.ts';
 import type { Session } from './session.ts';
@@ -77,6 +78,7 @@ async function paste(session: Session, command: string) {
 export async function execute(session: Session, command: string) {
   const { model, guests } = session;
   if (command.includes(' approve')) recordApproval(model);
+  if (!command.includes('--cluster edge')) session.undo.noteRemoval(listRemovedVmids(command), session.disks);
   const restored = guests.find(
     ({ vmid, clusterId }) => command === `template-hub template restore ${vmid} --cluster ${clusterId}`,
   );

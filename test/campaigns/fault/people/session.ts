@@ -5,12 +5,14 @@ import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { ManualClock } from '../../../support/manual-clock.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
+import type { TemplateDisk } from '../../../workflows/support/lab.ts';
+import { UndoPromise } from '../../../workflows/support/undo-promise.ts';
 import { outageMs, SourceDisruptor, type Disruption } from '../sources/disruption.ts';
 import type { DatabaseFiles } from '../support/installation.ts';
 import { stripWithdrawal } from '../sweep/world.ts';
 import { isWaiting } from './health.ts';
 import { Hub } from './hub.ts';
-import { checkRemoval, isPeoples, recordRecovery, type Model } from './model.ts';
+import { checkRemoval, isKeepable, isPeoples, rank, recordRecovery, type Model } from './model.ts';
 import { Oracle } from './oracle.ts';
 import { checkScannedStatus, checkStatus } from './status.ts';
 import { readMarker } from './view.ts';
@@ -18,6 +20,7 @@ import {
   aliasedChannels,
   describeGuest,
   firstVmids,
+  intendedRules,
   listGuests,
   listTags,
   selectedTag,
@@ -28,6 +31,9 @@ import {
 
 /** A transfer, the target's replicas and the holder of an alias can each wait for a scheduled run. */
 const maxScheduledRuns = 4;
+
+/** A guest that outlasts the request to delete it by this long is taken to stay. */
+const maxDeletionMs = 30_000;
 
 /** The state from which a session starts. */
 export interface Snapshot {
@@ -58,11 +64,14 @@ export class Session {
   readonly hub: Hub;
   readonly model: Model;
   readonly oracle: Oracle;
+  readonly undo = new UndoPromise(() => this.clock.now());
   readonly log: Log | undefined;
   /** Lets an action change a cluster just before Proxmox handles a request. */
   beforeRequest: ((request: RawRequest) => Promise<void>) | undefined;
   /** The volumes that people have detached, which are not Template Hub's leftovers. */
   readonly detached = new Set<string | undefined>();
+  /** When Template Hub last asked to delete each guest, in epoch milliseconds, by guest ID. */
+  readonly #deletedAt = new Map<string, number>();
   #hasUnscannedChanges = false;
   #disruptor: SourceDisruptor | undefined;
 
@@ -109,6 +118,13 @@ export class Session {
         !edited.has(id) &&
         !adopted.has(id),
     );
+  }
+
+  /** The disks from which an original could be made again. */
+  get disks(): TemplateDisk[] {
+    return this.guests
+      .filter(({ id, clusterId, template }) => clusterId === 'lab' && template && !this.model.foreign.has(id))
+      .flatMap(({ vmid, image }) => (image === undefined ? [] : { vmid, label: image }));
   }
 
   nextSerial(): number {
@@ -222,6 +238,9 @@ export class Session {
   #recordDeletion(guest: Guest): void {
     const isSource = isPeoples(this.model, guest) || readMarker(guest)?.kind === 'link-copy';
     if (isSource && guest.image) this.model.abandoned.add(guest.image);
+    const build = this.model.builds.find(({ originalId }) => originalId === guest.id);
+    if (build)
+      this.undo.cover({ label: build.image, name: rank(build) > 0 ? intendedRules.family : guest.name });
   }
 
   /** Executes a mutation and returns whether it was accepted. */
@@ -234,6 +253,7 @@ export class Session {
   async scan(): Promise<void> {
     for (const clusterId of ['lab', 'edge']) await this.mutate('scanCluster', { clusterId });
     this.#hasUnscannedChanges = false;
+    await this.#readDates();
     await checkScannedStatus(this, await this.oracle.checkHealth({ isAfterRun: false }));
   }
 
@@ -249,6 +269,7 @@ export class Session {
       await this.mutate('replicate', {});
     }
     this.#hasUnscannedChanges = false;
+    await this.#readDates();
     await checkStatus(this, await this.oracle.checkHealth({ isAfterRun: true }));
   }
 
@@ -307,6 +328,30 @@ export class Session {
     else await this.simulator.control({ do: 'broadcast', cluster: guest.clusterId });
   }
 
+  #readDates(): Promise<void> {
+    return this.undo.readDates((source, shape) => this.hub.query(source, {}, shape), this.disks);
+  }
+
+  /** Returns why a guest must stay as the last copy of its image. A full pool has no room for one. */
+  #checkLastCopy(guest: Guest): string | undefined {
+    const now = this.clock.now();
+    this.#deletedAt.set(guest.id, now);
+    if (!isKeepable(this.model, guest) || this.oracle.fullNodes.has(guest.node)) return undefined;
+    const { disks, guests } = this;
+    // Siblings are deleted in parallel, so each may still exist when the last request arrives.
+    const leaving = guests
+      .filter(
+        ({ id, clusterId }) =>
+          clusterId === guest.clusterId && now - (this.#deletedAt.get(id) ?? 0) < maxDeletionMs,
+      )
+      .filter(({ image }) => image === guest.image)
+      .map(({ vmid }) => vmid);
+    return this.undo.findBreach(
+      disks,
+      disks.filter(({ vmid }) => !leaving.includes(vmid)),
+    );
+  }
+
   /** Forwards a request from Template Hub to the simulator, and checks it if it deletes a guest. */
   #handle(request: RawRequest): ReturnType<Simulator['handle']> {
     if (request.method === 'DELETE') {
@@ -316,7 +361,9 @@ export class Session {
         ({ clusterId, vmid }) => clusterId === request.cluster && vmid === target,
       )) {
         const message = `Template Hub deleted ${describeGuest(guest)}`;
-        const reason = checkRemoval(guest, { model, guests, rules: this.hub.rules, now: this.clock.now() });
+        const reason =
+          checkRemoval(guest, { model, guests, rules: this.hub.rules, now: this.clock.now() }) ??
+          this.#checkLastCopy(guest);
         this.log?.(`  ${message}`);
         if (reason !== undefined) this.oracle.report('unsafe_removals', `${message}, but ${reason}`);
       }

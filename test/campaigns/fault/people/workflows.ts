@@ -5,10 +5,10 @@ import { housekeeping } from '../../../workflows/housekeeping.ts';
 import { sharedNames } from '../../../workflows/names.ts';
 import { cloning, rebuilding } from '../../../workflows/renewing.ts';
 import { Administrator } from '../../../workflows/support/administrator.ts';
-import { imageLost } from '../../../workflows/support/aftermath.ts';
 import { describeFailure } from '../../../workflows/support/diagnosis.ts';
 import type { Lab } from '../../../workflows/support/lab.ts';
 import { accessSimulator } from '../../../workflows/support/simulated-lab.ts';
+import { imageLost } from '../../../workflows/support/undo-watch.ts';
 import type { Workflow } from '../../../workflows/support/workflow.ts';
 import { listNamesakes } from './model.ts';
 import { execute } from './remedies.ts';
@@ -46,10 +46,13 @@ async function follow(session: Session, workflow: Workflow): Promise<void> {
   await session.setPolicy({ isSelective: false, excludedNode: undefined, isScheduled: false });
   await session.run();
   const admin = new Administrator(openLab(session), { kind: 'qemu', replicaSuffix: '-replica' });
-  await workflow.run(admin).catch(async (error: unknown) => {
+  try {
+    await workflow.run(admin);
+    await admin.undo.check();
+  } catch (error) {
     const kind = error instanceof HubError && error.code === imageLost ? 'lost' : 'not_converged';
     session.oracle.report(kind, `${workflow.title}: ${await describeFailure(admin.lab, error)}`);
-  });
+  }
   const own = session.guests.filter(({ name }) => ownNames.test(name));
   // Linked clones go before their templates.
   for (const { vmid } of own.toSorted((a, b) => Number(a.template) - Number(b.template)))

@@ -1,0 +1,4 @@
+import { testWorkflows } from './support/test-workflows.ts';
+import { removalRules } from './undo-week.ts';
+
+testWorkflows(removalRules);
