@@ -230,6 +230,7 @@ function createScanListeners(options: ScanStageOptions): ScanListener[] {
     features.createRevokedCloneTracker({ clock }),
     createReadinessMonitor({
       readPolicy: (clusterId) => readPolicy(options, clusterId),
+      loadFamilyLookup: (clusterId) => features.loadFamilyLookup(store.prisma, clusterId),
       readUse: async (clusterId) => ({
         links: options.links?.some(({ from }) => from === clusterId) ?? false,
         builds: (await features.listSources(store.prisma, clusterId)).length > 0,

@@ -87,7 +87,13 @@ export {
   findDependentBlocker,
   type DependentCode,
 } from './preconditions/dependents.ts';
-export { choosePool, listAccessWarnings, locateOriginal, type PoolChoice } from './preconditions/exposure.ts';
+export {
+  choosePool,
+  listAccessWarnings,
+  listPreviousImageWarnings,
+  locateOriginal,
+  type PoolChoice,
+} from './preconditions/exposure.ts';
 export { planPreparation, type CopyPreparation } from './preconditions/preparation.ts';
 export { blockedBy, isCpuProblem } from './preconditions/reasons.ts';
 export {

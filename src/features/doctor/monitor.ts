@@ -18,10 +18,11 @@ const privilegeIntervalMs = 10 * 60_000;
  */
 export function createReadinessMonitor(sources: {
   readPolicy(clusterId: string): Promise<ReplicationPolicy>;
+  loadFamilyLookup: Parameters<typeof createAccessCheck>[0];
   readUse(clusterId: string): Promise<Omit<FeatureUse, 'replication'>>;
 }): (scan: RecordedScan) => Promise<void> {
   const checkedAt = new Map<string, number>();
-  const checkAccess = createAccessCheck();
+  const checkAccess = createAccessCheck(sources.loadFamilyLookup);
   return async (scan) => {
     const { store, client, observation } = scan;
     const { clusterId: id, at, nodes, templates } = observation;

@@ -113,6 +113,18 @@ export function listAccessWarnings(
   return warnings;
 }
 
+/** Warns about accounts that can use a previous image, but not the original that replaced it. Nobody needs to clone it. */
+export function listPreviousImageWarnings(
+  { access }: Pick<ClusterFacts, 'access'>,
+  original: Original,
+  copy: GuestLocation,
+): Reason[] {
+  const exposed = typeof access === 'object' ? access.listExcess(copy, original) : [];
+  if (exposed.length === 0) return [];
+  const message = `Previous image ${copy.vmid} of ${original.name} (${original.vmid}) is open to ${formatAccounts(exposed)}, who may not clone the original, through ${formatGrants(exposed)}. Move it out of their pool, or into one on which they have NoAccess`;
+  return [{ code: 'REPLICA_EXPOSED', message }];
+}
+
 function formatGrants(held: readonly HeldPrivilege[]): string {
   const entries = [...new Set(held.map(({ entry }) => entry))];
   return entries.map(({ role, path, type, id }) => `${role} of ${type} ${id} on ${path}`).join(', ');

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
+import { openAfterBadBuild } from '../replication/support/recovery-lab.ts';
 import { buildWorld, clusterId } from '../replication/support/small-world.ts';
 
 const hourMs = 3_600_000;
@@ -78,4 +79,25 @@ test('the ACL is read once an hour, and when the templates change', async () => 
   await lab.simulator.control({ do: 'remove-guest', vmid: 9000 });
   expect(await lab.scanAfter(20_000)).toEqual([]);
   expect(await lab.scanAfter(2 * hourMs)).toMatchObject([{ code: 'ORIGINAL_MISSING' }]);
+});
+
+test("a previous image that stays in its original's former pool is reported as exposed", async () => {
+  const lab = await openAfterBadBuild({}, { pool: 'gold' });
+  await lab.admin('POST', '/access/users', { userid: 'student@pve' });
+  await lab.apply({ do: 'set-acl', acl: { path: '/pool/gold', id: 'student@pve', role: 'PVETemplateUser' } });
+  const withdraw = async (vmids: number[]) => {
+    await lab.admin('PUT', '/pools/gold', { vms: vmids.join(','), delete: '1' });
+    await lab.advance(20_000);
+    await lab.hub('scan');
+    return lab.listProblems();
+  };
+  const current = lab
+    .guests()
+    .map(({ vmid }) => vmid)
+    .filter((vmid) => vmid !== lab.kept);
+  expect(await withdraw(current)).toMatchObject([
+    { code: 'REPLICA_EXPOSED', message: expect.stringContaining(String(lab.kept)) },
+  ]);
+  expect((await lab.hub('doctor', '--json')).stdout).toContain('REPLICA_EXPOSED');
+  expect(await withdraw([lab.kept])).toEqual([]);
 });

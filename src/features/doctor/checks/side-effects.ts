@@ -9,7 +9,7 @@ import type { ReplicationPolicy } from '../../placements/index.ts';
 import type { ClusterModel, Plan } from '../../replication/index.ts';
 import { tryRequest } from '../client.ts';
 import { reportOn, type CheckResult } from '../results.ts';
-import { listAccessDifferences, type Replica } from './access.ts';
+import { findReplacingVmid, listAccessDifferences, type Replica } from './access.ts';
 
 interface SizedReplica extends Replica {
   bytes: number;
@@ -23,11 +23,18 @@ export async function checkSideEffects(
 ): Promise<CheckResult[]> {
   if (model.nodes.length < 2) return [];
   const replaced = new Set(steps.map(({ replacesVmid }) => replacesVmid));
-  const existing = [...model.replicas.values()].flat().flatMap(({ vmid, node, lineage, observed }) => {
-    if (!observed || replaced.has(vmid)) return [];
-    const sourceVmid = lineage.sourceReused ? undefined : lineage.sourceVmid;
-    return { vmid, sourceVmid, node, pool: observed.pool, bytes: observed.details.diskBytes };
-  });
+  const originals = model.sources.map(({ profile }) => profile);
+  const existing = [...model.replicas.values()]
+    .flat()
+    .flatMap(({ vmid, node, lineage, observed, profile }) => {
+      if (!observed || replaced.has(vmid)) return [];
+      const copy = { vmid, node, pool: observed.pool, bytes: observed.details.diskBytes };
+      if (!lineage.isPrevious)
+        return { ...copy, sourceVmid: lineage.sourceReused ? undefined : lineage.sourceVmid };
+      // This check has no database. A previous image has its original's name, and its marker names the VMID.
+      const former = { ...profile, vmid: observed.details.marker?.source ?? vmid };
+      return { ...copy, isPrevious: true, sourceVmid: findReplacingVmid(former, originals) };
+    });
   const replicas = [...existing, ...steps.map((step) => ({ ...step, node: step.targetNode }))];
   const jobs = await tryRequest(listBackupJobs(client));
   const backups =
