@@ -54,11 +54,12 @@ export async function chooseStoragePolicy(
   const nodes = listNodeStorages(scan);
   const local = nodes.filter(({ preferred }) => !preferred.shared);
   const find = (name: string) => scan.storages.find((storage) => storage.name === name);
-  const names = originals
+  const shared = originals
+    .map(({ node, details }) => ({ node, disks: details?.disks ?? [] }))
+    .filter(({ disks }) => areShared(listCloneStorages(disks), find));
+  const names = shared
     .filter(({ node }) => local.some((other) => other.node !== node))
-    .map(({ details }) => details?.disks ?? [])
-    .filter((disks) => areShared(listCloneStorages(disks), find))
-    .flatMap(listStorageNames);
+    .flatMap(({ disks }) => listStorageNames(disks));
   const list = [...new Set(names)].join(', ');
   const sharedStorage =
     context.options.sharedStorage ??
@@ -71,6 +72,14 @@ export async function chooseStoragePolicy(
   if (list && !context.options.sharedStorage && !context.isInteractive)
     printWarnings(context, [
       `Other nodes cannot clone the templates on ${list} to their local storage. For local replicas, set "sharedStorage: replicate" and each node's "storage" in the cluster's replication policy.`,
+    ]);
+  if (
+    sharedStorage === 'skip' &&
+    nodes.length > 1 &&
+    shared.some(({ disks }) => listStorageNames(disks).length > 0)
+  )
+    printWarnings(context, [
+      'Undoing a bad rebuild needs a replica, and templates on shared storage get none. For replicas, set "sharedStorage: replicate".',
     ]);
   return {
     sharedStorage,

@@ -163,3 +163,19 @@ test.each([
   const args = [...flags, '--image=debian-13', `--select-by=${lookup}`, '--yes'];
   expect((await runHubInProcess(args, options)).stdout).toContain(plan);
 });
+
+test.each([
+  [[], true],
+  [['--shared-storage=replicate'], false],
+])(
+  'with only shared storage and the flags %j, the setup warns that there is no undo: %s',
+  async (more, warns) => {
+    const disks = [{ key: 'scsi0', storage: 'nas', size: '1G' }];
+    const { flags, options } = await openCluster(
+      [{ id: 'nas', type: 'nfs', content: ['images'] }],
+      [{ vmid: 9000, node: 'pve1', name: 'base', template: true, disks }],
+    );
+    const { code, stdout } = await runHubInProcess([...flags, ...more, '--yes'], options);
+    expect([code, stdout.includes('Undoing')]).toEqual([0, warns]);
+  },
+);
