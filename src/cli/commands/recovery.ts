@@ -14,6 +14,7 @@ import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 import { clusterOption, hasTemplateOrCopies, locateCluster } from './clusters/locate.ts';
 import { listRollbackCommands } from './families/rollback-hint.ts';
+import { isOnlyOtherWorkLeft } from './replication/own-template.ts';
 import { runFields } from './replication/run-view.ts';
 import {
   addWatchOptions,
@@ -144,7 +145,9 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
   if (options.dryRun) return;
   await confirmByName({ options, action: `give the nodes this image as ${name}`, names: [name] }, context);
   const { run } = await mutate(api, recoverDocument, { ...input, from: plan.source.vmid });
-  const runs = await followReplication(api, run ? [run] : [], invocation);
+  const runs = await followReplication(api, run ? [run] : [], invocation, (related) =>
+    isOnlyOtherWorkLeft(api, { clusterId, vmid: plan.vmid }, related),
+  );
   printRuns(runs, invocation);
   assertRunsSucceeded(runs);
   if (options.json) return;

@@ -65,25 +65,26 @@ export function followRuns(
  * so it also follows resumed transfers and the runs that transfers start in other clusters. The
  * replication of a new build or a recovered original is always followed.
  *
+ * @param mayLeave - Returns whether the rest of the related runs is of no interest. It is asked at each poll.
  * @returns The requested runs, then the related runs that finished and had something to do.
  */
 export async function followReplication(
   api: ApiClient,
   runs: readonly RunView[],
   invocation: WatchInvocation,
+  mayLeave?: Watch['mayLeave'],
 ): Promise<readonly RunDetails[]> {
   const watch = startWatch(invocation);
   const requested = await watchRuns(api, runs, watch);
   if (invocation.options.server !== undefined && !requested.some(hasBuilt)) return requested;
   const related: RunDetails[] = [];
+  const isDone = (run: RunView) => isFinished(run) || isSuspended(run);
   for (;;) {
     const seen = new Set([...requested, ...related].map((run) => run.databaseId));
     const found = (await listRelatedRuns(api, requested)).filter((run) => !seen.has(run.databaseId));
-    const watched = await watchRuns(api, found, {
-      ...watch,
-      isDone: (run) => isFinished(run) || isSuspended(run),
-    });
+    const watched = await watchRuns(api, found, { ...watch, isDone, mayLeave });
     related.push(...watched);
+    if (!watched.every(isDone)) break;
     // Only a completed step can start another run.
     if (watched.every((run) => run.stepsDone === 0)) break;
   }
@@ -155,6 +156,8 @@ interface Watch extends WatchInvocation {
   readonly deadline: number;
   /** Returns whether to stop waiting for a run. */
   readonly isDone: (run: RunView) => boolean;
+  /** Returns whether to stop waiting although some of the runs are not done. */
+  readonly mayLeave?: (runs: readonly RunDetails[]) => Promise<boolean>;
 }
 
 function startWatch({ options, context }: WatchInvocation): Watch {
@@ -232,7 +235,7 @@ const pollIntervalMs = { first: 100, last: 500 };
 async function pollRuns(
   api: ApiClient,
   runIds: readonly number[],
-  { view, options, context, deadline, isDone }: Watch & { view: ProgressView },
+  { view, options, context, deadline, isDone, mayLeave }: Watch & { view: ProgressView },
 ): Promise<readonly RunDetails[]> {
   const { clock, signal } = context;
   const waitMessages = new Map<number, string>();
@@ -246,7 +249,7 @@ async function pollRuns(
       throw error;
     }
     showRuns(runs, view, waitMessages);
-    if (runs.every(isDone)) return runs;
+    if (runs.every(isDone) || (await mayLeave?.(runs))) return runs;
     const left = deadline - clock.now();
     if (left <= 0) throw watchEndedError('TIMEOUT', runs, runIds, options);
     await sleepUnlessAborted(clock, Math.min(left, interval), signal);

@@ -203,10 +203,17 @@ export class Installation {
     return this.#lifetime.killed ? undefined : this.#drive(work());
   }
 
-  /** Executes any operation as an administrator, waits for the work that it causes, and returns the response as JSON. */
-  async request({ query, variables }: { query: string; variables: Record<string, unknown> }) {
+  /**
+   * Executes any operation as an administrator, waits for the work that it causes, and returns the response as JSON.
+   *
+   * @param waitMs - Waits for this long instead, so that a client can see work in progress.
+   */
+  async request(
+    { query, variables }: { query: string; variables: Record<string, unknown> },
+    waitMs?: number,
+  ) {
     const response = await this.#drive(this.#respond(query, variables, 'ADMIN'));
-    await this.#drive(this.#settle());
+    await (waitMs === undefined ? this.#drive(this.#settle()) : this.wait(waitMs));
     return response;
   }
 

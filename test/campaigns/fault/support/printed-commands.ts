@@ -26,7 +26,7 @@ export async function confirmCommand(
 
 /** Serves the installation's GraphQL API on a loopback port while `use` runs. */
 export async function withServer<Result>(
-  hub: Installation,
+  hub: Pick<Installation, 'request'>,
   use: (url: string) => Promise<Result>,
 ): Promise<Result> {
   const server = createServer((request, response) => {
