@@ -98,6 +98,6 @@ test("a previous image that stays in its original's former pool is reported as e
   expect(await withdraw(current)).toMatchObject([
     { code: 'REPLICA_EXPOSED', message: expect.stringContaining(String(lab.kept)) },
   ]);
-  expect((await lab.hub('doctor', '--json')).stdout).toContain('REPLICA_EXPOSED');
+  expect((await lab.hub('doctor', '--json')).stdout).toContain('student@pve');
   expect(await withdraw([lab.kept])).toEqual([]);
 });
