@@ -1,20 +1,25 @@
 import { expect, test } from 'vitest';
 import { minute, nodes, openFollowedCluster } from '../../../app/support/followed-cluster.ts';
 import { confirmCommand, withServer } from '../../../campaigns/fault/support/printed-commands.ts';
-import { buildTemplate, original } from '../../../campaigns/fault/sweep/world.ts';
+import { original } from '../../../campaigns/fault/sweep/world.ts';
 
 test('template recover waits for its own replicas, and not for those of other templates', async () => {
   const cluster = await openFollowedCluster();
   const orphans = cluster.listTemplates(original.name).slice(1);
   await cluster.change({ do: 'remove-guest', vmid: original.vmid, task: true });
   await cluster.wait(minute);
-  const disks = [{ key: 'scsi0', storage: 'data', size: '500G', data: '500G' }];
-  const guest = { ...buildTemplate({ vmid: 9500, name: 'large' }), disks };
-  cluster.beforeRequest('/clone', [{ do: 'add-guest', guest }, { do: 'broadcast' }]);
+  let hasOtherRun = false;
+  const request: typeof cluster.installation.request = async (operation) => {
+    // The other template's run is queued just before the command looks for runs to follow.
+    if (!hasOtherRun && operation.query.includes('replicationRuns')) {
+      hasOtherRun = true;
+      await cluster.startLongRun({ gibibytes: 100 });
+    }
+    return cluster.installation.request(operation, 5000);
+  };
 
-  const outcome = await withServer(
-    { request: (operation) => cluster.installation.request(operation, 5000) },
-    (url) => confirmCommand(`template-hub template recover ${original.name} --yes`, url),
+  const outcome = await withServer({ request }, (url) =>
+    confirmCommand(`template-hub template recover ${original.name} --yes`, url),
   );
 
   expect(outcome).toMatchObject({ code: 0, stderr: '' });
