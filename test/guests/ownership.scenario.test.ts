@@ -105,6 +105,7 @@ test('removing a replica fails with NOT_MANAGED if the replica was converted to 
 test('replicas are not removed as orphans while their original is temporarily converted to a VM', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }), {
     orphans: 'remove',
+    keepPreviousDays: 0,
   });
   await change(lab, 9500, { template: null });
   await replicate(lab, server);

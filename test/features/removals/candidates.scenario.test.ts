@@ -200,10 +200,21 @@ const linkCopy = template(100, { isReplica: false, sourceClusterId: 'former' });
 const revoked = version(1, { revokedFrom: longAgo });
 const tagged = template(100, { tags: 'channel-qa' });
 const orphan = [because('ORPHANED'), template(100, { name: 'orphan', buildId: 'orphan' })];
-const replaced = [because('REPLACED'), template(100, { state: 'OUTDATED', buildId: 'earlier' })];
+const outdated = [because('REPLACED'), template(100, { state: 'OUTDATED', buildId: 'earlier' })];
+const keptCopy = (buildId: string) => [
+  template(100, { replacedAt: now }),
+  added({ state: 'PREVIOUS', isReplica: true, buildId, replacedAt: now }),
+];
+const replaced = [...outdated, ...keptCopy('earlier')];
+const lastOrphan = [...orphan, template(100, { state: 'ORPHANED' })];
+const remoteProfile = { clusterId: 'former', vmid: 1, name: 'orphan', tags: [], kind: 'qemu', dataDisks: 1, discoveredAt: 0, history: 'UNKNOWN' };
 
 test.each<[string, ...Change[]]>([
   ['a routine removal'],
+  ['an orphan whose image has its kept copy', ...lastOrphan, ...keptCopy('orphan')],
+  ['the last orphan of a revoked build', ...lastOrphan, ({ prisma }) => prisma.revokedBuild.create({ data: { buildId: 'orphan', revokedFrom: longAgo } })],
+  ['the last orphan of an image that Template Hub built', ...lastOrphan, forcedBuild, ({ prisma }) => prisma.imageBuild.updateMany({ data: { buildId: 'orphan' } })],
+  ["the last orphan in a link's target", ...lastOrphan, template(100, { sourceProfile: JSON.stringify(remoteProfile) })],
   ['an orphan', ...orphan],
   ['a replica that a newer build replaces', ...replaced],
   ['an approved replica that may be newer', ...replaced, template(100, { mayBeNewer: true }), approved],
@@ -221,6 +232,11 @@ test.each<[string, ...Change[]]>([
 });
 
 test.each<[string, string, ...Change[]]>([
+  ['PREVIOUS_IMAGE_PENDING', 'the last orphan', ...lastOrphan],
+  ['PREVIOUS_IMAGE_PENDING', "a family's last replaced replica", ...outdated],
+  ['PREVIOUS_IMAGE_PENDING', 'the last copy of a deleted version', ...lostOriginal, template(100, { state: 'ORPHANED' })],
+  ['PREVIOUS_IMAGE_PENDING', 'an approved last replica', ...outdated, template(100, { mayBeNewer: true }), approved],
+  ['SUCCESSOR_NOT_READY', 'a successor that is a previous image', template(101, { state: 'PREVIOUS' })],
   ['UNVERIFIED', 'an unrecorded template', template(100, { state: 'MISSING' })],
   ['UNVERIFIED', 'an unverified template', template(100, { integrity: 'UNVERIFIED' })],
   ['UNVERIFIED', 'an untrusted template', template(100, { integrity: 'UNTRUSTED' })],

@@ -1,4 +1,4 @@
-/** One copy of each replaced image stays. The three nodes have 500 GiB each, and the policy is the default. */
+/** One copy of each replaced or deleted image stays. The three nodes have 500 GiB each, and the policy is the default. */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import { familyOf, labToEdge, openScenario } from '../../support/environment/sce
 const hour = 3_600_000;
 const day = 24 * hour;
 const problemsSchema = z.array(
-  z.object({ code: z.string(), severity: z.string(), commands: z.array(z.string()) }),
+  z.object({ code: z.string(), severity: z.string(), message: z.string(), commands: z.array(z.string()) }),
 );
 
 async function openLab({
@@ -59,14 +59,19 @@ test('a previous image has no name or tag that tools select, and is no problem',
   expect(await lab.listProblems()).toEqual([]);
 });
 
-test('thirty nightly rebuilds leave the last three images, and none eight days later', async () => {
+test('an eleventh image displaces the oldest, and a note says so until its date', async () => {
   const lab = await openLab();
-  for (let night = 1; night <= 30; night += 1) {
-    await lab.rebuild();
-    expect(lab.listKeptBuilds()).toEqual([night - 2, night - 1, night].filter((build) => build > 0));
-  }
-  await lab.runAfter(8 * day);
-  expect(lab.guests()).toHaveLength(3);
+  await lab.rebuild(13 * hour);
+  const secondBuildDay = new Date(lab.clock.now()).toISOString().slice(0, 10);
+  for (let image = 2; image <= 10; image += 1) await lab.rebuild(13 * hour);
+  expect(await lab.listProblems()).toEqual([]);
+  await lab.rebuild(13 * hour);
+  expect(lab.listKeptBuilds()).toEqual([2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
+  const problems = await lab.listProblems();
+  expect(problems).toMatchObject([{ code: 'PREVIOUS_IMAGE_DISPLACED', severity: 'INFO' }]);
+  expect(problems[0]?.message).toMatch(new RegExp(`at most 10.*${secondBuildDay}`));
+  await lab.runAfter(2 * day);
+  expect(await lab.listProblems()).toEqual([]);
 });
 
 test("at 120 GiB, yesterday's image is always kept", async () => {
@@ -74,7 +79,8 @@ test("at 120 GiB, yesterday's image is always kept", async () => {
   for (let night = 1; night <= 10; night += 1) {
     await lab.rebuild();
     expect(lab.listKeptBuilds()).toContain(night);
-    expect(await lab.listProblems()).toEqual([]);
+    const notes = night > 2 ? [{ code: 'PREVIOUS_IMAGE_DISPLACED', severity: 'INFO' }] : [];
+    expect(await lab.listProblems()).toMatchObject(notes);
   }
 });
 
@@ -159,11 +165,73 @@ test('each reopening of an original keeps an image', async () => {
   expect(await lab.listProblems()).toEqual([]);
 });
 
-test.each([{ policy: { keepPreviousDays: 0 } }, { families: [familyOf('web')] }])(
-  'none is kept with %j',
-  async (options) => {
-    const lab = await openLab(options);
-    await lab.rebuild();
+test('none is kept with keepPreviousDays: 0', async () => {
+  const lab = await openLab({ policy: { keepPreviousDays: 0 } });
+  await lab.rebuild();
+  expect(lab.guests().map(({ config }) => config['cpuunits'])).toEqual(['2', '2', '2']);
+});
+
+test('orphans: remove leaves one copy of a deleted original for a week', async () => {
+  const lab = await openLab({ policy: { orphans: 'remove' } });
+  await lab.delete(500);
+  await lab.runAfter(day);
+  await lab.runAfter(6 * day);
+  expect(lab.guests()).toHaveLength(1);
+  expect(lab.listKeptBuilds()).toEqual([1]);
+  expect(await lab.listProblems()).toEqual([]);
+  await lab.runAfter(2 * day);
+  expect(lab.guests()).toEqual([]);
+});
+
+test('without ample room, orphans: remove leaves only a note', async () => {
+  const lab = await openLab({ size: '175G', policy: { orphans: 'remove' } });
+  await lab.delete(500);
+  await lab.runAfter(day);
+  expect(lab.guests()).toEqual([]);
+  expect(await lab.listProblems()).toContainEqual(
+    expect.objectContaining({ code: 'PREVIOUS_IMAGE_NOT_KEPT', severity: 'INFO' }),
+  );
+});
+
+test("a family's previous image has no alias, channel tag or version, and no lookup returns it", async () => {
+  const lab = await openLab({
+    families: [{ ...familyOf('web'), keep: { versions: 1 }, aliases: { latest: 'web' }, channels: 'tags' }],
+  });
+  await lab.runAfter(hour);
+  expect(lab.guests()).toContainEqual(
+    expect.objectContaining({
+      name: 'web',
+      config: expect.objectContaining({ tags: expect.stringContaining('channel-latest') }),
+    }),
+  );
+  await lab.delete(500);
+  await lab.add(501, 'web-2');
+  await lab.runAfter(day);
+  await lab.runAfter(hour);
+
+  const [kept] = lab.listPrevious();
+  expect(lab.guests().filter(({ config }) => config['cpuunits'] === '1')).toEqual([kept]);
+  expect(kept?.name).toBe(`previous-${kept?.vmid}-web-1`);
+  expect(kept?.config['tags'] ?? '').toBe('');
+  expect(await lab.resolve('web-1', kept?.node ?? '')).toBeNull();
+  expect([null, kept?.vmid]).not.toContain(await lab.resolve('web', kept?.node ?? ''));
+  expect(await lab.hub('family', 'promote', 'web', '1', 'stable')).toMatchObject({
+    stderr: expect.stringContaining('VERSION_NOT_FOUND'),
+  });
+  expect(await lab.listProblems()).toEqual([]);
+});
+
+test.each(['expires', 'is revoked'])(
+  'the previous image of a version that was changed in place goes when it %s',
+  async (end) => {
+    const lab = await openLab({ families: [familyOf('web')] });
+    await lab.set(500, { template: null, cpuunits: '2' });
+    await lab.runAfter(hour);
+    await lab.set(500, { template: '1' });
+    await lab.runAfter(hour);
+    expect(lab.listKeptBuilds()).toEqual([1]);
+    if (end === 'is revoked') await lab.hub('family', 'revoke', 'web', '1', '--reason', 'Leaked key');
+    await lab.runAfter(end === 'expires' ? 8 * day : hour);
     expect(lab.guests().map(({ config }) => config['cpuunits'])).toEqual(['2', '2', '2']);
   },
 );
@@ -186,7 +254,7 @@ test("a link's target keeps none", async () => {
   expect(listBuilds()).toEqual(['2', '2']);
 });
 
-test('after a restored backup, all replicas wait for approval, which then removes them all', async () => {
+test('after a restored backup, all replicas wait for approval, which then removes all but one', async () => {
   const lab = await openLab();
   await lab.delete(500);
   await lab.add(500, 'web-1', { config: { meta: 'ctime=1600000000', cpuunits: '9' } });
@@ -199,6 +267,9 @@ test('after a restored backup, all replicas wait for approval, which then remove
 
   await lab.hub('removal', 'approve', '--cluster', 'lab', '--yes');
   await lab.runAfter(hour);
+  expect(lab.guests()).toHaveLength(4);
+  expect(lab.listKeptBuilds()).toEqual([1]);
+  await lab.runAfter(8 * day);
   expect(lab.guests().map(({ config }) => config['cpuunits'])).toEqual(['9', '9', '9']);
 });
 
