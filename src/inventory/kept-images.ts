@@ -56,7 +56,7 @@ export async function readKeptImages(
   });
   const revocations = await database.revokedBuild.findMany({ where: { revokedFrom: { not: null } } });
   const revoked = new Set(revocations.map(({ buildId }) => buildId));
-  const images = [...Map.groupBy(rows.toSorted(byPreference), getContentKey).values()]
+  const images = [...Map.groupBy(rows.toSorted(byPreference), getImageKey).values()]
     .flatMap((copies) => describeImage(copies, originals, revoked) ?? [])
     .toSorted((a, b) => Number(b.since) - Number(a.since) || b.copy.vmid - a.copy.vmid);
   const kept = new Set(rows.map(({ buildId }) => buildId));
@@ -71,11 +71,6 @@ export async function readKeptImages(
 /** Returns whether the scans have found a copy unchanged, and with its marker. */
 export function isUnchangedCopy(copy: TemplateRow): boolean {
   return isIntactCopy(copy) && !copy.hasLostMarker && !copy.passwordChangedAt && !wasCopyReopened(copy);
-}
-
-/** A restored container can have the build ID of the image that it replaced, whose copies await approval undated. */
-function getContentKey(copy: TemplateRow): string {
-  return `${getImageKey(copy)} ${copy.replacedAt === null && copy.mayBeNewer}`;
 }
 
 /** Returns undefined for an image that came over a link, because its original belongs in another cluster. */

@@ -1,5 +1,5 @@
 /**
- * A previous image is the one replica that stays for some days after a rebuild, so that the rebuild can be undone.
+ * A previous image is the one replica that stays for some days after a rebuild or deletion, so that it can be undone.
  * `features/removals` chooses it. This file says how scans recognize and record it.
  */
 import type { ObservedTemplate } from './observation.ts';
@@ -22,9 +22,12 @@ export function isIntactCopy({ integrity }: Pick<TemplateRow, 'integrity'>): boo
   return integrity === 'VERIFIED' || integrity === 'OUTDATED';
 }
 
-/** Identifies a replaced image. The build is not enough, because a reopened original keeps its build ID. */
-export function getImageKey({ buildId, replacedAt }: TemplateRow): string {
-  return `${buildId} ${replacedAt?.getTime()}`;
+/**
+ * Identifies a replaced or deleted image. The build is not enough, because a reopened original keeps its build ID. So can a
+ * restored container, while the copies that it replaced await approval undated.
+ */
+export function getImageKey({ buildId, replacedAt, mayBeNewer }: TemplateRow): string {
+  return `${buildId} ${replacedAt?.getTime() ?? mayBeNewer}`;
 }
 
 /** Returns whether a replica is a previous image: its row says so or, after the loss of the database, its name does. */
@@ -43,10 +46,12 @@ export const unreplacedColumns = { currentSince: null, replacedAt: null, keptUnt
 /** Returns what a scan at `at` changes about a copy's deadline. A previous image without one starts its days again. */
 export function toDeadlineColumns(
   state: TemplateRow['state'],
-  row: TemplateRow | undefined,
+  row: Pick<TemplateRow, 'state' | 'keptUntil'> | undefined,
   { at, days = defaultKeepPreviousDays }: { at: number; days?: number },
 ): Partial<Pick<TemplateRow, keyof typeof unreplacedColumns>> {
   if (state === 'PRESENT') return unreplacedColumns;
+  // A replaced image needs less room than a deleted one, so a rebuild that arrives before the removal reopens the choice.
+  if (state === 'OUTDATED' && row?.state === 'ORPHANED' && hasExpired(row, at)) return unreplacedColumns;
   if (state !== 'PREVIOUS' || row?.keptUntil) return {};
   return { keptUntil: computeKeptUntil(at, days) };
 }

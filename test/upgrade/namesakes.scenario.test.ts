@@ -1,27 +1,8 @@
 /** Continues from the namesakes that 0.8.0 has replicated. `record-namesakes.ts` shows how they came about. */
-import { readFileSync } from 'node:fs';
-import { expect, onTestFinished, test } from 'vitest';
-import { z } from 'zod';
-import { worldSchema } from '../../src/simulator/world/schema.ts';
-import { openNamesakeSite } from '../features/placements/support/namesake-site.ts';
-import { readReleaseFile } from '../store/support/release-databases.ts';
-import { openTestStore } from '../support/database.ts';
-import { loadRelease } from './support/load-release.ts';
+import { expect, test } from 'vitest';
+import { upgradeSite } from './support/upgrade-site.ts';
 
-const release = 'namesakes-0.8.0';
-const stateSchema = z.object({ now: z.number(), world: worldSchema });
-
-async function upgrade() {
-  const { url, file } = await loadRelease(release);
-  const store = await openTestStore({ url, upgrade: true });
-  await store.prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
-  await store.close();
-  const state = stateSchema.parse(JSON.parse(readReleaseFile(release, 'sqlite.json')));
-  const files = { database: readFileSync(file), backup: Buffer.alloc(0) };
-  const site = await openNamesakeSite({ recorded: { ...state, files } });
-  onTestFinished(() => site.hub.close());
-  return { site, recordedGuests: state.world.clusters.flatMap(({ guests }) => guests) };
-}
+const upgrade = () => upgradeSite('namesakes-0.8.0');
 
 test('the upgrade neither copies nor renames a namesake', async () => {
   const { site, recordedGuests } = await upgrade();

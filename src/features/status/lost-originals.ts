@@ -192,7 +192,10 @@ function explainRoutine(
     return undefined;
   // The removal gate keeps orphans for as long as a failed successor exists.
   const isKept = failedSuccessor !== undefined || replicas.every((replica) => passedOver.has(replica));
-  if (cluster.policy.orphans === 'remove' && !isKept) return 'A later run removes them (orphans: remove)';
+  if (cluster.policy.orphans === 'remove' && !isKept)
+    return cluster.policy.keepPreviousDays === 0
+      ? 'A later run removes them (orphans: remove)'
+      : 'A later run removes them (orphans: remove), and keeps one as a previous image if there is room';
   const { versionId, vmid, buildId } = first;
   const family = evaluation.families.find(({ versions }) => versions.some(({ id }) => id === versionId));
   if (family && cluster.retiredOrphans.has(vmid))

@@ -125,7 +125,7 @@ function suggestForDiskless(
   if (cluster?.policy.orphans === 'remove' && cluster.orphans.length > 0)
     return {
       advice:
-        'Build it again, or get the previous build back from a copy. Deleting it first would let a run remove those copies (orphans: remove)',
+        'Build it again, or get the previous build back from a copy. Deleting it first would leave at most one of those copies (orphans: remove)',
     };
   return {
     advice: 'If its build failed, delete it. If it is meant to have no disk, give it a name of its own',

@@ -1,5 +1,5 @@
 /** Checks that each fact in the database reaches the gate, both in the plan and just before the deletion. */
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { FamilyVersion, Template } from '../../../prisma/generated/sqlite/client.ts';
 import { listOperatorBuilds } from '../../../src/features/builds/index.ts';
 import {
@@ -12,77 +12,19 @@ import { recordDatabaseLoss } from '../../../src/features/removals/database-loss
 import { approveRemovals, authorizeRemoval, gateRemovals } from '../../../src/features/removals/service.ts';
 import type { SelectedRemoval } from '../../../src/features/replication/index.ts';
 import { StepFailure, type StepContext } from '../../../src/jobs/index.ts';
-import { readDatabaseId } from '../../../src/store/database-id.ts';
-import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
-import { ManualClock } from '../../support/manual-clock.ts';
 import { buildPresentGuest } from '../replication/support/inspections.ts';
 import { buildRun, buildStep, buildStepData } from '../replication/support/rows.ts';
-
-const clusterId = 'lab';
-const clock = new ManualClock();
-const now = new Date(clock.now());
-const longAgo = new Date(0);
-const definition = {
-  name: 'debian',
-  originals: { names: ['debian-*'] },
-  version: { pattern: 'debian-(?<version>.+)' },
-  keep: { versions: 1 },
-};
-const spec = parseStoredFamily(JSON.stringify(definition));
-
-/** Stores retired version 1 (original 9000, replica 100) and version 2 (9001, 101), and selects replica 100. */
-async function openGate(...changes: Change[]): Promise<Gate> {
-  const { store, remove } = await openTemporaryStore();
-  onTestFinished(remove);
-  const { prisma } = store;
-  const nodes = { create: ['pve1', 'pve2'].map((name) => ({ name, state: 'ONLINE' as const })) };
-  await prisma.cluster.create({ data: { id: clusterId, name: clusterId, host: clusterId, nodes } });
-  await prisma.cluster.create({ data: { id: 'former', name: 'former', host: 'former', configured: false } });
-  await prisma.recoveryState.create({
-    data: { clusterId, databaseId: await readDatabaseId(store), builds: '[]' },
-  });
-  await prisma.family.create({ data: { id: 1, name: 'debian', spec: JSON.stringify(definition) } });
-  for (const id of [1, 2]) {
-    const buildId = `build-${id}`;
-    await prisma.familyVersion.create({
-      data: {
-        id,
-        familyId: 1,
-        name: String(id),
-        firstSeenAt: longAgo,
-        builds: JSON.stringify({ accepted: [buildId] }),
-        keptByRules: fingerprintRules(spec),
-        retiredAt: id === 1 ? longAgo : null,
-      },
-    });
-    const build = { clusterId, name: `debian-${id}`, buildId };
-    await prisma.template.createMany({
-      data: [
-        { ...build, vmid: 8999 + id, node: 'pve1', versionId: id },
-        { ...build, vmid: 99 + id, node: 'pve2', isReplica: true, sourceVmid: 8999 + id },
-      ],
-    });
-  }
-  const removal: SelectedRemoval = {
-    kind: 'REMOVE',
-    guestKind: 'qemu',
-    vmid: 100,
-    node: 'pve2',
-    name: 'debian-1',
-    sourceVmid: 9000,
-    cause: 'RETIRED',
-  };
-  const gate = { store, prisma, removal };
-  for (const change of changes) await change(gate);
-  return gate;
-}
-
-interface Gate {
-  store: StepContext['store'];
-  prisma: StepContext['store']['prisma'];
-  removal: SelectedRemoval;
-}
-type Change = (gate: Gate) => unknown;
+import {
+  clock,
+  clusterId,
+  definition,
+  longAgo,
+  now,
+  openGate,
+  spec,
+  type Change,
+  type Gate,
+} from './stored-versions.ts';
 
 const inputs = { readGateFamilies, loadFamilyLookup, listOperatorBuilds };
 
@@ -201,20 +143,39 @@ const revoked = version(1, { revokedFrom: longAgo });
 const tagged = template(100, { tags: 'channel-qa' });
 const orphan = [because('ORPHANED'), template(100, { name: 'orphan', buildId: 'orphan' })];
 const outdated = [because('REPLACED'), template(100, { state: 'OUTDATED', buildId: 'earlier' })];
-const keptCopy = (buildId: string) => [
-  template(100, { replacedAt: now }),
-  added({ state: 'PREVIOUS', isReplica: true, buildId, replacedAt: now }),
-];
-const replaced = [...outdated, ...keptCopy('earlier')];
+const daysOver = template(100, { keptUntil: longAgo });
+const replaced = [...outdated, daysOver];
 const lastOrphan = [...orphan, template(100, { state: 'ORPHANED' })];
-const remoteProfile = { clusterId: 'former', vmid: 1, name: 'orphan', tags: [], kind: 'qemu', dataDisks: 1, discoveredAt: 0, history: 'UNKNOWN' };
+const remoteProfile = {
+  clusterId: 'former',
+  vmid: 1,
+  name: 'orphan',
+  tags: [],
+  kind: 'qemu',
+  dataDisks: 1,
+  discoveredAt: 0,
+  history: 'UNKNOWN',
+};
 
 test.each<[string, ...Change[]]>([
   ['a routine removal'],
-  ['an orphan whose image has its kept copy', ...lastOrphan, ...keptCopy('orphan')],
-  ['the last orphan of a revoked build', ...lastOrphan, ({ prisma }) => prisma.revokedBuild.create({ data: { buildId: 'orphan', revokedFrom: longAgo } })],
-  ['the last orphan of an image that Template Hub built', ...lastOrphan, forcedBuild, ({ prisma }) => prisma.imageBuild.updateMany({ data: { buildId: 'orphan' } })],
-  ["the last orphan in a link's target", ...lastOrphan, template(100, { sourceProfile: JSON.stringify(remoteProfile) })],
+  ['an orphan whose image has had its days', ...lastOrphan, daysOver],
+  [
+    'the last orphan of a revoked build',
+    ...lastOrphan,
+    ({ prisma }) => prisma.revokedBuild.create({ data: { buildId: 'orphan', revokedFrom: longAgo } }),
+  ],
+  [
+    'the last orphan of an image that Template Hub built',
+    ...lastOrphan,
+    forcedBuild,
+    ({ prisma }) => prisma.imageBuild.updateMany({ data: { buildId: 'orphan' } }),
+  ],
+  [
+    "the last orphan in a link's target",
+    ...lastOrphan,
+    template(100, { sourceProfile: JSON.stringify(remoteProfile) }),
+  ],
   ['an orphan', ...orphan],
   ['a replica that a newer build replaces', ...replaced],
   ['an approved replica that may be newer', ...replaced, template(100, { mayBeNewer: true }), approved],
@@ -234,8 +195,19 @@ test.each<[string, ...Change[]]>([
 test.each<[string, string, ...Change[]]>([
   ['PREVIOUS_IMAGE_PENDING', 'the last orphan', ...lastOrphan],
   ['PREVIOUS_IMAGE_PENDING', "a family's last replaced replica", ...outdated],
-  ['PREVIOUS_IMAGE_PENDING', 'the last copy of a deleted version', ...lostOriginal, template(100, { state: 'ORPHANED' })],
-  ['PREVIOUS_IMAGE_PENDING', 'an approved last replica', ...outdated, template(100, { mayBeNewer: true }), approved],
+  [
+    'PREVIOUS_IMAGE_PENDING',
+    'the last copy of a deleted version',
+    ...lostOriginal,
+    template(100, { state: 'ORPHANED' }),
+  ],
+  [
+    'PREVIOUS_IMAGE_PENDING',
+    'an approved last replica',
+    ...outdated,
+    template(100, { mayBeNewer: true }),
+    approved,
+  ],
   ['SUCCESSOR_NOT_READY', 'a successor that is a previous image', template(101, { state: 'PREVIOUS' })],
   ['UNVERIFIED', 'an unrecorded template', template(100, { state: 'MISSING' })],
   ['UNVERIFIED', 'an unverified template', template(100, { integrity: 'UNVERIFIED' })],

@@ -10,7 +10,7 @@ const sibling = 101;
 type Fault = Parameters<Simulator['control']>[0];
 
 /** Rebuilds template 9000, and applies the fault at the first request after the sibling's removal was queued. */
-async function rebuildWith(fault: Fault) {
+async function rebuildWith(fault: Fault | ((now: number) => Fault)) {
   let watched: TestServer | undefined;
   const lab = await createTestEnvironment({
     world: buildWorld({ shared: 0 }),
@@ -20,7 +20,7 @@ async function rebuildWith(fault: Fault) {
       });
       if (watched && removals) {
         watched = undefined;
-        await lab.simulator.control(fault);
+        await lab.simulator.control(typeof fault === 'function' ? fault(lab.clock.now()) : fault);
       }
       return transport(request);
     },
@@ -36,6 +36,11 @@ async function rebuildWith(fault: Fault) {
   expect(watched).toBeUndefined();
   return {
     simulator: lab.simulator,
+    readFirstRemoval: () =>
+      lab.store.prisma.replicationStep.findFirst({
+        where: { vmid: sibling, kind: 'REMOVE' },
+        orderBy: { id: 'asc' },
+      }),
     readRow: (vmid: number) => lab.store.prisma.template.findFirst({ where: { vmid } }),
     findGuest: (vmid: number) =>
       lab.simulator.state().clusters[0]?.guests.find((guest) => guest.vmid === vmid),
@@ -64,6 +69,15 @@ test.each<[string, Fault]>([
 
   expect(lab.findGuest(sibling)).toBeDefined();
   expect(await lab.readRow(sibling)).toMatchObject({ state: 'PREVIOUS', keptUntil });
+});
+
+test('if a backup with its generation is restored over it, the removal is planned again', async () => {
+  const lab = await rebuildWith((now) => {
+    const time = Math.floor(now / 1000);
+    const task = { node: kept.node, type: 'qmrestore', id: String(kept.vmid), exitStatus: 'OK' };
+    return { do: 'add-task', task: { ...task, startTime: time, endTime: time } };
+  });
+  expect(await lab.readFirstRemoval()).toMatchObject({ errorCode: 'PREVIOUS_IMAGE_PENDING' });
 });
 
 test('if its node goes off, the other replica stays until that node is back', async () => {

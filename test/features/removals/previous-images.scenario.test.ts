@@ -206,8 +206,8 @@ test("a family's previous image has no alias, channel tag or version, and no loo
   );
   await lab.delete(500);
   await lab.add(501, 'web-2');
-  await lab.runAfter(day);
-  await lab.runAfter(hour);
+  // The new version is copied, becomes ready and retires the old one in separate runs.
+  for (const delay of [day, hour, hour, hour]) await lab.runAfter(delay);
 
   const [kept] = lab.listPrevious();
   expect(lab.guests().filter(({ config }) => config['cpuunits'] === '1')).toEqual([kept]);
@@ -215,7 +215,7 @@ test("a family's previous image has no alias, channel tag or version, and no loo
   expect(kept?.config['tags'] ?? '').toBe('');
   expect(await lab.resolve('web-1', kept?.node ?? '')).toBeNull();
   expect([null, kept?.vmid]).not.toContain(await lab.resolve('web', kept?.node ?? ''));
-  expect(await lab.hub('family', 'promote', 'web', '1', 'stable')).toMatchObject({
+  expect(await lab.hub('family', 'promote', 'web', '1', 'stable', '--json')).toMatchObject({
     stderr: expect.stringContaining('VERSION_NOT_FOUND'),
   });
   expect(await lab.listProblems()).toEqual([]);

@@ -197,8 +197,21 @@ test('if an unrelated template has the VMID, the first remedy recovers under ano
 });
 
 describe('the good image is not pushed out', () => {
-  test('by failed attempts, if its replicas were copied again just before', async () => {
+  /** A large template would not fit twice more on any node, so a name keeps only three images. */
+  async function openCrowdedLab() {
     const lab = await openLab();
+    await lab.apply({
+      do: 'set-storage',
+      cluster: 'lab',
+      storage: { id: 'data', ...storages.lvmthin, total: '30G' },
+    });
+    await lab.add(900, 'large', { disks: [{ key: 'scsi0', storage: 'data', size: '10G', data: '10G' }] });
+    await lab.run();
+    return lab;
+  }
+
+  test('by failed attempts, if its replicas were copied again just before', async () => {
+    const lab = await openCrowdedLab();
     for (const image of ['monday', 'tuesday', 'good']) {
       await lab.build(image);
       lab.clock.skip(24 * hour);
@@ -211,7 +224,7 @@ describe('the good image is not pushed out', () => {
   });
 
   test('by failed attempts beside it, whose originals are deleted a day later', async () => {
-    const lab = await openLab();
+    const lab = await openCrowdedLab();
     await lab.build('good');
     lab.clock.skip(24 * hour);
     for (const vmid of [501, 502, 503, 504]) await lab.build('bad', { vmid });
@@ -223,7 +236,7 @@ describe('the good image is not pushed out', () => {
   });
 
   test('by failed attempts beside it, if the last one comes a day later', async () => {
-    const lab = await openLab();
+    const lab = await openCrowdedLab();
     await lab.build('good');
     lab.clock.skip(24 * hour);
     for (const vmid of [501, 502, 503]) await lab.build('bad', { vmid });
@@ -237,16 +250,16 @@ describe('the good image is not pushed out', () => {
   });
 
   test('by failed attempts before and after the loss of the database', async () => {
-    const lab = await openAfterBadBuild();
-    for (const image of ['second', 'third']) await lab.build(image);
+    const lab = await openCrowdedLab();
+    for (const image of ['good', 'bad', 'second', 'third']) await lab.build(image);
     lab.loseDatabase();
     await lab.run();
     for (const image of ['fourth', 'fifth']) await lab.build(image);
-    expect(lab.readImage(lab.kept)).toBe('good');
+    expect(lab.findCopy('good')).not.toBe(0);
   });
 
   test('by another pool that has taken its name and VMID', async () => {
-    const lab = await openLab();
+    const lab = await openCrowdedLab();
     for (const pool of [undefined, undefined, 'gold', 'gold', 'gold', 'gold']) {
       await lab.build(lab.find(500) ? 'later' : 'good', { pool });
       lab.clock.skip(24 * hour);
@@ -255,16 +268,23 @@ describe('the good image is not pushed out', () => {
   });
 });
 
-test('under orphans: remove, deleting an empty rebuild is offered only during a pause', async () => {
+test('under orphans: remove, the image outlasts the deletion of an empty rebuild', async () => {
   const lab = await openAfterBadBuild({ policy: { orphans: 'remove' } }, {}, { disks: 0 });
-  expect((await lab.refuse('noble')).commands).toEqual([]);
-  await lab.hub('replicate', 'pause', 'lab');
   expect((await lab.refuse('noble')).commands).toHaveLength(1);
   await lab.destroy();
+  await lab.run();
   expect(await lab.request('noble')).toMatchObject({ code: 0 });
-  await lab.hub('replicate', 'resume', 'lab');
   await lab.run();
   await lab.expectSettled('good');
+});
+
+test('under orphans: remove without previous images, that deletion is not offered', async () => {
+  const lab = await openAfterBadBuild(
+    { policy: { orphans: 'remove', keepPreviousDays: 0 } },
+    {},
+    { disks: 0 },
+  );
+  expect((await lab.refuse('noble')).commands).toEqual([]);
 });
 
 test('refusals and dry runs change nothing, and offer to delete only the rebuild', async () => {

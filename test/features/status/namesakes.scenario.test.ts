@@ -172,7 +172,7 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
 
     expect(lab.listVmids()).toContain(copy);
     await lab.follow(await lab.findRemedy('MAY_BE_NEWER'));
-    expect(lab.listVmids()).not.toContain(copy);
+    expect(lab.guests().find((guest) => guest.vmid === copy)?.name).toBe(`previous-${copy}-web-base`);
   });
 });
 

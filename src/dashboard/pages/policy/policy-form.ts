@@ -290,7 +290,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   copyFrom: ['Copy from'],
   keepPreviousDays: [
     'Keep previous images (days)',
-    'One replica of a replaced image stays this long, so that a rebuild can be undone. 0 keeps none.',
+    'One replica of a replaced or deleted image stays this long, so that it can be recovered. 0 keeps none.',
   ],
   reservePercent: [
     'Storage reserve (%)',

@@ -234,16 +234,20 @@ export function refuseOccupiedVmid(
   { original, copy, keptUntil }: KeptImage,
   { name, vmid }: RecoveryTarget,
   { guest, row, isProtected }: Occupant,
-  { orphans, paused }: ReplicationPolicy,
+  { orphans, keepPreviousDays }: ReplicationPolicy,
 ): JobError {
   const otherwise = 'choose a free VMID';
   if (row && isRebuild(row, { original, copy })) {
-    if (keptUntil === null && orphans === 'remove' && !paused) {
-      const danger = `VMID ${vmid} is in use by its rebuild, whose deletion would let a run remove the last copies (orphans: remove). Pause replication and try again, or ${otherwise}`;
-      return refuseRecovery(name, danger, 'vmid').suggest(`template-hub replicate pause ${row.clusterId}`);
+    const releasesCopies = keptUntil === null && orphans === 'remove';
+    if (releasesCopies && keepPreviousDays === 0) {
+      const danger = `VMID ${vmid} is in use by a template whose deletion would let a run remove the last copies (orphans: remove, keepPreviousDays: 0). To go on, ${otherwise}`;
+      return refuseRecovery(name, danger, 'vmid');
     }
+    const caution = releasesCopies
+      ? '. After that deletion, the next run keeps only one copy, or none if the previous images have no room for it (orphans: remove)'
+      : '';
     const holder = copy.state === 'PRESENT' ? 'damaged original' : 'rebuild';
-    const reason = `VMID ${vmid} is in use by its ${isProtected ? 'protected ' : ''}${holder} on ${row.node}. Delete that and try again with copy ${copy.vmid}, or ${otherwise}`;
+    const reason = `VMID ${vmid} is in use by its ${isProtected ? 'protected ' : ''}${holder} on ${row.node}. Delete that and try again with copy ${copy.vmid}, or ${otherwise}${caution}`;
     const commands = [...(isProtected ? [formatUnprotectCommand(row)] : []), formatDestroyCommand(row)];
     return Object.assign(refuseRecovery(name, reason, 'vmid'), { commands });
   }

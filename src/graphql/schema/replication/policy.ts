@@ -274,7 +274,7 @@ export const policyFields = {
   outdated: { type: OutdatedRule, description: 'How to handle outdated replicas.' },
   keepPreviousDays: {
     description:
-      'Number of days for which one replica of a replaced image stays, so that the rebuild can be undone. 0 keeps none.',
+      'Number of days for which one replica of a replaced or deleted image stays, so that it can be recovered. 0 keeps none.',
   },
   orphans: { type: OrphanRule, description: 'How to handle replicas whose original was deleted.' },
 } satisfies OptionFields<Omit<typeof shape, 'storage'>>;
