@@ -123,7 +123,7 @@ test('the orphan policy applies to a replica if an unrelated template reuses the
   const lab = await open({ orphans: 'remove', outdated: 'keep' });
   await rebuild(lab, 'windows');
   await run(lab);
-  expect(await listReplicas(lab)).toEqual(['debian-1 PREVIOUS', 'windows-replica PRESENT']);
+  expect(await listReplicas(lab)).toEqual(['debian-1-replica PREVIOUS', 'windows-replica PRESENT']);
 });
 
 test("a replica is replaced if a newer version reuses its original's VMID", async () => {
@@ -131,7 +131,7 @@ test("a replica is replaced if a newer version reuses its original's VMID", asyn
   await saveFamily(lab, 'debian');
   await rebuild(lab, 'debian-2');
   await run(lab);
-  expect(await listReplicas(lab)).toEqual(['copy-debian-2 PRESENT', 'debian-1 PREVIOUS']);
+  expect(await listReplicas(lab)).toEqual(['copy-debian-1 PREVIOUS', 'copy-debian-2 PRESENT']);
 });
 
 test.each([

@@ -172,7 +172,11 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
 
     expect(lab.listVmids()).toContain(copy);
     await lab.follow(await lab.findRemedy('MAY_BE_NEWER'));
-    expect(lab.guests().find((guest) => guest.vmid === copy)?.name).toBe(`previous-${copy}-web-base`);
+    // The copy stays as the previous image, and then goes without another approval.
+    expect(lab.listVmids()).toContain(copy);
+    lab.clock.skip(8 * 86_400_000);
+    await lab.run();
+    expect(lab.listVmids()).not.toContain(copy);
   });
 });
 
