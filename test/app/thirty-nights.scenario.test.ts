@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openScenario } from '../../support/environment/scenario.ts';
+import { openScenario } from '../support/environment/scenario.ts';
 
 const day = 86_400_000;
 const sizesInGiB = [5, 10, 15, 20, 40];
