@@ -80,7 +80,7 @@ function createPlanningInputs(options: JobServicesOptions, links: LinkJobs): Pla
     listOriginalRemovals: (clusterId) => features.listOriginalRemovals(options, clusterId),
     gateRemovals: (clusterId, removals) =>
       gateRemovals({ ...options, inputs: features }, clusterId, removals),
-    keepPreviousImages: (input) => keepPreviousImages(features, input),
+    keepPreviousImages: (input) => keepPreviousImages({ ...options, inputs: features }, input),
     planners: [async (input) => ({ steps: await planPendingRemovals(input, now()) }), links.planSteps],
   };
 }

@@ -7,6 +7,7 @@ import {
   isPlannedGuest,
   readTaskHistory,
 } from '../../guests/index.ts';
+import { isUnchangedCopy } from '../../inventory/kept-images.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { formatProfile, readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
@@ -20,12 +21,15 @@ import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { StepFailure, type StepContext } from '../../jobs/index.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { partitionPlannedRemovals, type PreviousImageInput } from '../replication/index.ts';
+import type { RemovalContext } from './candidates.ts';
 import type { GateInputs } from './inputs.ts';
 import {
   choosePreviousImage,
   dateImage,
   findKeptCopy,
+  findReplacementVmid,
   hasLostOriginal,
   isFailedAttempt,
   listCountedImages,
@@ -39,6 +43,7 @@ import {
 
 interface ChoiceInput extends PreviousImageInput {
   readonly findFamily: FamilyLookup;
+  readonly cluster: ClusterEvaluation;
 }
 
 /** An image whose replicas are about to be removed. */
@@ -54,11 +59,17 @@ interface OutgoingImage {
 }
 
 /** Brings a cluster's previous images up to date before a run removes anything. Returns whether anything was stored. */
-export async function keepPreviousImages(inputs: GateInputs, input: PreviousImageInput): Promise<boolean> {
+export async function keepPreviousImages(
+  { inputs, store, clock }: RemovalContext,
+  input: PreviousImageInput,
+): Promise<boolean> {
   const hasReleased = await releaseRevokedImages(inputs, input);
   if (input.vmids.length === 0) return hasReleased;
-  const findFamily = await inputs.loadFamilyLookup(input.store.prisma, input.observation.clusterId);
-  return (await chooseImages({ ...input, findFamily })) || hasReleased;
+  const { clusters } = await readEvaluation({ store, clock });
+  const cluster = clusters.find(({ id }) => id === input.observation.clusterId);
+  if (!cluster) return hasReleased;
+  const findFamily = await inputs.loadFamilyLookup(store.prisma, cluster.id);
+  return (await chooseImages({ ...input, findFamily, cluster })) || hasReleased;
 }
 
 /** Ends the days of the previous images whose build an administrator has revoked. An operator may not delete them. */
@@ -116,14 +127,16 @@ async function describeImage(
   const { at } = input.observation;
   const replica = rows.find((row) => row.vmid === vmid);
   if (!replica || !hasLostOriginal(replica) || findKeptCopy(replica, rows)) return undefined;
-  const replacement =
-    replica.state === 'OUTDATED' ? rows.find((row) => row.vmid === replica.sourceVmid) : undefined;
-  const profile = readFormerProfile(replica, replacement);
+  const replacementVmid = findReplacementVmid(replica, input.cluster, input.findFamily);
+  const replacement = rows.find((row) => row.vmid === replacementVmid);
+  // An orphan's replacement may be several versions later, so it does not date the image.
+  const followed = replica.state === 'OUTDATED' ? replacement : undefined;
+  const profile = readFormerProfile(replica, followed);
   const siblings = rows.filter((row) => hasLostOriginal(row) && getImageKey(row) === getImageKey(replica));
   const previous = listCountedImages(profile, rows, { now: at, findFamily: input.findFamily });
   const { currentSince, replacedAt } = dateImage({
     original: profile,
-    replacement: replacement && readProfile(replacement),
+    replacement: followed && readProfile(followed),
     orphanedAt: replica.orphanedAt?.getTime(),
     earlier: previous.map(readLostProfile),
     namesakes: await readNamesakes(input, profile),
@@ -160,14 +173,14 @@ async function readNamesakes(
 }
 
 async function choose(
-  input: PreviousImageInput,
+  input: ChoiceInput,
   { replacement, siblings, previous, times }: OutgoingImage,
   rows: readonly TemplateRow[],
 ) {
   const { client, signal, policy, observation } = input;
   const replicas = siblings.filter(({ vmid }) => input.vmids.includes(vmid));
   const vmids = [...replicas, ...previous].map(({ vmid }) => vmid);
-  const current = listCurrentTemplates(rows).map(({ vmid }) => vmid);
+  const current = listCurrentTemplates(rows, input.cluster.retiredOrphans).map(({ vmid }) => vmid);
   const targets = observation.templates.flatMap(({ vmid, node, details }) =>
     vmids.includes(vmid) && details?.marker ? { vmid, node, sourceVmid: details.marker.source } : [],
   );
@@ -200,12 +213,12 @@ async function choose(
   );
 }
 
-/** Returns the VMIDs of the replicas that fail a recovery's check for foreign tasks, or whose tasks cannot be read. */
+/** Returns the VMIDs of the replicas that fail a recovery's checks for changes, or whose tasks cannot be read. */
 async function listDoubtfulCopies(
   input: PreviousImageInput,
   replicas: readonly TemplateRow[],
 ): Promise<Set<number>> {
-  const doubtful = new Set<number>();
+  const doubtful = new Set(replicas.flatMap((row) => (isUnchangedCopy(row) ? [] : row.vmid)));
   for (const { vmid, node } of replicas) {
     const check = hasForeignTask(input, input.observation, { vmid, node: node ?? '' });
     if ((await ignoreProxmoxError(check)) ?? true) doubtful.add(vmid);

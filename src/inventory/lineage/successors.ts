@@ -129,12 +129,21 @@ export function findRebuild<Item extends StandInCandidate>(
   candidates: readonly Item[],
   findFamily?: FamilyLookup,
 ): Item | undefined {
+  const followed = candidates.filter((item) => !isLeftToRetention(lost, item, findFamily));
+  return findAnyRebuild(lost, followed, findFamily);
+}
+
+/** Like `findRebuild`, but includes a rebuild that the copies do not follow, because a `keep` rule decides when they go. */
+export function findAnyRebuild<Item extends StandInCandidate>(
+  lost: TemplateProfile,
+  candidates: readonly Item[],
+  findFamily?: FamilyLookup,
+): Item | undefined {
   return candidates
     .filter(
       (item) => hasSameVmid(item, lost) || (item.name === lost.name && compareDiscovery(item, lost) > 0),
     )
     .filter((item) => !findStandInObstacle(item, lost, shareFamily(item, lost, findFamily)))
-    .filter((item) => !isLeftToRetention(lost, item, findFamily))
     .toSorted(
       (a, b) =>
         Number(hasSameVmid(a, lost)) - Number(hasSameVmid(b, lost)) ||

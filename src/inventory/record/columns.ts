@@ -32,6 +32,7 @@ export function toTemplateColumns(
 ): Partial<ScannedColumns> {
   const { name, node, kind, tags, pool, details } = template;
   const isNew = isNewlyDiscovered(template, row);
+  const followsDeletion = row?.state === 'MISSING' && row.name === name;
   return {
     name,
     node,
@@ -45,7 +46,8 @@ export function toTemplateColumns(
     missingSince: null,
     discoveredAt: isNew ? new Date(context.observation.at) : undefined,
     history: (isNew ? undefined : row?.history) ?? template.history ?? null,
-    previousLostAt: isNew ? null : undefined,
+    // An image that was lost during a rebuild matters most once that rebuild has arrived.
+    previousLostAt: isNew && !followsDeletion ? null : undefined,
     previousProfile: details && row && formatPreviousProfile(row, details),
     hasLostMarker: details && hasLostMarker(template, row),
     ...toSuccessionColumns(lineage),

@@ -346,3 +346,44 @@ test('one that was edited expires only once the edit is accepted', async () => {
   await lab.runAfter(hour);
   expect(lab.guests()).toHaveLength(3);
 });
+
+test('a rebuild that its family retires needs no more room than any other', async () => {
+  const family = familyOf('web', { version: { from: 'CREATED' }, keep: { versions: 1 } });
+  const lab = await openLab({ size: '120G', families: [family] });
+  for (const night of [1, 2, 3]) {
+    await lab.rebuild();
+    await lab.runAfter(hour);
+    expect(lab.listKeptBuilds()).toContain(night);
+  }
+});
+
+test('a retired version is no current template, so it needs no room for a rebuild', async () => {
+  const lab = await openLab({ size: '90G', families: [familyOf('web', { keep: { versions: 1 } })] });
+  await lab.delete(500);
+  await lab.add(501, 'web-2', { disks: [{ key: 'scsi0', storage: 'local-lvm', size: '90G', data: '90G' }] });
+  await lab.runAfter(day);
+  await lab.runAfter(hour);
+  expect(lab.listKeptBuilds()).toEqual([1]);
+});
+
+test('the note about an image that went during a rebuild outlasts that rebuild', async () => {
+  const lab = await openLab({ size: '175G', policy: { orphans: 'remove' } });
+  await lab.delete(500);
+  await lab.runAfter(day);
+  await lab.add(500, 'web-1');
+  await lab.runAfter(hour);
+  expect(await lab.listProblems()).toMatchObject([{ code: 'PREVIOUS_IMAGE_NOT_KEPT' }]);
+});
+
+test.each(['pve2', 'pve3'])(
+  'a replica on %s whose password was changed is not the one that stays',
+  async (node) => {
+    const lab = await openLab();
+    await lab.set(500, { cipassword: 'first' });
+    await lab.runAfter(hour);
+    await lab.runAfter(hour);
+    await lab.set(lab.guests().find((guest) => guest.node === node)?.vmid ?? 0, { cipassword: 'second' });
+    await lab.rebuild();
+    expect(lab.listPrevious()).toMatchObject([{ node: node === 'pve2' ? 'pve3' : 'pve2' }]);
+  },
+);

@@ -3,6 +3,7 @@ import { getTemplateRole } from '../../../domain/template-role.ts';
 import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
 import { parseProfile, readProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
 import {
+  findAnyRebuild,
   isInOtherPool,
   isSameGuest,
   shareFamily,
@@ -11,7 +12,7 @@ import {
 import { getImageKey, hasExpired, isIntactCopy } from '../../../inventory/previous-images.ts';
 import { getBuildKey } from '../../../inventory/revocations.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
-import type { Evaluation } from '../../placements/index.ts';
+import { toCandidate, type ClusterEvaluation, type Evaluation } from '../../placements/index.ts';
 
 /** The most previous images that a name keeps: a week of nightly builds, and the repairs. */
 export const maxPreviousImages = 10;
@@ -55,6 +56,22 @@ export function readFormerProfile(
   return parseProfile(replica.sourceProfile) ?? readProfile(replacement);
 }
 
+/**
+ * Returns the VMID of the original that has replaced a replica's image, if any. An orphan can have one too: under a family's
+ * `keep` rule, replicas do not follow a rebuild that is another version.
+ */
+export function findReplacementVmid(
+  replica: TemplateRow,
+  { originals, policy }: Pick<ClusterEvaluation, 'originals' | 'policy'>,
+  findFamily: FamilyLookup,
+): number | undefined {
+  if (replica.state === 'OUTDATED') return replica.sourceVmid ?? undefined;
+  const candidates = originals
+    .filter((row) => getTemplateRole(row) === 'original')
+    .map((row) => toCandidate(row, policy));
+  return findAnyRebuild(readLostProfile(replica), candidates, findFamily)?.vmid;
+}
+
 /** Returns the intact previous image that was chosen among a replica and its siblings, if any. */
 export function findKeptCopy(replica: TemplateRow, rows: readonly TemplateRow[]): TemplateRow | undefined {
   if (replica.replacedAt === null) return undefined;
@@ -92,15 +109,16 @@ export function listCountedImages(
 
 /**
  * Lists the templates whose next builds need room. An outdated replica counts until its replacement is on its node, and an
- * orphan counts because most rebuilds begin with a deletion.
+ * orphan counts because most rebuilds begin with a deletion, unless its version is retired.
  */
 export function listCurrentTemplates<Row extends Pick<TemplateRow, 'vmid' | 'node' | 'state' | 'sourceVmid'>>(
   rows: readonly Row[],
+  retiredOrphans: ReadonlySet<number>,
 ): Row[] {
   const present = rows.filter(({ state }) => state === 'PRESENT');
   const served = new Set(present.map(({ vmid, sourceVmid, node }) => `${sourceVmid ?? vmid} ${node}`));
   const waiting = rows.filter((row) => hasLostOriginal(row) && !served.has(`${row.sourceVmid} ${row.node}`));
-  return [...present, ...waiting];
+  return [...present, ...waiting.filter(({ vmid }) => !retiredOrphans.has(vmid))];
 }
 
 /** What is known about the age of an image. Times are in epoch milliseconds. */
@@ -149,7 +167,7 @@ export interface ImageCopy {
   readonly replacedAt: number;
   /** Whether it cannot be deleted anyway, for example because linked clones depend on it. */
   readonly mustStay: boolean;
-  /** Whether another user may have changed it in a way that scans miss, so that a recovery would refuse it. */
+  /** Whether another user may have changed it, although it counts as intact, so that a recovery would refuse it. */
   readonly isDoubtful?: boolean;
   /** The bytes that it occupies, by storage key. */
   readonly bytes: ReadonlyMap<string, number>;

@@ -79,16 +79,20 @@ test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped:
   expect(choice && [choice.kept, ...choice.dropped].map(({ vmid }) => vmid)).toEqual(expected);
 });
 
-test('each template on a node counts as current once, also during its rebuild', () => {
-  const rows = listCurrentTemplates([
-    { vmid: 1, node: 'a', state: 'PRESENT', sourceVmid: null },
-    { vmid: 2, node: 'b', state: 'PRESENT', sourceVmid: 1 },
-    { vmid: 3, node: 'c', state: 'OUTDATED', sourceVmid: 1 },
-    { vmid: 4, node: 'b', state: 'ORPHANED', sourceVmid: 9 },
-    { vmid: 5, node: 'a', state: 'OUTDATED', sourceVmid: 1 },
-    { vmid: 6, node: 'b', state: 'OUTDATED', sourceVmid: 1 },
-    { vmid: 7, node: 'b', state: 'PREVIOUS', sourceVmid: null },
-  ]);
+test('each template on a node counts as current once, also during its rebuild, unless it is retired', () => {
+  const rows = listCurrentTemplates(
+    [
+      { vmid: 1, node: 'a', state: 'PRESENT', sourceVmid: null },
+      { vmid: 2, node: 'b', state: 'PRESENT', sourceVmid: 1 },
+      { vmid: 3, node: 'c', state: 'OUTDATED', sourceVmid: 1 },
+      { vmid: 4, node: 'b', state: 'ORPHANED', sourceVmid: 9 },
+      { vmid: 5, node: 'a', state: 'OUTDATED', sourceVmid: 1 },
+      { vmid: 6, node: 'b', state: 'OUTDATED', sourceVmid: 1 },
+      { vmid: 7, node: 'b', state: 'PREVIOUS', sourceVmid: null },
+      { vmid: 8, node: 'b', state: 'ORPHANED', sourceVmid: 10 },
+    ],
+    new Set([8]),
+  );
   expect(rows.map(({ vmid }) => vmid)).toEqual([1, 2, 3, 4]);
 });
 
