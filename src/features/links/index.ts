@@ -7,7 +7,7 @@
  * only from the clusters file.
  */
 
-export { createLinkContext, type LinkContext, type LinksOptions } from './context.ts';
+export { createLinkContext, type LinksOptions } from './context.ts';
 export { planTransferSteps } from './handlers/run-steps.ts';
 export { createRemoteCopyAccess, createTransferStepHandler } from './handlers/transfer.ts';
 export { linkRulesSchema, type Link } from './link.ts';

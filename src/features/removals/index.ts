@@ -14,6 +14,6 @@ export {
   gateRemovals,
   listPendingRemovals,
 } from './service.ts';
-export type { GateFamily, GateInputs } from './inputs.ts';
+export type { GateFamily } from './inputs.ts';
 export { listCountedImages, maxPreviousImages } from './plan/previous-images.ts';
 export { keepPreviousImages } from './previous-images.ts';

@@ -7,6 +7,7 @@ import { optionalFeatures } from '../../../src/app/optional-features.ts';
 import { loadConfig } from '../../../src/config/loader.ts';
 import { DiscoveryError } from '../../../src/features/builds/discovery/errors.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
+import { createImportedRecordService } from '../../../src/features/legacy-import/index.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
 import { createProblemService } from '../../../src/features/status/index.ts';
 import type { Services } from '../../../src/graphql/services.ts';
@@ -80,6 +81,7 @@ export function createAllServices(options: {
     classes: others.classes,
     families: createFamilyService({ store, clock }),
     problems: createProblemService({ store, clock }),
+    importedRecords: createImportedRecordService({ store }),
     tokens: createTokenService({ store, clock }),
     webhooks: createWebhookService({ store, clock, send: refuse }),
   };

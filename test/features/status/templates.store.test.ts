@@ -33,11 +33,11 @@ async function listMismatches({ minutes, discoveredAt }: { minutes: number; disc
         name: 'deb',
         node: `pve${index}`,
         versionId: null,
-        discoveredAt,
         generation: `build-${index}`,
       }),
     ),
   });
+  await prisma.template.updateMany({ data: { discoveredAt } });
   await prisma.templateChange.create({
     data: { at: new Date(rebuiltAt), kind: 'REBUILT', templateId: 100, clusterId, vmid: 100, name: 'deb' },
   });

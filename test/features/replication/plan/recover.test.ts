@@ -19,7 +19,15 @@ describe('if a template has the VMID of the original', () => {
   function refuse(change: Partial<TemplateRow>, profile: TemplateProfile = readProfile(original)) {
     const row = { ...original, discoveredAt: later, ...change };
     return refuseOccupiedVmid(
-      { original: profile, copy, copies: [copy], since: madeAt, until: later, keptUntil: later },
+      {
+        original: profile,
+        copy,
+        copies: [copy],
+        since: madeAt,
+        until: later,
+        keptUntil: later,
+        isDeletedBuild: false,
+      },
       { name: 'noble', vmid: 500, node: 'pve1', pool: 'gold', tags: [] },
       { row, guest: { name: row.name, node: 'pve1' } },
       validatePolicy({}),
