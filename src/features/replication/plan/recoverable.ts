@@ -10,14 +10,20 @@ import { latestChannel, type Evaluation } from '../../placements/index.ts';
  */
 type RecoveryObstacle = 'REVOKED' | 'NEEDS_ADOPTION' | 'CHANGED';
 
+type Image = Pick<KeptImage, 'copies' | 'damagedOriginal' | 'hasRevocation'>;
+
+interface FamilyFacts extends Pick<Evaluation, 'built'> {
+  readonly families: readonly { channels: readonly { name: string; versionId: number | null }[] }[];
+}
+
 /** Returns undefined if the records allow a recovery. The command also checks the target, and the copies' tasks. */
-export function findRecoveryObstacle(image: KeptImage, evaluation: Evaluation): RecoveryObstacle | undefined {
+export function findRecoveryObstacle(image: Image, facts: FamilyFacts): RecoveryObstacle | undefined {
   if (image.hasRevocation) return 'REVOKED';
-  if (needsAdoption(image, evaluation)) return 'NEEDS_ADOPTION';
+  if (needsAdoption(image, facts)) return 'NEEDS_ADOPTION';
   return image.copies.some(isUnchangedCopy) ? undefined : 'CHANGED';
 }
 
-function needsAdoption({ copies, damagedOriginal }: KeptImage, { built, families }: Evaluation): boolean {
+function needsAdoption({ copies, damagedOriginal }: Image, { built, families }: FamilyFacts): boolean {
   const promoted = families.flatMap(({ channels }) => channels).filter(({ name }) => name !== latestChannel);
   // Replicas get their version only once their original is gone.
   return [...copies, ...(damagedOriginal ? [damagedOriginal] : [])].some(

@@ -2,13 +2,17 @@ import { expect, test } from 'vitest';
 import {
   choosePreviousImage,
   dateImage,
+  listCountedImages,
   listCurrentTemplates,
+  needsPreviousImage,
   sharesLimit,
   type ImageHistory,
   type ChoiceFacts,
   type ImageCopy,
 } from '../../../../src/features/removals/plan/previous-images.ts';
 import type { TemplateProfile } from '../../../../src/inventory/lineage/profile.ts';
+import type { TemplateRow } from '../../../../src/inventory/template-rows.ts';
+import { templateRow } from '../../../inventory/support/template-row.ts';
 
 const day = 86_400_000;
 
@@ -47,6 +51,13 @@ test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped:
     pair,
     { ...room(500, 200), current: room(300, 100).free, previous: nights(3) },
     [11],
+  ],
+  ['also for the first image', pair, { ...room(500, 200), current: room(300, 100).free }, [11]],
+  [
+    'each storage of a replica needs ample room',
+    [copy(10, 'a', { bytes: room(50, 50).free })],
+    { ...ample, previous: nights(3) },
+    [10, 0],
   ],
   ['a deleted image stays with ample room', pair, { ...deleted, ...ample, previous: nights(9) }, [11]],
   ['it needs that room even as the first', [copy(10)], { ...deleted, ...ample }, undefined],
@@ -147,4 +158,42 @@ test.each<[string, boolean, Partial<TemplateProfile>]>([
   ['another pool', false, { pool: 'tenant' }],
 ])('a later image with %s counts towards the same limit: %s', (_title, expected, change) => {
   expect(sharesLimit({ ...discovered(30), ...change }, discovered(10), findFamily)).toBe(expected);
+});
+
+const replica = templateRow({ name: 'noble', isReplica: true, state: 'OUTDATED', buildId: 'by-hand' });
+const rebuild = templateRow({ vmid: 500, name: 'noble' });
+const builds = { now: day, revoked: new Set(['revoked']), built: new Set(['cloud']) };
+
+test.each<[string, boolean, Partial<TemplateRow>]>([
+  ['was replaced', true, {}],
+  ['is an orphan', true, { state: 'ORPHANED' }],
+  ['belongs to a family', true, { versionId: 1 }],
+  ['needs approval', true, { mayBeNewer: true }],
+  ['still has its original', false, { state: 'PRESENT' }],
+  ['was edited', false, { integrity: 'MODIFIED' }],
+  ['has expired', false, { keptUntil: new Date(day) }],
+  ['is a class base', false, { isClassTemplate: true }],
+  ['belongs to a class', false, { classId: 1 }],
+  ['is revoked', false, { buildId: 'revoked' }],
+  ['was built from a cloud image', false, { buildId: 'cloud' }],
+  ['came over a link', false, { sourceProfile: JSON.stringify({ ...discovered(10), clusterId: 'edge' }) }],
+])('a replica that %s needs a previous image: %s', (_title, expected, change) => {
+  const replacement = change.state ? undefined : rebuild;
+  expect(needsPreviousImage({ ...replica, ...change }, replacement, builds)).toBe(expected);
+});
+
+test('a replica whose replacement is no original needs no previous image', () => {
+  expect(needsPreviousImage(replica, { ...rebuild, isClassTemplate: true }, builds)).toBe(false);
+});
+
+test.each<[string, number, Partial<TemplateRow>]>([
+  ['is a previous image', 1, {}],
+  ['was not chosen', 0, { state: 'OUTDATED' }],
+  ['was edited', 0, { integrity: 'MODIFIED' }],
+  ['has expired', 0, { keptUntil: new Date(day) }],
+  ['has lost its dates', 0, { replacedAt: null }],
+  ['has another name', 0, { name: 'rocky' }],
+])('a copy that %s counts as %i towards the limit', (_title, expected, change) => {
+  const row = templateRow({ ...replica, state: 'PREVIOUS', replacedAt: new Date(0), ...change });
+  expect(listCountedImages(discovered(30), [row], { now: day, findFamily })).toHaveLength(expected);
 });
