@@ -1,5 +1,5 @@
 /** A good image can be recovered for a week, however it was lost. Each workflow ends with that image on every node. */
-import { deepEqual, equal, match, ok } from 'node:assert/strict';
+import { deepEqual, equal, ok } from 'node:assert/strict';
 import type { Administrator } from './support/administrator.ts';
 import { expectLookups, expectReplaced, listWarnings, settle } from './support/aftermath.ts';
 import { applyRemedy, expectName, passHours } from './support/meaning.ts';
@@ -77,15 +77,7 @@ const wrongGuess: Workflow = {
     await rebuild(admin, good, { afterHours: 24 });
     await passHours(admin, 14);
     await recover(admin, broken);
-    // No command deletes a recovered template, so the refusal asks for another VMID.
-    const command = `template-hub template recover ${good.name} --from ${await chooseCopy(admin.lab, good.name, good.usedAt)}`;
-    match((await admin.lab.runCommand(command)).stderr, /--vmid/);
-    const recovered = { ...good, vmid: admin.takeVmid() };
-    await paste(admin, `${command} --vmid ${recovered.vmid}`);
-    admin.noteRecovered(recovered);
-    await expectName(admin, recovered);
-    await admin.delete(broken);
-    await admin.expectServed();
+    await recover(admin, good);
   },
 };
 

@@ -117,7 +117,7 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
     facts,
   );
   // Nobody must be told to delete the rebuild for a recovery that is then refused. Only space depends on that deletion.
-  await checkVmid(options, { image, target }, facts);
+  await checkVmid(options, { image, target, images }, facts);
   const space = createSpaceLedger(observation.storages, policy).reserve(route);
   if ('reason' in space) throw refuseRecovery(target.name, space.reason.message);
   const originals = await prisma.template.findMany({
@@ -210,7 +210,7 @@ async function chooseDraft(
 
 async function checkVmid(
   { engine, cluster }: ScanOptions,
-  { image, target }: Recovery,
+  { image, target, images }: Recovery & { images: readonly KeptImage[] },
   { observation: { guests, templates }, policy }: RecoveryFacts,
 ): Promise<void> {
   const { name, vmid } = target;
@@ -225,11 +225,18 @@ async function checkVmid(
     const reason = `Run ${failed.runId} has left an incomplete guest with VMID ${vmid}, which the next replication run removes`;
     throw refuseRecovery(name, reason, 'vmid').suggest(`template-hub replicate run --cluster ${cluster.id}`);
   }
+  const done = await replicationStep.findFirst({
+    where: { ...key, kind: 'RECOVER', phase: 'DONE' },
+    orderBy: { id: 'desc' },
+  });
+  const recoveredFrom = images.find(({ copies }) =>
+    copies.some((copy) => copy.vmid === done?.sourceVmid && copy.generation === done.sourceGeneration),
+  );
   const isProtected = templates.find((item) => item.vmid === vmid)?.details?.protection;
   throw refuseOccupiedVmid(
     image,
     target,
-    { row, isProtected, guest: guests.find((guest) => guest.vmid === vmid) },
+    { row, isProtected, recoveredFrom, guest: guests.find((guest) => guest.vmid === vmid) },
     policy,
   );
 }

@@ -95,6 +95,16 @@ describe('a replica is a source', () => {
   });
 });
 
+test('a recovery of the wrong image is offered for deletion, unless the command is only repeated', async () => {
+  const lab = await openAfterBadBuild();
+  await lab.build('worse');
+  const wrong = `--from=${lab.findCopy('bad')}`;
+  await lab.destroy();
+  await lab.recover(wrong);
+  expect((await lab.refuse('noble', wrong)).commands).toEqual([]);
+  expect((await lab.refuse('noble', ...lab.from)).commands).toEqual(['qm destroy 500 # as root on pve1']);
+});
+
 test('a recovered version is offered a rollback only if that would lead to it', async () => {
   const lab = await openLab({ families: [familyOf('web')] });
   for (const version of [1, 2, 3])

@@ -227,17 +227,23 @@ interface Occupant {
   /** The guest's row, if it is a template. */
   readonly row: TemplateRow | undefined;
   readonly isProtected?: boolean;
+  /** The kept image from which the latest recovery to this VMID was made, if the copy that it used still exists. */
+  readonly recoveredFrom?: Pick<KeptImage, 'copy'>;
 }
 
-/** Builds the error for a VMID that is in use. Only the rebuild of the image's original gets a command that deletes it. */
+/**
+ * Builds the error for a VMID that is in use. Only the rebuild of the image's original gets a command that deletes it. An
+ * earlier recovery counts as one if it has another kept image, so that repeating a command never offers to undo it.
+ */
 export function refuseOccupiedVmid(
   { original, copy, keptUntil }: KeptImage,
   { name, vmid }: RecoveryTarget,
-  { guest, row, isProtected }: Occupant,
+  { guest, row, isProtected, recoveredFrom }: Occupant,
   { orphans, keepPreviousDays }: ReplicationPolicy,
 ): JobError {
   const otherwise = 'choose a free VMID';
   if (row && isRebuild(row, { original, copy })) {
+    const hasOtherImage = recoveredFrom !== undefined && recoveredFrom.copy.vmid !== copy.vmid;
     const releasesCopies = keptUntil === null && orphans === 'remove';
     if (releasesCopies && keepPreviousDays === 0) {
       const danger = `VMID ${vmid} is in use by a template whose deletion would let a run remove the last copies (orphans: remove, keepPreviousDays: 0). To go on, ${otherwise}`;
@@ -246,25 +252,32 @@ export function refuseOccupiedVmid(
     const caution = releasesCopies
       ? '. After that deletion, the next run keeps only one copy, or none if the previous images have no room for it (orphans: remove)'
       : '';
-    const holder = copy.state === 'PRESENT' ? 'damaged original' : 'rebuild';
-    const reason = `VMID ${vmid} is in use by its ${isProtected ? 'protected ' : ''}${holder} on ${row.node}. Delete that and try again with copy ${copy.vmid}, or ${otherwise}${caution}`;
+    const occupied = `VMID ${vmid} is in use by its ${isProtected ? 'protected ' : ''}${describeHolder(row, copy)} on ${row.node}`;
+    const advice = `that template and try again with copy ${copy.vmid}, or ${otherwise}${caution}`;
+    if (row.history === 'RECOVERED' && !hasOtherImage) {
+      const next = recoveredFrom
+        ? `It already has the image of copy ${copy.vmid}`
+        : `If its image is wrong, delete ${advice}`;
+      return refuseRecovery(name, `${occupied}. ${next}`, 'vmid');
+    }
+    const reason = `${occupied}. Delete ${advice}`;
     const commands = [...(isProtected ? [formatUnprotectCommand(row)] : []), formatDestroyCommand(row)];
     return Object.assign(refuseRecovery(name, reason, 'vmid'), { commands });
   }
   const occupant = guest
     ? `${guest.name ?? 'a guest'} on ${guest.node}`
     : 'a guest that the Proxmox account cannot see';
-  const detail = row?.history === 'RECOVERED' ? ', which has been recovered already' : '';
-  return refuseRecovery(
-    name,
-    `VMID ${vmid} is in use by ${occupant}${detail}. To go on, ${otherwise}`,
-    'vmid',
-  );
+  return refuseRecovery(name, `VMID ${vmid} is in use by ${occupant}. To go on, ${otherwise}`, 'vmid');
+}
+
+function describeHolder(holder: TemplateRow, copy: TemplateRow): string {
+  if (copy.state === 'PRESENT') return 'damaged original';
+  return holder.history === 'RECOVERED' ? 'earlier recovery' : 'rebuild';
 }
 
 /** A script that deletes a template and makes it again often leaves it outside its pool. */
 function isRebuild(row: TemplateRow, { original, copy }: Pick<KeptImage, 'original' | 'copy'>): boolean {
-  if (getTemplateRole(row) !== 'original' || row.history === 'RECOVERED') return false;
+  if (getTemplateRole(row) !== 'original') return false;
   // Deleting a guest also destroys its detached disks (`destroy_vm` in qemu-server).
   if (row.integrity === 'DISK_MISSING' && row.dataDisks === 0 && row.integrityCode !== 'EMPTY') return false;
   const isNamesake =

@@ -14,9 +14,20 @@ const copy = templateRow({ vmid: 100, isReplica: true, state: 'PREVIOUS', copied
 
 type Case = [title: string, change: Partial<TemplateRow>];
 
+interface Circumstances {
+  readonly profile?: TemplateProfile;
+  readonly keptUntil?: Date | null;
+  readonly policy?: Parameters<typeof validatePolicy>[0];
+  readonly isProtected?: boolean;
+  readonly recoveredFrom?: { copy: TemplateRow };
+}
+
 describe('if a template has the VMID of the original', () => {
   /** Returns the refusal. Without a change, the template is the original's rebuild. */
-  function refuse(change: Partial<TemplateRow>, profile: TemplateProfile = readProfile(original)) {
+  function refuse(
+    change: Partial<TemplateRow>,
+    { profile = readProfile(original), keptUntil = later, policy = {}, ...occupant }: Circumstances = {},
+  ) {
     const row = { ...original, discoveredAt: later, ...change };
     return refuseOccupiedVmid(
       {
@@ -25,12 +36,12 @@ describe('if a template has the VMID of the original', () => {
         copies: [copy],
         since: madeAt,
         until: later,
-        keptUntil: later,
+        keptUntil,
         isDeletedBuild: false,
       },
       { name: 'noble', vmid: 500, node: 'pve1', pool: 'gold', tags: [] },
-      { row, guest: { name: row.name, node: 'pve1' } },
-      validatePolicy({}),
+      { ...occupant, row, guest: { name: row.name, node: 'pve1' } },
+      validatePolicy(policy),
     );
   }
 
@@ -43,9 +54,27 @@ describe('if a template has the VMID of the original', () => {
     expect(refuse(change)).toHaveProperty('commands', deletion);
   });
 
+  test('the deletion of a recovered one is offered only if it has another image', () => {
+    const recovered = { history: 'RECOVERED' } as const;
+    const other = { copy: { ...copy, vmid: 101 } };
+    expect(refuse(recovered, { recoveredFrom: other })).toHaveProperty('commands', deletion);
+    expect(refuse(recovered, { recoveredFrom: { copy } })).not.toHaveProperty('commands.0');
+  });
+
+  test('its deletion is not offered if a run could then remove the last copies', () => {
+    const policy = { orphans: 'remove', keepPreviousDays: 0 } as const;
+    expect(refuse({}, { policy, keptUntil: null })).not.toHaveProperty('commands.0');
+    expect(refuse({}, { policy })).toHaveProperty('commands', deletion);
+  });
+
+  test('its protection is lifted first', () => {
+    const commands = [expect.stringContaining('--protection 0'), ...deletion];
+    expect(refuse({}, { isProtected: true })).toHaveProperty('commands', commands);
+  });
+
   test("its age does not count if the original's record was lost", () => {
     const estimate = { ...readProfile(original), isEstimate: true };
-    expect(refuse({ discoveredAt: earlier }, estimate)).toHaveProperty('commands', deletion);
+    expect(refuse({ discoveredAt: earlier }, { profile: estimate })).toHaveProperty('commands', deletion);
   });
 
   test.each<Case>([
@@ -56,6 +85,7 @@ describe('if a template has the VMID of the original', () => {
     ['is a replica', { isReplica: true }],
     ['is a class base', { isClassTemplate: true }],
     ['is a link copy', { sourceClusterId: 'edge' }],
+    ['has a detached disk', { integrity: 'DISK_MISSING', dataDisks: 0 }],
     ['has been recovered', { history: 'RECOVERED' }],
   ])('its deletion is not offered if it %s', (_title, change) => {
     const error = refuse(change);
