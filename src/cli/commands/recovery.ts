@@ -140,7 +140,7 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
       `In cluster ${clusterId}:`,
       ...describeKeptImages([plan.image]),
       describeRecovery(plan.source, plan),
-      ...plan.warnings.map((warning) => createNote(styled('yellow', '!'), warning)),
+      ...plan.warnings.map((warning) => createNote(styled('yellow', '!'), warning.replace(/\.?$/, '.'))),
     ]);
   if (options.dryRun) return;
   await confirmByName({ options, action: `give the nodes this image as ${name}`, names: [name] }, context);

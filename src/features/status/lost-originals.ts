@@ -170,7 +170,7 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
       severity: isReleased ? 'ERROR' : 'WARNING',
       subject: 'templates',
       title: 'Original deleted',
-      message: `Original ${original} was deleted, so no more copies can be created; what remains is ${remains}${sentences.join('')}`,
+      message: `Original ${original} was deleted, so no more copies can be created. Its image remains in ${remains}${sentences.join('')}`,
       ...suggestion,
     },
   );

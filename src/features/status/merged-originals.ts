@@ -103,7 +103,7 @@ function listDifferentSettings(group: readonly Row[]): string[] {
 }
 
 function describeGroup(group: readonly (Row | EvaluatedOriginal)[]): string {
-  return `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge)`;
+  return `${new Intl.ListFormat('en-GB').format(group.map(formatGuest))} are treated as one template (sameName: merge)`;
 }
 
 function createMismatch(

@@ -66,7 +66,7 @@ function describeDisplacement(oldest: TemplateRow, kept: readonly TemplateRow[])
     ...note,
     code: 'PREVIOUS_IMAGE_DISPLACED',
     title: 'Previous image removed early',
-    message: `A previous image of ${readLostProfile(oldest).name} gave way to a later one before its date, because ${explainLoss(kept)}`,
+    message: `A previous image of ${readLostProfile(oldest).name} was removed early to keep a newer one, because ${explainLoss(kept)}`,
   });
 }
 

@@ -68,7 +68,7 @@ export function suggestRecovery(
   // The original may have been deleted because it was broken, so no remedy chooses among several images.
   if (!isChosen && images.some((other) => other !== image && other.original.name === name))
     return {
-      advice: `${first}recover it${where}. Several images are kept, so choose an earlier one if this one was broken`,
+      advice: `${first}recover it from a copy${where}. Several images are kept, so choose an earlier one if this one was broken`,
       remedy: { commands: [...deletion, command], recovery },
     };
   const advice = `${first}recover it from a copy${where}`;
