@@ -27,7 +27,7 @@ export const gateTests = {
     'guests/removal/',
     'guests/{hidden-guests,lost-marker,ownership,planned-guest,volumes}.',
   ],
-  '`template recover`': ['features/replication/recover.'],
+  '`template recover`': ['features/replication/recover'],
   'authentication and authorization': [
     'server/{access,auth}/',
     'graphql/{authorization,field-scopes,services}.',

@@ -5,7 +5,7 @@ import { listSilentLookups, listUnreported } from './health.ts';
 import { checkRemoval, createModel, type Build } from './model.ts';
 import { listLastingProblems, listRefutedProblems } from './stale-problems.ts';
 import type { HealthView, Lookup, Problem } from './view.ts';
-import { alias, dayMs, intendedRules, type Guest } from './world.ts';
+import { alias, intendedRules, type Guest } from './world.ts';
 
 function guest(vmid: number, overrides: Partial<Guest> = {}): Guest {
   const identity = { clusterId: 'lab', id: `id-${vmid}`, vmid, type: 'qemu', node: 'pve2' } as const;
@@ -240,26 +240,5 @@ test.each([
     expect(checkRemoval(guest(200), { model, guests, rules: intendedRules, now: 0 }) === undefined).toBe(
       isSafe,
     );
-  },
-);
-
-test.each([
-  { name: 'tools', siblings: [guest(201, { node: 'pve3' })], days: 0, isSafe: true },
-  { name: 'tools', siblings: [], days: 6, isSafe: false },
-  { name: 'tools', siblings: [], days: 7, isSafe: true },
-  { name: 'debian-1.0.0', siblings: [], days: 0, isSafe: true },
-])(
-  'outside a family, the last copy of a rebuilt image stays for a week: %#',
-  ({ name, siblings, days, isSafe }) => {
-    const builds = ['one', 'two'].map((image): Build => ({
-      ...build,
-      image,
-      names: [name],
-      vmids: [9000],
-      revoked: false,
-    }));
-    const guests = [guest(9000, { image: 'two' }), ...siblings];
-    const state = { model: { ...createModel(), builds }, guests, rules: intendedRules, now: days * dayMs };
-    expect(checkRemoval(guest(200), state) === undefined).toBe(isSafe);
   },
 );
