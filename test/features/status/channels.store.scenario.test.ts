@@ -443,8 +443,13 @@ test('a family whose cluster was removed is one problem, and works again when th
   const originals = { names: ['deb-*'], clusters: [clusterId] };
   await service.save({ family: { name: 'deb', originals, version: { pattern: 'deb-(?<version>.+)' } } });
   await store.prisma.cluster.create({ data: { id: 'edge', name: 'Edge', host: 'edge', status: 'ONLINE' } });
+  // Only a cluster that was scanned is ever marked as removed.
+  const lastScanAt = new Date(clock.now());
   const setRemoved = async (removed: boolean) => {
-    await store.prisma.cluster.update({ where: { id: clusterId }, data: { removed, configured: !removed } });
+    await store.prisma.cluster.update({
+      where: { id: clusterId },
+      data: { removed, configured: !removed, lastScanAt },
+    });
     await reconcileFamilies({ store, clock });
     return listProblems(store, clock);
   };
