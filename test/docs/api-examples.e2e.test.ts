@@ -54,7 +54,7 @@ function parseStable(json: string): unknown {
 
 test.each([
   { file: 'README.md', requests: 8, mutates: true },
-  { file: 'docs/reference/graphql.md', requests: 11, mutates: true },
+  { file: 'docs/reference/graphql.md', requests: 12, mutates: true },
   { file: 'docs/reference/rest.md', requests: 7, mutates: false },
 ])('the examples of $file work in the demo', async ({ file, requests, mutates }) => {
   const demo = await startDemo();
