@@ -331,6 +331,8 @@ describe('the last copy stays', () => {
 
   test('if a backup is migrated before a scan, and then deleted under orphans: remove', async () => {
     const lab = await openLab({ policy: { orphans: 'remove' } });
+    // The world's role cannot rename containers.
+    await lab.admin('PUT', '/access/acl', { path: '/', users: 'hub@pve', roles: 'PVEVMAdmin' });
     await lab.make('lxc', 500, 'web');
     await lab.settle();
     const copy = await lab.resolve('web', 'pve2');
@@ -344,6 +346,10 @@ describe('the last copy stays', () => {
 
     await lab.delete(500);
     await lab.settle();
+    // The deleted backup leaves a previous image. Only that expires.
+    expect(lab.guests().filter(({ vmid }) => vmid !== copy)).toMatchObject([{ name: 'previous-101-web' }]);
+    lab.clock.skip(8 * 86_400_000);
+    await lab.run();
     expect(lab.listVmids()).toEqual([copy]);
   });
 
