@@ -27,7 +27,9 @@ test('replicas are not replaced while their original has no disk', async () => {
 
   await lab.admin('PUT', '/nodes/pve1/qemu/9000/config', { scsi0: 'local-lvm:3' });
   await lab.run();
-  expect(lab.vmids()).toEqual([101, 9000]);
+  expect(lab.vmids()).toEqual([100, 101, 9000]);
+  expect(lab.guests().find(({ vmid }) => vmid === 100)?.name).toMatch(/^previous-100-/);
+  expect(await lab.resolve('debian@1.0.0', 'pve2')).toBe(101);
 });
 
 test("an unverified template with the original's VMID does not replace the replica on its node", async () => {
