@@ -1,4 +1,4 @@
-/** Tells which kept image was deleted without a rebuild. People delete a build because it is bad, so lists put it last. */
+/** Finds the kept image that was deleted without a rebuild. People delete a build because it is bad, so lists put it last. */
 import type { TemplateProfile } from './lineage/profile.ts';
 
 type Build = Pick<TemplateProfile, 'name' | 'pool' | 'discoveredAt'>;

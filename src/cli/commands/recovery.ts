@@ -96,7 +96,7 @@ export function registerRecover(group: Command, context: CliContext): void {
   );
 }
 
-/** The flags that answer a refusal, by the input that it names. */
+/** The flags to suggest after a rejected request, keyed by the rejected input field. */
 const flagHints: Partial<Record<string, string>> = {
   from: 'Use --from to choose the copy.',
   vmid: 'Use --from to choose the copy, and --vmid to choose the VMID.',

@@ -88,7 +88,7 @@ export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
 
 function ErrorCommands({ commands }: { commands: readonly string[] }) {
   if (commands.length === 0) return null;
-  // Proxmox commands are the only way forward, but most users of the dashboard do not need those of the CLI.
+  // Proxmox commands stay visible, because no control replaces them. Few dashboard users need CLI commands.
   const isForCli = commands.every((command) => command.startsWith('template-hub '));
   return (
     <details open={!isForCli}>

@@ -72,7 +72,7 @@ export async function keepPreviousImages(
   return (await chooseImages({ ...input, findFamily, cluster })) || hasReleased;
 }
 
-/** Ends the days of the previous images whose build an administrator has revoked. An operator may not delete them. */
+/** Expires the previous images whose build an administrator has revoked. An operator may not delete them. */
 async function releaseRevokedImages(
   inputs: GateInputs,
   { store, observation: { clusterId, at } }: PreviousImageInput,
@@ -295,7 +295,7 @@ function storeChoice(
       await template.updateMany({ where: { clusterId, buildId, replacedAt }, data: { keptUntil: now } });
     const deadlines = dropped.flatMap((row) => (isFailedAttempt(row) ? [] : Number(row.keptUntil)));
     if (deadlines.length === 0) return;
-    // A displaced image loses its row, so the other images of its name record when its days began.
+    // A displaced image loses its row, so the other images of its name record the start of its retention period.
     await template.updateMany({
       where: { clusterId, vmid: { in: [choice.kept, ...previous].map(({ vmid }) => vmid) } },
       data: { previousLostAt: computeKeptUntil(Math.max(...deadlines), -policy.keepPreviousDays) },

@@ -19,7 +19,7 @@ export {
   type PlanTemplate,
 } from './plan/cluster-model.ts';
 export { findSourceBlocker, isRequested, postponedReason } from './plan/placement-rules.ts';
-export { findRecoveryObstacle } from './plan/recoverable.ts';
+export { findRecoveryBlocker } from './plan/recoverable.ts';
 export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
 export type {

@@ -34,7 +34,7 @@ import {
   type RecoveryDraft,
   type RecoveryFacts,
 } from './plan/recover.ts';
-import { findRecoveryObstacle } from './plan/recoverable.ts';
+import { findRecoveryBlocker } from './plan/recoverable.ts';
 import { listRecoveryWarnings } from './plan/recovery-differences.ts';
 import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 import { isReached } from './scan.ts';
@@ -153,7 +153,7 @@ async function checkBuild(engine: ReplicationRuntime, image: KeptImage): Promise
     original: { name },
     copy,
   } = image;
-  const obstacle = findRecoveryObstacle(image, await readEvaluation(engine));
+  const obstacle = findRecoveryBlocker(image, await readEvaluation(engine));
   if (obstacle === 'REVOKED')
     throw refuseRecovery(name, 'Its build is revoked', 'from').suggest('template-hub family unrevoke');
   if (obstacle === 'NEEDS_ADOPTION')

@@ -10,7 +10,7 @@ import { parseProfile } from '../../inventory/lineage/profile.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { readEvaluation } from '../placements/index.ts';
-import { findRecoveryObstacle } from '../replication/index.ts';
+import { findRecoveryBlocker } from '../replication/index.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { readImagesOf, suggestAdoption, suggestRecovery, type RecoveryAdvice } from './recoveries.ts';
 
@@ -26,7 +26,7 @@ export const readPendingApprovals: ProblemSource = async (store, clusterIds, clo
   if (waiting.length === 0) return [];
   const evaluation = await readEvaluation({ store, clock });
   const recoverable = (await readImagesOf(prisma, waiting)).filter(
-    (image) => !findRecoveryObstacle(image, evaluation),
+    (image) => !findRecoveryBlocker(image, evaluation),
   );
   const doubtful = waiting.filter(({ reasonCode }) => isCode(reasonCode, 'MAY_BE_NEWER'));
   const others = waiting

@@ -1,4 +1,4 @@
-/** Previous images are no problem. Status mentions them only if one goes early, or where space is short. */
+/** Status reports previous images only if one is removed before its date, or if space is short. */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
@@ -70,7 +70,7 @@ function describeDisplacement(oldest: TemplateRow, kept: readonly TemplateRow[])
   });
 }
 
-/** Says why an image went, and how far back the undo reaches. `kept` has the name's remaining images, the oldest first. */
+/** Says why an image was removed, and how far back the undo reaches. `kept` has the name's remaining images, the oldest first. */
 function explainLoss(kept: readonly TemplateRow[]): string {
   const day = kept[0]?.currentSince?.toISOString().slice(0, 10);
   const reach = day ? `The undo now reaches back to the image of ${day}` : 'No rebuild can be undone';

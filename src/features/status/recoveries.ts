@@ -7,7 +7,7 @@ import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from '../placements/index.ts';
-import { findRecoveryObstacle } from '../replication/index.ts';
+import { findRecoveryBlocker } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { adoptAsOriginal } from './template-remedies.ts';
@@ -49,7 +49,7 @@ export function suggestRecovery(
   const isOnline = (node: string | null) =>
     cluster?.nodes.some(({ name, state }) => name === node && state === 'ONLINE');
   const copy = image?.copies.find((row) => isUnchangedCopy(row) && isOnline(row.node));
-  if (!cluster || !image || !copy || findRecoveryObstacle(image, evaluation)) return undefined;
+  if (!cluster || !image || !copy || findRecoveryBlocker(image, evaluation)) return undefined;
   const { name, isEstimate } = image.original;
   const formerVmid = (isEstimate ? copy.sourceVmid : null) ?? image.original.vmid;
   const holder = cluster.originals.find((row) => row.vmid === formerVmid);
@@ -84,7 +84,7 @@ export function suggestRecovery(
   return { advice, remedy: { ...createRemedy(command, action), recovery: chosen } };
 }
 
-/** The way back for an image that cannot be recovered. `name` is that of the lost original. */
+/** Suggests adopting a replica whose image cannot be recovered. `name` is that of the lost original. */
 export function suggestAdoption(
   replica: Pick<TemplateRow, 'clusterId' | 'vmid' | 'node'>,
   name: string,

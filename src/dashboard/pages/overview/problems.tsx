@@ -185,7 +185,7 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
   );
 }
 
-/** Folds away the commands. If a summary stands in for the message, that and the alternative's button are here too. */
+/** Collapses a remedy's commands and, if the problem has a summary, its full message and alternative button. */
 function ProblemDetails({ problem }: { problem: Problem }) {
   const { title, message, summary, commands, action, alternative } = problem;
   if (commands.length === 0 && summary === null) return null;

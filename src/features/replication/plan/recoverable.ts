@@ -1,4 +1,4 @@
-/** Decides whether a kept image can be recovered. The list of images, the command and the remedies all ask here. */
+/** Decides whether a kept image can be recovered. The list of images, the command and the remedies share this rule. */
 import { isUnchangedCopy, type KeptImage } from '../../../inventory/kept-images.ts';
 import { latestChannel, type Evaluation } from '../../placements/index.ts';
 
@@ -8,7 +8,7 @@ import { latestChannel, type Evaluation } from '../../placements/index.ts';
  * - NEEDS_ADOPTION: neither a promoted version nor a family with a source would accept it.
  * - CHANGED: scans have found every copy edited or damaged.
  */
-type RecoveryObstacle = 'REVOKED' | 'NEEDS_ADOPTION' | 'CHANGED';
+type RecoveryBlocker = 'REVOKED' | 'NEEDS_ADOPTION' | 'CHANGED';
 
 type Image = Pick<KeptImage, 'copies' | 'damagedOriginal' | 'hasRevocation'>;
 
@@ -17,7 +17,7 @@ interface FamilyFacts extends Pick<Evaluation, 'built'> {
 }
 
 /** Returns undefined if the records allow a recovery. The command also checks the target, and the copies' tasks. */
-export function findRecoveryObstacle(image: Image, facts: FamilyFacts): RecoveryObstacle | undefined {
+export function findRecoveryBlocker(image: Image, facts: FamilyFacts): RecoveryBlocker | undefined {
   if (image.hasRevocation) return 'REVOKED';
   if (needsAdoption(image, facts)) return 'NEEDS_ADOPTION';
   return image.copies.some(isUnchangedCopy) ? undefined : 'CHANGED';

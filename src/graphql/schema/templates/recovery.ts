@@ -1,6 +1,6 @@
 import { readEvaluation } from '../../../features/placements/index.ts';
 import {
-  findRecoveryObstacle,
+  findRecoveryBlocker,
   type RecoveryPlan,
   type RecoveryResult,
 } from '../../../features/replication/index.ts';
@@ -62,7 +62,7 @@ builder.queryField('keptImages', (t) =>
       await requireCluster(prisma, { clusterId });
       const evaluation = await readEvaluation(context);
       const images = (await readKeptImages(prisma, clusterId))
-        .filter((image) => !findRecoveryObstacle(image, evaluation))
+        .filter((image) => !findRecoveryBlocker(image, evaluation))
         .filter(({ original }) => !isDefined(name) || original.name === name);
       if (!isDefined(vmid)) return images;
       const rows = await prisma.template.findMany({ where: { clusterId, vmid } });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findRecoveryObstacle } from '../../../../src/features/replication/plan/recoverable.ts';
+import { findRecoveryBlocker } from '../../../../src/features/replication/plan/recoverable.ts';
 import { templateRow } from '../../../inventory/support/template-row.ts';
 
 const copy = templateRow({ isReplica: true, state: 'ORPHANED', buildId: 'by-hand' });
@@ -12,7 +12,7 @@ const channels = [
 const catalog = { built: new Set(['cloud']), families: [{ channels }] };
 
 test.each<
-  [string, ReturnType<typeof findRecoveryObstacle>, Partial<Parameters<typeof findRecoveryObstacle>[0]>]
+  [string, ReturnType<typeof findRecoveryBlocker>, Partial<Parameters<typeof findRecoveryBlocker>[0]>]
 >([
   ['has no version', undefined, {}],
   ['is the latest version', undefined, { copies: [{ ...copy, versionId: 2 }] }],
@@ -24,5 +24,5 @@ test.each<
   ['has a promoted, damaged original', 'NEEDS_ADOPTION', { damagedOriginal: templateRow({ versionId: 1 }) }],
   ['was built from a cloud image', 'NEEDS_ADOPTION', { copies: [{ ...copy, buildId: 'cloud' }] }],
 ])('an image that %s has the obstacle %s', (_title, expected, change) => {
-  expect(findRecoveryObstacle({ copies: [copy], ...change }, catalog)).toBe(expected);
+  expect(findRecoveryBlocker({ copies: [copy], ...change }, catalog)).toBe(expected);
 });
