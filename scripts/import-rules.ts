@@ -45,6 +45,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/legacy-import': ['inventory', 'config', 'store', 'domain', 'lib'],
   'features/names': ['features/replication', ...placed],
   'features/replication': placed,
+  'features/clones': placed,
   'features/lookups': ['features/placements', ...core],
   'features/placements': engine,
   guests: ['jobs', ...core],

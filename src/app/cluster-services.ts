@@ -1,6 +1,7 @@
 import { revealConnection, type ClusterConfig, type Config, type LinkConfig } from '../config/config.ts';
 import type { BuildService, Downloader } from '../features/builds/index.ts';
 import { createClassService, type ClassService } from '../features/classes/index.ts';
+import { createCloneService, type CloneService } from '../features/clones/index.ts';
 import { createDoctor, createExpiryMonitor, type Doctor } from '../features/doctor/index.ts';
 import type { ListingService } from '../features/families/index.ts';
 import { linkRulesSchema, type Link, type LinkService } from '../features/links/index.ts';
@@ -58,6 +59,7 @@ export interface ClusterServices {
   readonly replicator: Replicator | undefined;
   readonly channels: ChannelSource;
   readonly classes: ClassService;
+  readonly clones: CloneService | undefined;
   readonly doctor: Doctor | undefined;
   /**
    * Updates template versions and tags after a family changes. After `start`, this happens in the background.
@@ -120,6 +122,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       replicator,
       clusters: config.clusters,
     }),
+    clones: online && createCloneService(dependencies),
     doctor: online && createClusterDoctor(options, online, duplicates),
     start: async () => {
       stages.start();

@@ -285,6 +285,9 @@ function createServices(
     get builds() {
       return current().builds;
     },
+    get clones() {
+      return current().clones;
+    },
     get listings() {
       return current().listings;
     },

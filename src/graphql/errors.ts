@@ -7,6 +7,7 @@ import { GraphQLError } from 'graphql';
 export type RequestErrorCode =
   | 'BAD_USER_INPUT'
   | 'CLUSTER_NOT_FOUND'
+  | 'CLUSTER_UNREACHABLE'
   | 'FORBIDDEN'
   | 'GRAPHQL_PARSE_FAILED'
   | 'GRAPHQL_VALIDATION_FAILED'

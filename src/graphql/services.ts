@@ -13,6 +13,7 @@ import {
   type ClassService,
   type CreateClassInput,
 } from '../features/classes/index.ts';
+import type { CloneService } from '../features/clones/index.ts';
 import type { Doctor } from '../features/doctor/index.ts';
 import type { FamilyService, ListingService } from '../features/families/index.ts';
 import type { Link, LinkKey, LinkService } from '../features/links/index.ts';
@@ -55,6 +56,7 @@ export interface Services {
   readonly jobs?: RunService;
   readonly replicator?: ReplicationService;
   readonly classes?: ClassService;
+  readonly clones?: CloneService;
   readonly doctor?: Doctor;
   readonly links?: LinkService;
   readonly families?: FamilyService;
@@ -105,6 +107,12 @@ export function guardServices(services: Services, access: Access & { clock: Cloc
     get links() {
       const { links } = services;
       return links && guardLinks(links, access.caller, guard);
+    },
+    get clones() {
+      const { clones } = services;
+      return (
+        clones && { list: async (id: string, vmid: number) => clones.list(guard.requireCluster(id), vmid) }
+      );
     },
     get doctor() {
       const { doctor } = services;

@@ -120,6 +120,7 @@ const byCluster: Requests<string> = [
   ['replicator.resetPolicy', (clusterId) => [clusterId]],
   ['replicator.approveRemovals', (clusterId) => [{ clusterId }]],
   ['replicator.removeReplicas', (clusterId) => [{ clusterId }]],
+  ['clones.list', (clusterId) => [clusterId, 9000]],
   ['doctor.diagnose', (clusterId) => [clusterId]],
   ['links.setPaused', (from) => [{ from, to: 'lab' }, true]],
   ['links.setPaused', (to) => [{ from: 'lab', to }, true]],

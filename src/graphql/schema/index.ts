@@ -35,6 +35,7 @@ import './status/mutations.ts';
 import './status/types.ts';
 import './status/usage.ts';
 import './templates/changes.ts';
+import './templates/clones.ts';
 import './templates/filters.ts';
 import './templates/mutations.ts';
 import './templates/queries.ts';

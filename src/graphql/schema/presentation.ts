@@ -10,7 +10,7 @@ import {
 /** The order of the root fields, with one line for the core and one for each feature. */
 const rootFields = {
   Query: `templates template nodeDistribution stats
-    resolveTemplate nearestTemplate templatesByName templateChanges keptImages currentOriginals
+    resolveTemplate nearestTemplate templatesByName templateChanges templateClones keptImages currentOriginals
     clusters cluster problems storageUsage
     replicationRuns replicationRun pendingRemovals
     classes class

@@ -15,6 +15,7 @@ import { cloneGuest, type CloneParameters } from '../../proxmox/endpoints/guest-
 import { ProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
+import { referencesBase } from '../clone-matcher.ts';
 import { assertSourceNotMoved, describeCopy, readSource, type SourceGuest } from '../clone-source.ts';
 import { computeBytesAfterClone } from '../copy-progress.ts';
 import { getOwnGuestLookup } from '../expected-address.ts';
@@ -28,7 +29,6 @@ import {
   isComplete,
   mayOwnUnmarkedGuest,
 } from '../ownership.ts';
-import { referencesBase } from '../removal/linked-clones.ts';
 import { canReplaceSource } from '../source-selection.ts';
 import { usesLinkedClone, formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
 import {

@@ -1,7 +1,7 @@
-import { findMarkers } from '../../inventory/lineage/marker.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources, type StorageResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { isCloneOf, referencesBase } from '../clone-matcher.ts';
 import { findGuestConfig, type PresentGuest } from '../inspection.ts';
 
 type CloneConfig = Pick<GuestConfig, 'disks' | 'description' | 'template' | 'createdAt'>;
@@ -109,24 +109,6 @@ export function dependsOnTemplate(
   if (referencesBase(config, vmid)) return true;
   if (config.template || !listStorages(config).some((name) => opaqueStorages.includes(name))) return false;
   return isCloneOf(config, { vmid, createdAt });
-}
-
-/**
- * Returns whether a guest inherited the template's marker or creation time, as both full and linked clones do
- * (`clone_vm` in qemu-server).
- */
-export function isCloneOf(
-  config: Pick<GuestConfig, 'description' | 'createdAt'>,
-  { vmid, createdAt }: Pick<BaseTemplate, 'vmid' | 'createdAt'>,
-): boolean {
-  if (createdAt !== undefined && createdAt === config.createdAt) return true;
-  return findMarkers(config.description).some((marker) => marker.vmid === vmid);
-}
-
-/** Returns whether any disk is backed by a base volume of template `vmid`. */
-export function referencesBase({ disks }: Pick<GuestConfig, 'disks'>, vmid: number): boolean {
-  const parent = new RegExp(`(?:^|[:/])base(?:vol)?-${vmid}-[^/]*/`);
-  return disks.some(({ volume }) => volume !== undefined && parent.test(volume));
 }
 
 /**

@@ -51,7 +51,7 @@ export function createAllServices(options: {
     },
   ];
   writeFileSync(join(folder, 'clusters.json'), JSON.stringify({ clusters, links }), { mode: 0o600 });
-  const { jobs, replicator, doctor, builds, listings, ...others } = createClusterServices({
+  const { jobs, replicator, doctor, builds, listings, clones, ...others } = createClusterServices({
     features: optionalFeatures,
     config: loadConfig({ environment: {}, folder, linkRules: linkRulesSchema }),
     store,
@@ -68,7 +68,7 @@ export function createAllServices(options: {
     healthLog: new HealthLog(logger, clock),
     onTemplate: () => undefined,
   });
-  if (!jobs || !replicator || !doctor || !builds || !listings || !others.links)
+  if (!jobs || !replicator || !doctor || !builds || !listings || !clones || !others.links)
     throw new Error('The services are offline');
   return {
     jobs,
@@ -76,6 +76,7 @@ export function createAllServices(options: {
     doctor,
     builds,
     listings,
+    clones,
     links: others.links,
     channels: others.channels,
     classes: others.classes,

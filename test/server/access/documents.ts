@@ -59,6 +59,8 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   stats: () => '{ stats { totalTemplates templatesByCluster { clusterId } templatesByNode { node } } }',
   template: ({ clusterId, vmid }) =>
     `{ template(clusterId: "${clusterId}", vmid: ${vmid}) ${templateFields} }`,
+  templateClones: ({ clusterId, vmid }) =>
+    `{ templateClones(clusterId: "${clusterId}", vmid: ${vmid}) { clusterId } }`,
   templateChanges: () =>
     '{ templateChanges { totalCount nodes { clusterId name node template { name clusterId } } } }',
   templates: () =>

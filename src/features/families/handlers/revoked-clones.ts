@@ -1,7 +1,7 @@
-import { isCloneOf, referencesBase } from '../../../guests/index.ts';
+import { matchClone, type CloneSource } from '../../../guests/index.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { Clock } from '../../../lib/clock.ts';
-import { getGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import { getGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import type { RecordedScan } from '../../replication/index.ts';
@@ -71,9 +71,14 @@ async function inspectClone(
   { client, signal }: RecordedScan,
   { kind, node, vmid }: Guest,
   templates: readonly RevokedTemplate[],
-): Promise<CloneSource | 'UNKNOWN' | undefined> {
+): Promise<{ versionId: number; linked: boolean } | 'UNKNOWN' | undefined> {
   try {
-    return findCloneSource(await getGuestConfig(client, { kind, node, vmid }, { signal }), templates);
+    const config = await getGuestConfig(client, { kind, node, vmid }, { signal });
+    // Any evidence counts, because missing a clone of a revoked version is worse than listing an unrelated guest.
+    const match = matchClone({ node, config }, templates);
+    const source = match?.sources[0];
+    const linked = match?.evidence === 'BASE_VOLUME';
+    return source && (linked || !config.template) ? { versionId: source.versionId, linked } : undefined;
   } catch (error) {
     if (isProxmoxError(error, 'GUEST_NOT_FOUND')) return undefined;
     if (isProxmoxError(error)) return 'UNKNOWN';
@@ -92,18 +97,19 @@ async function readRevokedTemplates(
     sourceVmid: true,
     sourceGeneration: true,
     builtAt: true,
+    buildId: true,
     state: true,
   } as const;
   const where = { clusterId, version: { revokedFrom: { not: null } } };
   const revoked = await database.template.findMany({ where, select, orderBy: { vmid: 'asc' } });
   const all = await database.template.findMany({ where: { clusterId }, select, orderBy: { vmid: 'asc' } });
   const originals = all.filter(({ sourceVmid, state }) => sourceVmid === null && state !== 'PREVIOUS');
-  const found = revoked.flatMap(({ vmid, versionId, builtAt }): RevokedTemplate[] => {
+  const found = revoked.flatMap(({ vmid, versionId, builtAt, buildId }): RevokedTemplate[] => {
     const isShared = originals.some(
       (other) => other.vmid !== vmid && other.builtAt?.getTime() === builtAt?.getTime(),
     );
-    const stamp = builtAt === null || isShared ? undefined : builtAt.getTime() / 1000;
-    return versionId === null ? [] : [{ vmid, versionId, stamp }];
+    const createdAt = builtAt === null || isShared ? undefined : builtAt.getTime() / 1000;
+    return versionId === null ? [] : [{ vmid, versionId, createdAt, builds: buildId ? [buildId] : [] }];
   });
   // An orphan's source is gone, so any template that now has the source's VMID is unrelated.
   const existing = new Set<number | null>(
@@ -121,38 +127,11 @@ async function readRevokedTemplates(
   for (const { vmid, versionId } of found)
     for (const copy of copies)
       if (copy.sourceVmid === vmid && !found.some((recorded) => recorded.vmid === copy.vmid))
-        found.push({ vmid: copy.vmid, versionId, stamp: undefined });
+        found.push({ vmid: copy.vmid, versionId, builds: [] });
   return found;
 }
 
 /** An original template, replica or class base template that belongs to a revoked version. */
-export interface RevokedTemplate {
-  readonly vmid: number;
+interface RevokedTemplate extends CloneSource {
   readonly versionId: number;
-  /**
-   * Creation time that clones inherit, in epoch seconds. Undefined if it does not identify the template
-   * uniquely.
-   */
-  readonly stamp: number | undefined;
-}
-
-/** The revoked version that a guest was cloned from. */
-export interface CloneSource {
-  readonly versionId: number;
-  /** Whether the guest is a linked clone. */
-  readonly linked: boolean;
-}
-
-type CloneConfig = Pick<GuestConfig, 'disks' | 'description' | 'template' | 'createdAt'>;
-
-/** Infers the source of a guest from its base volumes, an inherited lineage marker or its creation time. */
-function findCloneSource(
-  config: CloneConfig,
-  templates: readonly RevokedTemplate[],
-): CloneSource | undefined {
-  const base = templates.find(({ vmid }) => referencesBase(config, vmid));
-  if (base) return { versionId: base.versionId, linked: true };
-  if (config.template) return undefined;
-  const source = templates.find(({ vmid, stamp }) => isCloneOf(config, { vmid, createdAt: stamp }));
-  return source && { versionId: source.versionId, linked: false };
 }

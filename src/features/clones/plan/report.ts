@@ -1,0 +1,138 @@
+/** Assigns a cluster's guests to the images of one name, and says what the result may lack. */
+import { getTemplateRole } from '../../../domain/template-role.ts';
+import { matchClone } from '../../../guests/index.ts';
+import { fingerprintGeneration, fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
+import { parseMarker } from '../../../inventory/lineage/marker.ts';
+import type { TemplateRow } from '../../../inventory/template-rows.ts';
+import type { GuestResource, StorageResource } from '../../../proxmox/endpoints/cluster-resources.ts';
+import type { GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
+import type { Image } from './images.ts';
+
+/** `config` is undefined if the guest could not be read. */
+type Guest = Pick<GuestResource, 'kind' | 'vmid' | 'node' | 'status'> & { readonly config?: GuestConfig };
+
+export interface ClusterReading {
+  readonly readAt: Date;
+  readonly guests: readonly Guest[];
+  readonly storages: readonly Pick<StorageResource, 'storage' | 'shared'>[];
+  readonly offlineNodes: readonly string[];
+  readonly seesAllGuests: boolean;
+}
+
+export interface Clone extends Pick<Guest, 'vmid' | 'node' | 'status'> {
+  readonly name: string;
+  readonly isTemplate: boolean;
+  readonly evidence: 'LINKED' | 'DESCENDANT' | 'POSSIBLE';
+  /** The template whose base volume a linked clone uses. */
+  readonly baseVmid?: number;
+}
+
+export interface ClonedImage extends Image {
+  readonly clones: readonly Clone[];
+}
+
+export interface CloneReport extends Pick<ClusterReading, 'readAt' | 'offlineNodes' | 'seesAllGuests'> {
+  readonly clusterId: string;
+  readonly images: readonly ClonedImage[];
+  readonly possiblyRelated: readonly Clone[];
+  readonly unreadableGuests: number;
+  readonly isComplete: boolean;
+  readonly caveats: readonly string[];
+}
+
+const traceless =
+  "Some clones leave no trace: a full or LVM-thin clone of a container's original, or of any template without a creation time unless it keeps a replica's notes. Disks that only a snapshot uses are not checked.";
+
+/** @param rows - All template rows of the cluster. */
+export function reportClones(
+  images: readonly Image[],
+  rows: readonly TemplateRow[],
+  reading: ClusterReading,
+): Omit<CloneReport, 'clusterId'> {
+  const { readAt, guests, offlineNodes, seesAllGuests } = reading;
+  const sources = images.flatMap((image) => image.rows.map((row) => toSource(image, row, reading)));
+  const own = [
+    ...rows.filter((row) => getTemplateRole(row) === 'replica'),
+    ...images.flatMap((image) => image.rows).filter(({ isClassTemplate }) => !isClassTemplate),
+  ];
+  // Whatever blocks a deletion is listed, even a new original that is a linked clone of the old one.
+  const found = guests.flatMap((guest) =>
+    assignGuest(guest, sources).filter(({ evidence }) => evidence === 'LINKED' || !isOwn(guest, own)),
+  );
+  const byImage = Map.groupBy(found, ({ image }) => image);
+  const unreadableGuests = guests.filter(({ config }) => !config).length;
+  const changed = sources.filter(({ hasChanged }) => hasChanged).map(({ vmid }) => vmid);
+  const gaps = [
+    offlineNodes.length > 0 && `The guests on offline nodes were not checked: ${offlineNodes.join(', ')}.`,
+    unreadableGuests > 0 && `${unreadableGuests} of ${guests.length} guests could not be read.`,
+    !seesAllGuests &&
+      `The Proxmox account cannot see all guests. It needs ${requiredTo.readGuests} on /vms and below.`,
+    changed.length > 0 && `These templates have just changed: ${changed.join(', ')}. Ask again in a minute.`,
+  ].filter((gap) => gap !== false);
+  return {
+    readAt,
+    images: images
+      .map((image) => ({ ...image, clones: byImage.get(image) ?? [] }))
+      .filter(
+        ({ template, clones }, index) => index === 0 || template.state !== 'MISSING' || clones.length > 0,
+      ),
+    possiblyRelated: byImage.get(undefined) ?? [],
+    offlineNodes,
+    unreadableGuests,
+    seesAllGuests,
+    isComplete: gaps.length === 0,
+    caveats: [...gaps, traceless],
+  };
+}
+
+/** The last scan and the reading differ in age, so the guest with a row's VMID may be another template. */
+function toSource(image: Image, row: TemplateRow, { guests, storages }: ClusterReading) {
+  const guest = guests.find(({ vmid }) => vmid === row.vmid);
+  const isLocal = (name?: string) => storages.some(({ storage, shared }) => storage === name && !shared);
+  const volumes = guest?.config?.disks
+    .filter(({ base }) => base)
+    .map(({ storage, volume }) => ({ storage, volume, node: isLocal(storage) ? guest.node : undefined }));
+  const exists = row.state !== 'MISSING';
+  return {
+    image,
+    vmid: row.vmid,
+    volumes: exists ? volumes : [],
+    builds: image.builds,
+    createdAt: row.builtAt ? row.builtAt.getTime() / 1000 : undefined,
+    hasChanged: exists && guest?.config !== undefined && !isRecordedAs(guest, row),
+  };
+}
+
+/** Returns one entry for each template that a guest is linked to, or else at most one. */
+function assignGuest(
+  { vmid, node, status, config }: Guest,
+  candidates: readonly ReturnType<typeof toSource>[],
+): (Clone & { image?: Image })[] {
+  const match = config && matchClone({ node, config }, candidates);
+  if (!match || match.evidence === 'MARKED_VMID') return [];
+  const clone = { vmid, node, status, name: config.name ?? `VM ${vmid}`, isTemplate: config.template };
+  if (match.evidence === 'BASE_VOLUME')
+    return match.sources.map(({ image, hasChanged, vmid: baseVmid }) => ({
+      ...clone,
+      evidence: 'LINKED',
+      baseVmid,
+      image: hasChanged ? undefined : image,
+    }));
+  const [image, ...others] = new Set(match.sources.map((source) => source.image));
+  const isProven = match.evidence === 'MARKED_BUILD' && others.length === 0;
+  return [isProven ? { ...clone, evidence: 'DESCENDANT', image } : { ...clone, evidence: 'POSSIBLE' }];
+}
+
+/** Returns whether a guest is one of `rows`, or a replica that has no row yet. An inherited marker does not count. */
+function isOwn(guest: Guest, rows: readonly TemplateRow[]): boolean {
+  if (rows.some((row) => row.state !== 'MISSING' && isRecordedAs(guest, row))) return true;
+  const marker = parseMarker(guest.config?.description, guest.vmid);
+  if (marker?.kind !== 'replica') return false;
+  return marker.guest === undefined || marker.guest === fingerprintIdentity(guest.config?.options ?? {});
+}
+
+function isRecordedAs({ vmid, kind, config }: Guest, row: TemplateRow): boolean {
+  if (vmid !== row.vmid || !config?.template) return false;
+  return row.generation === null || fingerprintGeneration(kind, config, row.generation) === row.generation;
+}

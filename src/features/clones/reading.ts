@@ -1,0 +1,54 @@
+/** Reads the configuration of every guest in a cluster, with one request per guest and three others. */
+import { createLimiter } from '../../lib/concurrency.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { getPermissions, listAcl } from '../../proxmox/endpoints/access.ts';
+import { listClusterResources, type GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
+import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
+import type { ClusterReading } from './plan/report.ts';
+
+/** Fewer than the five that a client allows, so that a running copy never queues behind a reading. */
+const maxInFlight = 3;
+
+/** @throws {ProxmoxError} If the cluster is unreachable or rejects the account, even halfway through. */
+export async function readCluster(client: ProxmoxClient): Promise<ClusterReading> {
+  const readAt = new Date(client.clock.now());
+  const { guests, nodes, storages } = await listClusterResources(client);
+  const seesAllGuests = client.isRoot || (await canSeeAllGuests(client));
+  const offline = new Set(nodes.filter(({ status }) => status === 'offline').map(({ node }) => node));
+  const limiter = createLimiter(maxInFlight);
+  let failure: unknown;
+  const readGuest = async (guest: GuestResource) => {
+    if (failure || offline.has(guest.node)) return guest;
+    try {
+      return { ...guest, config: await getGuestConfig(client, guest) };
+    } catch (error) {
+      if (isProxmoxError(error, 'NODE_UNREACHABLE')) offline.add(guest.node);
+      else if (isProxmoxError(error, 'UNREACHABLE', 'UNAUTHENTICATED') || !isProxmoxError(error))
+        failure = error;
+      // A guest that was not found counts as unreadable too, because it may have migrated.
+      return guest;
+    }
+  };
+  const sorted = guests.toSorted((a, b) => a.vmid - b.vmid);
+  const read = await Promise.all(sorted.map((guest) => limiter.run(() => readGuest(guest))));
+  if (failure) throw failure;
+  return { readAt, guests: read, storages, offlineNodes: [...offline].sort(), seesAllGuests };
+}
+
+/** An entry on a guest replaces the privileges from `/vms`, and NoAccess on its pool cancels them. */
+async function canSeeAllGuests(client: ProxmoxClient): Promise<boolean> {
+  const held = await getPermissions(client);
+  if (!held['/vms']?.[requiredTo.readGuests]) return false;
+  // The permissions omit a path on which the account has no privilege, so only the ACL shows it.
+  const entries = (await ignoreProxmoxError(listAcl(client), 'FORBIDDEN')) ?? [];
+  const hasHiddenPool = entries.some(
+    ({ path, role }) =>
+      path.startsWith('/pool') && role === 'NoAccess' && Object.keys(held[path] ?? {}).length === 0,
+  );
+  const hasHiddenGuest = [...Object.keys(held), ...entries.map(({ path }) => path)].some(
+    (path) => path.startsWith('/vms/') && held[path]?.[requiredTo.readGuests] === undefined,
+  );
+  return !hasHiddenPool && !hasHiddenGuest;
+}
