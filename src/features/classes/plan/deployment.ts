@@ -5,7 +5,7 @@ import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts'
 import type { ClassFacts, NodeFacts } from './facts.ts';
 import { findLoginWarning } from './login.ts';
 import { formatTeacherName, formatUniqueName } from './names.ts';
-import { checkClassNode, findUsableNodes, placeStudents } from './placement.ts';
+import { checkClassNode, findUsableNodes, listAllowedNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import {
   checkSpace,
@@ -275,9 +275,8 @@ export function listAddressWarnings({ spec, source }: ClassFacts, create: readon
 function listNodeWarnings(facts: ClassFacts, create: readonly PlannedGuest[]): string[] {
   const { spec, nodes, source } = facts;
   if (create.length === 0) return [];
-  const candidates = nodes.filter(
-    ({ name, state }) => state === 'ONLINE' && (spec.nodes.length === 0 || spec.nodes.includes(name)),
-  );
+  const allowed = listAllowedNodes(facts);
+  const candidates = nodes.filter(({ name, state }) => state === 'ONLINE' && allowed.includes(name));
   return candidates.flatMap(({ name }) => {
     const purpose = spec.start ? 'start' : 'copy';
     const { blockers, warnings } = checkClassNode(facts, name, { purpose, guest: source.guest });

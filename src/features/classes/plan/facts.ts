@@ -4,6 +4,7 @@ import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster
 import type { ObservedNodeState, ObservedStorage } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { Disk } from '../../../proxmox/guests/disks.ts';
+import type { ReplicationPolicy } from '../../placements/index.ts';
 import type { ClassGuest } from './deletion.ts';
 import type { SourceTemplate } from './types.ts';
 import type { VmidRange } from './vmid-range.ts';
@@ -16,7 +17,7 @@ export interface ClassSpec {
   namePattern: string;
   vmids: VmidRange;
   pool?: string;
-  /** Nodes that may host student guests. Empty means all nodes. */
+  /** Nodes that may host student guests. Empty means those that the replication policy allows. */
   nodes: readonly string[];
   /** Storage for the teacher's guest and the base templates. Defaults to the original's storage. */
   storage?: string;
@@ -131,7 +132,7 @@ export interface ClassFacts {
   build?: { cloudConfig?: unknown };
   nodes: readonly NodeFacts[];
   cluster: ClusterFacts;
-  policy: SpacePolicy & { copyFrom?: 'any' | 'originals' };
+  policy: SpacePolicy & Pick<ReplicationPolicy, 'nodes'> & { copyFrom?: 'any' | 'originals' };
   /** VMIDs in use in the cluster or reserved for active steps and students. */
   taken: ReadonlySet<number>;
   /** The names and aliases by which provisioning tools select templates. No class guest may get one. */

@@ -7,6 +7,7 @@ import {
   type NodeRequest,
 } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
+import { findNodeExclusion } from '../../placements/index.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
 import { listNodeStorages, type StorageCapabilities } from './storage.ts';
@@ -92,6 +93,12 @@ export function describeDisks(
   return { kind: source.kind, storages: storages.map(({ name }) => name) };
 }
 
+/** Lists the nodes that may get new guests: those that the class names, or else those that the policy allows. */
+export function listAllowedNodes({ spec, nodes, policy }: ClassFacts): readonly string[] {
+  if (spec.nodes.length > 0) return spec.nodes;
+  return nodes.map(({ name }) => name).filter((name) => !findNodeExclusion(policy, name));
+}
+
 /**
  * Returns the nodes that can host the class's guests. A node in maintenance is skipped even if the class names
  * it, so that the class stays usable on its other nodes.
@@ -101,7 +108,7 @@ export function describeDisks(
 export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabilities): NodeFacts[] {
   const { spec, nodes, source, bases } = facts;
   const fail = (message: string) => new ClassError('NO_NODE', `${message}.`, { field: ['nodes'] });
-  const candidates = spec.nodes.length > 0 ? spec.nodes : nodes.map(({ name }) => name);
+  const candidates = listAllowedNodes(facts);
   const problems = new Map<string, string>();
   for (const name of candidates) {
     const blocker = findClassBlocker(facts, capabilities, name);
@@ -114,7 +121,13 @@ export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabili
   }
   const usable = nodes.filter(({ name }) => candidates.includes(name) && !problems.has(name));
   if (usable.length > 0) return usable;
-  throw fail(`No node can host the class: ${[...problems.values()].join('; ')}`);
+  const reasons = [...problems.values()];
+  const excluded = nodes.map(({ name }) => name).filter((name) => !candidates.includes(name));
+  if (spec.nodes.length === 0 && excluded.length > 0)
+    reasons.push(
+      `The replication policy excludes ${excluded.join(', ')}. Change the policy, or name the nodes in the class's settings`,
+    );
+  throw fail(`No node can host the class: ${reasons.join('; ')}`);
 }
 
 function findClassBlocker(

@@ -13,7 +13,7 @@ import {
   assertEnoughVmids,
   toNodeCapacity,
 } from './deployment.ts';
-import type { BaseFacts, ClassFacts, MachineFacts } from './facts.ts';
+import type { BaseFacts, ClassFacts, MachineFacts, NodeFacts } from './facts.ts';
 import { findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities } from './storage.ts';
@@ -44,8 +44,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
   const full = decideFullClones(facts, capabilities);
   const usableNodes = findUsableNodes(facts, capabilities);
-  const usable = new Set(usableNodes.map(({ name }) => name));
-  const targetNodes = old.map(({ node }) => (usable.has(node) ? node : chooseFallbackNode(facts, usable)));
+  const targetNodes = chooseTargetNodes(facts, old, usableNodes);
   const studentNodes = targetNodes.filter((_node, index) => old[index]?.number !== undefined);
   const bases = planBases(facts, { nodes: [...new Set(studentNodes)], capabilities, refresh: refreshBase });
   const students = old.map(({ number, name, vmid }, index) => ({
@@ -143,9 +142,12 @@ function findMachine({ students, teacher, nodes }: ClassFacts, number: number | 
   throw new ClassError('NOT_MANAGED', message, { field: ['numbers'] });
 }
 
-function chooseFallbackNode(facts: ClassFacts, usable: ReadonlySet<string>): string {
-  const nodes = facts.nodes.filter(({ name }) => usable.has(name)).map(toNodeCapacity(facts));
-  return placeStudents({ nodes, count: 1, memory: 0 }).nodes[0] ?? '';
+/** Keeps each guest on its node if that is usable, and spreads the others over the usable nodes. */
+function chooseTargetNodes(facts: ClassFacts, old: readonly MachineFacts[], usable: NodeFacts[]): string[] {
+  const moved = old.filter(({ node }) => !usable.some(({ name }) => name === node));
+  const placed = placeStudents({ nodes: usable.map(toNodeCapacity(facts)), count: moved.length, memory: 0 });
+  const targets = new Map(moved.map(({ vmid }, index) => [vmid, placed.nodes[index]]));
+  return old.map(({ vmid, node }) => targets.get(vmid) ?? node);
 }
 
 /** Returns the outdated base templates that will have no linked clones after the reset. */

@@ -47,7 +47,10 @@ export function findTemplateExclusion(
 }
 
 /** Returns the reason the policy excludes a node, if any. */
-export function findNodeExclusion(policy: ReplicationPolicy, node: string): Reason | undefined {
+export function findNodeExclusion(
+  policy: Pick<ReplicationPolicy, 'nodes'>,
+  node: string,
+): Reason | undefined {
   const { include, exclude } = policy.nodes;
   if (matchesAnyGlob(exclude, node)) {
     return { code: 'EXCLUDED_NODE', message: `The policy excludes node ${node}` };

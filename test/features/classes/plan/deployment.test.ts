@@ -310,7 +310,9 @@ describe('the space for full clones of an 8 GiB template', () => {
     ['a clone on shared storage', withFree([25, 25], true), {}],
   ])('is insufficient if %s would use reserved storage space', (_, facts, spec) => {
     expect(() => deploy(facts, spec)).toThrow(noSpace);
-    expect(deploy({ ...facts, policy: { reservePercent: 0 } }, spec).warnings).toEqual([]);
+    expect(
+      deploy({ ...facts, policy: { reservePercent: 0, nodes: { exclude: [] } } }, spec).warnings,
+    ).toEqual([]);
   });
 
   it('is unlimited if the requested storage does not report its free space', () => {

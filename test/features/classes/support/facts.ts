@@ -60,7 +60,7 @@ export function createClassFacts(change: Partial<ClassFacts> = {}): ClassFacts {
     },
     nodes: [createNodeFacts('pve1'), createNodeFacts('pve2'), createNodeFacts('pve3')],
     cluster: unknownFacts,
-    policy: { reservePercent: 10 },
+    policy: { reservePercent: 10, nodes: { exclude: [] } },
     taken: new Set([9000]),
     bases: [],
     students: [],
