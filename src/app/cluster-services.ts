@@ -122,7 +122,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       replicator,
       clusters: config.clusters,
     }),
-    clones: online && createCloneService(dependencies),
+    clones: online && createCloneService(dependencies, stopping.signal),
     doctor: online && createClusterDoctor(options, online, duplicates),
     start: async () => {
       stages.start();

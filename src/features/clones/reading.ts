@@ -11,22 +11,23 @@ import type { ClusterReading } from './plan/report.ts';
 /** Fewer than the five that a client allows, so that a running copy never queues behind a reading. */
 const maxInFlight = 3;
 
+const clusterFailures = ['UNREACHABLE', 'TIMEOUT', 'TLS_UNTRUSTED', 'UNAUTHENTICATED'] as const;
+
 /** @throws {ProxmoxError} If the cluster is unreachable or rejects the account, even halfway through. */
-export async function readCluster(client: ProxmoxClient): Promise<ClusterReading> {
+export async function readCluster(client: ProxmoxClient, signal?: AbortSignal): Promise<ClusterReading> {
   const readAt = new Date(client.clock.now());
-  const { guests, nodes, storages } = await listClusterResources(client);
-  const seesAllGuests = client.isRoot || (await canSeeAllGuests(client));
+  const { guests, nodes, storages } = await listClusterResources(client, { signal });
+  const seesAllGuests = client.isRoot || (await canSeeAllGuests(client, signal));
   const offline = new Set(nodes.filter(({ status }) => status === 'offline').map(({ node }) => node));
   const limiter = createLimiter(maxInFlight);
   let failure: unknown;
   const readGuest = async (guest: GuestResource) => {
     if (failure || offline.has(guest.node)) return guest;
     try {
-      return { ...guest, config: await getGuestConfig(client, guest) };
+      return { ...guest, config: await getGuestConfig(client, guest, { signal }) };
     } catch (error) {
       if (isProxmoxError(error, 'NODE_UNREACHABLE')) offline.add(guest.node);
-      else if (isProxmoxError(error, 'UNREACHABLE', 'UNAUTHENTICATED') || !isProxmoxError(error))
-        failure = error;
+      else if (isProxmoxError(error, ...clusterFailures) || !isProxmoxError(error)) failure = error;
       // A guest that was not found counts as unreadable too, because it may have migrated.
       return guest;
     }
@@ -38,11 +39,11 @@ export async function readCluster(client: ProxmoxClient): Promise<ClusterReading
 }
 
 /** An entry on a guest replaces the privileges from `/vms`, and NoAccess on its pool cancels them. */
-async function canSeeAllGuests(client: ProxmoxClient): Promise<boolean> {
-  const held = await getPermissions(client);
+async function canSeeAllGuests(client: ProxmoxClient, signal?: AbortSignal): Promise<boolean> {
+  const held = await getPermissions(client, { signal });
   if (!held['/vms']?.[requiredTo.readGuests]) return false;
   // The permissions omit a path on which the account has no privilege, so only the ACL shows it.
-  const entries = (await ignoreProxmoxError(listAcl(client), 'FORBIDDEN')) ?? [];
+  const entries = (await ignoreProxmoxError(listAcl(client, { signal }), 'FORBIDDEN')) ?? [];
   const hasHiddenPool = entries.some(
     ({ path, role }) =>
       path.startsWith('/pool') && role === 'NoAccess' && Object.keys(held[path] ?? {}).length === 0,

@@ -26,8 +26,12 @@ interface CloneContext {
   readonly clients: ReadonlyMap<string, ProxmoxClient>;
 }
 
-export function createCloneService({ store, clock, clients }: CloneContext): CloneService {
-  const readers = new Map([...clients].map(([id, client]) => [id, shareReading(client, clock)]));
+/** @param signal - Ends the readings when the server stops. */
+export function createCloneService(
+  { store, clock, clients }: CloneContext,
+  signal?: AbortSignal,
+): CloneService {
+  const readers = new Map([...clients].map(([id, client]) => [id, shareReading(client, signal)]));
   return {
     list: async (clusterId, vmid) => {
       const read = readers.get(clusterId);
@@ -46,12 +50,13 @@ export function createCloneService({ store, clock, clients }: CloneContext): Clo
 }
 
 /** A reading continues if its callers give up, so that the next request gets its result. A failure is not reused. */
-function shareReading(client: ProxmoxClient, clock: Clock): () => Promise<ClusterReading> {
+function shareReading(client: ProxmoxClient, signal?: AbortSignal): () => Promise<ClusterReading> {
+  const { clock } = client;
   let running: Promise<ClusterReading> | undefined;
   let last: { reading: ClusterReading; at: number } | undefined;
   const refresh = async () => {
     try {
-      last = { reading: await readCluster(client), at: clock.now() };
+      last = { reading: await readCluster(client, signal), at: clock.now() };
       return last.reading;
     } finally {
       running = undefined;

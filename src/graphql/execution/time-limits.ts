@@ -1,4 +1,4 @@
-import { getOperationAST, GraphQLError, type ExecutionArgs, type ExecutionResult } from 'graphql';
+import { getOperationAST, GraphQLError, Kind, type ExecutionArgs, type ExecutionResult } from 'graphql';
 import type { Plugin } from 'graphql-yoga';
 import type { Clock } from '../../lib/clock.ts';
 import type { GraphqlContext } from '../context.ts';
@@ -7,16 +7,23 @@ import { RequestError } from '../errors.ts';
 /** Operation timeouts in milliseconds. Mutations get more time because they may wait for Proxmox. */
 export const timeLimits = { query: 10_000, mutation: 60_000 } as const;
 
+/** The queries that read every guest from Proxmox, and so get as much time as a mutation. */
+const slowQueries = new Set(['templateClones']);
+
 /** Aborts an operation if it exceeds its time limit or its client disconnects. */
 export function useTimeLimits(clock: Clock): Plugin<GraphqlContext> {
   const deadlines = createDeadlines(clock);
   return {
     onExecute({ context: { signal }, executeFn, setExecuteFn }) {
       setExecuteFn(async (args: ExecutionArgs): Promise<ExecutionResult> => {
-        const isMutation = getOperationAST(args.document, args.operationName)?.operation === 'mutation';
-        const kind = isMutation ? 'mutation' : 'query';
+        const operation = getOperationAST(args.document, args.operationName);
+        const kind = operation?.operation === 'mutation' ? 'mutation' : 'query';
+        const isSlow = operation?.selectionSet.selections.some(
+          (field) => field.kind === Kind.FIELD && slowQueries.has(field.name.value),
+        );
+        const limit = timeLimits[isSlow ? 'mutation' : kind];
         const stop = new AbortController();
-        const release = deadlines.watch(timeLimits[kind], () => stop.abort(timeoutError(kind)));
+        const release = deadlines.watch(limit, () => stop.abort(timeoutError(kind, limit, isSlow)));
         const onDisconnect = () => stop.abort(disconnectError());
         // Avoid AbortSignal.any: it retains the signals and their listeners until the next full garbage collection.
         signal?.addEventListener('abort', onDisconnect);
@@ -41,9 +48,10 @@ function disconnectError(): GraphQLError {
 }
 
 /** A timeout only ends the wait for a resolver, so a mutation continues in the background. */
-function timeoutError(kind: keyof typeof timeLimits): RequestError {
-  const timedOut = `The operation timed out after ${timeLimits[kind] / 1000} s`;
-  if (kind === 'query') return new RequestError('REQUEST_TIMEOUT', `${timedOut}. Request less data.`);
+function timeoutError(kind: keyof typeof timeLimits, limit: number, isSlow = false): RequestError {
+  const timedOut = `The operation timed out after ${limit / 1000} s`;
+  const advice = isSlow ? 'Proxmox is still being read, so ask again.' : 'Request less data.';
+  if (kind === 'query') return new RequestError('REQUEST_TIMEOUT', `${timedOut}. ${advice}`);
   return new RequestError(
     'OUTCOME_UNKNOWN',
     `${timedOut}, and its outcome is unknown: it may still take effect. Check the result before you try again.`,

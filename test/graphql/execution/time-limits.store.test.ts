@@ -29,7 +29,7 @@ function createStuckYoga() {
     },
   };
   const schema = new GraphQLSchema({
-    query: new GraphQLObjectType({ name: 'Query', fields: { stuck } }),
+    query: new GraphQLObjectType({ name: 'Query', fields: { stuck, templateClones: stuck } }),
     mutation: new GraphQLObjectType({ name: 'Mutation', fields: { stuck } }),
   });
   const yoga = createGraphqlYoga({ schema, introspection: true, plugins: [useTimeLimits(clock)] });
@@ -50,11 +50,12 @@ function createStuckYoga() {
 }
 
 test.each([
-  ['query', timeLimits.query, 'REQUEST_TIMEOUT'],
-  ['mutation', timeLimits.mutation, 'OUTCOME_UNKNOWN'],
-])('the server aborts a %s that exceeds its time limit', async (kind, limit, code) => {
+  ['query { stuck }', timeLimits.query, 'REQUEST_TIMEOUT'],
+  ['query { templateClones }', timeLimits.mutation, 'REQUEST_TIMEOUT'],
+  ['mutation { stuck }', timeLimits.mutation, 'OUTCOME_UNKNOWN'],
+])('the server aborts a %s that exceeds its time limit', async (document, limit, code) => {
   const { clock, execute, signals } = createStuckYoga();
-  const response = execute(`${kind} { stuck }`);
+  const response = execute(document);
   await clock.advance(limit - 1);
   expect(signals[0]?.aborted).toBe(false);
   await clock.advance(1000);

@@ -42,7 +42,7 @@ export interface CloneReport extends Pick<ClusterReading, 'readAt' | 'offlineNod
 }
 
 const traceless =
-  "Some clones leave no trace: a full or LVM-thin clone of a container's original, or of any template without a creation time unless it keeps a replica's notes. Disks that only a snapshot uses are not checked.";
+  "Some clones leave no trace, such as a full or LVM-thin clone of a container's original, or a clone of an image that is no longer kept. Disks that only a snapshot uses are not checked.";
 
 /** @param rows - All template rows of the cluster. */
 export function reportClones(
@@ -51,7 +51,7 @@ export function reportClones(
   reading: ClusterReading,
 ): Omit<CloneReport, 'clusterId'> {
   const { readAt, guests, offlineNodes, seesAllGuests } = reading;
-  const sources = images.flatMap((image) => image.rows.map((row) => toSource(image, row, reading)));
+  const sources = images.flatMap((image) => image.rows.map((row) => toSource(image, row, rows, reading)));
   const own = [
     ...rows.filter((row) => getTemplateRole(row) === 'replica'),
     ...images.flatMap((image) => image.rows).filter(({ isClassTemplate }) => !isClassTemplate),
@@ -87,20 +87,27 @@ export function reportClones(
 }
 
 /** The last scan and the reading differ in age, so the guest with a row's VMID may be another template. */
-function toSource(image: Image, row: TemplateRow, { guests, storages }: ClusterReading) {
+function toSource(
+  image: Image,
+  row: TemplateRow,
+  rows: readonly TemplateRow[],
+  { guests, storages }: ClusterReading,
+) {
   const guest = guests.find(({ vmid }) => vmid === row.vmid);
   const isLocal = (name?: string) => storages.some(({ storage, shared }) => storage === name && !shared);
   const volumes = guest?.config?.disks
     .filter(({ base }) => base)
     .map(({ storage, volume }) => ({ storage, volume, node: isLocal(storage) ? guest.node : undefined }));
   const exists = row.state !== 'MISSING';
+  const hasChanged =
+    guest?.config !== undefined && (exists || guest.config.template) && !isRecorded(guest, rows);
   return {
     image,
     vmid: row.vmid,
-    volumes: exists ? volumes : [],
+    volumes: exists || hasChanged ? volumes : [],
     builds: image.builds,
     createdAt: row.builtAt ? row.builtAt.getTime() / 1000 : undefined,
-    hasChanged: exists && guest?.config !== undefined && !isRecordedAs(guest, row),
+    hasChanged,
   };
 }
 
@@ -126,13 +133,18 @@ function assignGuest(
 
 /** Returns whether a guest is one of `rows`, or a replica that has no row yet. An inherited marker does not count. */
 function isOwn(guest: Guest, rows: readonly TemplateRow[]): boolean {
-  if (rows.some((row) => row.state !== 'MISSING' && isRecordedAs(guest, row))) return true;
+  if (isRecorded(guest, rows)) return true;
   const marker = parseMarker(guest.config?.description, guest.vmid);
   if (marker?.kind !== 'replica') return false;
   return marker.guest === undefined || marker.guest === fingerprintIdentity(guest.config?.options ?? {});
 }
 
-function isRecordedAs({ vmid, kind, config }: Guest, row: TemplateRow): boolean {
-  if (vmid !== row.vmid || !config?.template) return false;
-  return row.generation === null || fingerprintGeneration(kind, config, row.generation) === row.generation;
+function isRecorded({ vmid, kind, config }: Guest, rows: readonly TemplateRow[]): boolean {
+  if (!config?.template) return false;
+  return rows
+    .filter((row) => row.vmid === vmid && row.state !== 'MISSING')
+    .some(
+      ({ generation }) =>
+        generation === null || fingerprintGeneration(kind, config, generation) === generation,
+    );
 }

@@ -1,0 +1,126 @@
+import { expect, test } from 'vitest';
+import { listImages } from '../../../../src/features/clones/plan/images.ts';
+import { reportClones } from '../../../../src/features/clones/plan/report.ts';
+import { formatMarker, type Marker } from '../../../../src/inventory/lineage/marker.ts';
+import type { TemplateRow } from '../../../../src/inventory/template-rows.ts';
+import type { GuestConfig } from '../../../../src/proxmox/endpoints/guest-config.ts';
+import { parseDisks } from '../../../../src/proxmox/guests/disks.ts';
+import { templateRow } from '../../../inventory/support/template-row.ts';
+
+const [now, old, other] = ['a'.repeat(16), 'b'.repeat(16), 'c'.repeat(16)];
+const row = (vmid: number, more: Partial<TemplateRow> = {}) =>
+  templateRow({ id: vmid, vmid, name: 'noble', buildId: now, builtAt: new Date(5000), ...more });
+const copy = { name: 'noble-replica', isReplica: true, sourceVmid: 900 };
+const original = row(900);
+const replica = row(901, copy);
+const previous = row(902, { ...copy, state: 'PREVIOUS', sourceVmid: null, buildId: old });
+const rows = [original, replica, previous];
+
+function guest(vmid: number, more: Partial<GuestConfig> = {}) {
+  const config = {
+    template: false,
+    tags: [],
+    digest: '',
+    protection: false,
+    disks: [],
+    options: {},
+    ...more,
+  };
+  return { kind: 'qemu', vmid, node: 'pve1', status: 'stopped', config } as const;
+}
+
+const linkedTo = (vmid: number) => ({ disks: parseDisks({ scsi0: `s:base-${vmid}-disk-0/vm-1-disk-0` }) });
+
+function marked(generation: string, marker: Partial<Marker> = {}) {
+  return {
+    description: formatMarker({ kind: 'replica', vmid: 901, source: 900, generation, token: 't', ...marker }),
+  };
+}
+
+function report(recorded: TemplateRow[], ...guests: ReturnType<typeof guest>[]) {
+  const reading = { readAt: new Date(0), guests, storages: [], offlineNodes: [], seesAllGuests: true };
+  const { images, possiblyRelated, isComplete } = reportClones(
+    listImages(900, recorded, []),
+    recorded,
+    reading,
+  );
+  const lines = [...images, { kind: 'none', clones: possiblyRelated }].flatMap(({ kind, clones }) =>
+    clones.map(({ vmid, evidence }) => `${kind} ${vmid} ${evidence}`),
+  );
+  return isComplete ? lines : [...lines, 'incomplete'];
+}
+
+test.each([900, 901, 903, 904, 905])('template %i leads to the images of its name and pool', (vmid) => {
+  const all = [
+    ...rows,
+    row(903, { buildId: 'displaced' }),
+    row(904, { ...copy, state: 'OUTDATED', buildId: 'outdated' }),
+    row(905, { state: 'MISSING', buildId: 'deleted' }),
+    row(906, { pool: 'other', buildId: 'other pool' }),
+    row(907, { name: 'jammy', buildId: 'other name' }),
+    row(908, { ...copy, name: 'focal-replica', state: 'ORPHANED', buildId: 'former owner of 900' }),
+  ];
+  expect(listImages(vmid, all, [903]).map(({ kind, template }) => `${kind} ${template.vmid}`)).toEqual([
+    'CURRENT 900',
+    'DISPLACED 903',
+    'PREVIOUS 902',
+    'OUTDATED 904',
+    'DELETED 905',
+  ]);
+});
+
+test('a previous image leads to the current one', () => {
+  expect(listImages(902, rows, []).map(({ kind }) => kind)).toEqual(['CURRENT', 'PREVIOUS']);
+});
+
+test("a marker counts for its build, whoever has the replica's VMID now", () => {
+  const guests = [guest(100, marked(old)), guest(101, marked(now, { vmid: 999 })), guest(102, marked(other))];
+  expect(report(rows, ...guests)).toEqual(['CURRENT 101 DESCENDANT', 'PREVIOUS 100 DESCENDANT']);
+});
+
+test('neither a shared build nor a creation time chooses an image, but a base volume does', () => {
+  const guests = [guest(100, marked(now)), guest(101, { createdAt: 5 }), guest(102, linkedTo(902))];
+  expect(report([original, { ...previous, buildId: now }], ...guests)).toEqual([
+    'PREVIOUS 102 LINKED',
+    'none 100 POSSIBLE',
+    'none 101 POSSIBLE',
+  ]);
+});
+
+test('a student belongs to the image of the class base', () => {
+  const base = row(700, { ...copy, isClassTemplate: true, buildId: old, generation: other });
+  const student = guest(100, marked(other, { kind: 'student', vmid: 100, source: 700 }));
+  expect(report([...rows, base], student, guest(101, linkedTo(700)))).toEqual([
+    'PREVIOUS 100 DESCENDANT',
+    'PREVIOUS 101 LINKED',
+  ]);
+});
+
+test('our templates and unfinished replicas are omitted, but guests that inherited a marker are not', () => {
+  const ours = [
+    guest(900, { template: true, createdAt: 5 }),
+    guest(901, { template: true, ...marked(now) }),
+    guest(910, marked(now, { vmid: 910 })),
+  ];
+  const converted = guest(100, { template: true, ...marked(now) });
+  const atFormerVmid = guest(911, marked(now, { vmid: 911, guest: other }));
+  expect(report(rows, ...ours, converted, atFormerVmid)).toEqual([
+    'CURRENT 100 DESCENDANT',
+    'CURRENT 911 DESCENDANT',
+  ]);
+});
+
+test('an original that is linked to an older image is listed', () => {
+  expect(report(rows, guest(900, { template: true, ...linkedTo(902) }))).toEqual(['PREVIOUS 900 LINKED']);
+});
+
+test.each(['PRESENT', 'MISSING'] as const)(
+  'a %s row does not get the clones of an unscanned rebuild',
+  (state) => {
+    const rebuilt = guest(900, { template: true, disks: parseDisks({ scsi0: 's:base-900-disk-0' }) });
+    expect(report([row(900, { state, generation: now })], rebuilt, guest(100, linkedTo(900)))).toEqual([
+      'none 100 LINKED',
+      'incomplete',
+    ]);
+  },
+);
