@@ -67,6 +67,8 @@ clusters:
           agent: '1'
           net0: virtio=BC:24:11:00:00:01,bridge=vmbr0
           description: Ubuntu 22.04 with cloud-init
+          # Clones inherit this creation time. On LVM-thin, it is their only trace of an original.
+          meta: &ubuntu-meta creation-qemu=9.0.2,ctime=1735732800
         disks: &ubuntu
           - { key: scsi0, storage: local-lvm, size: 4G, data: 1G, image: ubuntu-22.04 }
           - { key: ide2, storage: local-lvm, size: 4M, cloudinit: true }
@@ -81,6 +83,7 @@ clusters:
           agent: '1'
           net0: virtio=BC:24:11:00:00:02,bridge=vmbr0
           description: Full clone of 111 for the class Linux Basics
+          meta: *ubuntu-meta
         disks: *ubuntu
       - vmid: 113
         node: pve2
@@ -99,9 +102,24 @@ clusters:
       - vmid: 121
         node: pve1
         name: student-example
-        config: { ostype: l26, memory: '2048', net0: 'virtio=BC:24:11:00:00:05,bridge=vmbr0' }
+        config:
+          { ostype: l26, memory: '2048', net0: 'virtio=BC:24:11:00:00:05,bridge=vmbr0', meta: *ubuntu-meta }
         disks:
           - { key: scsi0, storage: local-lvm, size: 4G, base: 111 }
+      # Linked clones on NFS, which prevent the deletion of alpine-3.20.
+      - vmid: 122
+        node: pve1
+        name: dns
+        running: true
+        config: { ostype: l26, memory: '512', net0: 'virtio=BC:24:11:00:00:07,bridge=vmbr0' }
+        disks:
+          - { key: scsi0, storage: tank, size: 2G, base: 113 }
+      - vmid: 123
+        node: pve3
+        name: proxy
+        config: { ostype: l26, memory: '512', net0: 'virtio=BC:24:11:00:00:08,bridge=vmbr0' }
+        disks:
+          - { key: scsi0, storage: tank, size: 2G, base: 113 }
       # The README and the tutorial convert this VM to a template.
       - vmid: 130
         node: pve1
