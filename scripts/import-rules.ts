@@ -62,6 +62,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   // These files need nothing that a browser lacks.
   dashboard: [
     'domain/channel-history.ts',
+    'domain/clone-groups.ts',
     'domain/defaults.ts',
     'domain/host-commands.ts',
     'domain/mutation.ts',

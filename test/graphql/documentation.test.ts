@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { LoneAnonymousOperationRule, NoDeprecatedCustomRule, parse, specifiedRules, validate } from 'graphql';
 import { expect, test } from 'vitest';
 import { mutation } from '../../src/cli/api/graphql.ts';
+import { clonesQuery } from '../../src/domain/clone-groups.ts';
 import { createSchema } from '../../src/graphql/schema/index.ts';
 import { createGraphiqlTabs } from '../../src/server/graphql/graphiql-examples.ts';
 
@@ -39,6 +40,7 @@ test('the documents of the CLI, the dashboard and the examples use nothing that 
     );
     return [...literals, ...mutations].map((text) => ({ file, text }));
   });
+  documents.push({ file: 'src/domain/clone-groups.ts', text: clonesQuery });
   expect(documents.length).toBeGreaterThan(100);
   const uses = documents.flatMap(({ file, text }) =>
     validate(schema, parse(text.replaceAll(/\$\{\w+\}/g, '__typename')), [NoDeprecatedCustomRule]).map(

@@ -23,6 +23,7 @@ import { hasLookupResult, locateCluster } from './clusters/locate.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { resolveOriginal } from './originals.ts';
 import { describeKeptImages, keptImagesDocument, registerRecover } from './recovery.ts';
+import { registerClones } from './template-clones.ts';
 import { registerHistory } from './template-history.ts';
 
 interface ListOptions extends ClusterOptions {
@@ -62,6 +63,7 @@ export function registerTemplate(group: Command, context: CliContext): void {
   addApiOptions(nodes).action((reference: TemplateReference, options: ListOptions) =>
     printNodes(reference, options, context),
   );
+  registerClones(group, context);
   registerHistory(group, context);
   registerResolve(group, context);
   registerRecover(group, context);

@@ -17,6 +17,7 @@ import { formatBytes } from '../../texts/format.ts';
 import { osLabels } from '../../texts/states.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
+import { Clones } from './clones.tsx';
 import { hasReplicas, isCopied, lacksCopies } from './filter.ts';
 import { useKeptImages } from './image-parts.tsx';
 import { KeptImages } from './kept-images.tsx';
@@ -159,6 +160,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
       <QueryResult result={kept}>
         {(images) => <KeptImages clusterId={clusterId ?? ''} images={images} />}
       </QueryResult>
+      {clusterId && <Clones key={`${clusterId}/${vmid}`} clusterId={clusterId} vmid={vmid} />}
       <div class="grid">
         <Facts template={template} />
         <CloneSnippets template={sortPlacements(template)} />
@@ -195,7 +197,7 @@ const kindLabels = { QEMU: 'VM', LXC: 'Container' };
 function Facts({ template }: { template: Template }) {
   const { clusterId, node, kind, osType, cores, memoryBytes, diskBytes, storages, tags, pool } = template;
   const { family, version, channels } = template;
-  const support = template.linkedClones ? 'Supported' : 'Not supported (full clones only)';
+  const cloneModes = template.linkedClones ? 'Linked or full' : 'Full only';
   const facts: readonly (readonly [string, string | null])[] = [
     ['Versioned name', template.versionedName === template.name ? null : template.versionedName],
     ['Channels', channels.map(({ name }) => name).join(', ')],
@@ -208,7 +210,7 @@ function Facts({ template }: { template: Template }) {
     ['Disks', diskBytes === null ? null : `${formatBytes(diskBytes)} · ${storages.join(', ')}`],
     ['Tags', tags.join(', ')],
     ['Pool', pool],
-    ['Linked clones', template.linkedClones === null ? null : support],
+    ['Clone modes', template.linkedClones === null ? null : cloneModes],
   ];
   return (
     <section class="card">

@@ -1,0 +1,84 @@
+import { Fragment } from 'preact';
+import { useState } from 'preact/hooks';
+import {
+  clonesQuery,
+  describeEvidence,
+  describeGuestState,
+  groupClones,
+} from '../../../domain/clone-groups.ts';
+import { useAction, UserErrors } from '../../actions/action.tsx';
+import { DataTable, type Column } from '../../components/data-table.tsx';
+import { Card } from '../../components/page.tsx';
+import { Age } from '../../components/time.tsx';
+import { send } from '../../live/client.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { canActAs, isReadOnly } from '../../live/session.ts';
+
+const clonesDocument = graphql(clonesQuery);
+
+type Report = ResultOf<typeof clonesDocument>['templateClones'];
+
+const columns: readonly Column<Report['possiblyRelated'][number]>[] = [
+  { name: 'Guest', value: ({ name, vmid }) => `${name} (${vmid})` },
+  { name: 'Node', value: ({ node }) => node },
+  { name: 'State', value: describeGuestState },
+  { name: 'Relation', value: describeEvidence },
+];
+
+/** Lists the guests that were cloned from a template. This is no live query, because it reads every guest. */
+export function Clones({ clusterId, vmid }: { clusterId: string; vmid: number }) {
+  const [report, setReport] = useState<Report>();
+  const { isBusy, errors, run } = useAction();
+  if (!canActAs('OPERATOR'))
+    return (
+      <Card title="Clones">
+        <p>Finding clones needs {isReadOnly.value ? 'a connection to Proxmox' : 'the operator role'}.</p>
+      </Card>
+    );
+  const find = async () => {
+    setReport(undefined);
+    setReport((await send(clonesDocument, { clusterId, vmid })).templateClones);
+    return [];
+  };
+  const button = (
+    <button type="button" disabled={isBusy} onClick={() => void run(find)}>
+      {isBusy ? 'Reading the guests…' : 'Find clones'}
+    </button>
+  );
+  return (
+    <Card title="Clones" actions={button}>
+      <UserErrors errors={errors} />
+      {report ? (
+        <CloneGroups report={report} />
+      ) : (
+        <p>Find the guests that were cloned from the original or its replicas.</p>
+      )}
+    </Card>
+  );
+}
+
+function CloneGroups({ report }: { report: Report }) {
+  return (
+    <>
+      {groupClones(report).map(({ title, note, clones }) => (
+        <Fragment key={title}>
+          <h3>{title}</h3>
+          {note && <p>{note}</p>}
+          {clones.length > 0 && (
+            <DataTable
+              label={title}
+              rows={clones}
+              columns={columns}
+              getKey={({ vmid, baseVmid }) => `${vmid} ${baseVmid}`}
+              hasFilter
+            />
+          )}
+        </Fragment>
+      ))}
+      <p class={report.isComplete ? 'notice' : 'notice warn'}>{report.caveats.join(' ')}</p>
+      <p>
+        Read from Proxmox <Age at={report.readAt} />. A reading is reused for a minute.
+      </p>
+    </>
+  );
+}
