@@ -19,6 +19,11 @@ export function formatDestroyCommand({ node, kind, vmid }: Guest): string {
   return onNode(node ?? '', `${guestTools[kind]} destroy ${vmid}`);
 }
 
+/** Returns the command that moves a stopped guest to the node `target`. */
+export function formatMigrateCommand({ node, kind, vmid }: Guest, target: string): string {
+  return onNode(node ?? '', `${guestTools[kind]} migrate ${vmid} ${quoteShell(target)}`);
+}
+
 /** Returns the command that allows a protected guest to be deleted. */
 export function formatUnprotectCommand({ node, kind, vmid }: Guest): string {
   return onNode(node ?? '', `${guestTools[kind]} set ${vmid} --protection 0`);

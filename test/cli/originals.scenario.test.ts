@@ -81,17 +81,33 @@ test('an ambiguous or unknown name is an error that gives the choices', async ()
   });
 });
 
-test('a name shows a deleted original, but never selects its last copies', async () => {
+test('a name shows a deleted original, and only that name selects its last copies', async () => {
   const lab = await openLab();
   await lab.run('--vmid', '9100');
   await lab.delete(9100);
-  expect(await lab.fail('replicate remove --yes --source noble')).toMatchObject({
-    error: { code: 'TEMPLATE_NOT_FOUND' },
+  expect(await lab.json('replicate remove --dry-run --source noble')).toMatchObject({
+    remove: [{ node: 'pve2' }, { node: 'pve3' }],
   });
   expect(await lab.json('template show noble')).toMatchObject([{ vmid: 9100, state: 'MISSING' }]);
   await lab.add(9100, 'firewall');
   await lab.json('replicate remove --yes --source firewall');
   expect(lab.listReplicas()).toEqual(['noble-replica pve2', 'noble-replica pve3']);
+  await lab.run('--vmid', '9100');
+  await lab.json('replicate remove --yes --source noble');
+  expect(lab.listReplicas()).toEqual(['firewall-replica pve2', 'firewall-replica pve3']);
+});
+
+test('the name of deleted originals in different pools selects nothing', async () => {
+  const lab = await openLab();
+  await lab.admin('POST', '/pools', { poolid: 'tenant' });
+  await lab.add(9101, 'noble');
+  await lab.admin('PUT', '/pools/tenant', { vms: '9101' });
+  await lab.run('--vmid', '9100', '9101');
+  await lab.delete(9100);
+  await lab.delete(9101);
+  expect(await lab.fail('replicate remove --yes --source noble')).toMatchObject({
+    error: { code: 'IMAGE_AMBIGUOUS' },
+  });
 });
 
 /** Opens two clusters, of which only the second has `jammy` (9200). */

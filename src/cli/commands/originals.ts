@@ -91,6 +91,25 @@ export async function resolveOriginals(
   return { clusterId: clusterIds[0] ?? search.cluster, vmids };
 }
 
+const imagesDocument = graphql(`
+  query ($clusterId: String!, $name: String!) {
+    keptImages(clusterId: $clusterId, name: $name) {
+      name
+    }
+  }
+`);
+
+/** Returns whether a name means only deleted originals. If their VMIDs were reused, only their copies know the name. */
+export async function isDeletedName(api: ApiClient, clusterId: string, name: string): Promise<boolean> {
+  const { currentOriginals } = await api.request(originalsDocument, { name, clusterId });
+  if (currentOriginals.length === 0) return hasKeptImages(api, clusterId, name);
+  return currentOriginals.every(({ original }) => original.state === 'MISSING');
+}
+
+export async function hasKeptImages(api: ApiClient, clusterId: string, name: string): Promise<boolean> {
+  return (await api.request(imagesDocument, { clusterId, name })).keptImages.length > 0;
+}
+
 async function findByName(
   api: ApiClient,
   name: string,

@@ -81,6 +81,7 @@ export type {
   PolicyChangeResult,
   RecoveryPlan,
   RecoveryResult,
+  RemainingGroup,
   RemovalResult,
   ReplicaRemoval,
   Replicator,

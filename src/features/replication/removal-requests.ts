@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
-import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
+import { actsAsOriginal, getTemplateRole, whereRole } from '../../domain/template-role.ts';
 import {
   findConfirmationError,
   inspectVmid,
@@ -9,6 +9,7 @@ import {
   type RemovalTarget,
 } from '../../guests/index.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
+import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { expireCache } from '../../inventory/scan/cache.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import {
@@ -27,6 +28,7 @@ import { readPlanInput } from './plan-input.ts';
 import { buildClusterModel } from './plan/cluster-model.ts';
 import { planExclusion } from './plan/exclusion.ts';
 import { listExcludedReplicas } from './plan/placement-rules.ts';
+import { listRemaining, type RemainingFacts } from './plan/remaining.ts';
 import { excludeTemplates } from './policy-changes.ts';
 import { describeRemovals, partitionRemovals, type PartitionedRemovals } from './removals.ts';
 import type { ReplicationRuntime } from './runtime.ts';
@@ -66,9 +68,8 @@ export async function removeReplicas(
   const cluster = getCluster(engine, clusterId);
   const selection = parseSelection(request);
   const { remove: selected, keep: unverified } = await selectReplicas(engine, cluster, selection);
-  const templates = await engine.store.prisma.template.findMany({
-    where: { clusterId, state: { not: 'MISSING' } },
-  });
+  const facts = await readRemainingFacts(engine, clusterId);
+  const templates = facts.templates.filter(({ state }) => state !== 'MISSING');
   const targets = await resolveMarkerSources(cluster, selected, templates);
   const { remove, keep } = await checkRemovals(cluster, targets, dryRun);
   const removed = new Set(remove.map(({ vmid }) => vmid));
@@ -80,9 +81,16 @@ export async function removeReplicas(
       ({ name, nodes }) =>
         `This deletes the name ${name} on ${nodes.join(', ')}. Tools that clone this name there will fail.`,
     ),
-    ...describePreviousImages(request, templates, removed),
+    ...templates
+      .filter(({ vmid, state }) => state === 'PREVIOUS' && removed.has(vmid))
+      .map((row) => `${formatTemplate(row)} is a previous image, and cannot be made again.`),
   ];
-  const preview = { ...describeRemovals({ remove, keep: [...keep, ...unverified] }), warnings };
+  const remaining = listRemaining(
+    facts,
+    selection,
+    new Set([...selected, ...unverified].map(({ vmid }) => vmid)),
+  );
+  const preview = { ...describeRemovals({ remove, keep: [...keep, ...unverified] }), remaining, warnings };
   if (dryRun) return preview;
   const unconfirmed = findConfirmationError({ count: targets.length, name: clusterId, confirm });
   if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);
@@ -98,22 +106,25 @@ export async function removeReplicas(
   return { ...preview, run };
 }
 
-/** Warns about the previous images that a removal deletes, or that `all` leaves because only their VMIDs select them. */
-function describePreviousImages(
-  { clusterId, all }: RemovalRequest,
-  templates: readonly Template[],
-  removed: ReadonlySet<number>,
-): string[] {
-  const images = templates.filter(({ state }) => state === 'PREVIOUS').toSorted((a, b) => a.vmid - b.vmid);
-  if (all && images.length > 0) {
-    const vmids = images.map(({ vmid }) => vmid).join(' ');
-    return [
-      `Previous images are kept. To remove them too, run: template-hub replicate remove ${vmids} --cluster ${clusterId}`,
-    ];
-  }
-  return images
-    .filter(({ vmid }) => removed.has(vmid))
-    .map((row) => `${formatTemplate(row)} is a previous image, and cannot be made again.`);
+async function readRemainingFacts(engine: ReplicationRuntime, clusterId: string): Promise<RemainingFacts> {
+  const { prisma } = engine.store;
+  const where = { clusterId };
+  const orderBy = { vmid: 'asc' } as const;
+  return {
+    clusterId,
+    policy: await readPolicy(engine, clusterId),
+    nodes: await prisma.node.findMany({ where, orderBy: { name: 'asc' } }),
+    templates: await prisma.template.findMany({ where, orderBy }),
+    sent: await prisma.template.findMany({
+      where: { ...whereRole['link-copy'], sourceClusterId: clusterId, state: { not: 'MISSING' } },
+    }),
+    builds: await prisma.imageBuild.findMany({ where, select: { buildId: true, family: true } }),
+    classes: await prisma.class.findMany({
+      where: { clusterId, state: { not: 'DELETED' } },
+      include: { machines: { where: { managed: true, state: 'PRESENT' }, orderBy } },
+    }),
+    leftovers: await prisma.leftoverGuest.findMany({ where, orderBy }),
+  };
 }
 
 /**
@@ -154,14 +165,20 @@ async function resolveMarkerSources(
   return targets;
 }
 
-function parseSelection({ vmids, sourceVmids, excluded, all }: ReplicaSelection): ReplicaSelection {
+function parseSelection({
+  vmids,
+  sourceVmids,
+  deletedSources,
+  excluded,
+  all,
+}: ReplicaSelection): ReplicaSelection {
   const selection = {
     ...(vmids && { vmids: [...new Set(vmids)] }),
-    ...(sourceVmids && { sourceVmids }),
+    ...((sourceVmids ?? deletedSources) && { sourceVmids: sourceVmids ?? [] }),
     ...(excluded && { excluded }),
     ...(all && { all }),
   };
-  if (Object.keys(selection).length === 1) return selection;
+  if (Object.keys(selection).length === 1) return { ...selection, ...(deletedSources && { deletedSources }) };
   throw new JobError(
     'INVALID_RUN_REQUEST',
     'Select the replicas with exactly one of "vmids", "sourceVmids", "excluded" and "all".',
@@ -200,7 +217,7 @@ async function selectReplicas(
 async function findMatchingReplicas(
   engine: ReplicationRuntime,
   cluster: EngineCluster,
-  { sourceVmids, excluded }: ReplicaSelection,
+  { sourceVmids, deletedSources = [], excluded }: ReplicaSelection,
 ): Promise<Template[]> {
   const clusterId = cluster.id;
   expireCache(cluster.cache);
@@ -221,8 +238,11 @@ async function findMatchingReplicas(
     const existing = new Set(rows.filter(actsAsOriginal).map(({ vmid }) => vmid));
     const isReplicaOf = (vmid: number, { sourceVmid, state }: Template) =>
       sourceVmid === vmid && !(state === 'ORPHANED' && existing.has(vmid));
+    const orphans = deletedSources.flatMap((name) => listOrphans(name, replicas));
     if (unknown === undefined)
-      return replicas.filter((row) => sourceVmids.some((vmid) => isReplicaOf(vmid, row)));
+      return replicas.filter(
+        (row) => orphans.includes(row) || sourceVmids.some((vmid) => isReplicaOf(vmid, row)),
+      );
     const message = `Cluster ${clusterId} has no original template with VMID ${unknown}.`;
     throw new JobError('TEMPLATE_NOT_FOUND', message, { field: ['sourceVmids'] }).suggest(
       'template-hub template list --role original',
@@ -235,6 +255,16 @@ async function findMatchingReplicas(
   );
   const matching = new Set(listExcludedReplicas({ input, model: buildClusterModel(input) }));
   return replicas.filter(({ vmid }) => matching.has(vmid));
+}
+
+/** Lists the replicas of the deleted originals that had a name. Refuses if their pools or guest types differ. */
+function listOrphans(name: string, replicas: readonly Template[]): Template[] {
+  const orphans = replicas.filter((row) => row.state === 'ORPHANED' && readLostProfile(row).name === name);
+  const groups = Map.groupBy(orphans, (row) => `${row.kind}, pool ${readLostProfile(row).pool ?? '(none)'}`);
+  if (groups.size <= 1) return orphans;
+  const choices = [...groups].map(([label, rows]) => `${rows.map(({ vmid }) => vmid).join(' ')} (${label})`);
+  const message = `Unrelated originals were named "${name}". Give the VMIDs of their replicas instead: ${choices.join(' or ')}.`;
+  throw new JobError('IMAGE_AMBIGUOUS', message, { field: ['deletedSources'] });
 }
 
 /**

@@ -98,12 +98,14 @@ export interface PlanPreview {
   errorMessage?: string;
 }
 
-/** Selects the replicas to remove. Exactly one field must be set. */
+/** Selects the replicas to remove. Exactly one field must be set, but `deletedSources` may join `sourceVmids`. */
 export interface ReplicaSelection {
   /** VMIDs of replicas. Originals and guests not created by Template Hub are rejected. */
   vmids?: readonly number[];
   /** VMIDs of the originals whose replicas are selected. */
   sourceVmids?: readonly number[];
+  /** Names of deleted originals whose replicas are selected. Their VMIDs may belong to other templates by now. */
+  deletedSources?: readonly string[];
   /** Selects the replicas that the policy excludes. */
   excluded?: boolean;
   all?: boolean;
@@ -121,7 +123,18 @@ export interface RemovalRequest extends ReplicaSelection {
   idempotencyKey?: string;
 }
 
+/** Guests that a removal leaves behind for the same reason. */
+export interface RemainingGroup {
+  code: 'CLASS' | 'PREVIOUS_IMAGE' | 'OTHER_REPLICA' | 'ORIGINAL' | 'LINK_COPY' | 'BUILT' | 'LEFTOVER';
+  clusterId: string;
+  guests: Pick<ReplicaRemoval, 'vmid' | 'name' | 'node'>[];
+  /** Why they stay, and what to do. */
+  reason: string;
+  commands: string[];
+}
+
 export interface RemovalResult {
+  remaining: RemainingGroup[];
   /** Consequences to show before the removal is confirmed. */
   warnings: string[];
   /** The queued run, which also attempts the removals reported as blocked. Undefined for a dry run. */

@@ -183,7 +183,7 @@ function findProtection({
 function findUse({ address, clones, running, stop }: RemovalFacts): Reason<DeletionBlockerCode> | undefined {
   const { vmid } = address;
   if (clones.length > 0) {
-    const message = `Cannot remove template ${vmid} while linked clones depend on it: ${clones.join(', ')}.`;
+    const message = `Cannot remove template ${vmid} while linked clones depend on it: ${clones.join(', ')}. Delete them, or move their disks to another storage.`;
     return { code: 'HAS_LINKED_CLONES', message };
   }
   if (!running || stop) return undefined;

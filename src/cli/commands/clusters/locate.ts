@@ -3,7 +3,7 @@ import type { ApiClient } from '../../api/client.ts';
 import { graphql } from '../../api/graphql.ts';
 import type { TemplateReference } from '../../arguments.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
-import { suggestOriginal } from '../originals.ts';
+import { hasKeptImages, suggestOriginal } from '../originals.ts';
 import { scanClusters } from './scan.ts';
 import { listClusters, selectCluster } from './view.ts';
 
@@ -90,19 +90,10 @@ const hasTemplate: Probe = async (api, clusterId, reference) => {
   return (await api.request(templatesDocument, { where })).templates.nodes.length > 0;
 };
 
-const imagesDocument = graphql(`
-  query ($clusterId: String!, $name: String!) {
-    keptImages(clusterId: $clusterId, name: $name) {
-      name
-    }
-  }
-`);
-
 /** Also finds a deleted original, for as long as copies of it remain. */
 export const hasTemplateOrCopies: Probe = async (api, clusterId, reference) => {
   if (await hasTemplate(api, clusterId, reference)) return true;
-  if (typeof reference === 'string')
-    return (await api.request(imagesDocument, { clusterId, name: reference })).keptImages.length > 0;
+  if (typeof reference === 'string') return hasKeptImages(api, clusterId, reference);
   const where = { clusterId: { eq: clusterId }, isReplica: { eq: true }, sourceVmid: { eq: reference } };
   return (await api.request(templatesDocument, { where })).templates.nodes.length > 0;
 };

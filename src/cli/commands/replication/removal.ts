@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { isCode } from '../../../domain/problem-codes.ts';
-import { mutate } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import { collectTemplates, collectVmids, type TemplateReference } from '../../arguments.ts';
@@ -9,10 +9,11 @@ import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { formatExamples } from '../../help.ts';
 import { pluralize } from '../../output/format.ts';
-import { createNote, styled, type Note } from '../../output/text.ts';
+import { createNote, describeCommands, styled, type Note } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { clusterOption, hasTemplateOrCopies, locateCluster } from '../clusters/locate.ts';
-import { resolveOriginals } from '../originals.ts';
+import { scanClusters } from '../clusters/scan.ts';
+import { isDeletedName, resolveOriginals } from '../originals.ts';
 import { runFields } from './run-view.ts';
 import {
   addWatchOptions,
@@ -115,7 +116,7 @@ export function registerRemove(group: Command, context: CliContext): void {
 const removeDocument = graphql(
   mutation(
     'removeReplicas',
-    'run { ...RunFields } remove { ...RemovalFields } keep { ...KeptFields } warnings',
+    'run { ...RunFields } remove { ...RemovalFields } keep { ...KeptFields } remaining { code clusterId guests { vmid name node } reason commands } warnings',
   ),
   [runFields, removalFields, deferredRemovalFields],
 );
@@ -131,9 +132,9 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
       has,
       scan: true,
     });
-    const { vmids: sourceVmids } = await resolveOriginals(api, source, { cluster: clusterId, scan: true });
-    const selection = { vmids: vmids.length > 0 ? vmids : undefined, sourceVmids, excluded, all };
-    const { remove, keep, warnings } = await mutate(api, removeDocument, {
+    const sources = source && (await resolveSources(api, clusterId, source));
+    const selection = { vmids: vmids.length > 0 ? vmids : undefined, ...sources, excluded, all };
+    const { remove, keep, remaining, warnings } = await mutate(api, removeDocument, {
       clusterId,
       ...selection,
       excludeSources,
@@ -143,9 +144,10 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
       writeBlocks(context, [
         `In cluster ${clusterId}:`,
         ...describePreview({ remove, keep }, warnings, options),
+        ...remaining.flatMap(describeRemaining),
       ]);
     if (options.dryRun) {
-      if (options.json) writeJson(context.stdout, { clusterId, remove, keep, warnings });
+      if (options.json) writeJson(context.stdout, { clusterId, remove, keep, remaining, warnings });
       return;
     }
     if (remove.length === 0 && !stopsCopying(options)) {
@@ -165,7 +167,7 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     const confirmed = selection.vmids ?? previewed.map(({ vmid }) => vmid);
     const { run } = await mutate(api, removeDocument, {
       clusterId,
-      ...(stopsCopying(options) ? { sourceVmids } : { vmids: confirmed }),
+      ...(stopsCopying(options) ? sources : { vmids: confirmed }),
       excludeSources,
       confirm: clusterId,
     });
@@ -173,6 +175,28 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     printRuns(runs, { options, context });
     assertRunsSucceeded(runs);
   });
+}
+
+/** Selects a deleted original by its name, because it may have had several VMIDs, which others may have taken. */
+async function resolveSources(api: ApiClient, cluster: string, references: readonly TemplateReference[]) {
+  const names = references.filter((reference) => typeof reference === 'string');
+  if (names.length > 0) await scanClusters(api, cluster);
+  const deletedSources: string[] = [];
+  for (const name of names) if (await isDeletedName(api, cluster, name)) deletedSources.push(name);
+  const existing = references.filter((reference) => !deletedSources.some((name) => name === reference));
+  const { vmids: sourceVmids } = await resolveOriginals(api, existing, { cluster });
+  return { sourceVmids, ...(deletedSources.length > 0 && { deletedSources }) };
+}
+
+type RemainingGroup = ResultOf<typeof removeDocument>['payload']['remaining'][number];
+
+function describeRemaining({ guests, reason, commands }: RemainingGroup): Block[] {
+  return [
+    '',
+    ...guests.map(({ vmid, name, node }) => createNote('  stays  ', `${vmid} ${name} on ${node}`)),
+    createNote('   ', reason),
+    ...describeCommands(commands, '    '),
+  ];
 }
 
 /** Returns whether the command is about given originals, which are excluded whatever replicas they have by then. */

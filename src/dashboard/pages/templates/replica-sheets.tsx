@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, FormSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
 import { formatGuest, formatReason, Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
+import { Commands } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { omitFlags } from '../../texts/flags.ts';
@@ -92,7 +93,7 @@ export function RestoreSheet({
 const removeDocument = graphql(
   mutation(
     'removeReplicas',
-    'run { databaseId } remove { vmid name node } keep { vmid name node reason } warnings',
+    'run { databaseId } remove { vmid name node } keep { vmid name node reason } remaining { guests { vmid name node } reason commands } warnings',
   ),
 );
 
@@ -133,7 +134,7 @@ function findNameToConfirm({ remove, keep }: RemovalPreview, clusterId: string):
   return remove.length + keep.length > confirmationThreshold ? clusterId : undefined;
 }
 
-function describeRemoval({ remove, keep, warnings }: RemovalPreview) {
+function describeRemoval({ remove, keep, remaining, warnings }: RemovalPreview) {
   return (
     <>
       <p>
@@ -149,6 +150,14 @@ function describeRemoval({ remove, keep, warnings }: RemovalPreview) {
       ))}
       {keep.length > 0 && <p>{pluralize(keep.length, 'replica')} would be kept:</p>}
       <Lines items={keep.map(({ name, node, reason }) => formatReason(name, node, reason))} />
+      {remaining.map(({ guests, reason, commands }) => (
+        <section key={guests.map(formatGuest).join()} class="plan">
+          <h3>{pluralize(guests.length, 'guest stays', 'guests stay')}</h3>
+          <Lines items={guests.map(formatGuest)} />
+          <p>{reason}</p>
+          <Commands commands={commands} label="next step" />
+        </section>
+      ))}
     </>
   );
 }

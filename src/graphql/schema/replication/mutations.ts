@@ -5,7 +5,7 @@ import { builder } from '../builder.ts';
 import { confirmDescription, dropNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, MutationError, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
-import { DeferredRemovalRef, ReplicaRemovalRef, ReplicationPlan } from './plan.ts';
+import { DeferredRemovalRef, RemainingGroupRef, ReplicaRemovalRef, ReplicationPlan } from './plan.ts';
 
 interface ReplicateResult {
   readonly runs: readonly ReplicationRun[];
@@ -125,6 +125,10 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
     sourceVmids: t.intList({
       description: 'Removes every replica of the original templates with these VMIDs.',
     }),
+    deletedSources: t.stringList({
+      description:
+        'Removes the last replicas of the deleted originals that had these names. Can join or replace `sourceVmids`.',
+    }),
     excluded: t.boolean({
       description:
         'Removes the replicas that the replication policy no longer requires, because their template or node is excluded, the original is on shared storage, or another original with the same name is used on the node.',
@@ -165,6 +169,12 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
       description:
         'Replicas whose removal is currently blocked. The run checks each replica again and keeps it if it is still blocked.',
       resolve: ({ result }) => result?.keep ?? [],
+    }),
+    remaining: t.field({
+      type: [RemainingGroupRef],
+      description: 'What else stays of the selected templates or, with `excluded`, on the excluded nodes.',
+      resolve: ({ result }, _args, { caller }) =>
+        result?.remaining.filter(({ clusterId }) => caller.clusters?.includes(clusterId) ?? true) ?? [],
     }),
     warnings: t.stringList({
       description:

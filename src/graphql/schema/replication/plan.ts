@@ -3,6 +3,7 @@ import type {
   DeferredRemoval,
   PlanPreview,
   PlanLine,
+  RemainingGroup,
   ReplicaRemoval,
 } from '../../../features/replication/index.ts';
 import { builder, defineEnum } from '../builder.ts';
@@ -57,6 +58,30 @@ export const DeferredRemovalRef = builder.objectRef<DeferredRemoval>('DeferredRe
     reason: t.exposeString('reason', {
       description: 'Message that explains why the removal is blocked and how to unblock it.',
     }),
+  }),
+});
+
+const RemainingGuest = builder.objectRef<RemainingGroup['guests'][number]>('RemainingGuest').implement({
+  description: 'A guest that a removal leaves behind.',
+  fields: (t) => ({
+    vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
+    name: t.exposeString('name', { description: 'Name in Proxmox.' }),
+    node: t.exposeString('node', { description: 'Node that hosts the guest.' }),
+  }),
+});
+
+export const RemainingGroupRef = builder.objectRef<RemainingGroup>('RemainingGroup').implement({
+  description: 'Guests that a removal leaves behind for the same reason.',
+  fields: (t) => ({
+    code: t.exposeString('code', {
+      description: 'CLASS, PREVIOUS_IMAGE, OTHER_REPLICA, ORIGINAL, LINK_COPY, BUILT or LEFTOVER.',
+    }),
+    clusterId: t.exposeString('clusterId', {
+      description: 'Cluster of the guests. A link copy may be in another.',
+    }),
+    guests: t.expose('guests', { type: [RemainingGuest], description: 'The guests that stay.' }),
+    reason: t.exposeString('reason', { description: 'Why they stay, and what to do.' }),
+    commands: t.exposeStringList('commands', { description: 'Commands that remove or move them.' }),
   }),
 });
 

@@ -1,0 +1,204 @@
+/** Decides which guests a removal leaves behind for its templates or on its nodes, and how to get rid of each. */
+import type {
+  Class,
+  ClassMachine,
+  ImageBuild,
+  LeftoverGuest,
+  Node,
+  Template,
+} from '../../../../prisma/generated/sqlite/client.ts';
+import { formatDestroyCommand, formatMigrateCommand } from '../../../domain/host-commands.ts';
+import { actsAsOriginal, getTemplateRole } from '../../../domain/template-role.ts';
+import { matchesSelector } from '../../../domain/template-selector.ts';
+import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
+import { parseProfile, readProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
+import { findNodeExclusion, type ReplicationPolicy } from '../../placements/index.ts';
+import type { RemainingGroup, ReplicaSelection } from '../types.ts';
+
+export interface RemainingFacts {
+  readonly clusterId: string;
+  readonly policy: ReplicationPolicy;
+  readonly nodes: readonly Pick<Node, 'name' | 'state'>[];
+  /** The cluster's templates, including deleted ones. */
+  readonly templates: readonly Template[];
+  /** The existing link copies that the cluster has sent to others. */
+  readonly sent: readonly Template[];
+  readonly builds: readonly Pick<ImageBuild, 'buildId' | 'family'>[];
+  /** The classes that are not deleted, with the existing VMs that Template Hub created for them. */
+  readonly classes: readonly (Class & { machines: readonly ClassMachine[] })[];
+  readonly leftovers: readonly LeftoverGuest[];
+}
+
+/** What is known about the original from which a guest was made. */
+type Origin = Pick<TemplateProfile, 'name'> & Partial<TemplateProfile>;
+type Guest = Pick<ClassMachine, 'vmid' | 'name' | 'node'>;
+type Advice = Pick<RemainingGroup, 'code' | 'reason' | 'commands'> & { clusterId?: string };
+
+/**
+ * Lists the guests that stay, in the order in which to deal with them. The `selected` replicas are omitted, because the
+ * preview already lists them as removed or blocked. A user's own original is listed only on an excluded node.
+ */
+export function listRemaining(
+  facts: RemainingFacts,
+  selection: ReplicaSelection,
+  selected: ReadonlySet<number>,
+): RemainingGroup[] {
+  const { clusterId, templates, classes, leftovers } = facts;
+  const origins = listRetiredOrigins(facts, selection, selected);
+  const isRetired = (origin?: Origin) =>
+    selection.all || origins.some((other) => origin && isSameTemplate(origin, other));
+  const isOnRetiredNode = ({ node }: Guest) =>
+    selection.excluded && node !== null && findNodeExclusion(facts.policy, node);
+  const rows = templates
+    .filter(({ vmid, state }) => state !== 'MISSING' && !selected.has(vmid))
+    .map((row) => ({ ...row, name: row.proxmoxName, origin: findOrigin(row, templates) }));
+  const hasClass = ({ classId }: { classId: number | null }) => classes.some(({ id }) => id === classId);
+  const affected = rows.filter((row) => !hasClass(row) && (isOnRetiredNode(row) || isRetired(row.origin)));
+  const replicas = affected.filter((row) => getTemplateRole(row) === 'replica');
+  const strays = leftovers.filter((row) => !hasClass(row) && (selection.all || isOnRetiredNode(row)));
+  const group = (members: readonly Guest[], advice: Advice | undefined): RemainingGroup[] => {
+    const guests = members.flatMap(({ vmid, name, node }) =>
+      vmid && node ? { vmid, name: name ?? '', node } : [],
+    );
+    return advice && guests.length > 0 ? [{ clusterId, guests, ...advice }] : [];
+  };
+  return [
+    ...classes.flatMap((owner) => {
+      const others = [...rows, ...leftovers].filter(({ classId }) => classId === owner.id);
+      const guests = [...new Map([...others, ...owner.machines].map((row) => [row.vmid, row])).values()];
+      return isRetired(findClassOrigin(owner, templates))
+        ? group(guests, adviseClass(owner, 'It works without the template.'))
+        : group(guests.filter(isOnRetiredNode), adviseClass(owner, describeClassMove(owner)));
+    }),
+    ...[...Map.groupBy(replicas, ({ state }) => state === 'PREVIOUS')].flatMap(([arePrevious, copies]) =>
+      group(copies, adviseReplicas(copies, arePrevious, clusterId)),
+    ),
+    ...affected
+      .filter((row) => !replicas.includes(row))
+      .flatMap((row) =>
+        group(
+          [row],
+          actsAsOriginal(row) && isOnRetiredNode(row) ? adviseMove(row, facts) : adviseDeletion(row, facts),
+        ),
+      ),
+    ...facts.sent
+      .filter((row) => isRetired(readProfile(row)))
+      .flatMap((row) => group([row], adviseDeletion(row, facts))),
+    ...group(strays, {
+      code: 'LEFTOVER',
+      reason: 'Left behind by an earlier operation. The status says how to remove them.',
+      commands: ['template-hub status'],
+    }),
+  ];
+}
+
+/** Lists the templates that a removal is about. A list of replicas is about those of which it leaves no replica. */
+function listRetiredOrigins(
+  { templates, policy }: RemainingFacts,
+  { sourceVmids = [], deletedSources = [], excluded }: ReplicaSelection,
+  selected: ReadonlySet<number>,
+): Origin[] {
+  const listOrigins = (matches: (row: Template) => boolean) =>
+    templates.filter(matches).map((row) => findOrigin(row, templates));
+  if (excluded)
+    return listOrigins(() => true).filter((origin) => matchesSelector(policy.templates.exclude, origin));
+  const isReplica = (row: Template) =>
+    getTemplateRole(row) === 'replica' && row.state !== 'MISSING' && row.state !== 'PREVIOUS';
+  const kept = listOrigins((row) => isReplica(row) && !selected.has(row.vmid));
+  const emptied = listOrigins((row) => isReplica(row) && selected.has(row.vmid)).filter(
+    (origin) => !kept.some((other) => isSameTemplate(origin, other)),
+  );
+  const named = listOrigins((row) => actsAsOriginal(row) && sourceVmids.includes(row.vmid));
+  return [...named, ...deletedSources.map((name) => ({ name })), ...emptied];
+}
+
+/** Only a current replica is found by its source's VMID, which another template may have taken from the others. */
+function findOrigin(row: Template, templates: readonly Template[]): TemplateProfile {
+  if (actsAsOriginal(row)) return readProfile(row);
+  const source =
+    row.state === 'PRESENT'
+      ? templates.find((other) => other.vmid === row.sourceVmid && other.state !== 'MISSING')
+      : undefined;
+  return source ? readProfile(source) : readLostProfile(row);
+}
+
+/** The build finds an original that has been renamed since the class was created. */
+function findClassOrigin(
+  { sourceBuildId, sourceProfile, sourceName }: Class,
+  templates: readonly Template[],
+): Origin {
+  const source = templates.find(
+    (row) => actsAsOriginal(row) && sourceBuildId && row.buildId === sourceBuildId,
+  );
+  return source ? readProfile(source) : (parseProfile(sourceProfile) ?? { name: sourceName ?? '' });
+}
+
+/** The builds of one template share their name and, as far as these are known, their guest type and pool. */
+function isSameTemplate(a: Origin, b: Origin): boolean {
+  if (a.name !== b.name) return false;
+  return (
+    [a, b].some(({ kind, isEstimate }) => !kind || isEstimate) || (a.kind === b.kind && a.pool === b.pool)
+  );
+}
+
+function adviseClass({ id, name }: Class, alternative: string): Advice {
+  return {
+    code: 'CLASS',
+    reason: `Part of the class ${name}. ${alternative} If the class is over, delete it, which deletes its VMs and the students' work on every node.`,
+    commands: [`template-hub class delete ${id}`],
+  };
+}
+
+function describeClassMove({ nodes }: Class): string {
+  const edit = nodes === '' ? '' : ", and remove the node from the class's nodes";
+  return `To keep the class, migrate these guests in Proxmox${edit}. Linked clones on ZFS or a directory need their disks moved to another storage first.`;
+}
+
+function adviseReplicas(copies: readonly Template[], arePrevious: boolean, clusterId: string): Advice {
+  const vmids = copies.map(({ vmid }) => vmid).join(' ');
+  return {
+    code: arePrevious ? 'PREVIOUS_IMAGE' : 'OTHER_REPLICA',
+    reason: arePrevious
+      ? 'Previous images stay until they expire, so that a rebuild can be undone. If you no longer need that, remove them now.'
+      : 'Replicas of another build, or of an original that is deleted or not verified. They may be its last copies. If you no longer need them, remove them.',
+    commands: [`template-hub replicate remove ${vmids} --cluster ${clusterId}`],
+  };
+}
+
+function adviseMove(original: Template, { nodes, policy }: RemainingFacts): Advice {
+  const target = nodes.find(({ name, state }) => state === 'ONLINE' && !findNodeExclusion(policy, name));
+  const link = original.sourceClusterId
+    ? " It came over a link: also remove this node from the link's endpoints."
+    : '';
+  return {
+    code: 'ORIGINAL',
+    reason: `An original, which Template Hub never moves. Migrate it to another node, after any linked clones of it.${link}`,
+    commands: target ? [formatMigrateCommand(original, target.name)] : [],
+  };
+}
+
+/** Returns undefined for an original that Template Hub did not make. */
+function adviseDeletion(row: Template, facts: RemainingFacts): Advice | undefined {
+  const destroy = formatDestroyCommand(row);
+  if (row.isClassTemplate)
+    return {
+      code: 'CLASS',
+      reason: 'The base of a deleted class. Delete it in Proxmox.',
+      commands: [destroy],
+    };
+  if (row.sourceClusterId !== null) {
+    const clusterId = row.clusterId ?? facts.clusterId;
+    const retire = `template-hub replicate remove --source ${row.vmid} --exclude-sources --cluster ${clusterId}`;
+    const reason = `Sent from cluster ${row.sourceClusterId} to ${clusterId}. Delete its original or add it to the link's templates.exclude, or it is sent again. Then remove it.`;
+    return {
+      code: 'LINK_COPY',
+      clusterId,
+      reason,
+      commands: clusterId === facts.clusterId ? [destroy] : [retire, destroy],
+    };
+  }
+  const build = facts.builds.find(({ buildId }) => buildId !== null && buildId === row.buildId);
+  if (!build) return undefined;
+  const reason = `Built by the family ${build.family}. Remove the family, from the clusters file if it is defined there, or it is built again. Then delete the template.`;
+  return { code: 'BUILT', reason, commands: [destroy] };
+}
