@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { listRemaining, type RemainingFacts } from '../../../../src/features/replication/plan/remaining.ts';
+import type { ReplicaSelection } from '../../../../src/features/replication/types.ts';
+import { formatProfile, readProfile } from '../../../../src/inventory/lineage/profile.ts';
+import type { TemplateRow } from '../../../../src/inventory/template-rows.ts';
+import { templateRow } from '../../../inventory/support/template-row.ts';
+import { cluster, input } from './support/observed.ts';
+
+const { policy } = input(cluster());
+const noble = templateRow({ vmid: 100, name: 'noble', node: 'pve1', buildId: 'b1' });
+
+function copyOf(original: TemplateRow, vmid: number, state: TemplateRow['state']): TemplateRow {
+  const sourceProfile = state === 'PRESENT' ? null : formatProfile(readProfile(original));
+  return templateRow({
+    vmid,
+    node: 'pve2',
+    isReplica: true,
+    sourceVmid: original.vmid,
+    state,
+    sourceProfile,
+  });
+}
+
+function list(selection: ReplicaSelection, facts: Partial<RemainingFacts>) {
+  const empty = { nodes: [], templates: [], sent: [], builds: [], classes: [], leftovers: [] };
+  return listRemaining({ clusterId: 'lab', policy, ...empty, ...facts }, selection, new Set(selection.vmids));
+}
+
+const previous = [{ code: 'PREVIOUS_IMAGE', guests: [{ vmid: 200 }] }];
+
+test('neither a reused VMID nor a namesake in another pool or of another type belongs to a template', () => {
+  const templates = [
+    noble,
+    copyOf({ ...noble, vmid: 99 }, 200, 'PREVIOUS'),
+    copyOf({ ...noble, name: 'firewall' }, 201, 'ORPHANED'),
+    copyOf({ ...noble, pool: 'tenant' }, 202, 'PREVIOUS'),
+    copyOf({ ...noble, kind: 'LXC' }, 203, 'PREVIOUS'),
+  ];
+  expect(list({ sourceVmids: [100] }, { templates })).toMatchObject(previous);
+});
+
+test('a list of replicas is about their template only if it leaves none', () => {
+  const replicas = [201, 202].map((vmid) => copyOf(noble, vmid, 'PRESENT'));
+  const templates = [noble, copyOf(noble, 200, 'PREVIOUS'), ...replicas];
+  expect(list({ vmids: [201] }, { templates })).toEqual([]);
+  expect(list({ vmids: [201, 202] }, { templates })).toMatchObject(previous);
+});
+
+test('an original is offered for deletion only if Template Hub built it', () => {
+  const builds = [{ buildId: 'b1', family: 'ubuntu' }];
+  expect(list({ all: true }, { templates: [noble] })).toEqual([]);
+  expect(list({ all: true }, { templates: [noble], builds })).toMatchObject([{ code: 'BUILT' }]);
+});
+
+test('an original on an excluded node moves to one that is online and included', () => {
+  const remaining = list(
+    { excluded: true },
+    {
+      templates: [{ ...noble, kind: 'LXC' }],
+      policy: { ...policy, nodes: { exclude: ['pve1'] } },
+      nodes: [
+        { name: 'pve1', state: 'ONLINE' },
+        { name: 'pve2', state: 'OFFLINE' },
+        { name: 'pve3', state: 'ONLINE' },
+      ],
+    },
+  );
+  expect(remaining).toMatchObject([{ commands: ['pct migrate 100 pve3 # as root on pve1'] }]);
+});
