@@ -199,6 +199,6 @@ function adviseDeletion(row: Template, facts: RemainingFacts): Advice | undefine
   }
   const build = facts.builds.find(({ buildId }) => buildId !== null && buildId === row.buildId);
   if (!build) return undefined;
-  const reason = `Built by the family ${build.family}. Remove the family, from the clusters file if it is defined there, or it is built again. Then delete the template.`;
+  const reason = `Built by the family ${build.family}. To stop its builds, first run "template-hub family remove ${build.family}", or remove it from the clusters file. Then delete the template.`;
   return { code: 'BUILT', reason, commands: [destroy] };
 }
