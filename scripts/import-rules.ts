@@ -72,6 +72,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'domain/recovery.ts',
     'domain/state-names.ts',
     'domain/template-role.ts',
+    'domain/template-selector.ts',
     'domain/webhook-format.ts',
     'lib/shell.ts',
     'lib/text-decoding.ts',

@@ -107,7 +107,7 @@ export const createClassSchema = z.strictObject({
   ownerId,
   /** Display name of the owner. */
   owner: z.string().optional(),
-  /** Nodes that may host student guests. Defaults to all nodes. */
+  /** Nodes that may host student guests. Defaults to those that the replication policy allows. */
   nodes: z.array(node).max(64).default([]),
   pool: pool.optional(),
   tags: z.array(tag).max(20).default([]),

@@ -58,6 +58,24 @@ test('--source keeps the last copies of a deleted original that had the same VMI
   expect(scenario.names()).toEqual(['alpine-3-replica', 'alpine-3-replica']);
 });
 
+test('excluding a node counts its replicas until they are removed, and a class avoids it', async () => {
+  const scenario = await openReplicated();
+  const exclude = ['replicate', 'policy', 'set', 'lab', 'nodes.exclude=[pve1, pve2]'];
+  expect(await scenario.hubJson(...exclude, '--dry-run')).toMatchObject({
+    excludedNodes: ['pve1', 'pve2'].map((name) => ({
+      name,
+      replicaCount: scenario.replicas().filter(({ node }) => node === name).length,
+    })),
+  });
+  expect((await scenario.hub(...exclude)).stdout).toContain('replicate remove --excluded --cluster lab');
+  await scenario.remove('--excluded', '--cluster', 'lab');
+  expect(await scenario.hubJson(...exclude)).toMatchObject({ excludedNodes: [] });
+  await scenario.hub('class', 'create', 'Rust', '--source', '9000', '--students', '2');
+  expect(await scenario.hub('class', 'deploy', 'Rust')).toMatchObject({ code: 0 });
+  const classGuests = scenario.guests().filter(({ vmid }) => vmid >= 10_000);
+  expect(new Set(classGuests.map(({ node }) => node))).toEqual(new Set(['pve3']));
+});
+
 test('the --excluded option removes replicas that the policy excludes', async () => {
   const scenario = await openReplicated();
   const changes = ['mode=ON_DEMAND', 'templates.exclude.names=debian-*', 'nodes.exclude=pve2'];

@@ -63,7 +63,7 @@ export function registerClassEditing(group: Command, context: CliContext): void 
     .option(...teacherAccessOption)
     .option('--description <text>', 'description of the class')
     .option('--node <name...>', 'nodes for new student VMs')
-    .option('--all-nodes', 'allow new student VMs on all nodes')
+    .option('--all-nodes', 'place new student VMs on all nodes that the replication policy allows')
     .option('--start', 'start student VMs after creating them')
     .option('--no-start', 'leave new student VMs stopped')
     .option(...dhcpOption)

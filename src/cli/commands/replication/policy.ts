@@ -5,6 +5,7 @@ import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
+import { pluralize } from '../../output/format.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { editPolicy } from '../../rules.ts';
 import { selectCluster } from '../clusters/view.ts';
@@ -96,12 +97,16 @@ function printPolicies(policies: readonly PolicyView[], options: PolicyOptions, 
 }
 
 const setDocument = graphql(
-  mutation('setReplicationPolicy', 'policy { ...PolicyFields } plan { ...PlanFields } warnings'),
+  mutation(
+    'setReplicationPolicy',
+    'policy { ...PolicyFields excludedNodes { name replicaCount } } plan { ...PlanFields } warnings',
+  ),
   [policyFields, planFields],
 );
-const resetDocument = graphql(mutation('resetReplicationPolicy', 'policy { ...PolicyFields }'), [
-  policyFields,
-]);
+const resetDocument = graphql(
+  mutation('resetReplicationPolicy', 'policy { ...PolicyFields excludedNodes { name replicaCount } }'),
+  [policyFields],
+);
 
 async function setPolicy(
   clusterId: string,
@@ -133,14 +138,28 @@ async function printPolicyResult(
   { policy, plan, warnings }: ResultOf<typeof setDocument>['payload'],
   { options, context }: { options: PolicyOptions; context: CliContext },
 ): Promise<void> {
-  const views = policy ? [toPolicyView(clusterId, policy)] : [];
-  if (options.json) return writeJson(context.stdout, { ...views[0], warnings, ...(plan && { plan }) });
+  if (!policy) throw new TypeError('A policy change without errors must return the policy');
+  const { excludedNodes, ...settings } = policy;
+  const view = toPolicyView(clusterId, settings);
+  if (options.json)
+    return writeJson(context.stdout, { ...view, warnings, excludedNodes, ...(plan && { plan }) });
+  const exclusions = describePolicyWarnings(
+    excludedNodes.map(
+      ({ name, replicaCount }) => `Excluded node ${name} holds ${pluralize(replicaCount, 'replica')}.`,
+    ),
+  );
+  if (exclusions.length > 0)
+    exclusions.push(
+      `To remove excluded replicas, ${plan ? 'save the policy and run' : 'run'}:`,
+      `  template-hub replicate remove --excluded --cluster ${clusterId}`,
+    );
   if (!plan) {
-    printPolicies(views, options, context);
-    return writeBlocks(context, describePolicyWarnings(warnings));
+    printPolicies([view], options, context);
+    return writeBlocks(context, [...describePolicyWarnings(warnings), ...exclusions]);
   }
   writeBlocks(context, [
     ...describePlan(plan, await fetchProblems(options, context)),
+    ...exclusions,
     'Nothing was saved (--dry-run).',
   ]);
   if (plan.errorCode !== null)

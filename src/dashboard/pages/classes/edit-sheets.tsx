@@ -33,7 +33,7 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
       <TextField {...bind('description')} />
       <TextField
         {...bind('nodes')}
-        hint="Comma-separated. Leave empty to use all nodes. Existing VMs are not moved."
+        hint="Comma-separated. Leave empty to use all nodes that replication allows. Existing VMs are not moved."
       />
       <CheckField {...bind('start')} />
       <CheckField {...bind('dhcp')} />

@@ -16,6 +16,7 @@ import { Links } from '../links/links.tsx';
 import { PolicyEditor } from '../policy/policy-editor.tsx';
 import { ClusterActions } from './cluster-actions.tsx';
 import { clusterDocument, replicaSpaceDocument, type ClusterView } from './documents.ts';
+import { ExcludedReplicas } from './excluded-replicas.tsx';
 import { Findings } from './findings.tsx';
 import { PendingRemovals } from './pending-removals.tsx';
 
@@ -25,7 +26,7 @@ const viewLabels = { state: 'State', policy: 'Replication policy' };
 export function ClusterPage() {
   const { clusterId = '' } = useRoute().params;
   const tabs = useTabs(viewLabels, 'state');
-  const result = useQuery(clusterDocument, { clusterId }, { kinds: ['clusters'] });
+  const result = useQuery(clusterDocument, { clusterId }, { kinds: ['clusters', 'templates'] });
   usePageTitle(result.data?.cluster?.name ?? clusterId);
   const { view } = tabs;
   return (
@@ -53,7 +54,9 @@ export function ClusterPage() {
               </p>
             )}
             {view === 'policy' && cluster.replicationPolicy && (
-              <PolicyEditor cluster={cluster} policy={cluster.replicationPolicy} onSaved={result.refetch} />
+              <PolicyEditor cluster={cluster} policy={cluster.replicationPolicy} onSaved={result.refetch}>
+                <ExcludedReplicas cluster={cluster} />
+              </PolicyEditor>
             )}
           </>
         )

@@ -56,6 +56,10 @@ export const clusterDocument = graphql(
         }
         replicationPolicy {
           ...Policy
+          excludedNodes {
+            name
+            replicaCount
+          }
         }
       }
     }

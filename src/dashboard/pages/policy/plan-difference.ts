@@ -6,7 +6,7 @@ type Removal = Plan['remove'][number];
 /** The status that a plan gives one template on one node. `COPIED` means that a replica would be created. */
 type Outcome = Line['state'] | 'COPIED';
 
-export interface PlanDifference {
+interface PlanDifference {
   readonly placements: readonly {
     readonly line: Line;
     readonly before: Outcome | null;

@@ -1,5 +1,6 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { ActionButton, UserErrors, type FieldError } from '../../actions/action.tsx';
+import { ActionButton, UserErrors, type Action, type FieldError } from '../../actions/action.tsx';
 import { FieldErrorsContext, findFieldErrors } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
@@ -10,7 +11,7 @@ import { canActAs } from '../../live/session.ts';
 import { pluralize } from '../../texts/format.ts';
 import { placementLabels } from '../../texts/states.ts';
 import type { ClusterView } from '../clusters/documents.ts';
-import { comparePlans, type PlanDifference } from './plan-difference.ts';
+import { comparePlans } from './plan-difference.ts';
 import { PolicyFields } from './policy-fields.tsx';
 import {
   policyFieldTexts,
@@ -28,6 +29,8 @@ import {
 interface PolicyEditorProps {
   readonly cluster: Pick<ClusterView, 'clusterId' | 'nodes' | 'storages'>;
   readonly policy: Policy;
+  /** Shown above the preview while there are no unsaved edits. */
+  readonly children: ComponentChildren;
   /** Called after the policy is saved or reset, so that the parent can reload the policy. */
   onSaved(): Promise<void>;
 }
@@ -43,7 +46,7 @@ const sourceDescriptions = {
 const jsonLabel = 'JSON for the clusters file or the command line';
 
 /** Shows the policy form with a live preview of how the edits affect the plan. */
-export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
+export function PolicyEditor({ cluster, policy, children, onSaved }: PolicyEditorProps) {
   const { clusterId } = cluster;
   const [edited, setEdited] = useState<{ form: PolicyForm; base: Policy }>();
   const [isResetting, setResetting] = useState(false);
@@ -85,6 +88,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
       </div>
       {mayEdit && (
         <aside class="card">
+          {!isChanged && children}
           <PlanPreview before={before} after={after} isChanged={isChanged} />
           {edited && edited.base.storedAt !== policy.storedAt && (
             <p class="notice warn">
@@ -108,34 +112,35 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
           </div>
         </aside>
       )}
-      {isResetting && (
-        <FormSheet
-          title="Reset policy"
-          start="Reset policy"
-          action={reset}
-          onClose={() => setResetting(false)}
-        >
-          <p>
-            The saved policy will be deleted. The cluster reverts to the policy in the clusters file, or to
-            the default policy.
-          </p>
-        </FormSheet>
-      )}
+      {isResetting && <ResetSheet action={reset} onClose={() => setResetting(false)} />}
     </div>
+  );
+}
+
+function ResetSheet({ action, onClose }: { action: Action; onClose: () => void }) {
+  return (
+    <FormSheet title="Reset policy" start="Reset policy" action={action} onClose={onClose}>
+      <p>
+        The saved policy will be deleted. The cluster reverts to the policy in the clusters file, or to the
+        default policy.
+      </p>
+    </FormSheet>
   );
 }
 
 async function fetchPlan(clusterId: string, policy: PolicyInput) {
   const input = { clusterId, policy, dryRun: true };
-  const { plan, userErrors } = await mutate(setPolicyDocument, input);
-  return { plan, errors: userErrors };
+  const { plan, policy: result, userErrors } = await mutate(setPolicyDocument, input);
+  return { plan: plan && { ...plan, excludedNodes: result?.excludedNodes ?? [] }, errors: userErrors };
 }
+
+type PolicyPlan = Plan & { excludedNodes: readonly { name: string; replicaCount: number }[] };
 
 interface PlanPreviewProps {
   /** The replication plan that results from the saved policy. */
-  readonly before: Preview<Plan>;
+  readonly before: Preview<PolicyPlan>;
   /** The replication plan that would result from the unsaved policy edits. */
-  readonly after: Preview<Plan>;
+  readonly after: Preview<PolicyPlan>;
   readonly isChanged: boolean;
 }
 
@@ -148,9 +153,7 @@ function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
       {shown.isLoading && <p class="loading">Loading preview…</p>}
       <UserErrors errors={shown.errors.map(prefixFieldLabel)} />
       {!isChanged && <p>Edit a field to preview its effect before saving.</p>}
-      {isChanged && before.plan && after.plan && (
-        <Difference difference={comparePlans(before.plan, after.plan)} />
-      )}
+      {isChanged && before.plan && after.plan && <Difference saved={before.plan} edited={after.plan} />}
       {shown.plan && (
         <details>
           <summary>Full plan</summary>
@@ -169,12 +172,36 @@ function prefixFieldLabel(error: FieldError): FieldError {
 
 const outcomeLabels = { ...placementLabels, COPIED: 'Planned (next run)' };
 
-function Difference({ difference }: { difference: PlanDifference }) {
-  const { placements, removed, retained } = difference;
-  if (placements.length + removed.length + retained.length === 0)
+/** Says how many replicas the excluded nodes hold, if any, followed by the next step. */
+export function ExcludedNodes({
+  nodes,
+  children,
+}: {
+  nodes: PolicyPlan['excludedNodes'];
+  children: ComponentChildren;
+}) {
+  if (nodes.length === 0) return null;
+  return (
+    <div class="notice warn">
+      {nodes.map(({ name, replicaCount }) => (
+        <p key={name}>
+          Excluded node {name} holds {pluralize(replicaCount, 'replica')}.
+        </p>
+      ))}
+      {children}
+    </div>
+  );
+}
+
+function Difference({ saved, edited }: { saved: PolicyPlan; edited: PolicyPlan }) {
+  const { placements, removed, retained } = comparePlans(saved, edited);
+  if (placements.length + removed.length + retained.length + edited.excludedNodes.length === 0)
     return <p>These changes do not affect the replication plan.</p>;
   return (
     <>
+      <ExcludedNodes nodes={edited.excludedNodes}>
+        You can remove excluded replicas here after saving.
+      </ExcludedNodes>
       {placements.length > 0 && <p>{pluralize(placements.length, 'copy', 'copies')} would change:</p>}
       <Lines
         items={placements.map(({ line, before, after }) => {

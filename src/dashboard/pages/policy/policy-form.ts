@@ -70,9 +70,13 @@ export const policyFields = graphql(`
   }
 `);
 
-export const setPolicyDocument = graphql(mutation('setReplicationPolicy', 'plan { ...Plan } warnings'), [
-  planFields,
-]);
+export const setPolicyDocument = graphql(
+  mutation(
+    'setReplicationPolicy',
+    'plan { ...Plan } policy { excludedNodes { name replicaCount } } warnings',
+  ),
+  [planFields],
+);
 export const resetPolicyDocument = graphql(mutation('resetReplicationPolicy', '__typename'));
 
 /** The effective policy, including defaults. */

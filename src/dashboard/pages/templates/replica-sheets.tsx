@@ -186,7 +186,7 @@ export function StopCopyingSheet({ clusterId, vmid, name, onClose }: StopCopying
         The original stays, and its replicas are deleted with their disks. No template with this name is
         copied to other nodes, even after a rebuild.
       </p>
-      <p>{policyNotice} To copy it again, remove the name from the policy’s exclusions.</p>
+      <p>{policyNotice} You can resume copying on this page.</p>
     </ActionSheet>
   );
 }

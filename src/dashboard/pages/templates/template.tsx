@@ -15,6 +15,7 @@ import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { formatBytes } from '../../texts/format.ts';
 import { osLabels } from '../../texts/states.ts';
+import { policyFields } from '../policy/policy-form.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
 import { Clones } from './clones.tsx';
@@ -25,6 +26,7 @@ import { Lineage } from './lineage.tsx';
 import { sortPlacements } from './originals.ts';
 import { AfterRecovery } from './recovery-progress.tsx';
 import { RemoveSheet, ReplicateSheet, RestoreSheet, StopCopyingSheet } from './replica-sheets.tsx';
+import { isExcluded, StoppedNotice } from './stopped-notice.tsx';
 import { TemplateTag } from './template-tag.tsx';
 
 const templateDocument = graphql(
@@ -47,6 +49,9 @@ const templateDocument = graphql(
           name
           host
           port
+          replicationPolicy {
+            ...Policy
+          }
         }
         class {
           databaseId
@@ -58,7 +63,7 @@ const templateDocument = graphql(
       }
     }
   `,
-  [templateFields, changeFields],
+  [templateFields, changeFields, policyFields],
 );
 
 type TemplateData = ResultOf<typeof templateDocument>;
@@ -94,7 +99,9 @@ type Dialog = 'replicate' | 'remove' | 'stop' | 'adopt' | 'restore';
 
 function Actions({ template, open }: { template: Template; open: (dialog: Dialog) => void }) {
   const { vmid, cluster, kind, isReplica, isClassTemplate } = template;
-  const canStop = actsAsOriginal(template) && template.state !== 'MISSING' && isCopied(template);
+  const isStopped = cluster?.replicationPolicy && isExcluded(template, cluster.replicationPolicy);
+  const canStop =
+    actsAsOriginal(template) && template.state !== 'MISSING' && isCopied(template) && !isStopped;
   return (
     <>
       {cluster && (
@@ -143,6 +150,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
   const [dialog, open] = useState<Dialog>();
   const { name, vmid, clusterId, isReplica, integrityDetail } = template;
   const kept = useKeptImages({ clusterId: clusterId ?? '', vmid });
+  const policy = template.cluster?.replicationPolicy;
   const close = () => {
     open(undefined);
     void refetch();
@@ -156,6 +164,9 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
         actions={<Actions template={template} open={open} />}
       />
       {integrityDetail && <p class="notice warn">{integrityDetail}</p>}
+      {policy && actsAsOriginal(template) && template.state !== 'MISSING' && (
+        <StoppedNotice template={template} policy={policy} onResumed={refetch} />
+      )}
       {template.state !== 'PREVIOUS' && <Lineage template={template} />}
       <QueryResult result={kept}>
         {(images) => <KeptImages clusterId={clusterId ?? ''} images={images} />}

@@ -44,7 +44,9 @@ const CreateClassInput = defineInput('createClass', (t) => ({
       'The template to clone, as `family@channel`. The channel is resolved once, when the class is created.',
   }),
   ...rosterFields(t),
-  nodes: t.stringList({ description: 'Nodes that may host student VMs. Defaults to all nodes.' }),
+  nodes: t.stringList({
+    description: 'Nodes that may host student VMs. Defaults to those that the replication policy allows.',
+  }),
   pool: t.string({ description: 'Existing Proxmox resource pool for the class VMs.' }),
   tags: t.stringList({ description: 'Proxmox tags for the class VMs.' }),
   namePattern: t.string({
@@ -134,7 +136,7 @@ const UpdateClassInput = builder.inputType('UpdateClassInput', {
     teacher: t.string({ description: 'Name of the teacher. An empty string clears the name.' }),
     description: t.string({ description: 'Description of the class. An empty string clears it.' }),
     nodes: t.stringList({
-      description: 'Nodes that may host new student VMs. An empty list allows all nodes.',
+      description: 'Nodes that may host new student VMs. An empty list follows the replication policy.',
     }),
     start: t.boolean({ description: 'Whether to start student VMs after creation.' }),
     allowFullClones: t.boolean({

@@ -167,7 +167,7 @@ export const ClassRef = builder.prismaNode('Class', {
     }),
     pool: t.exposeString('pool', { nullable: true, description: 'Proxmox resource pool of the class VMs.' }),
     nodes: t.stringList({
-      description: 'Nodes that may host student VMs. An empty list allows all nodes.',
+      description: 'Nodes that may host student VMs. An empty list follows the replication policy.',
       select: { nodes: true },
       resolve: ({ nodes }) => splitList(nodes),
     }),

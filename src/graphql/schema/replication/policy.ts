@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import { whereReplica } from '../../../domain/template-role.ts';
 import {
+  findNodeExclusion,
   getDefaultClusterLimit,
   replicationPolicySchema,
   type EffectivePolicy,
@@ -299,6 +301,16 @@ const PolicySource = defineEnum('PolicySource', {
   },
 });
 
+const ExcludedNode = builder.objectRef<{ name: string; replicaCount: number }>('ExcludedNode').implement({
+  description: 'A node that a replication policy excludes, but that still holds replicas.',
+  fields: (t) => ({
+    name: t.exposeString('name', { description: 'Name of the node.' }),
+    replicaCount: t.exposeInt('replicaCount', {
+      description: 'Number of replicas, without previous images and class bases.',
+    }),
+  }),
+});
+
 export const ReplicationPolicyRef = builder.objectRef<EffectivePolicy>('ReplicationPolicy').implement({
   description: 'The effective replication policy of a cluster, with defaults applied.',
   fields: (t) => ({
@@ -318,6 +330,22 @@ export const ReplicationPolicyRef = builder.objectRef<EffectivePolicy>('Replicat
       description:
         'Target storage for replica disks. If empty, a storage with the same ID as the source storage is preferred.',
       resolve: ({ policy }) => Object.entries(policy.storage).map(([node, storage]) => ({ node, storage })),
+    }),
+    excludedNodes: t.field({
+      type: [ExcludedNode],
+      description:
+        'The excluded nodes that still hold replicas, sorted by name. See `excluded` in `removeReplicas`.',
+      resolve: async ({ clusterId, policy }, _args, { prisma }) => {
+        const groups = await prisma.template.groupBy({
+          by: ['node'],
+          where: { clusterId, ...whereReplica, state: { notIn: ['MISSING', 'PREVIOUS'] } },
+          orderBy: { node: 'asc' },
+          _count: true,
+        });
+        return groups.flatMap(({ node, _count: replicaCount }) =>
+          node !== null && findNodeExclusion(policy, node) ? { name: node, replicaCount } : [],
+        );
+      },
     }),
   }),
 });
