@@ -55,6 +55,20 @@ describe.each([
     const ignoresClones = type === 'lvmthin' || type === 'btrfs';
     expect(exit).toBe(ignoresClones ? 'OK' : `base volume '${base}' is still in use by linked cloned`);
   });
+
+  test('keeps a linked clone dependent on its base after it has become a template', async () => {
+    const lab = createLab(type);
+    for (const vmid of [100, 101]) {
+      await lab.run('POST', `/nodes/pve1/qemu/${vmid}/template`);
+      await lab.run('POST', `/nodes/pve1/qemu/${vmid}/clone`, clone(String(vmid + 1)));
+    }
+    expect(lab.guest(101)?.config['scsi0']).toBe(`${linked.replace('vm-101', 'base-101')},size=1G`);
+    expect(lab.guest(102)?.config['scsi0']).not.toContain('base-100');
+    for (const vmid of [100, 101]) {
+      const { exit } = await lab.run('DELETE', `/nodes/pve1/qemu/${vmid}`);
+      expect(exit === 'OK').toBe(type === 'lvmthin' || type === 'btrfs');
+    }
+  });
 });
 
 describe('thick-provisioned LVM storage', () => {

@@ -69,8 +69,19 @@ export class VolumeRegistry {
 
   /** Lists the linked clones of a base volume. */
   listChildren(base: Volume): Volume[] {
-    return this.listOn(base.storage, base.node).filter((volume) => volume.parent === base.name);
+    return this.listOn(base.storage, base.node).filter((volume) => volume.parent === readOwnName(base));
   }
+
+  /** Finds the base volume of a linked clone. */
+  findParent({ storage, node, parent }: Volume): Volume | undefined {
+    if (parent === undefined) return undefined;
+    return this.listOn(storage, node).find((volume) => readOwnName(volume) === parent);
+  }
+}
+
+/** Returns a volume's name without that of its base. Its own linked clones refer to it by this name. */
+export function readOwnName({ name, parent }: Volume): string {
+  return parent === undefined ? name : name.replace(`${parent}/`, '');
 }
 
 /** Gives a finished copy the contents of its source, with another `image` label if the copy is damaged. */

@@ -1,6 +1,6 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster, Storage } from '../engine/cluster.ts';
-import type { Volume } from '../engine/volumes.ts';
+import { readOwnName, type Volume } from '../engine/volumes.ts';
 import { serverError } from '../errors.ts';
 import { describePath, measureSpace, requireActive } from './access.ts';
 import { findKind, hasSharedContent, roundSize } from './kinds.ts';
@@ -47,7 +47,7 @@ export async function linkVolume(call: StorageCall, base: Volume, vmid: number):
     await spendCreationTime(call, storage);
     const kind = findKind(storage.type);
     const format = kind.links === 'overlay' ? 'qcow2' : base.format;
-    const parent = kind.links === 'plain' ? undefined : base.name;
+    const parent = kind.links === 'plain' ? undefined : readOwnName(base);
     const spec = { storage: storage.id, vmid, size: base.size, format, parent, node };
     const volume = {
       ...createVolume(cluster, storage, spec),
@@ -157,15 +157,15 @@ function describeLink(
 ): string[] {
   const file = volume.name.split('/').at(-1) ?? volume.name;
   if (isLvm(storage)) return describeCreation(cluster, storage, volume);
-  if (storage.type === 'rbd') return [`clone ${base.name}: ${base.name} snapname __base__ to ${file}`];
+  if (storage.type === 'rbd') return [`clone ${base.name}: ${volume.parent} snapname __base__ to ${file}`];
   if (findKind(storage.type).links !== 'overlay') return [];
   const options = cluster.behaviour.extendedLinkedClones
     ? 'cluster_size=131072 extended_l2=on preallocation=metadata compression_type=zlib'
     : 'cluster_size=65536 extended_l2=off compression_type=zlib';
   const path = describePath(storage, volume.name);
   return [
-    `clone ${base.name}: images, ${file}, ${volume.vmid} to ${file} (base=../${base.name})`,
-    `Formatting '${path}', fmt=qcow2 ${options} size=${volume.size} backing_file=../${base.name} backing_fmt=${base.format} lazy_refcounts=off refcount_bits=16`,
+    `clone ${base.name}: images, ${file}, ${volume.vmid} to ${file} (base=../${volume.parent})`,
+    `Formatting '${path}', fmt=qcow2 ${options} size=${volume.size} backing_file=../${volume.parent} backing_fmt=${base.format} lazy_refcounts=off refcount_bits=16`,
   ];
 }
 

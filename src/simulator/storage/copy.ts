@@ -75,10 +75,7 @@ export function findCopyFault({ cluster, node }: StorageCall) {
 
 /** Returns the bytes of data in a volume, including its base volumes. */
 export function measureData(cluster: Cluster, volume: Volume): number {
-  const parent =
-    volume.parent === undefined
-      ? undefined
-      : cluster.volumes.find(volume.storage, volume.parent, volume.node);
+  const parent = cluster.volumes.findParent(volume);
   return Math.min(
     volume.size,
     volume.data + (parent ? measureData(cluster, parent) : (volume.sharedData ?? 0)),

@@ -57,12 +57,15 @@ export function translateVolumeName(
   return findKind(to).layout === 'file' ? `${parsed.vmid}/${stem}.${format}` : stem;
 }
 
-/** Returns the name of a volume after conversion to a base volume. */
+/**
+ * Returns the name of a volume after conversion to a base volume. A linked clone still names its own base
+ * (`create_base` in pve-storage).
+ */
 export function formatBaseName(type: StorageType, name: string): string {
   const parsed = parseVolumeName(type, name);
   if (!parsed) return name;
   const file = parsed.file.replace(/^vm-/, 'base-').replace(/^subvol-/, 'basevol-');
-  return findKind(type).layout === 'file' ? `${parsed.vmid}/${file}` : file;
+  return name.slice(0, -parsed.file.length) + file;
 }
 
 /** Returns the guest's lowest unused `disk-<n>` suffix. */

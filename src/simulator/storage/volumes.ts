@@ -34,7 +34,7 @@ export async function convertToBase(call: StorageCall, volume: Volume): Promise<
   const storage = requireActive(call.cluster, volume.storage, call.node);
   return withStorageLock(call, storage, async () => {
     await call.worker.sleep(20);
-    const base: Volume = { ...volume, name: formatBaseName(storage.type, volume.name), parent: undefined };
+    const base: Volume = { ...volume, name: formatBaseName(storage.type, volume.name) };
     call.cluster.volumes.remove(volume);
     call.cluster.volumes.add(base);
     if (storage.type === 'lvmthin') {
