@@ -53,6 +53,7 @@ export const gateTests = {
   'the main path of each other feature': [
     'features/builds/templates.',
     'features/classes/lifecycle.',
+    'features/clones/storages.',
     'features/families/aliases.',
     'features/links/transfers.',
     'dashboard/overview.',

@@ -1,6 +1,7 @@
 /** Decides which variants of the workflows run on a real cluster. */
 import { accidents } from '../accidents.ts';
 import { core } from '../core.ts';
+import { findingClones } from '../finding-clones.ts';
 import { housekeeping, nightly } from '../housekeeping.ts';
 import { sharedNames } from '../names.ts';
 import { recovering } from '../recovering.ts';
@@ -23,6 +24,7 @@ const workflows = [
   ...sharedNames,
   ...rebuilding,
   ...cloning,
+  ...findingClones,
   ...housekeeping,
   ...nightly,
   ...linking,

@@ -158,12 +158,18 @@ export class Administrator {
   }
 
   /** @param name - The clone's name without the lab's prefix. */
-  async makeLinkedClone(template: GuestAddress, name: string): Promise<GuestAddress> {
-    const { client, namePrefix } = this.lab;
-    const clone = { ...template, vmid: this.takeVmid() };
-    const parameters = { newid: clone.vmid, name: namePrefix + name, full: false };
-    await this.#run(() => cloneGuest(client, template, parameters));
-    return clone;
+  makeLinkedClone(template: GuestAddress, name: string): Promise<GuestAddress> {
+    return this.#clone(template, { name, full: false });
+  }
+
+  /** @param name - The clone's name without the lab's prefix. */
+  makeFullClone(source: GuestAddress, name: string): Promise<GuestAddress> {
+    return this.#clone(source, { name, full: true });
+  }
+
+  /** Converts a guest as it is. The nodes are not expected to serve it. */
+  convert(guest: GuestAddress): Promise<void> {
+    return this.#run(() => this.#convert(guest));
   }
 
   /** Makes a linked clone of a template, reads its label, and deletes it again. */
@@ -281,6 +287,13 @@ export class Administrator {
   #run(start: () => Promise<string>): Promise<void> {
     this.#headline?.noteEdit();
     return runTask(this.#tasks, start);
+  }
+
+  async #clone(source: GuestAddress, { name, full }: { name: string; full: boolean }): Promise<GuestAddress> {
+    const { client, namePrefix } = this.lab;
+    const clone = { ...source, vmid: this.takeVmid() };
+    await this.#run(() => cloneGuest(client, source, { newid: clone.vmid, name: namePrefix + name, full }));
+    return clone;
   }
 
   /** Gives an original whose disks have changed a new label. */

@@ -19,6 +19,8 @@ export interface Template extends GuestAddress {
 export interface Outcome {
   /** The deleted originals whose replicas must stay. */
   readonly kept?: readonly Template[];
+  /** The guests that people have cloned for their own use. */
+  readonly clones?: readonly GuestAddress[];
   /** The codes of the notes that must be listed. */
   readonly notes?: readonly string[];
   /** Further time in milliseconds, for the copies of a large disk or for the lease of a killed server to expire. */
@@ -228,7 +230,7 @@ export class Observer {
   }
 
   #findGuestDefect(guests: readonly Guest[], outcome: Outcome): string | undefined {
-    const accounted = new Set<number>();
+    const accounted = new Set(outcome.clones?.map(({ vmid }) => vmid));
     for (const { node, source } of this.#listExpected(outcome)) {
       const { name } = source;
       const holders = this.#findHolders(guests, name, node);

@@ -3,7 +3,7 @@ import { formatToken } from '../../../src/domain/account.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { roles } from '../../../src/proxmox/privileges.ts';
 import { createSimulatedImage } from '../../../src/simulator/images.ts';
-import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
+import { createSimulator, type Simulator, type SimulatorOptions } from '../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../src/simulator/world/schema.ts';
 import { Installation } from '../../campaigns/fault/support/installation.ts';
 import { confirmCommand, withServer } from '../../campaigns/fault/support/printed-commands.ts';
@@ -14,6 +14,7 @@ import {
   listGuests,
   locations,
   token,
+  type StorageKind,
 } from '../../campaigns/fault/sweep/world.ts';
 import { createMirror, type Mirror } from '../../features/builds/support/mirror.ts';
 import { createRandom } from '../../features/replication/support/random.ts';
@@ -36,11 +37,22 @@ const archive = {
 /** The server has the role that `template-hub init` prints, and not the administrator's. */
 const server = { user: 'template-hub@pve', id: 'hub', secret: '00000000-0000-4000-8000-000000000002' };
 
+/** What only a test that never runs on a real cluster can ask for. */
+export interface SimulatedLabSettings extends LabSettings, Pick<SimulatorOptions, 'onRequest'> {
+  /** The type of the lab's storage. It takes precedence over `hasZfs`. */
+  readonly storage?: StorageKind;
+}
+
+export interface SimulatedLab extends Lab {
+  readonly simulator: Simulator;
+  close(): Promise<void>;
+}
+
 function buildWorld(
   moreNodes: readonly string[],
-  { hasCloudImage, hasLink, hasZfs }: LabSettings,
+  storage: StorageKind,
+  { hasCloudImage, hasLink }: LabSettings,
 ): WorldInput {
-  const storage = hasZfs ? 'zfs' : 'lvmthin';
   const { nodes, users = [], tokens = [], acl = [], ...cluster } = buildCluster('lab', storage);
   const privileges = [...roles.TemplateHub, ...(hasCloudImage ? roles.TemplateHubBuilds : [])];
   const staging = hasCloudImage
@@ -75,14 +87,17 @@ export async function openSimulatedLab({
   hasCloudImage = false,
   hasLink = false,
   hasZfs = false,
-}: LabSettings): Promise<Lab & { close(): Promise<void> }> {
+  storage = hasZfs ? 'zfs' : 'lvmthin',
+  onRequest,
+}: SimulatedLabSettings): Promise<SimulatedLab> {
   const clock = new ManualClock();
   const random = createRandom(1);
   const mirror = hasCloudImage ? await createMirror() : undefined;
   const images = mirror ? [await publishCloudImage(mirror, clock.now())] : [];
   const moreNodes = hasTwoNodes ? [] : ['pve3'];
   const simulator = createSimulator({
-    world: buildWorld(moreNodes, { hasCloudImage, hasLink, hasZfs }),
+    world: buildWorld(moreNodes, storage, { hasCloudImage, hasLink }),
+    onRequest,
     clock,
     random,
     download: mirror?.fetch,
@@ -110,9 +125,10 @@ export async function openSimulatedLab({
   await installation.wait(hasCloudImage ? 5 * minuteMs : 1000);
   const otherVmids = new Set(listGuests(simulator.state()).map(({ vmid }) => vmid));
   const isOwnGuest: Lab['isOwnGuest'] = ({ vmid }) => !otherVmids.has(vmid);
-  const site = { simulator, installation, clock, token, storage: 'data' };
+  const site = { simulator, installation, clock, token, storage: storage === 'shared' ? 'nas' : 'data' };
   return {
     ...accessSimulator(site),
+    simulator,
     linkTarget: hasLink
       ? { ...accessSimulator(site, 'edge'), id: 'edge', nodes: ['edge1', 'edge2'], isOwnGuest }
       : undefined,

@@ -1,0 +1,4 @@
+import { findingClones } from './finding-clones.ts';
+import { testWorkflows } from './support/test-workflows.ts';
+
+testWorkflows(findingClones);
