@@ -1,6 +1,7 @@
 /** Groups a cluster's template rows by image: the disk content that an original shares with its copies. */
 import { actsAsOriginal } from '../../../domain/template-role.ts';
 import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
+import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import { readProfile } from '../../../inventory/lineage/profile.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
@@ -63,12 +64,22 @@ function rank(row: TemplateRow): number {
   return row.state === 'PREVIOUS' ? 1 : 2;
 }
 
+/** Returns whether an existing original may have had other content under its build ID, such as a replaced disk. */
+export function wasReopened(row: TemplateRow): boolean {
+  const { state, reopenedAt, discoveredAt, createdAt } = row;
+  if (state === 'MISSING' || !actsAsOriginal(row)) return false;
+  // An earlier date belongs to the template that had the VMID before.
+  return reopenedAt !== null && reopenedAt > (discoveredAt ?? createdAt);
+}
+
 /**
  * A build has several images if its original was reopened. The state of a class base or a deleted template does not
  * say which of them it held, so those then form a group of their own.
  */
 function splitBuild(rows: TemplateRow[]): TemplateRow[][] {
+  const reopened = rows.find(wasReopened);
   const groups = Map.groupBy(rows, (row) => {
+    if (row.isClassTemplate && mayHaveChangedSinceCopy(reopened, row)) return 'earlier';
     if (row.state === 'MISSING' || row.isClassTemplate) return 'unknown';
     return row.state === 'PRESENT' || actsAsOriginal(row) ? 'present' : getImageKey(row);
   });

@@ -2,12 +2,12 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { matchClone } from '../../../guests/index.ts';
 import { fingerprintGeneration, fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
-import { parseMarker } from '../../../inventory/lineage/marker.ts';
+import { findMarkers, parseMarker } from '../../../inventory/lineage/marker.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import type { GuestResource, StorageResource } from '../../../proxmox/endpoints/cluster-resources.ts';
 import type { GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import type { Image } from './images.ts';
+import { wasReopened, type Image } from './images.ts';
 
 /** `config` is undefined if the guest could not be read. */
 type Guest = Pick<GuestResource, 'kind' | 'vmid' | 'node' | 'status'> & { readonly config?: GuestConfig };
@@ -60,9 +60,12 @@ export function reportClones(
   const found = guests.flatMap((guest) =>
     assignGuest(guest, sources).filter(({ evidence }) => evidence === 'LINKED' || !isOwn(guest, own)),
   );
-  const byImage = Map.groupBy(found, ({ image }) => image);
   const unreadableGuests = guests.filter(({ config }) => !config).length;
   const changed = sources.filter(({ hasChanged }) => hasChanged).map(({ vmid }) => vmid);
+  // An image is shown as its template, so it gets no guests while that VMID holds something else.
+  const byImage = Map.groupBy(found, ({ image }) =>
+    image && changed.includes(image.template.vmid) ? undefined : image,
+  );
   const gaps = [
     offlineNodes.length > 0 && `The guests on offline nodes were not checked: ${offlineNodes.join(', ')}.`,
     unreadableGuests > 0 && `${unreadableGuests} of ${guests.length} guests could not be read.`,
@@ -101,20 +104,27 @@ function toSource(
   const exists = row.state !== 'MISSING';
   const hasChanged =
     guest?.config !== undefined && (exists || guest.config.template) && !isRecorded(guest, rows);
+  // A new class base has no recorded generation until the next scan, but its students' markers already name it.
+  const generation =
+    row.generation ?? (exists && guest?.config ? fingerprintGeneration(guest.kind, guest.config) : undefined);
   return {
     image,
     vmid: row.vmid,
     volumes: exists || hasChanged ? volumes : [],
-    builds: image.builds,
+    builds: generation ? [...image.builds, generation] : image.builds,
+    baseGeneration: row.isClassTemplate ? generation : undefined,
+    markers: exists ? findMarkers(guest?.config?.description) : [],
     createdAt: row.builtAt ? row.builtAt.getTime() / 1000 : undefined,
     hasChanged,
   };
 }
 
+type Source = ReturnType<typeof toSource>;
+
 /** Returns one entry for each template that a guest is linked to, or else at most one. */
 function assignGuest(
   { vmid, node, status, config }: Guest,
-  candidates: readonly ReturnType<typeof toSource>[],
+  candidates: readonly Source[],
 ): (Clone & { image?: Image })[] {
   const match = config && matchClone({ node, config }, candidates);
   if (!match || match.evidence === 'MARKED_VMID') return [];
@@ -126,9 +136,30 @@ function assignGuest(
       baseVmid,
       image: hasChanged ? undefined : image,
     }));
-  const [image, ...others] = new Set(match.sources.map((source) => source.image));
-  const isProven = match.evidence === 'MARKED_BUILD' && others.length === 0;
-  return [isProven ? { ...clone, evidence: 'DESCENDANT', image } : { ...clone, evidence: 'POSSIBLE' }];
+  const image = match.evidence === 'MARKED_BUILD' && findMarkedImage(config, match.sources, candidates);
+  return [image ? { ...clone, evidence: 'DESCENDANT', image } : { ...clone, evidence: 'POSSIBLE' }];
+}
+
+/**
+ * Returns the image that a guest's marker names, unless another image could have passed on the same marker. That may be
+ * an image with the same build, an original that has inherited the marker, or the earlier content of a reopened
+ * original, even if no copy of it is left.
+ */
+function findMarkedImage(
+  { description }: GuestConfig,
+  withBuild: readonly Source[],
+  candidates: readonly Source[],
+): Image | undefined {
+  const parents = findMarkers(description).flatMap(({ vmid, token, generation }) =>
+    candidates.filter(
+      ({ markers, baseGeneration }) =>
+        baseGeneration === generation ||
+        markers.some((marker) => marker.vmid === vmid && marker.token === token),
+    ),
+  );
+  const [image, ...others] = new Set([...withBuild, ...parents].map((source) => source.image));
+  if (!image || others.length > 0) return undefined;
+  return parents.length > 0 || !wasReopened(image.template) ? image : undefined;
 }
 
 /** Returns whether a guest is one of `rows`, or a replica that has no row yet. An inherited marker does not count. */

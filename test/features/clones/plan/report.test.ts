@@ -87,6 +87,28 @@ test('neither a shared build nor a creation time chooses an image, but a base vo
   ]);
 });
 
+test('after a change in place, only the copies made since then lead to the current image', () => {
+  const reopened = row(900, { discoveredAt: new Date(1000), reopenedAt: new Date(3000) });
+  const guests = [
+    guest(901, { template: true, ...marked(now) }),
+    guest(100, marked(now)),
+    guest(101, marked(now, { token: 'deleted' })),
+  ];
+  expect(report([reopened, replica], ...guests)).toEqual(['CURRENT 100 DESCENDANT', 'none 101 POSSIBLE']);
+  const rebuilt = { ...reopened, discoveredAt: new Date(3000) };
+  expect(report([rebuilt, replica], ...guests)).toContain('CURRENT 101 DESCENDANT');
+  const base = row(700, { ...copy, isClassTemplate: true, copiedAt: new Date(2000) });
+  expect(report([reopened, base], guest(102, linkedTo(700)))).toEqual(['CLASS_BASE 102 LINKED']);
+});
+
+test('a marker that a newer original has inherited chooses no image', () => {
+  const successor = guest(900, { template: true, ...marked(old) });
+  expect(report(rows, successor, guest(100, marked(old)), guest(101, marked(old, { vmid: 902 })))).toEqual([
+    'PREVIOUS 101 DESCENDANT',
+    'none 100 POSSIBLE',
+  ]);
+});
+
 test('a student belongs to the image of the class base', () => {
   const base = row(700, { ...copy, isClassTemplate: true, buildId: old, generation: other });
   const student = guest(100, marked(other, { kind: 'student', vmid: 100, source: 700 }));
