@@ -198,7 +198,7 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
     <ActionSheet
       title="Remove replicas"
       start={excludeSources ? 'Remove and exclude' : 'Remove replicas'}
-      warning="The replicas listed below will be deleted with their disks. The original templates are kept."
+      warning="Removed replicas are deleted with their disks. The original templates are kept."
       success="Removal started."
       inputs={[excludeSources]}
       submit={createRemoval({ clusterId, selection }, excludeSources)}
