@@ -1,6 +1,7 @@
 /** Tests that commands take an original's name in place of its VMID. */
 import { expect, test } from 'vitest';
 import { familyOf, openScenario } from '../support/environment/scenario.ts';
+import { confirmInProcess } from './terminal.ts';
 
 async function openLab(world = 'three-nodes') {
   const scenario = await openScenario(world);
@@ -81,10 +82,14 @@ test('an ambiguous or unknown name is an error that gives the choices', async ()
   });
 });
 
-test('a name shows a deleted original, and only that name selects its last copies', async () => {
+test('a name shows a deleted original, but selects its last copies only at a prompt', async () => {
   const lab = await openLab();
   await lab.run('--vmid', '9100');
   await lab.delete(9100);
+  for (const flags of ['--yes', '--yes --exclude-sources'])
+    expect(await lab.fail(`replicate remove ${flags} --source noble`)).toMatchObject({
+      error: { code: 'TEMPLATE_NOT_FOUND' },
+    });
   expect(await lab.json('replicate remove --dry-run --source noble')).toMatchObject({
     remove: [{ node: 'pve2' }, { node: 'pve3' }],
   });
@@ -93,7 +98,10 @@ test('a name shows a deleted original, and only that name selects its last copie
   await lab.json('replicate remove --yes --source firewall');
   expect(lab.listReplicas()).toEqual(['noble-replica pve2', 'noble-replica pve3']);
   await lab.run('--vmid', '9100');
-  await lab.json('replicate remove --yes --source noble');
+  expect(await lab.fail('replicate remove --yes --source noble')).toMatchObject({
+    error: { code: 'TEMPLATE_NOT_FOUND' },
+  });
+  await lab.drive(confirmInProcess(['replicate', 'remove', '--source', 'noble'], 'lab', lab));
   expect(lab.listReplicas()).toEqual(['firewall-replica pve2', 'firewall-replica pve3']);
 });
 

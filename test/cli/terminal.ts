@@ -52,12 +52,25 @@ export function startOnTerminal(args: readonly string[], options: TerminalOption
 
 /** Starts a dialog in this process, on streams that behave like an 80-column terminal. */
 export function startDialogInProcess(args: readonly string[], options: InProcessOptions) {
+  const { stdin, stdout, exitCode } = startInProcess(args, options);
+  return { ...openDialog(stdin, stdout), exitCode };
+}
+
+/** Runs a command in this process, answers its confirmation prompt with `typed`, and returns the exit code. */
+export function confirmInProcess(args: readonly string[], typed: string, options: InProcessOptions) {
+  const { stdin, stdout, exitCode } = startInProcess(args, options);
+  stdout.resume();
+  stdin.write(`${typed}\n`);
+  return exitCode;
+}
+
+function startInProcess(args: readonly string[], options: InProcessOptions) {
   const stdin = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => undefined });
   const stdout = Object.assign(new PassThrough(), { isTTY: true, columns: 80, rows: 24 });
   const shutdown = new AbortController();
   onTestFinished(() => shutdown.abort());
   const context = { ...createTestContext(options), stdin, stdout, stderr: stdout, signal: shutdown.signal };
-  return { ...openDialog(stdin, stdout), exitCode: runCli(args, context) };
+  return { stdin, stdout, exitCode: runCli(args, context) };
 }
 
 function openDialog(keyboard: Writable, screen: Readable) {

@@ -161,10 +161,11 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     }
     const removal = `remove ${pluralize(remove.length, 'replica')} from cluster ${clusterId}`;
     const action = stopsCopying(options) ? `stop copying ${source?.join(', ')} and ${removal}` : removal;
-    await confirmByName({ options, action, names: [clusterId] }, context);
     // Replicas that appeared after the preview were not confirmed. Blocked removals are reported by the run.
     const previewed = [...remove, ...keep.filter(({ reasonCode }) => !isCode(reasonCode, 'NOT_MANAGED'))];
     const confirmed = selection.vmids ?? previewed.map(({ vmid }) => vmid);
+    if (options.yes) assertNoDeletedNames(sources?.deletedSources, confirmed, clusterId);
+    await confirmByName({ options, action, names: [clusterId] }, context);
     const { run } = await mutate(api, removeDocument, {
       clusterId,
       ...(stopsCopying(options) ? sources : { vmids: confirmed }),
@@ -186,6 +187,15 @@ async function resolveSources(api: ApiClient, cluster: string, references: reado
   const existing = references.filter((reference) => !deletedSources.some((name) => name === reference));
   const { vmids: sourceVmids } = await resolveOriginals(api, existing, { cluster });
   return { sourceVmids, ...(deletedSources.length > 0 && { deletedSources }) };
+}
+
+/** A script may run between a deletion and its rebuild, so only a person may select the last copies by name. */
+function assertNoDeletedNames(names: string[] | undefined, vmids: number[], clusterId: string): void {
+  if (!names || vmids.length === 0) return;
+  throw new CommandFailed(
+    'TEMPLATE_NOT_FOUND',
+    `The original of ${names.join(', ')} was deleted, so nothing was removed. To remove its last copies, omit --yes and confirm at the prompt, or give their VMIDs.`,
+  ).suggest(`template-hub replicate remove ${vmids.join(' ')} --cluster ${clusterId}`);
 }
 
 type RemainingGroup = ResultOf<typeof removeDocument>['payload']['remaining'][number];
