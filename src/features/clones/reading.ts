@@ -1,4 +1,5 @@
 /** Reads the configuration of every guest in a cluster, with one request per guest and three others. */
+import { sleepUnlessAborted } from '../../lib/clock.ts';
 import { createLimiter } from '../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, listAcl } from '../../proxmox/endpoints/access.ts';
@@ -13,8 +14,29 @@ const maxInFlight = 3;
 
 const clusterFailures = ['UNREACHABLE', 'TIMEOUT', 'TLS_UNTRUSTED', 'UNAUTHENTICATED'] as const;
 
+/** How long a reading is reused after it has finished. */
+const reuseMs = 60_000;
+
+/**
+ * Returns a function whose callers share one reading. A reading continues if its callers give up, so that the next one
+ * gets its result. A failure is not reused.
+ */
+export function shareReading(client: ProxmoxClient, signal?: AbortSignal): () => Promise<ClusterReading> {
+  let shared: Promise<ClusterReading> | undefined;
+  const drop = () => {
+    shared = undefined;
+  };
+  return () => {
+    if (shared) return shared;
+    shared = readCluster(client, signal);
+    // A timer frees the configurations, of which there may be thousands, even if nobody asks again.
+    void shared.then(() => sleepUnlessAborted(client.clock, reuseMs, signal)).then(drop, drop);
+    return shared;
+  };
+}
+
 /** @throws {ProxmoxError} If the cluster is unreachable or rejects the account, even halfway through. */
-export async function readCluster(client: ProxmoxClient, signal?: AbortSignal): Promise<ClusterReading> {
+async function readCluster(client: ProxmoxClient, signal?: AbortSignal): Promise<ClusterReading> {
   const readAt = new Date(client.clock.now());
   const { guests, nodes, storages } = await listClusterResources(client, { signal });
   const seesAllGuests = client.isRoot || (await canSeeAllGuests(client, signal));

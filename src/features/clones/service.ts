@@ -4,11 +4,8 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Store } from '../../store/store.ts';
 import { readEvaluation } from '../placements/index.ts';
 import { listImages } from './plan/images.ts';
-import { reportClones, type CloneReport, type ClusterReading } from './plan/report.ts';
-import { readCluster } from './reading.ts';
-
-/** How long a reading is reused after it has finished. */
-const reuseMs = 60_000;
+import { reportClones, type CloneReport } from './plan/report.ts';
+import { shareReading } from './reading.ts';
 
 export interface CloneService {
   /**
@@ -47,21 +44,4 @@ export function createCloneService(
       return { clusterId, ...reportClones(images, rows, await read()) };
     },
   };
-}
-
-/** A reading continues if its callers give up, so that the next request gets its result. A failure is not reused. */
-function shareReading(client: ProxmoxClient, signal?: AbortSignal): () => Promise<ClusterReading> {
-  const { clock } = client;
-  let running: Promise<ClusterReading> | undefined;
-  let last: { reading: ClusterReading; at: number } | undefined;
-  const refresh = async () => {
-    try {
-      last = { reading: await readCluster(client, signal), at: clock.now() };
-      return last.reading;
-    } finally {
-      running = undefined;
-    }
-  };
-  return async () =>
-    last && Math.abs(clock.now() - last.at) < reuseMs ? last.reading : (running ??= refresh());
 }
