@@ -15,7 +15,8 @@ export type RequestErrorCode =
   | 'NOT_AVAILABLE'
   | 'OPERATION_TOO_COMPLEX'
   | 'OUTCOME_UNKNOWN'
-  | 'REQUEST_TIMEOUT';
+  | 'REQUEST_TIMEOUT'
+  | 'TEMPLATE_NOT_FOUND';
 
 /** An expected request failure, whose message is sent to the client unchanged. */
 export class RequestError extends GraphQLError {

@@ -20,7 +20,7 @@ test('lists the clones of a name or VMID that only one cluster has', async () =>
   expect(code).toBe(0);
   expect(stdout).toMatch(/^ 121 +student-example +pve1 +stopped/m);
   expect(stderr).toContain('alpha');
-  const unknown = await demo.hub('template', 'clones', '999', '--json');
+  const unknown = await demo.hub('template', 'clones', '999', '--cluster', 'alpha', '--json');
   expect(JSON.parse(unknown.stderr)).toMatchObject({ error: { code: 'TEMPLATE_NOT_FOUND' } });
 });
 

@@ -12,7 +12,7 @@ const EvidenceRef = defineEnum<Clone['evidence']>('CloneEvidence', {
   values: {
     LINKED: 'A disk names a base volume, which prevents the deletion of that template.',
     DESCENDANT: "Its notes have a marker with the image's build.",
-    POSSIBLE: 'It has the creation time of an image, or a build that several images share.',
+    POSSIBLE: 'It has the creation time of an image, or a marker that fits several images.',
   },
 });
 
@@ -98,7 +98,7 @@ builder.queryField('templateClones', (t) =>
     resolve: async (_parent, args, { prisma, services: { clones } }) => {
       await requireCluster(prisma, args);
       const clusterId = args.clusterId ?? (await findClusterOfTemplate(prisma, args.vmid));
-      if (!clusterId) throw new RequestError('BAD_USER_INPUT', `No cluster has a template ${args.vmid}.`);
+      if (!clusterId) throw new RequestError('TEMPLATE_NOT_FOUND', `No cluster has a template ${args.vmid}.`);
       if (!clones) throw new RequestError('NOT_AVAILABLE', 'Clones cannot be listed in offline mode.');
       return clones.list(clusterId, args.vmid).catch((error: unknown) => {
         throw toRequestError(error, clusterId);
@@ -114,6 +114,8 @@ function toRequestError(error: unknown, clusterId: string): unknown {
       `Cannot read the guests of ${clusterId}: ${error.message}`,
     );
   if (!(error instanceof HubError)) return error;
-  if (error.code === 'CLUSTER_NOT_FOUND') return new RequestError('CLUSTER_NOT_FOUND', error.message);
-  return error.code === 'TEMPLATE_NOT_FOUND' ? new RequestError('BAD_USER_INPUT', error.message) : error;
+  const { code, message } = error;
+  return code === 'CLUSTER_NOT_FOUND' || code === 'TEMPLATE_NOT_FOUND'
+    ? new RequestError(code, message)
+    : error;
 }

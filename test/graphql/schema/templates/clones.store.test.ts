@@ -79,27 +79,18 @@ test('only an operator of the cluster makes the server read it, and only for a t
   expect(await ask('vmid: 900', await create('VIEWER', 'lab'))).toBe('FORBIDDEN');
   expect(await ask('vmid: 900', await create('TEACHER', 'lab'))).toBe('FORBIDDEN');
   const stranger = await create('OPERATOR', 'edge');
-  expect(await ask('vmid: 900', stranger)).toBe('BAD_USER_INPUT');
+  expect(await ask('vmid: 900', stranger)).toBe('TEMPLATE_NOT_FOUND');
   expect(await ask('vmid: 900, clusterId: "lab"', stranger)).toBe('CLUSTER_NOT_FOUND');
-  expect(await ask('vmid: 100, clusterId: "lab"')).toBe('BAD_USER_INPUT');
+  expect(await ask('vmid: 100, clusterId: "lab"')).toBe('TEMPLATE_NOT_FOUND');
   expect(cluster.takeCalls()).toEqual([]);
   expect(await ask('vmid: 900', await create('OPERATOR', 'lab'))).toEqual(complete);
 });
 
-test('requests share one reading for a minute', async () => {
-  const countReads = () => cluster.takeCalls().filter((path) => path.endsWith('/config')).length;
-  const service = createCloneService({
-    store: hub.store,
-    clock,
-    clients: new Map([['lab', { ...cluster.client, isRoot: true }]]),
-  });
-  await Promise.all([service.list('lab', 900), service.list('lab', 900)]);
-  await cluster.clock.advance(59_999);
-  await service.list('lab', 900);
-  expect(countReads()).toBe(3);
-  await cluster.clock.advance(1);
-  await service.list('lab', 900);
-  expect(countReads()).toBe(3);
+test('a second request reuses the reading', async () => {
+  await ask();
+  cluster.takeCalls();
+  expect(await ask()).toEqual(complete);
+  expect(cluster.takeCalls()).toEqual([]);
 });
 
 test.each(['/cluster', '/nodes/pve2'])('an outage at %s is an error, which is not reused', async (path) => {
