@@ -46,7 +46,7 @@ export function groupClones<Clone>({ images, possiblyRelated, isComplete }: Repo
     clones,
   }));
   if (possiblyRelated.length === 0) return groups;
-  const note = 'These guests share a creation time or build with an image, which is no proof.';
+  const note = 'These guests may descend from one of these images, but there is no proof.';
   return [...groups, { title: 'Possibly related', note, clones: possiblyRelated }];
 }
 

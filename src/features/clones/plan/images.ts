@@ -1,10 +1,8 @@
 /** Groups a cluster's template rows by image: the disk content that an original shares with its copies. */
 import { actsAsOriginal } from '../../../domain/template-role.ts';
-import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
 import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
-import { readProfile } from '../../../inventory/lineage/profile.ts';
-import { isPublished } from '../../../inventory/lineage/publication.ts';
+import { findOrigin, isSameTemplate } from '../../../inventory/lineage/origin.ts';
 import { getImageKey } from '../../../inventory/previous-images.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 
@@ -43,20 +41,13 @@ export function listImages(
   );
   const own = asked && images.find((image) => image.rows.includes(asked));
   if (!own) return [];
-  const wanted = findOriginal(own.template, rows);
+  const wanted = findOrigin(own.template, rows);
   return images
-    .filter(({ template }) => {
-      const { name, kind, pool, isEstimate } = findOriginal(template, rows);
-      return (
-        name === wanted.name &&
-        kind === wanted.kind &&
-        (pool === wanted.pool || isEstimate || wanted.isEstimate)
-      );
-    })
+    .filter(({ template }) => isSameTemplate(findOrigin(template, rows), wanted))
     .sort((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || b.template.id - a.template.id);
 }
 
-/** Sorts first the row that says most about its image. */
+/** Ranks the rows that could represent an image: existing before deleted, and originals before copies. */
 function rank(row: TemplateRow): number {
   if (row.state === 'MISSING') return actsAsOriginal(row) ? 4 : 5;
   if (row.isClassTemplate) return 3;
@@ -101,12 +92,4 @@ function classify(row: TemplateRow, displaced: readonly number[]): Image['kind']
   if (row.state === 'ORPHANED') return 'DELETED';
   if (row.state !== 'PRESENT') return row.state;
   return displaced.includes(row.vmid) ? 'DISPLACED' : 'CURRENT';
-}
-
-/** Only a copy that follows its original may use its source VMID, which another template may have by now. */
-function findOriginal(row: TemplateRow, rows: readonly TemplateRow[]) {
-  if (actsAsOriginal(row)) return readProfile(row);
-  const follows = (row.state === 'PRESENT' || row.state === 'OUTDATED') && !isPublished(row);
-  const source = follows && rows.find((other) => other.vmid === row.sourceVmid && actsAsOriginal(other));
-  return source ? readProfile(source) : readLostProfile(row);
 }

@@ -10,8 +10,8 @@ import type {
 import { formatDestroyCommand, formatMigrateCommand } from '../../../domain/host-commands.ts';
 import { actsAsOriginal, getTemplateRole } from '../../../domain/template-role.ts';
 import { matchesSelector } from '../../../domain/template-selector.ts';
-import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
-import { parseProfile, readProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
+import { findOrigin, isSameTemplate, type Origin } from '../../../inventory/lineage/origin.ts';
+import { parseProfile, readProfile } from '../../../inventory/lineage/profile.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../../placements/index.ts';
 import type { RemainingGroup, ReplicaSelection } from '../types.ts';
 
@@ -26,11 +26,9 @@ export interface RemainingFacts {
   readonly builds: readonly Pick<ImageBuild, 'buildId' | 'family'>[];
   /** The classes that are not deleted, with the existing VMs that Template Hub created for them. */
   readonly classes: readonly (Class & { machines: readonly ClassMachine[] })[];
-  readonly leftovers: readonly LeftoverGuest[];
+  readonly leftovers: readonly Pick<LeftoverGuest, 'vmid' | 'name' | 'node' | 'classId'>[];
 }
 
-/** What is known about the original from which a guest was made. */
-type Origin = Pick<TemplateProfile, 'name'> & Partial<TemplateProfile>;
 type Guest = Pick<ClassMachine, 'vmid' | 'name' | 'node'>;
 type Advice = Pick<RemainingGroup, 'code' | 'reason' | 'commands'> & { clusterId?: string };
 
@@ -67,7 +65,7 @@ export function listRemaining(
       const others = [...rows, ...leftovers].filter(({ classId }) => classId === owner.id);
       const guests = [...new Map([...others, ...owner.machines].map((row) => [row.vmid, row])).values()];
       return isRetired(findClassOrigin(owner, templates))
-        ? group(guests, adviseClass(owner, 'It works without the template.'))
+        ? group(guests, adviseClass(owner, 'The class works without the template.'))
         : group(guests.filter(isOnRetiredNode), adviseClass(owner, describeClassMove(owner)));
     }),
     ...[...Map.groupBy(replicas, ({ state }) => state === 'PREVIOUS')].flatMap(([arePrevious, copies]) =>
@@ -92,7 +90,7 @@ export function listRemaining(
   ];
 }
 
-/** Lists the templates that a removal is about. A list of replicas is about those of which it leaves no replica. */
+/** Lists the templates that a removal retires: those that are named or excluded, or that lose all their replicas. */
 function listRetiredOrigins(
   { templates, policy }: RemainingFacts,
   { sourceVmids = [], deletedSources = [], excluded }: ReplicaSelection,
@@ -112,17 +110,7 @@ function listRetiredOrigins(
   return [...named, ...deletedSources.map((name) => ({ name })), ...emptied];
 }
 
-/** Only a current replica is found by its source's VMID, which another template may have taken from the others. */
-function findOrigin(row: Template, templates: readonly Template[]): TemplateProfile {
-  if (actsAsOriginal(row)) return readProfile(row);
-  const source =
-    row.state === 'PRESENT'
-      ? templates.find((other) => other.vmid === row.sourceVmid && other.state !== 'MISSING')
-      : undefined;
-  return source ? readProfile(source) : readLostProfile(row);
-}
-
-/** The build finds an original that has been renamed since the class was created. */
+/** Looks up the original by its build ID, because it may have been renamed since the class was created. */
 function findClassOrigin(
   { sourceBuildId, sourceProfile, sourceName }: Class,
   templates: readonly Template[],
@@ -131,14 +119,6 @@ function findClassOrigin(
     (row) => actsAsOriginal(row) && sourceBuildId && row.buildId === sourceBuildId,
   );
   return source ? readProfile(source) : (parseProfile(sourceProfile) ?? { name: sourceName ?? '' });
-}
-
-/** The builds of one template share their name and, as far as these are known, their guest type and pool. */
-function isSameTemplate(a: Origin, b: Origin): boolean {
-  if (a.name !== b.name) return false;
-  return (
-    [a, b].some(({ kind, isEstimate }) => !kind || isEstimate) || (a.kind === b.kind && a.pool === b.pool)
-  );
 }
 
 function adviseClass({ id, name }: Class, alternative: string): Advice {
@@ -189,7 +169,7 @@ function adviseDeletion(row: Template, facts: RemainingFacts): Advice | undefine
   if (row.sourceClusterId !== null) {
     const clusterId = row.clusterId ?? facts.clusterId;
     const retire = `template-hub replicate remove --source ${row.vmid} --exclude-sources --cluster ${clusterId}`;
-    const reason = `Sent from cluster ${row.sourceClusterId} to ${clusterId}. Delete its original or add it to the link's templates.exclude, or it is sent again. Then remove it.`;
+    const reason = `Sent from cluster ${row.sourceClusterId} to ${clusterId}. To stop the link from sending it again, delete the original or add its name to the link's templates.exclude. Then remove this copy.`;
     return {
       code: 'LINK_COPY',
       clusterId,
