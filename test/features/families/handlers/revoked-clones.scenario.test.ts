@@ -68,3 +68,28 @@ test('a previous image with the same creation time does not hide the full clones
   await environment.settle(environment.boot());
   expect(await store.prisma.versionClone.findMany()).toMatchObject([{ vmid: 200, linked: false }]);
 });
+
+test('the build in its marker reveals the clone of a replica that is no longer recorded', async () => {
+  const foreign = [buildTemplate(9100, 'pve1', { storage: 'data', bytes: 2 ** 20 }), machine(400, 'pve2')];
+  const environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0, foreign }),
+  });
+  onTestFinished(() => environment.close());
+  const { simulator, store } = environment;
+  const server = environment.boot();
+  await environment.settle(server);
+  const { id, vmid } = await store.prisma.template.findFirstOrThrow({ where: { sourceVmid: 9100 } });
+  const replica = simulator.state().clusters[0]?.guests.find((guest) => guest.vmid === vmid);
+  const description = replica?.config['description'] ?? null;
+  await simulator.control({ do: 'set-guest', vmid: 400, config: { description } });
+  await simulator.control({ do: 'remove-guest', vmid });
+  await simulator.control({ do: 'broadcast' });
+  await store.prisma.template.delete({ where: { id } });
+
+  const service = createFamilyService(environment);
+  const version = { pattern: 'template-(?<version>.+)' };
+  await service.save({ family: { name: 'template', originals: { names: ['template-*'] }, version } });
+  await service.revoke({ family: 'template', version: '9100', reason: 'a key leaked', actor: 'anna' });
+  await environment.drive(server.replicator.scan());
+  expect(await store.prisma.versionClone.findMany()).toMatchObject([{ vmid: 400, linked: false }]);
+});

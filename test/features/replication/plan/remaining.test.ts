@@ -67,3 +67,16 @@ test('an original on an excluded node moves to one that is online and included',
   );
   expect(remaining).toMatchObject([{ commands: ['pct migrate 100 pve3 # as root on pve1'] }]);
 });
+
+test('leftover guests are listed for the whole cluster or an excluded node, but not for a template', () => {
+  const leftovers = [
+    { vmid: 300, name: 'half-made', node: 'pve2', classId: null },
+    { vmid: 301, name: 'of-a-deleted-class', node: 'pve3', classId: 7 },
+  ];
+  const facts = { templates: [noble], leftovers, policy: { ...policy, nodes: { exclude: ['pve2'] } } };
+  expect(list({ all: true }, facts)).toMatchObject([
+    { code: 'LEFTOVER', guests: [{ vmid: 300 }, { vmid: 301 }] },
+  ]);
+  expect(list({ excluded: true }, facts)).toMatchObject([{ code: 'LEFTOVER', guests: [{ vmid: 300 }] }]);
+  expect(list({ sourceVmids: [100] }, facts)).toEqual([]);
+});
