@@ -111,6 +111,11 @@ function isDetail(change: RecentChange, changes: readonly RecentChange[]): boole
     case 'DISCOVERED':
       // A scan can discover a new copy just before its run records it.
       return ofSameGuest.some(({ kind, name }) => kind === 'REPLICATED' && name === change.name);
+    case 'MISSING': {
+      // A scan can also miss a removed copy just before its run records the removal.
+      const next = changes.slice(0, changes.indexOf(change)).findLast((other) => hasSameVmid(other, change));
+      return next?.kind === 'REMOVED' && next.name === change.name;
+    }
     case 'REAPPEARED':
     case 'MOVED':
       return ofSameGuest.some(({ kind, at }) => kind === 'REBUILT' && at === change.at);

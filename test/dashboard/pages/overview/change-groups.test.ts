@@ -115,6 +115,14 @@ test('a lost replica is told under its original, unless another replica has take
   ]);
 });
 
+test('a replica is not lost if a scan misses it during its removal', () => {
+  const lost = { ...outdated, ...missing };
+  const removed: Change = { ...replaced, step: { ...step, kind: 'REMOVE', removalCause: 'REQUESTED' } };
+  expect(summarize([lost], [removed])).toEqual(['copy removed from pve2']);
+  const [earlierLoss] = summarize([lost], [{ ...copied, vmid: 900 }], [removed]);
+  expect(earlierLoss).toBe('web lost its replica on pve2, and was copied to pve2');
+});
+
 test('a removal is listed unless the replica was replaced', () => {
   const removed: Change = { ...replaced, step: { ...step, kind: 'REMOVE', removalCause: 'REQUESTED' } };
   expect(summarize([removed], [{ ...removed, vmid: 902, node: 'pve3' }])).toEqual([
