@@ -10,7 +10,7 @@ import { useClusterNames } from '../../live/use-clusters.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
 import { placementLabels } from '../../texts/states.ts';
 import { listOtherNames, useAliases, type FamilyAliases } from './aliases.ts';
-import { getDisplayState, hasReplicas } from './filter.ts';
+import { getDisplayState } from './filter.ts';
 import { chooseLayout } from './matrix-layout.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 import { RemoveSheet } from './replica-sheets.tsx';
@@ -49,7 +49,7 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
               </a>
             </h2>
             <Legend rows={group} />
-            {canActAs('ADMIN') && group.some(hasReplicas) && <RemovalMenu clusterId={clusterId} />}
+            {canActAs('ADMIN') && clusterId !== '' && <RemovalMenu clusterId={clusterId} />}
           </div>
           <ClusterMatrix
             clusterId={clusterId}
@@ -85,7 +85,10 @@ function Legend({ rows }: { rows: readonly TemplateRow[] }) {
   );
 }
 
-/** Offers the removal of all replicas in a cluster, or of those that its policy excludes. */
+/**
+ * Offers the removal of all replicas in a cluster, or of those that its policy excludes. A cluster without replicas
+ * needs the menu too, because the previews list what else stays, such as previous images and class VMs.
+ */
 function RemovalMenu({ clusterId }: { clusterId: string }) {
   const [selection, open] = useState<{ excluded: true } | { all: true }>();
   const items = [
