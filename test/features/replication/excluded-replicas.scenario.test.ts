@@ -76,6 +76,19 @@ test('excluding a node counts its replicas until they are removed, and a class a
   expect(new Set(classGuests.map(({ node }) => node))).toEqual(new Set(['pve3']));
 });
 
+test('the preview accounts for every replica that an excluded node holds, including orphans', async () => {
+  const scenario = await openReplicated();
+  await scenario.delete(9000);
+  await scenario.run();
+  expect(await scenario.hubJson('replicate', 'policy', 'set', 'lab', 'nodes.exclude=[pve2]')).toMatchObject({
+    excludedNodes: [{ name: 'pve2', replicaCount: 2 }],
+  });
+  expect(await scenario.hubJson('replicate', 'remove', '--excluded', '--dry-run')).toMatchObject({
+    remove: [{ name: 'alpine-3-replica' }],
+    remaining: [{ code: 'OTHER_REPLICA', guests: [{ name: 'debian-1.0.0-replica', node: 'pve2' }] }],
+  });
+});
+
 test('the --excluded option removes replicas that the policy excludes', async () => {
   const scenario = await openReplicated();
   const changes = ['mode=ON_DEMAND', 'templates.exclude.names=debian-*', 'nodes.exclude=pve2'];

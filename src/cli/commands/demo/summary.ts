@@ -69,6 +69,9 @@ export function describeNextSteps(url: string): string[] {
   return [
     'Try next:',
     `  See which node has which template: ${url}`,
+    '  Use the CLI in a second terminal:',
+    `    template-hub template list --server ${url}`,
+    '    In a checkout, type "npm run -s hub --" instead of "template-hub".',
     '  Ask the REST API:',
     `    curl '${url}/api/templates?cluster_ip=127.0.0.1&node=pve1'`,
     `    curl '${url}/api/templates/by-name/ubuntu-22.04-template'`,

@@ -150,7 +150,7 @@ async function printPolicyResult(
   );
   if (exclusions.length > 0)
     exclusions.push(
-      `To remove excluded replicas, ${plan ? 'save the policy and run' : 'run'}:`,
+      `To remove excluded replicas and see what stays, ${plan ? 'save the policy and run' : 'run'}:`,
       `  template-hub replicate remove --excluded --cluster ${clusterId}`,
     );
   if (!plan) {

@@ -216,12 +216,12 @@ function stopsCopying({ source, excludeSources }: RemoveOptions): boolean {
 
 function describePreview(preview: Removals, warnings: readonly string[], options: RemoveOptions): Block[] {
   const { excluded, excludeSources } = options;
+  const removals = describeRemovals(preview);
   const notes = [
-    ...describeRemovals(preview),
+    ...(removals.length > 0 ? removals : ['No matching replicas found.']),
     ...warnings.map((text) => createNote(styled('yellow', '!'), text)),
   ];
-  if (preview.remove.length === 0 && !stopsCopying(options))
-    return notes.length > 0 ? notes : ['No matching replicas found.'];
+  if (preview.remove.length === 0 && !stopsCopying(options)) return notes;
   if (excluded && !excludeSources) return notes;
   const consequence = excludeSources
     ? 'The originals that still exist will be excluded by name, so their rebuilds are not copied either. This saves a policy that overrides the policy in the clusters file.'

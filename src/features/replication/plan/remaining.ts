@@ -124,7 +124,7 @@ function findClassOrigin(
 function adviseClass({ id, name }: Class, alternative: string): Advice {
   return {
     code: 'CLASS',
-    reason: `Part of the class ${name}. ${alternative} If the class is over, delete it, which deletes its VMs and the students' work on every node.`,
+    reason: `Part of the class ${name}. ${alternative} Run the following command only if the class is over: it deletes the class's VMs and the students' work on every node.`,
     commands: [`template-hub class delete ${id}`],
   };
 }
