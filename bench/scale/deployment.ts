@@ -107,7 +107,9 @@ function createServers(folder: string, ports: readonly number[], variables: Reco
       if (seconds === undefined) throw new Error('A server did not become ready');
       return seconds;
     },
-    stop: async () => void (await Promise.all(programs.splice(0).map((program) => program.stop()))),
+    stop: async () => {
+      await Promise.all(programs.splice(0).map((program) => program.stop()));
+    },
     /** Returns the CPU seconds of all servers. Throws if one has exited. */
     readCpu: () => programs.reduce((sum, program) => sum + program.readCpu(), 0),
     /** Returns the resident MiB of the largest server. */

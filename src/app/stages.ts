@@ -73,7 +73,10 @@ export function createStages(context: StageContext, features: OptionalFeatures):
     //    replica keeps its name only while its replacement is planned.
     if (last === 'problems' || role === 'server') await attached?.runs.run();
     // 3. Names and tags in Proxmox follow the channels. A slow cluster must not delay the last stage.
-    if (last === 'names') return attached?.names.flush();
+    if (last === 'names') {
+      await attached?.names.flush();
+      return;
+    }
     attached?.names.trigger();
     // 4. Problems that have started or ended are recorded and announced.
     problems.trigger();

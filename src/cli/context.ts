@@ -77,7 +77,10 @@ function listenToSignals(): Pick<CliContext, 'signal' | 'onHangUp'> {
     const code = 128 + constants.signals[name];
     if (name === 'SIGINT' && ignoresInterrupt) return;
     if (controller.signal.aborted) process.exit(code);
-    if (name === 'SIGHUP' && hangUp) return hangUp();
+    if (name === 'SIGHUP' && hangUp) {
+      hangUp();
+      return;
+    }
     controller.abort(new InterruptedError(name));
     ignoresInterrupt = name === 'SIGINT';
     setTimeout(() => (ignoresInterrupt = false), duplicateInterruptMs).unref();

@@ -83,7 +83,10 @@ function printError(error: HubError, { asJson, couldUseServer }: Invocation, con
     advice.push('To use a running server or demo, add: --server http://127.0.0.1:8080');
   const message = [cause, ...advice].join('\n');
   const remedy = fix.length > 0 ? { commands: fix } : undefined;
-  if (asJson) return writeJson(stderr, { error: { code, message, ...remedy } });
+  if (asJson) {
+    writeJson(stderr, { error: { code, message, ...remedy } });
+    return;
+  }
   writeError(context, message);
   for (const line of describeCommands(fix, '')) writeLine(stderr, line);
 }

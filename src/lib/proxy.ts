@@ -39,7 +39,10 @@ export async function openProxyTunnel(
     request.once('connect', ({ statusCode = 0 }, socket) => {
       // Node has removed its own listener, so a reset before the caller uses the socket would end the process.
       socket.on('error', () => undefined);
-      if (statusCode >= 200 && statusCode < 300) return resolve(socket.setTimeout(0));
+      if (statusCode >= 200 && statusCode < 300) {
+        resolve(socket.setTimeout(0));
+        return;
+      }
       socket.destroy();
       fail(`HTTP ${statusCode} ${STATUS_CODES[statusCode] ?? ''}`.trimEnd());
     });

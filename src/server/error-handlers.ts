@@ -14,7 +14,10 @@ export function installErrorHandlers(app: FastifyInstance, logger: Logger): void
   );
   app.setErrorHandler((error: FastifyError, request, reply) => {
     const { statusCode = 500 } = error;
-    if (statusCode < 500) return handleFrameworkError(error, request, reply);
+    if (statusCode < 500) {
+      handleFrameworkError(error, request, reply);
+      return;
+    }
     if (reply.raw.destroyed) return;
     const { id: requestId, method, url } = request;
     logger.error({ requestId, err: error, method, path: url.split('?')[0] }, 'Request failed');

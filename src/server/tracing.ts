@@ -14,7 +14,10 @@ export function traceRequests(app: FastifyInstance): void {
     const { method, headers } = request;
     const route = request.routeOptions.url;
     const kind = classifyRoute(route);
-    if (!tracedRouteClasses.has(kind)) return next();
+    if (!tracedRouteClasses.has(kind)) {
+      next();
+      return;
+    }
     const details = { 'http.request.method': method, 'http.route': route, 'template_hub.route_class': kind };
     void withSpan({ name: `${method} ${route}`, kind: 'SERVER', headers, details }, async (annotate) => {
       spanContexts.set(request, context.active());

@@ -31,7 +31,10 @@ async function runTab(page: Page, name: string): Promise<unknown> {
   await page.route(/\/graphql\b/, async (route) => {
     // GraphiQL subscribes with GET.
     const sent = route.request().postData() ?? new URL(route.request().url()).searchParams.get('query');
-    if (!matchOperation(name).test(sent ?? '')) return route.fallback();
+    if (!matchOperation(name).test(sent ?? '')) {
+      await route.fallback();
+      return;
+    }
     const response = await route.fetch();
     await route.fulfill({ response });
     body = await response.text();

@@ -81,7 +81,10 @@ test('urql receives subscription updates until the run finishes', async () => {
   const { unsubscribe } = client
     .subscription<ProgressData>(progressDocument, { id })
     .subscribe(({ data, error }) => {
-      if (error) return ended.reject(error);
+      if (error) {
+        ended.reject(error);
+        return;
+      }
       states.push(data?.replicationRun);
       if (states.length === 1) hub.engine.advance(databaseId).catch(ended.reject);
       if (states.length === 2) hub.engine.finish(databaseId, 'SUCCEEDED').catch(ended.reject);

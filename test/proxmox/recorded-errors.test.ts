@@ -96,7 +96,10 @@ const aborted = /^migration aborted$/;
 test.each(taskEnds.filter(([exitStatus]) => !aborted.test(exitStatus)))(
   'the recorded task exit status "%s" maps to the expected outcome and error code',
   (exitStatus, found) => {
-    if (exitStatus === 'OK') return expect(getTaskOutcome(exitStatus)).toBe('ok');
+    if (exitStatus === 'OK') {
+      expect(getTaskOutcome(exitStatus)).toBe('ok');
+      return;
+    }
     expect(getTaskOutcome(exitStatus)).toBe(exitStatus === 'unexpected status' ? 'unknown' : 'failed');
     const expected = exits.find(([pattern]) => pattern.test(exitStatus))?.[1];
     expect(classifyExitStatus(exitStatus, getLog(found)).code).toBe(expected);

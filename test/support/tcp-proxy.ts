@@ -97,7 +97,10 @@ class FaultyProxy implements TcpProxy {
     client.on('error', () => undefined);
     client.on('close', () => this.#clients.delete(client));
     const fault = this.#fault;
-    if (fault !== 'reset-handshake' && fault !== 'plain-text') return this.#forward(client);
+    if (fault !== 'reset-handshake' && fault !== 'plain-text') {
+      this.#forward(client);
+      return;
+    }
     client.once('data', () => {
       this.#hits += 1;
       if (fault === 'reset-handshake') client.resetAndDestroy();
@@ -139,7 +142,10 @@ class FaultyProxy implements TcpProxy {
   }
 
   #deliver(send: () => void): void {
-    if (this.#fault !== 'stall') return send();
+    if (this.#fault !== 'stall') {
+      send();
+      return;
+    }
     this.#hits += 1;
     this.#stalled.push(send);
   }

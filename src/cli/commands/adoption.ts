@@ -117,7 +117,10 @@ async function adoptTemplate(
     }
     const { template, userErrors } = response.adoptTemplate;
     throwOnUserErrors(userErrors);
-    if (options.json || !template) return writeJson(context.stdout, template);
+    if (options.json || !template) {
+      writeJson(context.stdout, template);
+      return;
+    }
     const { name, isReplica, sourceVmid, integrityDetail } = template;
     const { problems } = await api.request(problemsDocument, { clusterId });
     const warnings = problems

@@ -82,8 +82,8 @@ async function printAudit(options: AuditOptions, context: CliContext): Promise<v
     const variables = { first: Math.min(limit, 100), actor, action, outcome, includeDryRuns, since: from };
     return (await api.request(auditDocument, variables)).auditEvents.nodes;
   });
-  if (options.json) return writeJson(context.stdout, events);
-  writeBlocks(context, describeEvents(events));
+  if (options.json) writeJson(context.stdout, events);
+  else writeBlocks(context, describeEvents(events));
 }
 
 function describeEvents(events: readonly AuditEventView[]): Block[] {

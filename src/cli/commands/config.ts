@@ -47,7 +47,10 @@ async function checkConfig(options: SettingOptions, context: CliContext): Promis
       return source ? listSourceWarnings(source).map((warning) => `family ${name}: source.${warning}`) : [];
     }),
   ];
-  if (options.json) return writeJson(context.stdout, { clusters: clusters.length, warnings });
+  if (options.json) {
+    writeJson(context.stdout, { clusters: clusters.length, warnings });
+    return;
+  }
   for (const warning of warnings) writeLine(context.stdout, `warning: ${warning}`);
   if (clusters.length === 0) writeLine(context.stdout, `warning: ${noClustersError().message}`);
   writeLine(context.stdout, `Configuration is valid: ${pluralize(clusters.length, 'cluster')}.`);
@@ -62,7 +65,10 @@ function printConfig(options: SettingOptions, context: CliContext): void {
       JSON.parse(formatFamily(hideCloudConfig(familySchema.parse(family)))),
     ),
   };
-  if (options.json) return writeJson(context.stdout, redacted);
+  if (options.json) {
+    writeJson(context.stdout, redacted);
+    return;
+  }
   for (const line of describeConfig(redacted)) writeLine(context.stdout, line);
 }
 

@@ -82,7 +82,10 @@ async function printLinks(options: ApiOptions, context: CliContext): Promise<voi
 
 async function printPlans(options: PlanOptions, context: CliContext): Promise<void> {
   const plans = await fetchLinkPlans(options, context);
-  if (options.json) return writeJson(context.stdout, plans);
+  if (options.json) {
+    writeJson(context.stdout, plans);
+    return;
+  }
   const blocks = plans.flatMap((plan) => describeLinkPlan(plan, options.all ?? false));
   writeBlocks(context, blocks);
 }

@@ -134,7 +134,10 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
     if (!/^\d{1,9}$/.test(answer)) throw error;
     return preview(Number(answer));
   });
-  if (!plan || (options.json && options.dryRun)) return writeJson(context.stdout, plan);
+  if (!plan || (options.json && options.dryRun)) {
+    writeJson(context.stdout, plan);
+    return;
+  }
   if (!options.json)
     writeBlocks(context, [
       `In cluster ${clusterId}:`,

@@ -10,7 +10,10 @@ import { writeBlocks, writeJson } from '../output/writer.ts';
 export function registerServers(command: Command, context: CliContext): void {
   addApiOptions(command).action(async (options: ApiOptions) => {
     const servers = await withApi(options, context, listServers);
-    if (options.json) return writeJson(context.stdout, servers);
+    if (options.json) {
+      writeJson(context.stdout, servers);
+      return;
+    }
     const rows = servers.map(({ host, pid, startedAt, clusters }) => [
       host,
       pid,

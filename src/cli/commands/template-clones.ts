@@ -44,8 +44,8 @@ async function printClones(
     if (!options.json) writeLine(context.stderr, `Reading the guests of ${clusterId}…`);
     return (await api.request(clonesDocument, { clusterId, vmid: original.vmid })).templateClones;
   });
-  if (options.json) return writeJson(context.stdout, report);
-  writeBlocks(context, describeReport(report, context.clock.now()));
+  if (options.json) writeJson(context.stdout, report);
+  else writeBlocks(context, describeReport(report, context.clock.now()));
 }
 
 function describeReport(report: ResultOf<typeof clonesDocument>['templateClones'], now: number): Block[] {

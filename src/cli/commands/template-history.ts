@@ -70,7 +70,10 @@ async function printHistory(
     if (nodes.length === 0) await assertClusterAndNodeExist(api, options);
     return nodes;
   });
-  if (options.json) return writeJson(context.stdout, changes);
+  if (options.json) {
+    writeJson(context.stdout, changes);
+    return;
+  }
   const rows = changes.map((change) => [
     toDateCell(change.at),
     change.clusterId,

@@ -78,8 +78,8 @@ function parseRole(text: string): string {
 
 async function printList(options: ListOptions, context: CliContext): Promise<void> {
   const templates = await withApi(options, context, (api) => findTemplates(api, options));
-  if (options.json) return writeJson(context.stdout, templates);
-  writeBlocks(context, describeTemplates(templates));
+  if (options.json) writeJson(context.stdout, templates);
+  else writeBlocks(context, describeTemplates(templates));
 }
 
 /** Fetches the matching templates. Throws if the filter refers to an unknown cluster or node. */
@@ -117,7 +117,10 @@ async function printTemplate(
   });
   if (templates.length === 0)
     throw new CommandFailed('TEMPLATE_NOT_FOUND', `No template found with VMID ${reference}.`);
-  if (options.json) return writeJson(context.stdout, templates);
+  if (options.json) {
+    writeJson(context.stdout, templates);
+    return;
+  }
   const now = context.clock.now();
   writeBlocks(
     context,
@@ -180,7 +183,10 @@ async function printNodes(
     await assertClusterAndNodeExist(api, options);
     throw new CommandFailed('TEMPLATE_NOT_FOUND', `No original template found with VMID ${original.vmid}.`);
   });
-  if (options.json) return writeJson(context.stdout, distribution);
+  if (options.json) {
+    writeJson(context.stdout, distribution);
+    return;
+  }
   const where = distribution.clusterId ?? distribution.clusterIp ?? 'no cluster';
   const rows = distribution.nodes.map((entry) => [
     entry.node ?? 'unknown',

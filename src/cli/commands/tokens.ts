@@ -160,7 +160,10 @@ function printIssuedToken(
   options: ApiOptions,
   context: CliContext,
 ): void {
-  if (options.json) return writeJson(context.stdout, { ...apiToken, token });
+  if (options.json) {
+    writeJson(context.stdout, { ...apiToken, token });
+    return;
+  }
   writeBlocks(context, [
     ...describeTokens(apiToken ? [apiToken] : []).slice(0, 1),
     'Token (shown only once):',
@@ -178,7 +181,10 @@ async function revokeToken(id: number, options: ApiOptions, context: CliContext)
 
 async function printTokens(options: ApiOptions, context: CliContext): Promise<void> {
   const tokens = await withApi(options, context, listTokens);
-  if (options.json) return writeJson(context.stdout, tokens);
+  if (options.json) {
+    writeJson(context.stdout, tokens);
+    return;
+  }
   const hint = 'No tokens found. Create one with: template-hub token create <name> --role admin';
   writeBlocks(context, tokens.length > 0 ? describeTokens(tokens) : [hint]);
 }

@@ -93,7 +93,10 @@ function collectEnumValues(kinds: Readonly<Record<string, string>>) {
 
 async function printWebhooks(options: ApiOptions, context: CliContext): Promise<void> {
   const webhooks = await withApi(options, context, listWebhooks);
-  if (options.json) return writeJson(context.stdout, webhooks);
+  if (options.json) {
+    writeJson(context.stdout, webhooks);
+    return;
+  }
   const hint = 'No webhooks found. Create one with: template-hub webhook create <url>';
   writeBlocks(context, webhooks.length > 0 ? describeWebhooks(webhooks) : [hint]);
 }
@@ -263,12 +266,14 @@ async function createWebhook(url: string, options: WebhookOptions, context: CliC
   const { webhook: created, warning } = await withApi(options, context, (api) =>
     mutate(api, createDocument, input),
   );
-  if (options.json)
-    return writeJson(context.stdout, {
+  if (options.json) {
+    writeJson(context.stdout, {
       ...created,
       warning,
       ...(providedSecret === undefined && { secret }),
     });
+    return;
+  }
   writeBlocks(context, [
     ...describeSaved(created, warning),
     ...(providedSecret === undefined && created?.format === 'JSON'

@@ -31,7 +31,10 @@ export function Commands({ commands, label }: { commands: readonly string[]; lab
 
 /** Copies text. Falls back to `execCommand` because the Clipboard API requires a secure context. */
 async function copyText(text: string): Promise<void> {
-  if ('clipboard' in navigator) return navigator.clipboard.writeText(text);
+  if ('clipboard' in navigator) {
+    await navigator.clipboard.writeText(text);
+    return;
+  }
   const area = document.body.appendChild(document.createElement('textarea'));
   area.value = text;
   area.select();

@@ -25,7 +25,10 @@ const ownerPort: Port = { postMessage: (event) => postMessage(event) };
 self.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => handleMessage(data, ownerPort));
 
 function handleMessage(message: TabMessage, port: Port): void {
-  if (message === 'bye') return void ports.delete(port);
+  if (message === 'bye') {
+    ports.delete(port);
+    return;
+  }
   if (state && !ports.has(port)) port.postMessage(state);
   ports.add(port);
   if (reopen) reopen();

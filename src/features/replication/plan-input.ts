@@ -19,8 +19,9 @@ export async function readPlanInput(
 ): Promise<PlanInput> {
   const { prisma } = engine.store;
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
+  const clusterKey = await readClusterKey(engine, cluster.id);
   const [rows, running, failures, versions, pendingRemovals, findFamily] = await Promise.all([
-    readTemplateRows(prisma, await readClusterKey(engine, cluster.id)),
+    readTemplateRows(prisma, clusterKey),
     prisma.replicationStep.findMany({ where: unfinished }),
     ignoreFailures ? [] : readFailures(engine, cluster.id),
     readVersionFacts(engine, cluster.id),

@@ -40,8 +40,9 @@ export function createScheduler(
     },
     runTimers: async (cluster, signal) =>
       Math.min(await runTimers(engine, cluster, signal), await runOtherTimers(cluster.id)),
-    onPolicyChanged: async ({ cluster, lease, signal }) =>
-      void (await engine.stages.scanAndRefresh({ engine, cluster, lease, signal })),
+    onPolicyChanged: async ({ cluster, lease, signal }) => {
+      await engine.stages.scanAndRefresh({ engine, cluster, lease, signal });
+    },
   };
 }
 

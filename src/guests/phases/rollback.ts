@@ -111,8 +111,10 @@ async function removeOwnGuest(
 
 /** Waits for a running task to unlock the guest. Fails if no running task can release the lock. */
 async function awaitLockRelease(context: StepContext, step: StepRow): Promise<void> {
-  if (await hasRunningTask(context, cloneTaskFilter(step)))
-    return context.waitFor(`the clone task that has locked guest ${requireVmid(step)}`);
+  if (await hasRunningTask(context, cloneTaskFilter(step))) {
+    await context.waitFor(`the clone task that has locked guest ${requireVmid(step)}`);
+    return;
+  }
   const nodes = [...new Set([...cloneSourceNodes(step), step.targetNode])];
   await awaitUnlock(context, step, { types: lockingTaskTypes, nodes, vmid: requireVmid(step) });
 }

@@ -72,24 +72,27 @@ function addAuthenticationHooks(
         rateLimitKey(isAuthenticated ? result.caller : anonymousCaller, request.ip),
         1,
       );
-      if (wait !== undefined) return sendDenial(request, reply, tooManyRequests(wait));
-      if (!isAuthenticated) return sendDenial(request, reply, result.denied);
-      if (result.caller.role === 'TEACHER' && !teacherRoutes.has(request.routeOptions.url))
-        return sendDenial(
-          request,
-          reply,
-          replyError(403, 'Teachers can use only the dashboard and /graphql.'),
-        );
-      next();
+      if (wait !== undefined) sendDenial(request, reply, tooManyRequests(wait));
+      else if (!isAuthenticated) sendDenial(request, reply, result.denied);
+      else if (result.caller.role === 'TEACHER' && !teacherRoutes.has(request.routeOptions.url))
+        sendDenial(request, reply, replyError(403, 'Teachers can use only the dashboard and /graphql.'));
+      else next();
     };
     if (request.url === livePath || request.url === readyPath) {
       // Probes bypass the rate limit: a 429 would take a healthy server out of service.
       setCaller(request, anonymousCaller);
-      return next();
+      next();
+      return;
     }
-    if (isPublicPath(request.url)) return finish({ caller: anonymousCaller });
+    if (isPublicPath(request.url)) {
+      finish({ caller: anonymousCaller });
+      return;
+    }
     const result = authenticate(request);
-    if (!(result instanceof Promise)) return finish(result);
+    if (!(result instanceof Promise)) {
+      finish(result);
+      return;
+    }
     void result.then(finish, (error: unknown) => {
       logger.error({ requestId: request.id, err: error }, 'Failed to read credentials from the database');
       sendDenial(

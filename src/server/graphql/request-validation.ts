@@ -63,7 +63,10 @@ async function rejectInvalidJson<Params>(parse: () => Params | Promise<Params>):
 function validateValue(parameter: string, value: unknown, depth: number): void {
   if (depth > maxNesting)
     throw badRequestError(400, `"${parameter}" exceeds the maximum nesting depth of ${maxNesting}.`);
-  if (typeof value === 'string') return validateString(value);
+  if (typeof value === 'string') {
+    validateString(value);
+    return;
+  }
   if (typeof value !== 'object' || value === null) return;
   for (const [name, inner] of Object.entries(value)) {
     validateString(name);

@@ -96,12 +96,8 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
       return setNode(cluster, step);
     case 'expire-tickets':
       return cluster.tickets.expireAll();
-    case 'write-data': {
-      const { volume } = findDisk(cluster, step);
-      volume.data = step.bytes ?? Math.max(volume.data, 1);
-      volume.image = step.image ?? volume.image;
-      return;
-    }
+    case 'write-data':
+      return writeData(cluster, step);
     case 'set-guest':
       return setGuest(cluster, step);
     case 'add-guest':
@@ -134,6 +130,12 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
     case 'set-options':
       return void applyChanges(cluster.options, Object.entries(step.options));
   }
+}
+
+function writeData(cluster: Cluster, step: StepByAction<'write-data'>): void {
+  const { volume } = findDisk(cluster, step);
+  volume.data = step.bytes ?? Math.max(volume.data, 1);
+  volume.image = step.image ?? volume.image;
 }
 
 function setNode(cluster: Cluster, step: StepByAction<'set-node'>): void {

@@ -114,7 +114,10 @@ async function prepareValue(call: StorageCall, guest: Guest, { key, value }: Lin
 
 /** Checks that the caller may replace the current option values. The guest's file lock must be held. */
 export function checkValues(cluster: Cluster, guest: Guest, change: ConfigChange): void {
-  if (guest.type === 'lxc') return checkContainerVolumes(guest, change);
+  if (guest.type === 'lxc') {
+    checkContainerVolumes(guest, change);
+    return;
+  }
   const access = { cluster, identity: change.identity, vmid: guest.vmid };
   for (const key of change.remove) {
     const value = guest.config.get(key);

@@ -26,7 +26,10 @@ export function checkImport({ cluster, identity }: GuestAccess, { key, volume, o
       'Only root can pass arbitrary filesystem paths. at /usr/share/perl5/PVE/Storage.pm line 651.',
     );
   const owner = parseVolumeName(cluster.requireStorage(id.storage).type, id.name)?.vmid;
-  if (owner !== undefined) return requireGuestPrivilege({ cluster, identity, vmid: owner }, 'VM.Clone');
+  if (owner !== undefined) {
+    requireGuestPrivilege({ cluster, identity, vmid: owner }, 'VM.Clone');
+    return;
+  }
   const [content] = id.name.split('/');
   if (content !== 'import')
     throw parameterError({

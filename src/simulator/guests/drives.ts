@@ -68,7 +68,10 @@ export async function detachDrive(call: StorageCall, guest: Guest, key: string):
   const drive = parseDrive(key, line);
   const volume = call.cluster.volumes.findById(drive.volume, call.node);
   if (!volume || volume.vmid !== guest.vmid) return;
-  if (isCdrom(drive) || key.startsWith('unused')) return freeVolume(call, volume);
+  if (isCdrom(drive) || key.startsWith('unused')) {
+    await freeVolume(call, volume);
+    return;
+  }
   const number = Array.from({ length: 256 }, (_, index) => index).find(
     (candidate) => !guest.config.has(`unused${candidate}`),
   );

@@ -87,7 +87,10 @@ function hasSystem(cluster: Cluster, guest: Guest): boolean {
 
 /** Throws if a resource needed to start the guest is missing. Checks run in the same order as in Proxmox. */
 function checkStart(call: StorageCall, guest: Guest): void {
-  if (guest.type === 'lxc') return checkContainerStart(call, guest);
+  if (guest.type === 'lxc') {
+    checkContainerStart(call, guest);
+    return;
+  }
   checkHookScript(call, guest);
   checkMachine(call.cluster, guest);
   checkKvm(call, guest);

@@ -45,7 +45,8 @@ export async function downloadFile(call: StorageCall, target: FileTarget, source
     worker.log('calculating checksum of existing file...');
     const { algorithm, expected } = target.checksum;
     requireChecksum(existing.file?.checksums[algorithm] ?? hash(algorithm, path), expected, ', aborting');
-    return worker.amend('OK, got correct file already, no need to download');
+    worker.amend('OK, got correct file already, no need to download');
+    return;
   }
   const pid = cluster.nextPid(node);
   const temporary = `${path}.tmp_dwnl.${pid}`;

@@ -77,7 +77,10 @@ class Replay {
 
   async #replayOne(exchange: Exchange): Promise<void> {
     const upid = requestedUpid(exchange.request.path);
-    if (upid !== undefined && this.#outside.has(upid)) return this.#skip(exchange);
+    if (upid !== undefined && this.#outside.has(upid)) {
+      this.#skip(exchange);
+      return;
+    }
     await this.#collectLate(upid);
     const { machine, translation, identities } = this.#context;
     if (exchange.note.endsWith(': final task status') && upid !== undefined) {
@@ -139,7 +142,8 @@ class Replay {
     if (this.#plan.onlySupported ? !isSupported(exchange.request) : isOutside(exchange, response)) {
       const upid = announcedUpid(recorded.body);
       if (upid !== undefined) this.#outside.add(upid);
-      return this.#skip(exchange);
+      this.#skip(exchange);
+      return;
     }
     translation.learn(recorded.body, response.body);
     const { values } = this.#plan;

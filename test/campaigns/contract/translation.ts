@@ -85,7 +85,10 @@ export class Translation {
   #learnText(recorded: string, replayed: string): void {
     if (GENERATED_VALUES.some((pattern) => pattern.test(recorded) && pattern.test(replayed)))
       this.put(recorded, replayed);
-    if (!UPID.test(recorded) || !UPID.test(replayed)) return this.#learnQuoted(recorded, replayed);
+    if (!UPID.test(recorded) || !UPID.test(replayed)) {
+      this.#learnQuoted(recorded, replayed);
+      return;
+    }
     // The response that started a task is authoritative. Task lists may only add mappings.
     if (!this.#replayed.has(recorded) && !this.#recorded.has(replayed)) this.put(recorded, replayed);
   }

@@ -102,7 +102,9 @@ describe('in a terminal', () => {
     expect(scenario.state().counts.clones).toBe(0);
 
     const hub = await serveInProcess([], { folder, clock, environment: { DASHBOARD: 'false' } });
-    onTestFinished(async () => void (await hub.stop()));
+    onTestFinished(async () => {
+      await hub.stop();
+    });
     await hub.waitFor(/replication planned: 1 copy, 8 GiB/);
     await expect
       .poll(() => scenario.state().guests.find(({ vmid }) => vmid === 90_000))

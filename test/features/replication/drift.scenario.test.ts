@@ -232,7 +232,9 @@ test('a running server detects a rebuilt original template during a manually req
   const scenario = await openScenario('one-template', { families: [familyOf('debian')], tls: true });
   const environment = { SCAN_INTERVAL: '0', REPLICATION_INTERVAL: '0' };
   const server = await serveInProcess([], { ...scenario, environment });
-  onTestFinished(async () => void (await server.stop()));
+  onTestFinished(async () => {
+    await server.stop();
+  });
   const request = (...args: string[]) => scenario.hubJson(...args, '--server', server.url);
   const rebuild = async () => {
     await scenario.delete(9000);

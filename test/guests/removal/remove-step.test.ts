@@ -245,7 +245,9 @@ test.each<[string, Change]>([
   const lab = await openStepLab();
   Object.assign(lab.step, { kind: 'REMOVE', token: 'removal' });
   await change(lab);
-  const assertRemovable = async () => void (await replaced(lab));
+  const assertRemovable = async () => {
+    await replaced(lab);
+  };
   const outcome = await lab.run(createRemoveStepHandler({ ...permissive, assertRemovable }).phases.REMOVING);
   expect(outcome).toEqual({ code: 'STATE_CHANGED', writes: [] });
 });

@@ -75,7 +75,10 @@ export function sendError(response: ServerResponse, status: number, reason: stri
 export const fastClock: Clock = {
   now: systemClock.now,
   sleep: async (ms, signal) => {
-    if (ms > 20_000) return systemClock.sleep(ms, signal);
+    if (ms > 20_000) {
+      await systemClock.sleep(ms, signal);
+      return;
+    }
     signal?.throwIfAborted();
     await setImmediate();
   },

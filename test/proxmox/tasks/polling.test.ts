@@ -173,7 +173,13 @@ test.each([
     return logResponse(path, [...copy, ...end].slice(0, ++reads));
   });
   let polls = 0;
-  const options = { upid, onProgress: () => undefined, onPoll: async () => void polls++ };
+  const options = {
+    upid,
+    onProgress: () => undefined,
+    onPoll: async () => {
+      polls += 1;
+    },
+  };
 
   expect(await drive(clock, waitForTask(client, options))).toMatchObject({ exitStatus });
   expect(requests.filter(({ path }) => path.includes('/status'))).toHaveLength(count);

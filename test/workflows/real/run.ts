@@ -90,7 +90,10 @@ export class TestRun {
     const used = await listUsedRanges(cluster.client);
     for (const other of used.filter((range) => range !== vmids))
       print(`Another run uses, or has left something in, PROXMOX_TEST_VMIDS=${other}.`);
-    if (!used.includes(vmids)) return print(`No run has left anything for the VMIDs ${vmids}.`);
+    if (!used.includes(vmids)) {
+      print(`No run has left anything for the VMIDs ${vmids}.`);
+      return;
+    }
     try {
       await revokeToken(cluster.client, settings.range);
       await removeContents(cluster, settings.range, this.#tasks);
@@ -172,7 +175,10 @@ export class TestRun {
       this.#passed += 1;
       print(describe('passed'));
     } catch (error) {
-      if (signal.aborted) return print(describe('INTERRUPTED'));
+      if (signal.aborted) {
+        print(describe('INTERRUPTED'));
+        return;
+      }
       const details = `${describeError(error)}\nThe server's log and database: ${place.folder}`;
       print([describe('FAILED'), ...details.split('\n')].join('\n  '));
     }

@@ -10,11 +10,20 @@ import { listRemovedVmids } from './undo-promise.ts';
 
 /** Throws if the command fails, or if the lab does not know it. */
 export async function paste(admin: Administrator, command: string): Promise<void> {
-  if (/^(qm|pct) /.test(command)) return changeGuest(admin, command);
-  if (command.startsWith('pveum pool modify ')) return modifyPool(admin, command);
+  if (/^(qm|pct) /.test(command)) {
+    await changeGuest(admin, command);
+    return;
+  }
+  if (command.startsWith('pveum pool modify ')) {
+    await modifyPool(admin, command);
+    return;
+  }
   const [, file] = /^mv \/etc\/pve\/nodes\/\S+\/(\d+)\.conf \/root\/ #/.exec(command) ?? [];
   const { simulation } = admin.lab;
-  if (simulation && file !== undefined) return simulation.setAsideConfiguration(Number(file));
+  if (simulation && file !== undefined) {
+    await simulation.setAsideConfiguration(Number(file));
+    return;
+  }
   ok(command.startsWith('template-hub '), `The lab cannot run "${command}"`);
   admin.undo.noteRemoval(listRemovedVmids(command));
   const { code, stdout, stderr } = await admin.lab.runCommand(command);
@@ -29,9 +38,13 @@ async function changeGuest(admin: Administrator, command: string): Promise<void>
   const { lab } = admin;
   if (verb === 'destroy' && lab.linkTarget?.nodes.includes(node)) {
     const { client } = lab.linkTarget;
-    return runTask({ ...lab, client }, () => deleteGuest(client, guest));
+    await runTask({ ...lab, client }, () => deleteGuest(client, guest));
+    return;
   }
-  if (verb === 'destroy') return admin.delete(guest);
+  if (verb === 'destroy') {
+    await admin.delete(guest);
+    return;
+  }
   ok(option !== undefined && value !== undefined, `"${command}" sets nothing`);
   const original = admin.originals.find((template) => template.vmid === guest.vmid);
   // After a rename, the node lacks the name until its replica arrives.

@@ -96,8 +96,8 @@ export function registerClass(group: Command, context: CliContext): void {
 
 async function printClasses(options: ApiOptions, context: CliContext): Promise<void> {
   const classes = await withApi(options, context, listClasses);
-  if (options.json) return writeJson(context.stdout, classes);
-  writeBlocks(context, describeClasses(classes));
+  if (options.json) writeJson(context.stdout, classes);
+  else writeBlocks(context, describeClasses(classes));
 }
 
 const exportDocument = graphql(`
@@ -112,7 +112,10 @@ async function exportClass(reference: string, options: ApiOptions, context: CliC
   const result = await withClass(reference, options, context, (api, id) =>
     api.request(exportDocument, { id: String(id) }),
   );
-  if (options.json) return writeJson(context.stdout, result.class);
+  if (options.json) {
+    writeJson(context.stdout, result.class);
+    return;
+  }
   for (const line of result.class?.csv.trimEnd().split('\n') ?? [])
     context.stdout.write(`${toPrintable(line)}\n`);
 }

@@ -130,7 +130,10 @@ export function registerClassAttachments(group: Command, context: CliContext): v
         const { vmid: sourceVmid } = await resolveOriginal(api, source, { cluster, scan: true });
         const input = { classId: id, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
         const payload = await mutate(api, templateDocument, input);
-        if (options.json) return writeJson(context.stdout, payload.registration);
+        if (options.json) {
+          writeJson(context.stdout, payload.registration);
+          return;
+        }
         writeBlocks(context, [
           `Template ${vmid} ${dryRun ? 'can be' : 'is'} registered for class ${reference}.`,
         ]);

@@ -11,8 +11,8 @@ export function registerCluster(group: Command, context: CliContext): void {
   const list = group.command('list').description('list clusters as of their last scan');
   addApiOptions(list).action(async (options: ApiOptions) => {
     const clusters = await withApi(options, context, listClusters);
-    if (options.json) return writeJson(context.stdout, clusters);
-    writeBlocks(context, [...describeClusters(clusters), ...describeClusterNotes(clusters)]);
+    if (options.json) writeJson(context.stdout, clusters);
+    else writeBlocks(context, [...describeClusters(clusters), ...describeClusterNotes(clusters)]);
   });
   registerProbe(group, context);
   registerPin(group, context);

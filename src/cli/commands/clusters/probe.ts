@@ -43,8 +43,8 @@ async function probe(target: string, options: ProbeOptions, context: CliContext)
   if (!options.json) for (const line of describeCertificate(certificate, cluster)) writeLine(stdout, line);
   const details = cluster ? await fetchClusterDetails(cluster, context) : undefined;
   const { pem: _pem, isVerified: _isVerified, ...summary } = certificate;
-  if (options.json) return writeJson(stdout, { certificate: summary, clusterId: cluster?.id, ...details });
-  writeBlocks(context, details ? describeClusterDetails(details) : unconfiguredHostHint);
+  if (options.json) writeJson(stdout, { certificate: summary, clusterId: cluster?.id, ...details });
+  else writeBlocks(context, details ? describeClusterDetails(details) : unconfiguredHostHint);
 }
 
 /** Fetches a host's certificate. An unresolvable host name is treated as a mistyped cluster ID. */

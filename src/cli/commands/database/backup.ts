@@ -29,7 +29,10 @@ async function backUp(file: string, options: BackupCommandOptions, context: CliC
   const bytes = await backUpSqlite({ database: location.file, file, force: options.force ?? false });
   const path = getKeyFilePath(location.file);
   const key = existsSync(path) ? { keyFile: path } : undefined;
-  if (options.json) return writeJson(context.stdout, { database: location.file, file, bytes, ...key });
+  if (options.json) {
+    writeJson(context.stdout, { database: location.file, file, bytes, ...key });
+    return;
+  }
   writeLine(context.stdout, `Wrote and verified ${file} (${formatBytes(bytes)}).`);
   if (key)
     writeLine(context.stdout, `The encryption key is not included. Back it up separately: ${key.keyFile}`);
@@ -49,7 +52,10 @@ async function restore(file: string, options: SettingOptions, context: CliContex
   const database = location.file;
   const { restoreSqlite } = await import('../../../store/sqlite/backup.ts');
   const restored = await restoreSqlite({ file, database, now: context.clock.now() });
-  if (options.json) return writeJson(context.stdout, { database, file, ...restored });
+  if (options.json) {
+    writeJson(context.stdout, { database, file, ...restored });
+    return;
+  }
   const { templates, bytes, pending, kept } = restored;
   const summary = `${pluralize(templates, 'template')} including replicas, ${formatBytes(bytes)}`;
   const start = context.environment['SERVICE_ENVIRONMENT_FILE']

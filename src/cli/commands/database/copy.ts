@@ -51,7 +51,10 @@ async function copy(options: DbCopyOptions, context: CliContext): Promise<void> 
         await assertNotInUse(source, context);
       };
       const copied = await copyStore({ from, to, force: options.force ?? false, confirm });
-      if (options.json) return writeJson(context.stdout, copied);
+      if (options.json) {
+        writeJson(context.stdout, copied);
+        return;
+      }
       const summary = `${pluralize(copied.rows, 'row')} in ${pluralize(copied.tables, 'table')}`;
       writeLine(context.stdout, `Copied and verified ${summary}.`);
       printNextSteps({ source, target }, context);
@@ -99,7 +102,10 @@ async function open(location: DatabaseLocation, { mustExist }: { mustExist: bool
 
 /** Throws a `DatabaseError` or `CommandFailed` if another process is using the database. */
 async function assertNotInUse(location: DatabaseLocation, { clock }: CliContext): Promise<void> {
-  if (location.provider === 'postgresql') return assertNoSessions(location.url, clock);
+  if (location.provider === 'postgresql') {
+    await assertNoSessions(location.url, clock);
+    return;
+  }
   const { lockSqlite } = await import('../../../store/sqlite/backup.ts');
   const release = lockSqlite(location.file);
   release();

@@ -174,7 +174,10 @@ async function moveChannel(
     const result = `${family}@${channel} ${dryRun ? 'would point' : 'now points'} to ${toVersion}${before}.`;
     if (!json) writeBlocks(context, [result]);
     if (runsJobs) await waitForChannel(api, { family, channel }, { options, context });
-    if (json) return writeJson(context.stdout, moved);
+    if (json) {
+      writeJson(context.stdout, moved);
+      return;
+    }
     if (dryRun) return;
     writeBlocks(context, [
       ...(runsJobs ? [`Every online node can clone ${toVersion}.`] : []),
@@ -197,7 +200,10 @@ async function revokeVersion(
     if (!options.json) writeBlocks(context, await describeEffectOnLatest(api, family, version));
     return mutate(api, revokeDocument, input);
   });
-  if (options.json) return writeJson(context.stdout, revocation);
+  if (options.json) {
+    writeJson(context.stdout, revocation);
+    return;
+  }
   writeBlocks(context, [
     `Version ${version} of ${family} ${options.dryRun ? 'would be' : 'is'} revoked.`,
     ...describeDependents(family, revocation),

@@ -38,7 +38,10 @@ async function removeFamily(api: ApiClient, name: string, options: RemoveOptions
   const action = `remove family ${name} and ${deleteTemplates ? 'delete the templates that it built' : 'keep its templates'}`;
   await confirmByName({ options, action, names: [name] }, context);
   await mutate(api, removeDocument, { name, deleteTemplates });
-  if (options.json) return writeJson(context.stdout, { name });
+  if (options.json) {
+    writeJson(context.stdout, { name });
+    return;
+  }
   const lines = deleteTemplates
     ? [
         `Removed family ${name}.`,

@@ -66,7 +66,10 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
       'Cannot prompt without a terminal. Pass --yes or --paused.\nSee: template-hub init --help',
     );
   const context = { ...cli, options, isInteractive };
-  if (options.printCommands) return printCommandsOnly(context);
+  if (options.printCommands) {
+    await printCommandsOnly(context);
+    return;
+  }
   const { file } = chooseClustersFile(overrideEnvironment(cli.environment, options), cli.folder);
   const service = findService(context, file);
   const existing = readExistingEntries(context, file);
@@ -97,7 +100,10 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
     // With systemd, the setup restarts the service itself.
     ...(isChanged && existing.clusters.length > 0 && !service?.systemctl ? [reloadHint] : []),
   ]);
-  if (service) return startService(context, service);
+  if (service) {
+    await startService(context, service);
+    return;
+  }
   writeBlocks(context, [
     '',
     `Start the server with: template-hub serve${options.clusters ? ` --clusters ${quoteShell(options.clusters)}` : ''}`,

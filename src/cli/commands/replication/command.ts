@@ -78,7 +78,10 @@ async function startRun(options: RunOptions, context: CliContext): Promise<void>
       return { runs: finished, plans: needsPlans ? await fetchPlans(api, request) : [] };
     },
   );
-  if (!options.wait) return printRuns(runs, { options, context });
+  if (!options.wait) {
+    printRuns(runs, { options, context });
+    return;
+  }
   const problems = await fetchProblems(options, context);
   if (options.json)
     writeJson(
@@ -124,6 +127,6 @@ async function printLatest(options: StatusOptions, context: CliContext): Promise
 
 async function printRun(runId: number, options: StatusOptions, context: CliContext): Promise<void> {
   const run = await withApi(options, context, (api) => fetchRun(api, runId));
-  if (options.json) return writeJson(context.stdout, run);
-  writeBlocks(context, describeRunDetails(run));
+  if (options.json) writeJson(context.stdout, run);
+  else writeBlocks(context, describeRunDetails(run));
 }

@@ -77,8 +77,8 @@ async function showPolicy(
     if (requestedId === undefined) return listPolicies(api);
     return [await findPolicy(api, requestedId)];
   });
-  if (options.json) return writeJson(context.stdout, policies);
-  printPolicies(policies, options, context);
+  if (options.json) writeJson(context.stdout, policies);
+  else printPolicies(policies, options, context);
 }
 
 async function findPolicy(api: ApiClient, requestedId: string): Promise<PolicyView> {
@@ -141,8 +141,10 @@ async function printPolicyResult(
   if (!policy) throw new TypeError('A policy change without errors must return the policy');
   const { excludedNodes, ...settings } = policy;
   const view = toPolicyView(clusterId, settings);
-  if (options.json)
-    return writeJson(context.stdout, { ...view, warnings, excludedNodes, ...(plan && { plan }) });
+  if (options.json) {
+    writeJson(context.stdout, { ...view, warnings, excludedNodes, ...(plan && { plan }) });
+    return;
+  }
   const exclusions = describePolicyWarnings(
     excludedNodes.map(
       ({ name, replicaCount }) => `Excluded node ${name} holds ${pluralize(replicaCount, 'replica')}.`,
@@ -155,7 +157,8 @@ async function printPolicyResult(
     );
   if (!plan) {
     printPolicies([view], options, context);
-    return writeBlocks(context, [...describePolicyWarnings(warnings), ...exclusions]);
+    writeBlocks(context, [...describePolicyWarnings(warnings), ...exclusions]);
+    return;
   }
   writeBlocks(context, [
     ...describePlan(plan, await fetchProblems(options, context)),

@@ -138,7 +138,10 @@ async function addNamesake(
   name: string,
   { kind, location }: { kind: (typeof namesakes)[number]['kind']; location: Location },
 ): Promise<void> {
-  if (kind === 'original') return session.publish(name, locations[1]);
+  if (kind === 'original') {
+    await session.publish(name, locations[1]);
+    return;
+  }
   const { clusterId, node } = location;
   const vmid = session.findFreeVmid(clusterId, firstVmids.hostile);
   if (kind !== 'container') {

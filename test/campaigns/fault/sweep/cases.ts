@@ -133,7 +133,9 @@ export function executeCase(item: Case, log?: Log): Promise<CaseReport> {
   return withLab(item.operation, log, async (lab, operation) => {
     const oracle = new Oracle(lab, operation);
     const experiment: Experiment = { lab, operation, oracle, remedies: [] };
-    lab.onChange = async () => void (await oracle.checkOffers());
+    lab.onChange = async () => {
+      await oracle.checkOffers();
+    };
     lab.interceptor.inject(item);
     const loop = await catchLoop(async () => {
       const outcome = await ('action' in item

@@ -32,7 +32,8 @@ export async function paste(site: Site, command: string, log: Log): Promise<void
     // Only root on the node can remove what a killed task has left.
     const { simulator } = site;
     const access = { cluster: clusterId, control: simulator.control, state: () => simulator.state() };
-    return runCommand(access, repair.command, repair.node);
+    await runCommand(access, repair.command, repair.node);
+    return;
   }
   const send = await site.logIn(clusterId);
   const [, vmid, node] = /^qm destroy (\d+).* # as root on (\S+)$/.exec(command) ?? [];

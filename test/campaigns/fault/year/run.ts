@@ -101,7 +101,10 @@ async function passWeek(year: Year, { outage, isReceiverDown, accident, weekend 
   // An accident must not excuse a problem that was there before it.
   if (outage || accident || weekend) await checkCalm(year);
   if (accident) await passAccident(year, accident);
-  if (weekend) return passWeekend(year, weekend, end);
+  if (weekend) {
+    await passWeekend(year, weekend, end);
+    return;
+  }
   await server.wait(end - site.clock.now());
   await checkNodes(year, { isWeekOver: true });
   await checkCalm(year);

@@ -15,7 +15,9 @@ async function openLab(rules: object, hasServer = false) {
   if (hasServer) {
     const { folder, clock } = lab;
     const server = await serveInProcess([], { folder, clock, environment: { DASHBOARD: 'false' } });
-    onTestFinished(async () => void (await server.stop()));
+    onTestFinished(async () => {
+      await server.stop();
+    });
     flags.push('--server', server.url);
   }
   const move = (verb: string, ...args: string[]) => lab.hub('family', verb, 'debian', ...args, ...flags);

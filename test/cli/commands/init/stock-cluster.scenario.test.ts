@@ -56,7 +56,9 @@ async function openStockCluster(version: string, { cpus = 8 } = {}) {
   /** Starts the server and waits until each node has its template. Returns a CLI for that server. */
   async function serve(nameOn: (node: string) => string) {
     const hub = await serveInProcess([], { folder, clock, environment: { DASHBOARD: 'false' } });
-    onTestFinished(async () => void (await hub.stop()));
+    onTestFinished(async () => {
+      await hub.stop();
+    });
     const listNodes = () =>
       listGuests().flatMap(({ name, node, template }) => (template && name === nameOn(node) ? node : []));
     await expect.poll(() => listNodes().sort()).toEqual(nodes);

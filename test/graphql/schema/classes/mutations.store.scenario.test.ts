@@ -256,7 +256,9 @@ test('gives the reason why the power state of a VM is unknown', async () => {
   );
   await finish(deployClass);
   await environment.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve2' } });
-  onTestFinished(async () => void (await environment.simulator.control({ do: 'fault-off' })));
+  onTestFinished(async () => {
+    await environment.simulator.control({ do: 'fault-off' });
+  });
   const result = await query('query ($id: ID!) { class(id: $id) { students { node power powerReason } } }', {
     id,
   });

@@ -123,7 +123,9 @@ test('nearestTemplate returns nothing without quorum', async () => {
   const { cluster } = hub.store.prisma;
   expect(await findNearest('pve1')).toBe(1);
   await cluster.updateMany({ data: { quorate: false } });
-  onTestFinished(async () => void (await cluster.updateMany({ data: { quorate: null } })));
+  onTestFinished(async () => {
+    await cluster.updateMany({ data: { quorate: null } });
+  });
   expect(await findNearest('pve1')).toBeUndefined();
 });
 
@@ -131,7 +133,9 @@ test("nearestTemplate skips a template whose storage is inactive on the template
   const { storage } = hub.store.prisma;
   const nas = { clusterId, name: 'nas', type: 'nfs', shared: true, content: 'images', enabled: true };
   await storage.create({ data: { ...nas, node: 'pve1', active: false } });
-  onTestFinished(async () => void (await storage.deleteMany()));
+  onTestFinished(async () => {
+    await storage.deleteMany();
+  });
   expect([await findNearest('pve1'), await findNearest('pve2')]).toEqual([undefined, 3]);
 });
 
