@@ -89,46 +89,65 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
   const { access } = cluster;
   switch (step.do) {
     case 'broadcast':
-      return broadcast(cluster, cluster.clock.now());
+      broadcast(cluster, cluster.clock.now());
+      break;
     case 'fault-off':
-      return disableFault(cluster, step);
+      disableFault(cluster, step);
+      break;
     case 'set-node':
-      return setNode(cluster, step);
+      setNode(cluster, step);
+      break;
     case 'expire-tickets':
-      return cluster.tickets.expireAll();
+      cluster.tickets.expireAll();
+      break;
     case 'write-data':
-      return writeData(cluster, step);
+      writeData(cluster, step);
+      break;
     case 'set-guest':
-      return setGuest(cluster, step);
+      setGuest(cluster, step);
+      break;
     case 'add-guest':
-      return runAddGuest(cluster, step);
+      runAddGuest(cluster, step);
+      break;
     case 'snapshot-guest':
-      return snapshotGuest(cluster, step);
+      snapshotGuest(cluster, step);
+      break;
     case 'resize-disk':
-      return resizeDisk(cluster, step);
+      resizeDisk(cluster, step);
+      break;
     case 'rescan':
-      return rescan(cluster, step);
+      rescan(cluster, step);
+      break;
     case 'add-volume':
-      return cluster.volumes.add(step.volume);
+      cluster.volumes.add(step.volume);
+      break;
     case 'remove-volume': {
       const volume = cluster.volumes.find(step.storage, step.name, step.node);
       if (!volume) throw new ControlError(`Volume '${step.storage}:${step.name}' does not exist.`);
-      return cluster.volumes.remove(volume);
+      cluster.volumes.remove(volume);
+      break;
     }
     case 'set-user':
-      return access.setUser(step.user);
+      access.setUser(step.user);
+      break;
     case 'set-role':
-      return access.setRole(step.role);
+      access.setRole(step.role);
+      break;
     case 'set-acl':
-      return access.setAcl(step.acl);
+      access.setAcl(step.acl);
+      break;
     case 'remove-acl':
-      return access.removeAcl(step.acl);
+      access.removeAcl(step.acl);
+      break;
     case 'set-pool':
-      return setPool(cluster, step.pool);
+      setPool(cluster, step.pool);
+      break;
     case 'set-storage':
-      return cluster.setStorage(step.storage);
+      cluster.setStorage(step.storage);
+      break;
     case 'set-options':
-      return void applyChanges(cluster.options, Object.entries(step.options));
+      applyChanges(cluster.options, Object.entries(step.options));
+      break;
   }
 }
 
