@@ -9,7 +9,7 @@ import { loadLinkPlan } from './plan-loader.ts';
 import { isOutage, listLinkFindings } from './plan/findings.ts';
 import { readLinks } from './repository.ts';
 
-interface Scan {
+export interface Scan {
   observation: ClusterObservation;
   signal?: AbortSignal;
 }
