@@ -2,7 +2,7 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Marked } from 'marked';
+import { Marked, Renderer } from 'marked';
 import { gfmHeadingId } from 'marked-gfm-heading-id';
 
 const styles = join(import.meta.dirname, 'docs.css');
@@ -30,6 +30,17 @@ function renderPage(markdown: string, folder: string): string {
         token.href = token.href.replace(/\.md(?=#|$)/, '.html');
     },
     renderer: {
+      // Marked does not support GitHub's alerts, which are quotes that begin with a marker such as `[!WARNING]`.
+      blockquote({ tokens }) {
+        const body = this.parser
+          .parse(tokens)
+          .replace(/^<p>\[!([A-Z]+)\]/, '<p><strong class="alert-title">$1</strong>');
+        return `<blockquote>${body}</blockquote>\n`;
+      },
+      // Browsers do not wrap after a slash, so long paths would make a table wider than the page.
+      codespan(token) {
+        return Renderer.prototype.codespan.call(this, token).replaceAll(/\w\//g, '$&<wbr>');
+      },
       // Files outside the documentation are not served, so links to them become plain text.
       link({ href, tokens }) {
         return posix.join(folder, href).startsWith('..') && this.parser.parseInline(tokens);
