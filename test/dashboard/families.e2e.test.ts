@@ -1,6 +1,6 @@
 /** Tests version and channel management on the family page. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 /** Treats the simulated templates as versions of one family. */
@@ -130,4 +130,28 @@ describe('family page', () => {
     expect(await page.getByRole('rowheader').allInnerTexts()).toEqual(['linux']);
     expect(dashboard.violations).toEqual([]);
   });
+});
+
+test('the rollback of one channel shows that the alias of another stays on the rejected version', async () => {
+  const dashboard = await openDashboard({
+    speed: 200,
+    config: { families: [{ ...family, aliases: { latest: 'newest-linux' } }] },
+  });
+  onTestFinished(() => dashboard.close());
+  await dashboard.hub().jobs?.settled();
+  const promotion = { family: 'linux', channel: 'stable', actor: 'ci', force: true };
+  for (const version of ['9', '12'])
+    await dashboard.hub().services.families?.promote({ ...promotion, version });
+  const page = await dashboard.open('/families/linux');
+  await page.getByRole('button', { name: 'Roll back stable' }).click();
+  await page
+    .getByRole('dialog')
+    .getByText(/newest-linux .*latest.* 12/)
+    .waitFor();
+  await page.getByRole('button', { name: 'Roll back to 9' }).click();
+  const findVersion = (hasText: string) =>
+    page.getByRole('table', { name: 'Versions' }).getByRole('row').filter({ hasText }).getByRole('rowheader');
+  await findVersion('stable').getByText('9').waitFor();
+  expect(await findVersion('newest-linux').allInnerTexts()).toEqual(['12']);
+  expect(await page.locator('.clone-names').innerText()).toMatch(/newest-linux .*latest.* 12/);
 });

@@ -127,6 +127,9 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       onClose={onClose}
     >
       {kind !== 'promote' && !rollsBackLatest && <p>{hints[kind]}</p>}
+      {!rollsBackLatest && target && (
+        <RollbackAliases channels={family.channels} subject={subject} target={target} />
+      )}
       {rollsBackLatest && target && (
         <p>{`Rolling back revokes version ${revoked}. Only an administrator can undo this.`}</p>
       )}
@@ -155,6 +158,26 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       {kind === 'promote' && !isReady && <CheckField {...bind('force')} />}
     </FormSheet>
   );
+}
+
+/** Says what the rollback of the channel `subject` does to each alias of the version that it leaves. */
+function RollbackAliases({
+  channels,
+  subject,
+  target,
+}: Pick<Family, 'channels'> & { subject: string; target: string }) {
+  const rejected = channels.find(({ name }) => name === subject)?.version;
+  return channels
+    .filter(({ alias, version }) => alias !== null && version === rejected)
+    .map(({ name, alias }) =>
+      name === subject ? (
+        <p key={name} class="notice">{`The name ${alias} returns to version ${target}.`}</p>
+      ) : (
+        <p key={name} class="notice warn">
+          {`The name ${alias} follows ${name}, so it stays on version ${rejected}. To move the name, also roll back ${name}.`}
+        </p>
+      ),
+    );
 }
 
 /** Previews which version an action revokes, and where the channels that it affects return to. */

@@ -173,10 +173,10 @@ function CloneNames({ family: { name: family, channels } }: { family: Family }) 
         Name to look up: <code>{family}@latest</code>
       </div>
     );
-  return named.map(({ name, alias, aliasPlacements }) => (
+  return named.map(({ name, alias, version, aliasPlacements }) => (
     <div key={name} class="clone-names">
       {aliasPlacements.some(({ vmid }) => vmid !== null) ? 'Name to clone: ' : 'No template has the alias '}
-      <code>{alias}</code> {named.length > 1 && <span class="tag">{name}</span>}
+      <code>{alias}</code> {`(follows ${name}${version === null ? '' : `, now version ${version}`})`}
     </div>
   ));
 }

@@ -143,9 +143,9 @@ function listChannels(channels: Family['channels'], { name }: Version): Family['
 function Channels({ channels }: Pick<Family, 'channels'>) {
   return (
     <div class="tags">
-      {channels.map(({ name }) => (
-        <span key={name} class="tag">
-          {name}
+      {channels.map(({ name, alias }) => (
+        <span key={name}>
+          <span class="tag">{name}</span> {alias !== null && <code title="Name to clone">{alias}</code>}
         </span>
       ))}
     </div>
