@@ -193,10 +193,13 @@ function addEvent(
   return { group: { ...rebuild, kind: 'REBUILT', members }, replaces: previous };
 }
 
-/** Returns the event that made a copy necessary. An event causes at most one copy to each node. */
+/**
+ * Returns the event that made a copy necessary. An event includes the copies of only one run. Otherwise a later copy,
+ * such as one to a new node, would give its time to the event and to copies that may be gone.
+ */
 function findCause(copy: TemplateEvent, recent: readonly ChangeGroup[]): ChangeGroup | undefined {
   const cause = recent.find(({ vmid, kind }) => vmid === copy.vmid && causesOfCopies.has(kind));
-  const isDone = cause?.members.some(({ kind, node }) => kind === 'REPLICATED' && node === copy.node);
+  const isDone = cause?.members.some(({ kind, runId }) => kind === 'REPLICATED' && runId !== copy.runId);
   return isDone || cause?.name !== copy.name ? undefined : cause;
 }
 

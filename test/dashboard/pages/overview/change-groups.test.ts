@@ -136,6 +136,13 @@ test('a replica that a scan discovered during its run is listed only as a copy',
   ]);
 });
 
+test('a copy in a later run does not make the earlier copies look new', () => {
+  const toNewNode = { ...copied, vmid: 903, node: 'pve6', runId: 2 };
+  expect(
+    summarize([{ kind: 'DISCOVERED' }], [copied], [{ ...copied, vmid: 902, node: 'pve3' }], [toNewNode]),
+  ).toEqual(['web is new on pve1, and was copied to pve2, pve3', 'web copied to pve6']);
+});
+
 test('more than three nodes are counted', () => {
   const copies = [2, 3, 4, 5].map((index) => ({ ...copied, vmid: 900 + index, node: `pve${index}` }));
   expect(summarize(copies)).toEqual(['web copied to 4 nodes']);
