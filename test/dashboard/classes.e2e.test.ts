@@ -122,6 +122,9 @@ describe('a teacher', () => {
     await waitForState('Ready');
     await press('Add students');
     await sheet().getByLabel('Students').fill('Xavier');
+    const preview = sheet().getByRole('region', { name: 'Roster preview' });
+    await preview.getByText('1 student:').waitFor();
+    expect(await preview.locator('input:visible, select:visible, .notice').count()).toBe(0);
     await confirm('Add students');
     await expect.poll(() => row('Xavier').innerText()).toContain('Stopped');
   });

@@ -118,7 +118,9 @@ function interpret(text: string, { existing = [], users, ...options }: RosterOpt
     if (issue !== undefined) issues.push(`Line ${line}: ${issue}`);
     entries.push(entry);
   }
-  if (!hasHeader && options.hasHeader === undefined && entries[0] && !table[0]?.join('').includes('@'))
+  // A heading has lines below it, and contains no login.
+  const mayBeHeading = table.length > 1 && !table[0]?.join('').includes('@');
+  if (!hasHeader && options.hasHeader === undefined && entries[0] && mayBeHeading)
     warnings.push(
       `${JSON.stringify(entries[0].assignedTo)} in the first line was read as a student. If it is a heading, specify that the list has a heading row (--header).`,
     );

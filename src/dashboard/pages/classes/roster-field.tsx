@@ -1,5 +1,5 @@
 import { Upload } from 'lucide-preact';
-import { useId, useRef } from 'preact/hooks';
+import { useId, useRef, useState } from 'preact/hooks';
 import { decodeText } from '../../../lib/text-decoding.ts';
 import { CheckField, ChecksField, FieldMessages, SelectField, TextField } from '../../actions/fields.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
@@ -37,10 +37,13 @@ const previewQuery = graphql(`
 export function RosterField({ value, change }: RosterProps) {
   const id = useId();
   const picker = useRef<HTMLInputElement>(null);
+  const [isImported, setImported] = useState(false);
   const [label, hint] = classFieldTexts.students;
   const load = async (input: HTMLInputElement) => {
     const file = input.files?.[0];
-    if (file) change({ students: decodeText(new Uint8Array(await file.arrayBuffer())), rosterOptions: {} });
+    if (!file) return;
+    setImported(true);
+    change({ students: decodeText(new Uint8Array(await file.arrayBuffer())), rosterOptions: {} });
     // Allow the same file to be chosen again after it has been corrected.
     input.value = '';
   };
@@ -70,7 +73,7 @@ export function RosterField({ value, change }: RosterProps) {
           onChange={({ currentTarget }) => void load(currentTarget)}
         />
       </div>
-      <RosterPreview value={value} change={change} />
+      <RosterPreview value={value} change={change} isImported={isImported} />
     </>
   );
 }
@@ -80,7 +83,11 @@ async function fetchPreview(variables: VariablesOf<typeof previewQuery>) {
 }
 
 /** Shows how the server reads the roster, and lets the user choose other columns and a realm. */
-function RosterPreview({ value: { students, rosterOptions }, change }: RosterProps) {
+function RosterPreview({
+  value: { students, rosterOptions },
+  change,
+  isImported,
+}: RosterProps & { isImported: boolean }) {
   const { roster } = parseStudents(students);
   const { plan } = usePreview(roster ? { roster, rosterOptions } : undefined, {
     load: fetchPreview,
@@ -99,44 +106,49 @@ function RosterPreview({ value: { students, rosterOptions }, change }: RosterPro
       )
     );
   const labels = Object.fromEntries(plan.columns.map((column, index) => [String(index + 1), column]));
+  // Typed students rarely need the options. Headings or a third column indicate a pasted table.
+  const isTable = isImported || plan.hasHeader || plan.columns.length > 2;
   return (
     <section aria-label="Roster preview">
-      <CheckField
-        name="hasHeader"
-        label="The list has a heading row"
-        value={rosterOptions.hasHeader ?? plan.hasHeader}
-        change={(hasHeader) => choose({ hasHeader })}
-      />
-      <ChecksField
-        name="nameColumns"
-        label="Name columns"
-        labels={labels}
-        value={rosterOptions.nameColumns ?? plan.nameColumns.map(String)}
-        change={(columns) => choose({ nameColumns: columns.length > 0 ? [...columns] : null })}
-      />
-      <div class="columns">
-        <SelectField<string>
-          name="userColumn"
-          label="Proxmox user column"
-          labels={{ ...labels, none: 'None (no access to the VMs)' }}
-          value={rosterOptions.userColumn ?? String(plan.userColumn ?? 'none')}
-          change={(userColumn) => choose({ userColumn })}
+      <details open={isTable || Object.keys(rosterOptions).length > 0}>
+        <summary>Headings, columns and realm</summary>
+        <CheckField
+          name="hasHeader"
+          label="The list has a heading row"
+          value={rosterOptions.hasHeader ?? plan.hasHeader}
+          change={(hasHeader) => choose({ hasHeader })}
         />
-        <TextField
-          name="realm"
-          label="Realm to append"
-          hint="For example, pve turns anna into anna@pve."
-          value={rosterOptions.realm ?? ''}
-          change={(realm) => choose({ realm })}
+        <ChecksField
+          name="nameColumns"
+          label="Name columns"
+          labels={labels}
+          value={rosterOptions.nameColumns ?? plan.nameColumns.map(String)}
+          change={(columns) => choose({ nameColumns: columns.length > 0 ? [...columns] : null })}
         />
-      </div>
-      <CheckField
-        name="dropDomain"
-        label="Drop the email domain"
-        hint="With the realm pve, anna@school.example becomes anna@pve."
-        value={rosterOptions.dropDomain ?? false}
-        change={(dropDomain) => choose({ dropDomain })}
-      />
+        <div class="columns">
+          <SelectField<string>
+            name="userColumn"
+            label="Proxmox user column"
+            labels={{ ...labels, none: 'None (no access to the VMs)' }}
+            value={rosterOptions.userColumn ?? String(plan.userColumn ?? 'none')}
+            change={(userColumn) => choose({ userColumn })}
+          />
+          <TextField
+            name="realm"
+            label="Realm to append"
+            hint="For example, pve turns anna into anna@pve."
+            value={rosterOptions.realm ?? ''}
+            change={(realm) => choose({ realm })}
+          />
+        </div>
+        <CheckField
+          name="dropDomain"
+          label="Drop the email domain"
+          hint="With the realm pve, anna@school.example becomes anna@pve."
+          value={rosterOptions.dropDomain ?? false}
+          change={(dropDomain) => choose({ dropDomain })}
+        />
+      </details>
       {plan.warnings.map((warning) => (
         <p key={warning} class="notice warn">
           {omitFlags(warning)}
