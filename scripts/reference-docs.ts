@@ -6,6 +6,7 @@ import type { Command } from 'commander';
 import { assertEnumType } from 'graphql';
 import { format } from 'oxfmt';
 import formatOptions from '../.oxfmtrc.json' with { type: 'json' };
+import { listVisibleCommands } from '../src/cli/help.ts';
 import { createProgram } from '../src/cli/program.ts';
 import type { ClusterEntry } from '../src/config/cluster-entry.ts';
 import { logLevels } from '../src/config/config.ts';
@@ -163,7 +164,7 @@ function renderCommand(command: Command, path: string): string[] {
   return [
     `### ${path}`,
     ['```text', help.trim(), '```'].join('\n'),
-    ...command.commands.flatMap((child) => renderCommand(child, `${path} ${child.name()}`)),
+    ...listVisibleCommands(command).flatMap((child) => renderCommand(child, `${path} ${child.name()}`)),
   ];
 }
 

@@ -20,6 +20,11 @@ export function groupItems<Item extends Command | Option>(
   );
 }
 
+/** Lists a command's subcommands, without the hidden ones and the built-in `help`. */
+export function listVisibleCommands(command: Command): Command[] {
+  return new Help().visibleCommands(command).filter((child) => command.commands.includes(child));
+}
+
 /** Formats examples for `addHelpText`. Each is a command line without the program's name. */
 export function formatExamples(...examples: string[]): string {
   const heading = examples.length === 1 ? 'Example:' : 'Examples:';

@@ -3,7 +3,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { commandGroups } from './commands/index.ts';
 import type { CliContext } from './context.ts';
 import { exitCodes } from './errors.ts';
-import { groupItems } from './help.ts';
+import { groupItems, listVisibleCommands } from './help.ts';
 import { defaultWidth, flush } from './output/streams.ts';
 import type { SettingOptions } from './settings.ts';
 
@@ -39,7 +39,7 @@ function hasOption(command: Command, flag: string): boolean {
 async function suggestGroup(args: readonly string[], context: CliContext): Promise<void> {
   const program = await createProgram(context);
   const found = program.commands.flatMap((group) =>
-    group.commands
+    listVisibleCommands(group)
       .filter((command) => args.includes(command.name()))
       .map((command) => `${program.name()} ${group.name()} ${command.name()}`),
   );

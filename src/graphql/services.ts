@@ -35,7 +35,7 @@ export type RunService = Pick<JobService, 'cancel' | 'events' | 'findRunWaits' |
 export type ReplicationService = Pick<
   Replicator,
   | 'adoptTemplate'
-  | 'restoreTemplate'
+  | 'discardTemplateEdits'
   | 'recoverTemplate'
   | 'approveRemovals'
   | 'pause'
@@ -164,8 +164,8 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
       inner.adoptTemplate({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
     recoverTemplate: async (request) =>
       inner.recoverTemplate({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
-    restoreTemplate: async (request) =>
-      inner.restoreTemplate({
+    discardTemplateEdits: async (request) =>
+      inner.discardTemplateEdits({
         ...request,
         clusterId: guard.requireCluster(request.clusterId),
         authorize: guard.requireCluster,

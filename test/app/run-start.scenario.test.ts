@@ -166,7 +166,7 @@ test('a restore that has failed does not discard the edits later', async () => {
   const fault = { kind: 'refuse', status: 503, reason: 'Service Unavailable', path: '/cluster/' } as const;
   cluster.beforeRequest(`/${vmid}/config?current=1`, [{ do: 'fault-on', fault }]);
   const errors = await cluster.query(
-    `mutation { result: restoreTemplate(input: { clusterId: "lab", vmid: ${vmid} }) { userErrors { code } } }`,
+    `mutation { result: discardTemplateEdits(input: { clusterId: "lab", vmid: ${vmid} }) { userErrors { code } } }`,
     z.object({ userErrors: z.array(z.object({ code: z.string() })) }),
   );
   expect(errors.userErrors).toEqual([{ code: 'CLUSTER_UNREACHABLE' }]);

@@ -147,7 +147,7 @@ test('two clusters: no command needs --cluster for what only one has', async () 
     'class create Rust --dry-run --source 9200',
     'template resolve jammy',
     'template recover jammy',
-    'template restore 9200',
+    'template discard-edits 9200',
     'template adopt jammy --as-copy',
     'removal approve jammy',
   ])

@@ -49,8 +49,8 @@ test('an edited replica is modified on every page, and its own page restores it'
   await entry.getByRole('link').click();
   const badge = page.locator('.page-header .tag');
   await badge.getByText('Modified').waitFor();
-  await page.getByRole('button', { name: 'Restore from original' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Restore from original' }).click();
+  await page.getByRole('button', { name: 'Discard edits' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Discard edits' }).click();
   await badge.getByText('Synced').waitFor();
   const changes = await dashboard
     .hub()

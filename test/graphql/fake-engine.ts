@@ -65,7 +65,7 @@ export class FakeEngine implements RunService, ReplicationService {
     throw new JobError('TEMPLATE_NOT_FOUND', 'no such template');
   }
 
-  async restoreTemplate(): Promise<never> {
+  async discardTemplateEdits(): Promise<never> {
     throw new JobError('TEMPLATE_NOT_FOUND', 'no such template');
   }
 

@@ -113,7 +113,7 @@ const byCluster: Requests<string> = [
   ['replicator.readSchedule', (clusterId) => [['lab', clusterId]]],
   ['replicator.adoptTemplate', (clusterId) => [{ clusterId }]],
   ['replicator.recoverTemplate', (clusterId) => [{ clusterId }]],
-  ['replicator.restoreTemplate', (clusterId) => [{ clusterId }]],
+  ['replicator.discardTemplateEdits', (clusterId) => [{ clusterId }]],
   ['replicator.pause', (clusterId) => [clusterId]],
   ['replicator.resume', (clusterId) => [clusterId]],
   ['replicator.setPolicy', (clusterId) => [{ clusterId }]],
@@ -255,7 +255,7 @@ test.each(byProblem)("%s accepts only the problems of the caller's clusters", as
 });
 
 test('a restore can check the cluster of the original', async () => {
-  const [request] = await expectAccepted(admin, 'replicator.restoreTemplate', [{ clusterId: 'lab' }]);
+  const [request] = await expectAccepted(admin, 'replicator.discardTemplateEdits', [{ clusterId: 'lab' }]);
   const authorize = (clusterId: string): unknown => Object(request).authorize(clusterId);
   expect(authorize('lab')).toBe('lab');
   expect(() => authorize('far')).toThrow(expect.objectContaining({ code: 'CLUSTER_NOT_FOUND' }));

@@ -56,20 +56,24 @@ const problemsDocument = graphql(`
   }
 `);
 
-const restoreDocument = graphql(mutation('restoreTemplate', 'run { ...RunFields }'), [runFields]);
+const discardEditsDocument = graphql(mutation('discardTemplateEdits', 'run { ...RunFields }'), [runFields]);
 
-/** Registers `template-hub template restore`. */
-export function registerRestore(group: Command, context: CliContext): void {
-  const restore = group
-    .command('restore')
-    .description('discard the edits to a copy and restore it from its original')
+/** Registers `template-hub template discard-edits`, and its former name `restore` for existing scripts. */
+export function registerDiscardEdits(group: Command, context: CliContext): void {
+  defineDiscardEdits(group.command('discard-edits'), context);
+  defineDiscardEdits(group.command('restore', { hidden: true }), context);
+}
+
+function defineDiscardEdits(command: Command, context: CliContext): void {
+  command
+    .description('discard the edits to a copy, so that it matches its original again')
     .argument('<vmid>', 'VMID of the copy', parseCopyArgument)
     .option(...clusterOption)
     .addHelpText('after', '\nTo undo a rebuild or a deletion, use: template-hub template recover <name>\n');
-  addApiOptions(addWatchOptions(restore)).action((vmid: number, options: AdoptOptions & WatchOptions) =>
+  addApiOptions(addWatchOptions(command)).action((vmid: number, options: AdoptOptions & WatchOptions) =>
     withApi(options, { ...context, runsJobs: true }, async (api) => {
       const clusterId = await locateCluster(api, [vmid], { cluster: options.cluster, scan: true });
-      const { run } = await mutate(api, restoreDocument, { clusterId, vmid });
+      const { run } = await mutate(api, discardEditsDocument, { clusterId, vmid });
       const runs = await followReplication(api, run ? [run] : [], { options, context });
       printRuns(runs, { options, context });
       assertRunsSucceeded(runs);

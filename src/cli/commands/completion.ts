@@ -1,5 +1,6 @@
 import { Argument, type Command } from 'commander';
 import type { CliContext } from '../context.ts';
+import { listVisibleCommands } from '../help.ts';
 
 export function registerCompletion(command: Command, { stdout }: CliContext): void {
   command
@@ -15,8 +16,9 @@ export function registerCompletion(command: Command, { stdout }: CliContext): vo
 /** Maps each command path to its subcommands and options. */
 function listCompletions(command: Command, path = ''): Map<string, string[]> {
   const options = command.options.flatMap((option) => option.long ?? []);
-  const own = [...command.commands.map((sub) => sub.name()), ...options, '--help'];
-  const below = command.commands.flatMap((sub) => [...listCompletions(sub, `${path} ${sub.name()}`)]);
+  const commands = listVisibleCommands(command);
+  const own = [...commands.map((sub) => sub.name()), ...options, '--help'];
+  const below = commands.flatMap((sub) => [...listCompletions(sub, `${path} ${sub.name()}`)]);
   return new Map([[path.trim(), own], ...below]);
 }
 

@@ -18,7 +18,7 @@ import {
 } from '../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
-import { registerAdopt, registerRestore } from './adoption.ts';
+import { registerAdopt, registerDiscardEdits } from './adoption.ts';
 import { hasLookupResult, locateCluster } from './clusters/locate.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { resolveOriginal } from './originals.ts';
@@ -68,7 +68,7 @@ export function registerTemplate(group: Command, context: CliContext): void {
   registerResolve(group, context);
   registerRecover(group, context);
   registerAdopt(group, context);
-  registerRestore(group, context);
+  registerDiscardEdits(group, context);
 }
 
 function parseRole(text: string): string {

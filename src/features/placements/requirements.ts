@@ -250,7 +250,7 @@ export function describeSameName({ vmid, node }: Located): Reason {
 export function describeModifiedCopy({ vmid, integrityDetail }: Assessed): Reason {
   return {
     code: 'COPY_MODIFIED',
-    message: `Its copy ${vmid} cannot be cloned and will not be overwritten. ${integrityDetail}. Undo the edits with "template-hub template restore", or accept them with "template-hub template adopt"`,
+    message: `Its copy ${vmid} cannot be cloned and will not be overwritten. ${integrityDetail}. Undo the edits with "template-hub template discard-edits", or accept them with "template-hub template adopt"`,
   };
 }
 

@@ -1,6 +1,6 @@
 import { expireCache } from '../../inventory/scan/cache.ts';
 import { getCluster, type ClusterScanned, type Engine } from '../../jobs/index.ts';
-import { adoptTemplate, restoreTemplate } from './adoption.ts';
+import { adoptTemplate, discardTemplateEdits } from './adoption.ts';
 import { createWorkStarter } from './automatic-runs.ts';
 import { recordDelivery } from './deliveries.ts';
 import { readPolicies } from './effective-policy.ts';
@@ -32,7 +32,7 @@ export function createReplicator(
     resetPolicy: (clusterId) => resetPolicy(engine, clusterId),
     removeReplicas: (request) => removeReplicas(engine, request),
     adoptTemplate: (request) => adoptTemplate(engine, request),
-    restoreTemplate: (request) => restoreTemplate(engine, request),
+    discardTemplateEdits: (request) => discardTemplateEdits(engine, request),
     recoverTemplate: (request) => recoverTemplate(engine, request),
     approveRemovals: async (request) =>
       parts.approveRemovals({ ...request, clusterId: getCluster(engine, request.clusterId).id }),

@@ -19,7 +19,7 @@ export interface ReplicationRequest extends PlanRequest {
   idempotencyKey?: string;
 }
 
-export type RestoreRequest = Pick<AdoptionRequest, 'clusterId' | 'vmid'> & {
+export type DiscardEditsRequest = Pick<AdoptionRequest, 'clusterId' | 'vmid'> & {
   trigger: RunTrigger;
   /** Throws if the caller may not start a run in a cluster. A link copy is repaired by its source cluster. */
   authorize?: (clusterId: string) => unknown;
@@ -206,7 +206,7 @@ export interface Replicator {
   /** Accepts an unverified or modified copy, or makes it an original. @throws {JobError} */
   adoptTemplate(request: AdoptionRequest): Promise<TemplateRow>;
   /** Discards the manual edits to a copy, and returns the run that repairs the copy. @throws {JobError} */
-  restoreTemplate(request: RestoreRequest): Promise<RunRow>;
+  discardTemplateEdits(request: DiscardEditsRequest): Promise<RunRow>;
   /** Makes an original again from a kept copy. @throws {JobError} */
   recoverTemplate(request: RecoveryRequest): Promise<RecoveryResult>;
   /** Approves automatic removals that the removal gate has deferred, and returns them. */

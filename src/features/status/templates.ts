@@ -182,12 +182,14 @@ function suggestRemedy(
   if (code === 'MODIFIED' && state === 'PRESENT' && !exclusion) {
     const input = { clusterId, vmid };
     const action = {
-      label: 'Restore from original',
-      mutation: 'restoreTemplate',
+      label: 'Discard edits',
+      mutation: 'discardTemplateEdits',
       input,
       isDestructive: true,
     };
-    return { remedy: createRemedy(`template-hub template restore ${vmid} --cluster ${clusterId}`, action) };
+    return {
+      remedy: createRemedy(`template-hub template discard-edits ${vmid} --cluster ${clusterId}`, action),
+    };
   }
   if (code === 'MODIFIED')
     return { advice: 'Undo the edits, remove the copy, or accept the edits by adopting it' };

@@ -187,6 +187,7 @@ interface MutationOptions<Args extends InputFieldMap, Result> {
   readonly type: OutputRef<MutationResult<Result>>;
   readonly args: Args;
   readonly description: string;
+  readonly deprecationReason?: string;
   run(args: InputShapeFromFields<Args>, context: GraphqlContext): Promise<NoInfer<Result>>;
   /** Returns the input path of an issue in a policy. Each issue becomes one user error. */
   readonly locateIssue?: (path: readonly string[], args: InputShapeFromFields<Args>) => readonly string[];

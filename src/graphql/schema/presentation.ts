@@ -7,7 +7,7 @@ import {
   type GraphQLNamedType,
 } from 'graphql';
 
-/** The order of the root fields, with one line for the core and one for each feature. */
+/** The order of the root fields, with one line for the core and one for each feature. Deprecated fields come last. */
 const rootFields = {
   Query: `templates template nodeDistribution stats
     resolveTemplate nearestTemplate templatesByName templateChanges templateClones keptImages currentOriginals
@@ -20,14 +20,15 @@ const rootFields = {
     headline placementCounts rosterPreview imagePresets listingDelays`,
   Mutation: `replicate registerClassTemplate
     cancelReplicationRun retryReplicationRun pauseReplication resumeReplication setReplicationPolicy resetReplicationPolicy
-    removeReplicas approveRemovals adoptTemplate restoreTemplate recoverTemplate
+    removeReplicas approveRemovals adoptTemplate discardTemplateEdits recoverTemplate
     scanCluster diagnoseCluster forgetCluster acknowledgeProblem unacknowledgeProblem
     createClass updateClass deployClass publishClass setClassPower attachClassMachine deleteClass
     addStudents updateStudent resetStudent removeStudents
     saveFamily removeFamily buildFamily checkFamilySource
     promoteVersion rollbackChannel removeChannel revokeVersion unrevokeVersion
     planLinks pauseLink resumeLink
-    createToken rotateToken revokeToken createWebhook updateWebhook testWebhook deleteWebhook`,
+    createToken rotateToken revokeToken createWebhook updateWebhook testWebhook deleteWebhook
+    restoreTemplate`,
 };
 
 export const forOwnClients =

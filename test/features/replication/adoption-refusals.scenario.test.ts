@@ -37,7 +37,8 @@ async function replicate(changes: ControlStepInput[], policy?: object) {
     replicator,
     beforeWrite,
     adopt: () => lab.drive(replicator.adoptTemplate({ ...target, asOriginal: true })),
-    restore: (authorize?: () => void) => lab.drive(replicator.restoreTemplate({ ...target, authorize })),
+    discardEdits: (authorize?: () => void) =>
+      lab.drive(replicator.discardTemplateEdits({ ...target, authorize })),
     readRow: () => lab.store.prisma.template.findFirst({ where: { vmid: 100 } }),
   };
 }
@@ -69,21 +70,21 @@ test.each<[string, ControlStepInput[], object?]>([
   ['it cannot be read', [edited, unreadable]],
   ['the policy excludes it', [edited], { nodes: { exclude: ['pve2'] } }],
 ])('a copy is not restored if %s', async (...[_name, changes, policy]) => {
-  const { restore } = await replicate(changes, policy);
+  const { discardEdits } = await replicate(changes, policy);
   const authorize = () => expect.unreachable('The request must be refused first');
-  await expect(restore(authorize)).rejects.toMatchObject({ code: 'INVALID_RUN_REQUEST' });
+  await expect(discardEdits(authorize)).rejects.toMatchObject({ code: 'INVALID_RUN_REQUEST' });
 });
 
 test('edits are given up only if the caller may replicate the original', async () => {
-  const { restore, readRow } = await replicate([edited]);
+  const { discardEdits, readRow } = await replicate([edited]);
   const denial = new Error('denied');
   await expect(
-    restore(() => {
+    discardEdits(() => {
       throw denial;
     }),
   ).rejects.toBe(denial);
   expect(await readRow()).toMatchObject({ integrity: 'MODIFIED' });
-  await restore();
+  await discardEdits();
   expect(await readRow()).toMatchObject({ integrity: 'OUTDATED' });
 });
 
@@ -107,9 +108,9 @@ test('a replica that replaces its original keeps its alias and its tags', async 
 });
 
 test('edits are not given up if the run that would repair the copy is rejected', async () => {
-  const { lab, restore, readRow } = await replicate([edited]);
+  const { lab, discardEdits, readRow } = await replicate([edited]);
   const { settingsBaseline, editDecision } = (await readRow()) ?? {};
   const loseOriginal = () => void lab.simulator.control(lost);
-  await expect(restore(loseOriginal)).rejects.toMatchObject({ code: 'TEMPLATE_NOT_FOUND' });
+  await expect(discardEdits(loseOriginal)).rejects.toMatchObject({ code: 'TEMPLATE_NOT_FOUND' });
   expect(await readRow()).toMatchObject({ integrity: 'MODIFIED', settingsBaseline, editDecision });
 });

@@ -152,9 +152,9 @@ describe('a replica', () => {
     await scenario.set(vmid, Object.fromEntries(Object.entries(config)));
     await scenario.run();
     const status = await scenario.hub('status', '--json');
-    expect(status.stdout).toContain(`template-hub template restore ${vmid} --cluster lab`);
+    expect(status.stdout).toContain(`template-hub template discard-edits ${vmid} --cluster lab`);
 
-    expect(await scenario.hub('template', 'restore', String(vmid), '--cluster', 'lab')).toMatchObject({
+    expect(await scenario.hub('template', 'discard-edits', String(vmid), '--cluster', 'lab')).toMatchObject({
       code: 0,
     });
     const served = await scenario.served();
@@ -164,12 +164,21 @@ describe('a replica', () => {
     expect((await scenario.hub('status', '--json')).stdout).not.toContain('MODIFIED');
   });
 
+  test('is also repaired by `template restore`, the former name of the command', async () => {
+    const scenario = await openReplicated('one-template', { change: allowUpdates });
+    const vmid = (await scenario.served()) ?? 0;
+    await scenario.set(vmid, { memory: '512' });
+    expect(await scenario.hub('template', 'restore', String(vmid))).toMatchObject({ code: 0 });
+    expect(await scenario.served()).toBe(vmid);
+    expect(scenario.config(vmid)).not.toMatchObject({ memory: '512' });
+  });
+
   test('is restored from another cluster if it is a link copy', async () => {
     const scenario = await openReplicated('link', { links: [labToEdge] });
     await scenario.run();
     const vmid = (await scenario.served('edge1')) ?? 0;
     await scenario.set(vmid, { ciuser: 'edited' }, 'edge');
-    expect(await scenario.hub('template', 'restore', String(vmid), '--cluster', 'edge')).toMatchObject({
+    expect(await scenario.hub('template', 'discard-edits', String(vmid), '--cluster', 'edge')).toMatchObject({
       code: 0,
     });
     expect(await scenario.served('edge1')).toBe(vmid);
@@ -183,7 +192,7 @@ describe('a replica', () => {
     expect(await scenario.hub('replicate', 'policy', 'set', 'lab', 'nodes.exclude=pve2')).toMatchObject({
       code: 0,
     });
-    expect(await scenario.hub('template', 'restore', String(vmid), '--cluster', 'lab')).toMatchObject({
+    expect(await scenario.hub('template', 'discard-edits', String(vmid), '--cluster', 'lab')).toMatchObject({
       code: 1,
     });
     expect((await scenario.hub('status', '--json')).stdout).toContain('"MODIFIED"');
@@ -196,7 +205,7 @@ describe('a replica', () => {
     await scenario.set(vmid, { ciuser: 'edited' }, 'edge');
     await scenario.apply({ do: 'remove-guest', vmid: 9000 });
     await scenario.run();
-    expect(await scenario.hub('template', 'restore', String(vmid), '--cluster', 'edge')).toMatchObject({
+    expect(await scenario.hub('template', 'discard-edits', String(vmid), '--cluster', 'edge')).toMatchObject({
       code: 1,
       stderr: expect.stringContaining('9000'),
     });

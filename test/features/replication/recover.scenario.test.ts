@@ -347,12 +347,13 @@ test('the guest of a recovery that a lost database interrupts is removed', async
   await lab.expectServed('good');
 });
 
-test('rollback and restore point to recover', async () => {
+test('rollback and discard-edits point to recover', async () => {
   const lab = await openAfterBadBuild();
   for (const command of [
     'rollback',
     'family rollback noble latest --yes',
-    'template restore 500',
+    'template discard-edits 500',
+    'template discard-edits noble',
     'template restore noble',
   ])
     expect((await lab.hub(...command.split(' '))).stderr, command).toMatch(/template\s+recover/);

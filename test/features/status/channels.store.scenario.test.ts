@@ -82,7 +82,7 @@ test('every view agrees with the lookup for each state and integrity of a replic
 
 test('an edited replica of a channel is one error, which offers to restore it', async () => {
   await change(201, { integrity: 'MODIFIED' });
-  const action = { mutation: 'restoreTemplate', input: { clusterId, vmid: 201 } };
+  const action = { mutation: 'discardTemplateEdits', input: { clusterId, vmid: 201 } };
   expect(await listErrors()).toMatchObject([{ code: 'MODIFIED', nodes: ['pve2'], remedy: { action } }]);
   expect(await countCoverage()).toEqual([3, 4]);
 });

@@ -190,10 +190,10 @@ test('the input of each action is valid for its mutation', async () => {
   expect([...new Set(actions.map(({ mutation }) => mutation))].sort()).toEqual([
     'adoptTemplate',
     'approveRemovals',
+    'discardTemplateEdits',
     'recoverTemplate',
     'removeReplicas',
     'replicate',
-    'restoreTemplate',
     'resumeLink',
     'resumeReplication',
     'retryReplicationRun',

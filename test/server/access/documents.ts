@@ -83,6 +83,7 @@ export const mutations: Readonly<Record<string, RequestBuilder<Record<string, un
   acknowledgeProblem: ({ problemKey }) => ({ key: problemKey }),
   addStudents: ({ classId }) => ({ classId, count: 1 }),
   recoverTemplate: ({ clusterId }) => ({ clusterId, name: 'noble' }),
+  discardTemplateEdits: ({ clusterId }) => ({ clusterId, vmid: 4712 }),
   restoreTemplate: ({ clusterId }) => ({ clusterId, vmid: 4712 }),
   adoptTemplate: ({ clusterId }) => ({ clusterId, vmid: 4712 }),
   approveRemovals: ({ clusterId }) => ({ clusterId }),

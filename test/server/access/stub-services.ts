@@ -21,7 +21,7 @@ export function createStubServices(): Services {
       readPolicies: async () => new Map(),
       readSchedule: async () => ({ scanMs: 0, runMs: 0, nextScanAt: undefined, nextRunAt: undefined }),
       adoptTemplate: reach,
-      restoreTemplate: reach,
+      discardTemplateEdits: reach,
       recoverTemplate: reach,
       approveRemovals: reach,
       pause: reach,

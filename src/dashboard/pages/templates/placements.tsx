@@ -13,7 +13,7 @@ import { canActAs } from '../../live/session.ts';
 import { omitFlags } from '../../texts/flags.ts';
 import { copyMethodLabels, placementLabels } from '../../texts/states.ts';
 import { findReplica, findVmid, getDisplayState, isCopyable } from './filter.ts';
-import { RemoveSheet, ReplicateSheet, RestoreSheet } from './replica-sheets.tsx';
+import { RemoveSheet, ReplicateSheet, DiscardEditsSheet } from './replica-sheets.tsx';
 import { getTemplatePath } from './template-tag.tsx';
 
 /** Lists the state of a template on each node. Clicking a node opens the placement details. */
@@ -106,7 +106,7 @@ interface PlacementSheetProps {
 
 /** Renders a side panel with the state, copy progress and available actions of a template on one node. */
 export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps) {
-  const [dialog, setDialog] = useState<'copy' | 'remove' | 'restore'>();
+  const [dialog, setDialog] = useState<'copy' | 'remove' | 'discardEdits'>();
   const { node, vmid, reason, step } = placement;
   const state = getDisplayState(placement);
   const replica = findReplica(placement);
@@ -116,8 +116,8 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
   if (dialog === 'remove' && replica !== undefined) {
     return <RemoveSheet clusterId={row.clusterId ?? ''} selection={{ vmids: [replica] }} onClose={onClose} />;
   }
-  if (dialog === 'restore' && vmid !== null) {
-    return <RestoreSheet name={row.name} clusterId={row.clusterId} vmid={vmid} onClose={onClose} />;
+  if (dialog === 'discardEdits' && vmid !== null) {
+    return <DiscardEditsSheet name={row.name} clusterId={row.clusterId} vmid={vmid} onClose={onClose} />;
   }
   const canCopy = !row.isReplica && (isCopyable(placement) || state === 'EXCLUDED');
   const actions = canActAs('OPERATOR') && (
@@ -128,8 +128,8 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
         </button>
       )}
       {state === 'MODIFIED' && canActAs('ADMIN') && (
-        <button type="button" class="danger" onClick={() => setDialog('restore')}>
-          Restore from original
+        <button type="button" class="danger" onClick={() => setDialog('discardEdits')}>
+          Discard edits
         </button>
       )}
       {canCopy && (

@@ -60,10 +60,10 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
   );
 }
 
-const restoreDocument = graphql(mutation('restoreTemplate', '__typename'));
+const discardEditsDocument = graphql(mutation('discardTemplateEdits', '__typename'));
 
 /** Renders a dialog that discards the edits to a modified copy. */
-export function RestoreSheet({
+export function DiscardEditsSheet({
   name,
   onClose,
   ...input
@@ -75,11 +75,11 @@ export function RestoreSheet({
 }) {
   return (
     <FormSheet
-      title={`Restore ${name} (${input.vmid})`}
-      start="Restore from original"
+      title={`Discard the edits to ${name} (${input.vmid})`}
+      start="Discard edits"
       isDestructive
-      success="Restore started."
-      action={async () => (await mutate(restoreDocument, input)).userErrors}
+      success="The edits are being discarded."
+      action={async () => (await mutate(discardEditsDocument, input)).userErrors}
       onClose={onClose}
     >
       <p>

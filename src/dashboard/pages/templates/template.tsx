@@ -25,7 +25,7 @@ import { KeptImages } from './kept-images.tsx';
 import { Lineage } from './lineage.tsx';
 import { sortPlacements } from './originals.ts';
 import { AfterRecovery } from './recovery-progress.tsx';
-import { RemoveSheet, ReplicateSheet, RestoreSheet, StopCopyingSheet } from './replica-sheets.tsx';
+import { RemoveSheet, ReplicateSheet, DiscardEditsSheet, StopCopyingSheet } from './replica-sheets.tsx';
 import { isExcluded, StoppedNotice } from './stopped-notice.tsx';
 import { TemplateTag } from './template-tag.tsx';
 
@@ -95,7 +95,7 @@ function TemplateLoader() {
   );
 }
 
-type Dialog = 'replicate' | 'remove' | 'stop' | 'adopt' | 'restore';
+type Dialog = 'replicate' | 'remove' | 'stop' | 'adopt' | 'discardEdits';
 
 function Actions({ template, open }: { template: Template; open: (dialog: Dialog) => void }) {
   const { vmid, cluster, kind, isReplica, isClassTemplate } = template;
@@ -128,8 +128,8 @@ function Actions({ template, open }: { template: Template; open: (dialog: Dialog
         </button>
       )}
       {canActAs('ADMIN') && template.integrity === 'MODIFIED' && template.state === 'PRESENT' && (
-        <button type="button" class="danger" onClick={() => open('restore')}>
-          Restore from original
+        <button type="button" class="danger" onClick={() => open('discardEdits')}>
+          Discard edits
         </button>
       )}
       {canActAs('OPERATOR') && lacksCopies(template) && (
@@ -180,7 +180,9 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
         <ChangeList changes={template.changes} />
       </Card>
       {dialog === 'replicate' && <ReplicateSheet templates={[template]} onClose={close} />}
-      {dialog === 'restore' && <RestoreSheet name={name} clusterId={clusterId} vmid={vmid} onClose={close} />}
+      {dialog === 'discardEdits' && (
+        <DiscardEditsSheet name={name} clusterId={clusterId} vmid={vmid} onClose={close} />
+      )}
       {dialog === 'adopt' && (
         <AdoptSheet template={template} originalName={kept.data?.[0]?.name} onClose={close} />
       )}

@@ -30,26 +30,32 @@ defineMutation('retryReplicationRun', {
     requireService(context, 'jobs').retry(parseId('ReplicationRun', input.id), context.trigger),
 });
 
-const RestoreInput = defineInput('restoreTemplate', (t) => ({
-  clusterId: t.string({ description: 'Cluster ID. Needed only if several clusters have the VMID.' }),
-  vmid: t.int({ required: true, description: 'VMID of the replica or link copy.' }),
-}));
+defineDiscardEdits('discardTemplateEdits', 'DiscardTemplateEditsPayload');
+defineDiscardEdits('restoreTemplate', 'RestoreTemplatePayload', 'Use `discardTemplateEdits`.');
 
-defineMutation('restoreTemplate', {
-  type: defineRunPayload('RestoreTemplatePayload', 'The run that repairs the copy.'),
-  authScopes: { admin: true },
-  args: inputArgument(RestoreInput, 'The copy to restore.'),
-  description:
-    'Discards the manual changes to a `MODIFIED` copy. A run resets its settings or, if that is not possible, replaces it. A replaced copy is kept while linked clones depend on it.',
-  run: async ({ input: { vmid, clusterId: given } }, context) => {
-    const clusterId = await locateTemplate(context.prisma, vmid, given);
-    return requireService(context, 'replicator').restoreTemplate({
-      clusterId,
-      vmid,
-      trigger: context.trigger,
-    });
-  },
-});
+/** Each name has its own input and payload types, because the documents of existing clients name them. */
+function defineDiscardEdits(name: string, payload: string, deprecationReason?: string): void {
+  const Input = defineInput(name, (t) => ({
+    clusterId: t.string({ description: 'Cluster ID. Needed only if several clusters have the VMID.' }),
+    vmid: t.int({ required: true, description: 'VMID of the replica or link copy.' }),
+  }));
+  defineMutation(name, {
+    type: defineRunPayload(payload, 'The run that repairs the copy.'),
+    authScopes: { admin: true },
+    args: inputArgument(Input, 'The edited copy.'),
+    description:
+      'Discards the manual changes to a `MODIFIED` copy. A run resets its settings or, if that is not possible, replaces it. A replaced copy is kept while linked clones depend on it.',
+    deprecationReason,
+    run: async ({ input: { vmid, clusterId: given } }, context) => {
+      const clusterId = await locateTemplate(context.prisma, vmid, given);
+      return requireService(context, 'replicator').discardTemplateEdits({
+        clusterId,
+        vmid,
+        trigger: context.trigger,
+      });
+    },
+  });
+}
 
 function defineRunPayload(name: string, description: string) {
   return definePayload<ReplicationRun>(name, {

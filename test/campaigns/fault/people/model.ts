@@ -48,7 +48,7 @@ export interface Model {
   readonly foreign: Set<string>;
   /** IDs of copies that were edited by hand. */
   readonly edited: Set<string>;
-  /** IDs of edited copies whose edits an administrator gave up with `template-hub template restore`. */
+  /** IDs of edited copies whose edits an administrator gave up with `template-hub template discard-edits`. */
   readonly restored: Set<string>;
   /** IDs of the copies that existed when people replaced their original with its backup, which they may differ from. */
   readonly beforeRestore: Set<string>;

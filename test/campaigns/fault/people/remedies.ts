@@ -80,7 +80,7 @@ export async function execute(session: Session, command: string) {
   if (command.includes(' approve')) recordApproval(model);
   if (!command.includes('--cluster edge')) session.undo.noteRemoval(listRemovedVmids(command), session.disks);
   const restored = guests.find(
-    ({ vmid, clusterId }) => command === `template-hub template restore ${vmid} --cluster ${clusterId}`,
+    ({ vmid, clusterId }) => command === `template-hub template discard-edits ${vmid} --cluster ${clusterId}`,
   );
   if (restored) model.restored.add(restored.id);
   const [, original, cluster] = /adopt (\d+) --cluster (\S+) --as-original/.exec(command) ?? [];

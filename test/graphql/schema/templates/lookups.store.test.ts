@@ -43,24 +43,25 @@ test('template(vmid:) finds the only cluster that still has the template', async
   });
 });
 
-test.each(['adoptTemplate', 'restoreTemplate'] as const)(
-  '%s looks up the cluster of a VMID',
-  async (name) => {
-    const called = vi.spyOn(engine, name);
-    const send = (input: string) =>
-      hub.query(`mutation { result: ${name}(input: { ${input} }) { userErrors { code field } } }`);
-    expect(await send('vmid: 7001')).toMatchObject({ errors: [{ extensions: { code: 'BAD_USER_INPUT' } }] });
-    expect(await send('vmid: 4711')).toEqual({
-      data: { result: { userErrors: [{ code: 'TEMPLATE_NOT_FOUND', field: ['input', 'vmid'] }] } },
-    });
-    await send('vmid: 7002');
-    await send('vmid: 7001, clusterId: "cluster1"');
-    expect(called.mock.calls).toMatchObject([
-      [{ clusterId: 'cluster2', vmid: 7002 }],
-      [{ clusterId: 'cluster1', vmid: 7001 }],
-    ]);
-  },
-);
+test.each([
+  ['adoptTemplate', 'adoptTemplate'],
+  ['discardTemplateEdits', 'discardTemplateEdits'],
+  ['restoreTemplate', 'discardTemplateEdits'],
+] as const)('%s looks up the cluster of a VMID', async (name, method) => {
+  const called = vi.spyOn(engine, method).mockClear();
+  const send = (input: string) =>
+    hub.query(`mutation { result: ${name}(input: { ${input} }) { userErrors { code field } } }`);
+  expect(await send('vmid: 7001')).toMatchObject({ errors: [{ extensions: { code: 'BAD_USER_INPUT' } }] });
+  expect(await send('vmid: 4711')).toEqual({
+    data: { result: { userErrors: [{ code: 'TEMPLATE_NOT_FOUND', field: ['input', 'vmid'] }] } },
+  });
+  await send('vmid: 7002');
+  await send('vmid: 7001, clusterId: "cluster1"');
+  expect(called.mock.calls).toMatchObject([
+    [{ clusterId: 'cluster2', vmid: 7002 }],
+    [{ clusterId: 'cluster1', vmid: 7001 }],
+  ]);
+});
 
 test('the `classes` query pages through the classes by name', async () => {
   const names = (await hub.store.prisma.class.findMany({ orderBy: { name: 'asc' } })).map(({ name }) => ({
