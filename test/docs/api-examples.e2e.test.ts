@@ -3,10 +3,11 @@ import { exec, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { parse, print, separateOperations } from 'graphql';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, inject, onTestFinished, test } from 'vitest';
 import { documentedSimulatorPort } from '../../src/cli/commands/demo/conversion.ts';
+import { openBrowser } from '../browser/open-browser.ts';
 import { startDemo } from '../support/demo.ts';
-import { readBlocks, type CodeBlock } from '../support/markdown.ts';
+import { readBlocks, readPage, type CodeBlock } from '../support/markdown.ts';
 
 const documentedUrl = 'http://127.0.0.1:8080';
 const documentedSimulatorUrl = `https://127.0.0.1:${documentedSimulatorPort}`;
@@ -53,7 +54,7 @@ function parseStable(json: string): unknown {
 }
 
 test.each([
-  { file: 'README.md', requests: 8, mutates: true },
+  { file: 'README.md', requests: 9, mutates: true },
   { file: 'docs/reference/graphql.md', requests: 12, mutates: true },
   { file: 'docs/reference/rest.md', requests: 7, mutates: false },
 ])('the examples of $file work in the demo', async ({ file, requests, mutates }) => {
@@ -101,6 +102,45 @@ test("the demo prints the README's conversion, and replicates the new template b
   await expect
     .poll(() => demo.query('{ nodeDistribution(vmid: 130) { nodes { node name } } }'), { interval: 500 })
     .toEqual({ data: { nodeDistribution: { nodes } } });
+  await demo.settle();
+  expect(await demo.listProblems()).toEqual([]);
+});
+
+test.each([
+  { when: 'at once', waits: false },
+  { when: 'after the server has noticed the deletion', waits: true },
+])("the README's undo gives every node the good build, if Recover is pressed $when", async ({ waits }) => {
+  const demo = await startDemo();
+  onTestFinished(() => demo.close());
+  const browser = await openBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  page.setDefaultTimeout(inject('waitLimitMs'));
+  const command = readBlocks('README.md', 'Undo a bad build')[0]?.code ?? '';
+  const [, link = ''] = /\[its page\]\((.+?)\)/.exec(readPage('README.md')) ?? [];
+  const printed = demo.output().replaceAll(/^ {4}/gm, '');
+  expect(printed).toContain(command.replace(documentedSimulatorUrl, demo.simulatorUrl));
+  const listImages = () =>
+    demo.simulator
+      .snapshot()
+      .clusters.flatMap(({ guests, volumes }) =>
+        guests
+          .filter(({ config }) => /^noble(-replica)?$/.test(config['name'] ?? ''))
+          .map(({ node, vmid }) => `${node} ${volumes.find((volume) => volume.vmid === vmid)?.image}`),
+      )
+      .toSorted();
+  expect(listImages()).toEqual(['pve1 noble-2', 'pve2 noble-2', 'pve3 noble-2']);
+
+  await page.goto(link.replace(documentedUrl, demo.url));
+  const images = page.getByRole('table', { name: 'Previous images' });
+  await images.waitFor();
+  await runCurl(command, demo);
+  if (waits) await images.getByText('Deleted build').waitFor();
+  await images.getByRole('button', { name: 'Recover' }).first().click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Recover' }).click();
+
+  await page.locator('.timeline li', { hasText: 'recovered on pve1' }).waitFor();
+  await expect.poll(listImages).toEqual(['pve1 noble-1', 'pve2 noble-1', 'pve3 noble-1']);
   await demo.settle();
   expect(await demo.listProblems()).toEqual([]);
 });

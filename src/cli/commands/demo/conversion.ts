@@ -1,8 +1,11 @@
 /** Lets the demo's user convert a simulated VM to a template, through the simulator's Proxmox API. */
 import { startSimulator, type StartedSimulator, type StartOptions } from '../../../simulator/simulator.ts';
 
-/** The stopped VM that is left for the user to convert, and the user's API token, from `simulator/worlds/demo.yaml`. */
-const example = { clusterId: 'alpha', vmid: 130, token: 'root@pam!admin=demo' };
+/** The stopped VM that is left for the user to convert, from `simulator/worlds/demo.yaml`. */
+const example = { clusterId: 'alpha', vmid: 130 };
+
+/** The user's Proxmox API token, from the same file. */
+export const userToken = 'root@pam!admin=demo';
 
 /** The port in the README's command, which is also the port of a real Proxmox API. */
 export const documentedSimulatorPort = 8006;
@@ -30,6 +33,6 @@ export function describeConversion({ simulator, addresses }: StartedSimulator): 
     `  Convert the VM ${vm.name} to a template, as "qm template ${vm.vmid}" would.`,
     '  Its replicas appear by themselves within two minutes:',
     `    curl -k ${address.url}/api2/json/nodes/${vm.node}/qemu/${vm.vmid}/template \\`,
-    `      -X POST -H 'Authorization: PVEAPIToken=${example.token}'`,
+    `      -X POST -H 'Authorization: PVEAPIToken=${userToken}'`,
   ];
 }

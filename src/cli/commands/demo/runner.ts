@@ -10,10 +10,11 @@ import { CommandFailed } from '../../errors.ts';
 import { formatStepTarget, pluralize } from '../../output/format.ts';
 import { createProgressView, createResultView, type ProgressView } from '../../output/progress.ts';
 import { writeBlocks, writeJson, writeLine } from '../../output/writer.ts';
+import { addGoodBuild, describeUndo, makeBadBuild } from './bad-build.ts';
 import { describeConversion, documentedSimulatorPort, startSimulatorOnPreferredPort } from './conversion.ts';
 import { createExamples } from './examples.ts';
 import { startDemoMirror } from './mirror.ts';
-import { createScaledClock } from './scaled-clock.ts';
+import { createScaledClock, type ScaledClock } from './scaled-clock.ts';
 import { openDemoDirectory, startDemoServer, type DemoDirectory, type DemoServer } from './server.ts';
 import {
   countDemo,
@@ -36,12 +37,13 @@ export interface DemoOptions {
 }
 
 /** Simulated clock speed, as a multiple of real time. */
-const speedFactors = { interactive: 10, unattended: 50, shutdown: 5000 };
+const speedFactors = { interactive: 10, examples: 50, unattended: 50, shutdown: 5000 };
 
 interface Demo {
   readonly options: DemoOptions;
   readonly directory: DemoDirectory;
   readonly running: StartedSimulator;
+  readonly simulatorClock: ScaledClock;
   readonly context: CliContext;
   boot(): Promise<DemoServer>;
 }
@@ -61,7 +63,8 @@ export async function runDemo(options: DemoOptions, context: CliContext): Promis
     writeLine(context.stderr, `Moved the state of an older demo to ${directory.archive}`);
   const mirror = await startDemoMirror(new Date(context.clock.now()));
   try {
-    const world = await directory.readWorld();
+    const stored = await directory.readWorld();
+    const world = isUnattended || directory.isResumed ? stored : addGoodBuild(stored);
     const clock = createScaledClock(
       context.clock,
       isUnattended ? speedFactors.unattended : speedFactors.interactive,
@@ -79,7 +82,7 @@ export async function runDemo(options: DemoOptions, context: CliContext): Promis
       const { addresses } = running;
       const boot = () =>
         startDemoServer({ directory, world, addresses, mirrorUrl: mirror.url, port: options.port, context });
-      const demo = { options, directory, running, context, boot };
+      const demo = { options, directory, running, simulatorClock: clock, context, boot };
       await (isUnattended ? settleTwice(demo) : runInteractive(demo));
     } finally {
       // As in Proxmox, an interrupted task leaves a lock that only root can remove.
@@ -102,15 +105,23 @@ async function runInteractive(demo: Demo): Promise<void> {
   const started = await demo.boot();
   try {
     printIntroduction(demo, started.url);
+    const restoreSpeed = speedUpAfterFirstCopies(started, demo.simulatorClock);
     const view = createProgressView(stdout, clock, createResultView);
     await settle(started, view, signal).finally(() => view.end());
     if (signal.aborted) return;
     const outcome = { ...(await readOutcome(started)), clones: countClones(demo.running) };
     writeBlocks(demo.context, describeOutcome(outcome));
+    await rebuildExample(started, demo);
+    if (signal.aborted) return;
     await deployExamples(started, demo.context);
+    restoreSpeed();
     if (signal.aborted) return;
     demo.directory.saveWorld(demo.running.simulator.snapshot());
-    const suggestions = [...describeNextSteps(started.url), ...describeConversion(demo.running)];
+    const suggestions = [
+      ...describeNextSteps(started.url),
+      ...describeConversion(demo.running),
+      ...describeUndo(demo.running, started.url),
+    ];
     for (const line of ['', ...suggestions, '']) writeLine(stdout, line);
     for (const line of describeExit(demo.directory)) writeLine(stdout, line);
     demo.options.onSettled?.(started, demo.running);
@@ -118,6 +129,28 @@ async function runInteractive(demo: Demo): Promise<void> {
   } finally {
     await started.stop();
   }
+}
+
+/**
+ * The first run is slow enough to watch in the dashboard, but the user only waits for the examples that follow it.
+ * Returns a function that restores the interactive speed.
+ */
+function speedUpAfterFirstCopies({ hub }: DemoServer, clock: ScaledClock): () => void {
+  const offRun = hub.jobs?.events.on('run', ({ status, stepsTotal }) => {
+    if (status === 'FINISHED' && stepsTotal > 0) clock.setSpeed(speedFactors.examples);
+  });
+  return () => {
+    offRun?.();
+    clock.setSpeed(speedFactors.interactive);
+  };
+}
+
+async function rebuildExample(server: DemoServer, { running, context }: Demo): Promise<void> {
+  const { stdout, clock, signal } = context;
+  if (!(await makeBadBuild(running, server.hub))) return;
+  writeLine(stdout, 'Rebuilding noble, so that you have a bad build to undo.');
+  const view = createProgressView(stdout, clock, createResultView);
+  await settle(server, view, signal).finally(() => view.end());
 }
 
 async function deployExamples(server: DemoServer, { stdout, clock, signal }: CliContext): Promise<void> {

@@ -57,14 +57,14 @@ describe('template-hub demo', () => {
   it('reuses its state after a restart', async () => {
     const first = session.start(['demo', '--port', '0']);
     const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphiql/);
-    expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '7' });
+    expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '9' });
     await first.waitFor(/Ctrl-C/);
     const query = async (...args: string[]) =>
       (await runHubInProcess([...args, '--server', url ?? ''], session)).stdout;
     expect(await query('family', 'show', 'debian-13')).toMatch(/^\d{8}\.1 +ready .*latest.*stable/m);
     expect(await query('class', 'show', '1')).toMatch(/ready[^]*Amara Okafor/);
     const stats: unknown = await (await fetch(`${url}/api/templates/stats`)).json();
-    expect(stats).toMatchObject({ total_templates: 13, original_templates: 5, replica_templates: 6 });
+    expect(stats).toMatchObject({ total_templates: 17, original_templates: 6, replica_templates: 9 });
     expect(await first.stop()).toMatchObject({ code: 0, stdout: expect.not.stringContaining('reset') });
     const second = session.start(['demo', '--port', '0']);
     expect(await second.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '0' });
@@ -72,7 +72,7 @@ describe('template-hub demo', () => {
     expect(await second.stop()).toMatchObject({
       code: 0,
       stderr: '',
-      stdout: expect.not.stringContaining('example class'),
+      stdout: expect.not.stringMatching(/example class|Rebuilding/),
     });
     expect(existsSync(join(session.folder, 'data', 'demo', 'template-hub.db'))).toBe(true);
   });
@@ -116,7 +116,7 @@ describe('template-hub demo', () => {
       expect.arrayContaining([original]),
       expect.arrayContaining([original]),
       { nodes: { pve1: { vmid: 111 }, pve2: { name: 'ubuntu-22.04-template-replica' } } },
-      { original_templates: 5, replica_templates: 6, class_templates: 2 },
+      { original_templates: 6, replica_templates: 9, class_templates: 2 },
     ]);
     expect(listDisks('rocky-9')).toMatchObject([{ node: 'pve4' }]);
     const ubuntuDisks = listDisks('ubuntu-22.04');
@@ -136,8 +136,8 @@ describe('template-hub demo', () => {
     expect(listDisks('rocky-9')).toMatchObject([{ node: 'pve4' }, { node: 'pve5' }]);
     expect(listDisks('ubuntu-22.04')).toEqual(ubuntuDisks);
     expect((await runCurlCommands()).at(-1)).toMatchObject({
-      original_templates: 4,
-      replica_templates: 7,
+      original_templates: 5,
+      replica_templates: 10,
       class_templates: 3,
     });
   });
@@ -149,6 +149,6 @@ describe('template-hub demo', () => {
     expect(stopped.code).toBe(0);
     expect(await countInterruptedCopies(join(session.folder, 'data', 'demo'))).toBeGreaterThan(0);
     const { stdout } = await demo('--data-dir', join('data', 'demo'), '--exit-when-settled', '--json');
-    expect(JSON.parse(stdout)).toMatchObject({ replicas: 6, missing: 0, restarted: { clones: 0 } });
+    expect(JSON.parse(stdout)).toMatchObject({ replicas: 8, missing: 0, restarted: { clones: 0 } });
   });
 });
