@@ -245,7 +245,7 @@ function countClones({ simulator }: StartedSimulator): number {
 function printIntroduction(demo: Demo, url: string): void {
   const lines = [
     `Template Hub demo: open ${url} in a browser.`,
-    'All clusters are simulated. The examples are ready in about half a minute.',
+    'All clusters are simulated. The examples are ready in about a minute.',
     `  GraphiQL   ${url}/graphiql`,
     `  state      ${demo.directory.folder} (log: demo.log)`,
     '',
