@@ -32,6 +32,11 @@ export function familyOf(name: string, overrides: object = {}): object {
 export async function openScenario(world: string, options: CliEnvironmentOptions = {}) {
   const scenario = await openCliEnvironment(world, options);
   onTestFinished(() => scenario.close());
+  return addActions(scenario);
+}
+
+/** Adds the actions to an environment that the caller closes, such as one that consecutive tests share. */
+export function addActions(scenario: CliEnvironment) {
   return {
     ...scenario,
     ...createGuestActions(scenario),
