@@ -37,13 +37,13 @@ async function serve(options: SettingOptions, context: CliContext): Promise<void
       'To serve stored data, run: template-hub serve --offline',
     );
   const format = options.json ? 'json' : config.log.format;
-  const { clock, random, folder } = context;
+  const { clock, random, folder, createClient } = context;
   const explain = (error: unknown) => explainStoreError({ url: config.databaseUrl, folder }, error);
   const logger = createLogger({ level: config.log.level, format, output: context.stdout, explain });
   const { createTemplateHub } = await import('../../app/main.ts');
   const { signal } = context;
   const open = (settings: Config) =>
-    createTemplateHub({ config: settings, logger, folder, clock, random, signal });
+    createTemplateHub({ config: settings, logger, folder, clock, random, signal, createClient });
   const hub = await openWithRetry({ config, logger, clock, random, signal, open });
   try {
     if (!hub) return;

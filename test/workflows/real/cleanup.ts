@@ -41,8 +41,8 @@ export async function listContents(cluster: TestCluster, range: VmidRange): Prom
   return contents;
 }
 
-/** Returns the start of the names of a lab's pools. It keeps the cleanup away from those of other labs and runs. */
-export function formatPoolPrefix({ first }: VmidRange): string {
+/** Returns the start of the names of a lab's guests and pools, which no other lab or simultaneous run shares. */
+export function formatNamePrefix({ first }: VmidRange): string {
   return `${testName}-${first}-`;
 }
 
@@ -119,7 +119,7 @@ async function removeBackups(
 }
 
 async function removePools({ client }: TestCluster, range: VmidRange): Promise<void> {
-  const prefixes = splitRange(range).map(formatPoolPrefix);
+  const prefixes = splitRange(range).map(formatNamePrefix);
   for (const pool of await listPools(client))
     if (prefixes.some((prefix) => pool.startsWith(prefix)))
       await client.call({ method: 'DELETE', path: buildPath('pools', pool), schema: z.unknown() });

@@ -87,6 +87,37 @@ test('passes, and leaves the cluster as it was', async () => {
   expect(cluster.describe()).toEqual(before);
 });
 
+test('simultaneous commands with separate ranges pass, and one with an overlapping range is refused', async () => {
+  const cluster = await openCluster();
+  const before = cluster.describe();
+  const startIn = (range: string) => cluster.start(shortWorkflow, { PROXMOX_TEST_VMIDS: range }).result;
+  const results = [startIn('70000-70019'), startIn('70020-70039')];
+  await Promise.all([cluster.waitForGuest(/^hubtest-70000-/), cluster.waitForGuest(/^hubtest-70020-/)]);
+  // No guest has one of these VMIDs yet.
+  expect(await startIn('70039-70058')).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('70020-70039'),
+  });
+  expect(await Promise.all(results)).toMatchObject([{ code: 0 }, { code: 0 }]);
+  expect(cluster.describe()).toEqual(before);
+});
+
+test("leaves templates outside the range alone, even if they have the workflow's names", async () => {
+  const cluster = await openCluster();
+  const template = { template: true, disks: [{ key: 'scsi0', storage: 'local-lvm', size: '1G' }] };
+  for (const guest of [
+    { vmid: 69_999, node: 'pve2', name: 'hubtest-70000-1-noble' },
+    { vmid: 70_020, node: 'pve3', name: 'hubtest-70000-1-noble-replica' },
+  ])
+    await cluster.simulator.control({ do: 'add-guest', guest: { ...template, ...guest } });
+  const before = cluster.describe();
+  const run = cluster.start(shortWorkflow);
+  await cluster.waitForGuest(/^incomplete-.*hubtest-70000-1-noble/);
+  run.child.kill('SIGINT');
+  await run.result;
+  expect(cluster.describe()).toEqual(before);
+});
+
 test("fails if a replica's disk is overwritten, and still cleans up", async () => {
   const cluster = await openCluster();
   const before = cluster.describe();

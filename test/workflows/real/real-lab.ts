@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import type { Clock } from '../../../src/lib/clock.ts';
 import { formatEndpoint } from '../../../src/lib/endpoint.ts';
 import { clusterId, vmidsPerWorkflow, type Lab, type Labels, type LabSettings } from '../support/lab.ts';
-import { formatPoolPrefix } from './cleanup.ts';
+import { formatNamePrefix } from './cleanup.ts';
 import type { TestCluster } from './cluster.ts';
+import { confineClient, requireInRange } from './confinement.ts';
 import { ServerProcess } from './server-process.ts';
 import type { Settings } from './settings.ts';
 import { isInRange, type VmidRange } from './vmids.ts';
@@ -38,7 +39,7 @@ export interface LabPlace {
 const slackMs = 7 * 60_000;
 
 /**
- * Builds a clusters file that confines the server to a VMID range. It trusts, selects and creates only guests in that
+ * Builds a clusters file with which the server trusts, selects and creates only guests in a VMID
  * range, and takes no other guest for a replica.
  */
 function buildClustersFile(
@@ -75,7 +76,7 @@ export async function openRealLab(
     join(folder, 'clusters.json'),
     JSON.stringify(buildClustersFile(site, range, settings), null, 2),
   );
-  const server = new ServerProcess(folder, { [`PVE_TOKEN_${clusterId.toUpperCase()}`]: site.token });
+  const server = new ServerProcess(folder, range, { [`PVE_TOKEN_${clusterId.toUpperCase()}`]: site.token });
   await server.start();
   let isRunning = true;
   const stop = (cause: 'SIGTERM' | 'SIGKILL') => {
@@ -84,20 +85,26 @@ export async function openRealLab(
   };
   const needSimulator = () => Promise.reject(new Error('This workflow must declare needsSimulatorFor'));
   return {
-    client: cluster.client,
+    client: confineClient(cluster.client, range),
     nodes: cluster.nodes,
     storage: cluster.storage,
     bridge: cluster.bridge,
     firstVmid: range.first,
     namePrefix,
-    poolPrefix: formatPoolPrefix(range),
+    poolPrefix: formatNamePrefix(range),
     containerArchive: site.containerArchive,
     backupStorage: cluster.backupStorage,
     slackMs,
     isOwnGuest: ({ vmid }) => isInRange(range, vmid),
     isOwnProblem: ({ vmid, message }) => isInRange(range, vmid) || message.includes(namePrefix),
-    writeLabel: labels.writeLabel,
-    readLabel: labels.readLabel,
+    writeLabel: async (guest, label) => {
+      requireInRange(range, guest);
+      return labels.writeLabel(guest, label);
+    },
+    readLabel: async (guest) => {
+      requireInRange(range, guest);
+      return labels.readLabel(guest);
+    },
     query: (source, shape) => server.query(source, shape),
     get: (path, shape) => server.get(path, shape),
     runCommand: (command) => server.runCommand(command),

@@ -6,15 +6,16 @@ import prettyMilliseconds from 'pretty-ms';
 import { sleepUnlessAborted, type Clock } from '../../../src/lib/clock.ts';
 import { describeError, HubError } from '../../../src/lib/hub-error.ts';
 import { runWorkflow } from '../support/workflow.ts';
-import { listContents, removeContents, type CleanupContext } from './cleanup.ts';
+import { formatNamePrefix, listContents, removeContents, type CleanupContext } from './cleanup.ts';
 import type { TestCluster } from './cluster.ts';
+import { confineClient } from './confinement.ts';
 import { Fixtures, listUsedRanges, revokeToken, testName } from './fixtures.ts';
 import { chooseLabelMethod } from './labels.ts';
 import { openRealLab, type LabPlace, type Site } from './real-lab.ts';
 import { selectCases, type TestCase } from './selection.ts';
 import type { Settings } from './settings.ts';
 import { unlockGuest } from './unlock.ts';
-import { formatRange, splitRange, type VmidRange } from './vmids.ts';
+import { formatRange, overlaps, splitRange, type VmidRange } from './vmids.ts';
 
 export interface RunOptions {
   readonly settings: Settings;
@@ -37,8 +38,9 @@ export class TestRun {
   #passed = 0;
 
   constructor(options: RunOptions) {
-    const { cluster, settings, clock } = options;
-    this.#options = options;
+    const { settings, clock } = options;
+    const cluster = { ...options.cluster, client: confineClient(options.cluster.client, settings.range) };
+    this.#options = { ...options, cluster };
     this.#tasks = {
       client: cluster.client,
       now: () => clock.now(),
@@ -110,10 +112,11 @@ export class TestRun {
   async #requireEmptyRange(): Promise<void> {
     const { cluster, settings } = this.#options;
     const vmids = formatRange(settings.range);
-    if ((await listUsedRanges(cluster.client)).includes(vmids))
+    const used = (await listUsedRanges(cluster.client)).find((other) => overlaps(settings.range, other));
+    if (used !== undefined)
       throw new HubError(
         'RANGE_IN_USE',
-        `Another run uses the VMIDs ${vmids}. If it was interrupted, run:\n  ${cleanupCommand}`,
+        `Another run uses the VMIDs ${used}. If it was interrupted, run:\n  PROXMOX_TEST_VMIDS=${used} ${cleanupCommand}`,
       );
     const contents = await listContents(cluster, settings.range);
     const advice = `The VMIDs ${vmids} are not unused. Change PROXMOX_TEST_VMIDS. They hold:`;
@@ -149,7 +152,7 @@ export class TestRun {
       await sleepUnlessAborted(clock, position * startGapMs, signal);
       for (let next = queue.shift(); next && !signal.aborted; next = queue.shift()) {
         const [index, testCase] = next;
-        const name = `${testName}-${index + 1}`;
+        const name = `${formatNamePrefix(range)}${index + 1}`;
         await this.#runCase(site, testCase, { range, namePrefix: `${name}-`, folder: join(folder, name) });
         await removeContents(cluster, range, this.#tasks);
       }

@@ -8,12 +8,15 @@ import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
+import manifest from '../../../package.json' with { type: 'json' };
 import { describeError, HubError } from '../../../src/lib/hub-error.ts';
 import { confirmCommand } from '../../campaigns/fault/support/printed-commands.ts';
 import type { Outcome } from '../../cli/support.ts';
+import type { VmidRange } from './vmids.ts';
 
-const program = fileURLToPath(new URL('../../../bin/template-hub.js', import.meta.url));
-const exitWithParent = new URL('exit-with-parent.ts', import.meta.url).href;
+const program = fileURLToPath(new URL('confined-server.ts', import.meta.url));
+/** The heap options that `bin/template-hub.js` gives a server. */
+const nodeFlags = manifest.config.nodeFlags.split(' ');
 const requestLimitMs = 60_000;
 /** A crash breaks the server's connections a moment before its exit is reported. */
 const exitGraceMs = 5000;
@@ -29,6 +32,7 @@ const responseSchema = z.object({
 
 export class ServerProcess {
   readonly #folder: string;
+  readonly #range: VmidRange;
   readonly #environment: Readonly<Record<string, string | undefined>>;
   readonly #apiToken = randomBytes(24).toString('hex');
   #child: ChildProcess | undefined;
@@ -38,10 +42,12 @@ export class ServerProcess {
 
   /**
    * @param folder - Holds `clusters.json`, and gets the database and the log.
+   * @param range - The only guests that the server can change.
    * @param secrets - Further environment variables.
    */
-  constructor(folder: string, secrets: Readonly<Record<string, string>>) {
+  constructor(folder: string, range: VmidRange, secrets: Readonly<Record<string, string>>) {
     this.#folder = folder;
+    this.#range = range;
     const inherited = Object.entries(process.env).filter(([name]) => inheritedNames.test(name));
     this.#environment = {
       ...Object.fromEntries(inherited),
@@ -53,9 +59,10 @@ export class ServerProcess {
 
   /** Returns once the server listens. @throws {HubError} `SERVER_FAILED` if it exits first. */
   start(): Promise<void> {
+    const { first, last } = this.#range;
     const child = spawn(
       process.execPath,
-      ['--import', exitWithParent, program, 'serve', '--port', '0', '--json'],
+      [...nodeFlags, program, String(first), String(last), 'serve', '--port', '0', '--json'],
       {
         cwd: this.#folder,
         env: this.#environment,

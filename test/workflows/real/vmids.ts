@@ -29,3 +29,9 @@ export function isInRange({ first, last }: VmidRange, vmid: number | null | unde
 export function formatRange({ first, last }: VmidRange): string {
   return `${first}-${last}`;
 }
+
+/** @param other - A range in the form of `formatRange`. */
+export function overlaps(range: VmidRange, other: string): boolean {
+  const [first = 0, last = 0] = other.split('-').map(Number);
+  return first <= range.last && range.first <= last;
+}
