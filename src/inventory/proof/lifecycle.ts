@@ -38,6 +38,11 @@ export function isLifecycleChange(type: string): boolean {
   return actions.has(type) && actions.get(type) !== 'migrate';
 }
 
+/** Returns whether tasks of this type destroy a guest. */
+export function isDestruction(type: string): boolean {
+  return actions.get(type) === 'destroy';
+}
+
 /**
  * Decides a template's history by the last creation, conversion or restore since its VMID was destroyed. The history is
  * unknown if there is none, or if tasks are missing: a node is offline, or the tasks do not lead to the guest's node.

@@ -57,6 +57,8 @@ export interface TemplateCache {
   free: Set<number>;
   /** VMIDs that are in use but absent from the cluster's resource list. */
   taken: Set<number>;
+  /** The conflicts with the guest list that the last scan ended with (see `repetition.ts`). */
+  conflicts: readonly string[];
   /** The Proxmox version of each online node, and when it was fetched (in epoch milliseconds). */
   versions: Map<string, { version: string; readAt: number }>;
   /**
@@ -76,6 +78,7 @@ export function createTemplateCache(): TemplateCache {
     pools: new Map(),
     free: new Set(),
     taken: new Set(),
+    conflicts: [],
     versions: new Map(),
     plugins: new Map(),
   };

@@ -9,7 +9,8 @@ import {
   type ObservedTemplate,
 } from '../observation.ts';
 import { fingerprintRow, type TemplateCache } from './cache.ts';
-import { readGuest } from './guests.ts';
+import { findFreeVmids, readGuest } from './guests.ts';
+import { listConflicts, repeatUntilStable, type Pass } from './repetition.ts';
 import { isUnfinished } from './unfinished.ts';
 import { checkTemplateVolumes } from './volumes.ts';
 
@@ -30,13 +31,29 @@ export interface ConfirmOptions {
  * should plan again with the result.
  */
 export async function confirmObservation(options: ConfirmOptions): Promise<ClusterObservation> {
-  const { observation, nodes } = options;
-  const names = observation.nodes.filter(({ name, state }) => nodes.includes(name) && state === 'ONLINE');
-  const live = await Promise.all(names.map(({ name }) => confirmNode(name, options)));
-  const withNodes = live.reduce(replaceNode, observation);
+  const { result: withNodes } = await repeatUntilStable(() => confirmNodes(options), options.cache.conflicts);
   const confirmed = await checkTemplateVolumes(await rereadSources(withNodes, options), options);
   options.cache.guests.pack();
   return confirmed;
+}
+
+/** As in a scan, a template that no node lists any more is gone only if its VMID is free. */
+async function confirmNodes(options: ConfirmOptions): Promise<Pass<ClusterObservation>> {
+  const { client, observation, nodes, cache, signal } = options;
+  const names = observation.nodes.filter(({ name, state }) => nodes.includes(name) && state === 'ONLINE');
+  const live = await Promise.all(names.map(({ name }) => confirmNode(name, options)));
+  const current = live.reduce(replaceNode, observation);
+  const listed = new Set(current.guests.map(({ vmid }) => vmid));
+  const absent = observation.templates.map(({ vmid }) => vmid).filter((vmid) => !listed.has(vmid));
+  const free = await findFreeVmids(client, { vmids: absent, cache, signal });
+  const unconfirmed = absent.filter((vmid) => !free.includes(vmid));
+  return {
+    result: { ...current, gone: [...current.gone, ...free].sort((a, b) => a - b) },
+    conflicts: listConflicts(
+      live.flatMap(({ templates }) => templates),
+      unconfirmed,
+    ),
+  };
 }
 
 /** A node's current guests. If listing them fails, the previous data is kept and `failure` is set. */
@@ -60,9 +77,12 @@ async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveN
       rows.filter(({ template }) => template).map((row) => readTemplate(row, options)),
     );
     const names = new Map(rows.map(({ vmid, name }) => [vmid, name]));
-    const templates = read.filter(
-      ({ vmid, details }) => !isUnfinished({ vmid, name: names.get(vmid) }, details, observation.storages),
-    );
+    // The configuration is newer than the list, and decides whether the guest is still a template.
+    const templates = read
+      .filter(({ isRead, failure }) => isRead || failure)
+      .filter(
+        ({ vmid, details }) => !isUnfinished({ vmid, name: names.get(vmid) }, details, observation.storages),
+      );
     const finished = new Set(templates.map(({ vmid }) => vmid));
     const guests = rows.map((row) => ({
       ...toGuest({ ...row, template: row.template && finished.has(row.vmid) }),

@@ -20,6 +20,7 @@ import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } 
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 import { checkStoragePlugins } from './plugins.ts';
+import { listConflicts, repeatUntilStable, type Pass } from './repetition.ts';
 import { isUnfinished } from './unfinished.ts';
 import { checkTemplateVolumes, expireVolumeChecks } from './volumes.ts';
 import { summarizeScan } from './watch.ts';
@@ -49,7 +50,8 @@ export interface ObserveOptions {
 /**
  * Scans a cluster with three cluster-wide requests, plus one request for each incomplete copy, one for each template
  * that is new, changed or no longer listed, and one for each storage of those templates.
- * Occasionally also repeats these (see `schedule.ts`) and requests each node's version. An unreachable cluster is
+ * Lists the guests again if one changes meanwhile (see `repetition.ts`).
+ * Occasionally also repeats the reads (see `schedule.ts`) and requests each node's version. An unreachable cluster is
  * reported in the result; the promise rejects only if the scan is aborted.
  */
 export async function observeCluster(options: ObserveOptions): Promise<ClusterObservation> {
@@ -64,16 +66,21 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
     return describeUnreachable(clusterId, at, reason);
   };
   if (failure) return reportUnreachable(failure);
-  const read = async () => {
+  const runPass = async (): Promise<Pass<ScanData | ClusterLists>> => {
     const lists = await listCluster(client, status, signal);
-    if (!lists.resources) return reportUnreachable(lists.failure);
+    if (!lists.resources) return { result: lists, conflicts: [] };
+    const result = await collectGuests(options, { at, lists, resources: lists.resources });
+    const reads = result.guestReads.map(({ row: { vmid, node }, failure }) => ({ vmid, node, failure }));
+    return { result, conflicts: listConflicts(reads, result.unconfirmed) };
+  };
+  const read = async () => {
     try {
       expireChanged(options);
-      const observation = await checkTemplateVolumes(
-        await observeGuests(options, { at, lists, resources: lists.resources }),
-        options,
-      );
-      cache.lastScan = summarizeScan(lists.resources, observation);
+      const { result, conflicts } = await repeatUntilStable(runPass, cache.conflicts);
+      cache.conflicts = conflicts;
+      if (!('guestReads' in result)) return reportUnreachable(result.failure);
+      const observation = await checkTemplateVolumes(assembleObservation(result), options);
+      cache.lastScan = summarizeScan(result.resources, observation);
       return { ...(await checkStoragePlugins(observation, options)), trust: options.trust };
     } finally {
       cache.guests.pack();
@@ -116,10 +123,10 @@ function contradictsVolumeCheck(
   return (diskCreatedAt?.getTime() ?? 0) > (details.diskCreatedAt ?? Infinity);
 }
 
-async function observeGuests(
+async function collectGuests(
   options: ObserveOptions,
   { at, lists, resources }: { at: number; lists: ClusterLists; resources: ClusterResources },
-): Promise<ClusterObservation> {
+): Promise<ScanData> {
   const { client, clusterId, cache, signal, maxAgeMs } = options;
   const guests = resources.guests.sort((a, b) => a.vmid - b.vmid);
   const known = new Set(options.known.map(({ vmid }) => vmid));
@@ -166,19 +173,7 @@ async function observeGuests(
   );
   const unconfirmed = absent.filter((vmid) => !free.includes(vmid));
   const guestReads = [...read, ...sources];
-  return assembleObservation({
-    clusterId,
-    at,
-    lists,
-    resources,
-    nodes,
-    guestReads,
-    offline,
-    known,
-    free,
-    unconfirmed,
-    cache,
-  });
+  return { clusterId, at, lists, resources, nodes, guestReads, offline, known, free, unconfirmed, cache };
 }
 
 /** Lists the source VMIDs recorded in the guests' lineage markers, except for sources in other clusters. */

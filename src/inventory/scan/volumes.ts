@@ -2,12 +2,14 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { hasVolume, listStorageContent } from '../../proxmox/endpoints/storages.ts';
+import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { readStorageNodes } from '../cluster-facts.ts';
 import { isCopiedDisk } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
+import { isDestruction } from '../proof/lifecycle.ts';
 import type { TemplateCache } from './cache.ts';
 import { isRetryDue, type ScanInterval } from './schedule.ts';
 
@@ -164,9 +166,19 @@ async function findMissingDisks(
       missing.push(disk.drive);
   }
   if (missing.length === 0) return missing;
+  if (await isBeingDestroyed(template, check)) return undefined;
   // The guest or its disk may have moved between the two requests.
   const config = await getGuestConfig(check.client, template, { signal: check.signal });
   return config.digest === digest ? missing : undefined;
+}
+
+/** Proxmox deletes a guest's disks before its configuration, and sets no lock meanwhile (`destroy_vm` in qemu-server). */
+async function isBeingDestroyed(
+  { node, vmid }: ObservedTemplate,
+  { client, signal }: VolumeCheck,
+): Promise<boolean> {
+  const tasks = await ignoreProxmoxError(listNodeTasks(client, node, { source: 'active', vmid, signal }));
+  return tasks?.some(({ running, type }) => running && isDestruction(type)) ?? false;
 }
 
 const diskContent = { qemu: 'images', lxc: 'rootdir' };

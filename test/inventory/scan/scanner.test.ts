@@ -244,17 +244,19 @@ describe('an incomplete scan', () => {
       failure: { code: 'GUEST_LIST_INCOMPLETE' },
     });
     const requested = ['/access/permissions', '/cluster/nextid?vmid=100', '/cluster/nextid?vmid=101'];
-    expect(cluster.takeCalls()).toEqual([...requested, ...lists, ...versions].sort());
+    const repeated = [...requested, '/cluster/resources', '/version'];
+    expect(cluster.takeCalls()).toEqual([...requested, ...repeated, ...lists, ...versions].sort());
   });
 
   it('checks only a few VMIDs per scan if many templates are absent from the guest list', async () => {
     const hidden = [300, 301, 302, 303, 304];
     for (const vmid of hidden) cluster.guests.push(fakeTemplate(vmid, 'pve3', { hidden: true }));
     const countProbes = (calls: string[]) => calls.filter((call) => call.includes('nextid')).length;
-    expect((await observe(...hidden, 400)).gone).toEqual([]);
-    expect(countProbes(cluster.takeCalls())).toBe(3);
+    // The first scan makes two passes. Each stops after three VMIDs that are in use.
     expect((await observe(...hidden, 400)).gone).toEqual([400]);
-    expect(countProbes(cluster.takeCalls())).toBeLessThan(6);
+    expect(countProbes(cluster.takeCalls())).toBe(7);
+    expect((await observe(...hidden, 400)).gone).toEqual([400]);
+    expect(countProbes(cluster.takeCalls())).toBe(3);
   });
 
   it('does not report a template as deleted if the check of its VMID fails', async () => {

@@ -155,6 +155,9 @@ function joinTemplates(
         ...readSelection(undefined, row),
         profile: describeTemplate(vmid, index),
         row,
+        isChanging:
+          observation.complete &&
+          observation.guests.some((guest) => guest.vmid === vmid && guest.template === false),
         lineage: lineageOf(vmid),
         ...assessIntegrity(vmid, context),
       });
@@ -200,6 +203,11 @@ export interface PlanTemplate extends IntegrityResult {
   row?: PlanRow;
   /** The template's scan result, or undefined if the scan could not read the template. */
   observed?: ObservedTemplate & { details: TemplateDetails };
+  /**
+   * Whether a scan without failures found an ordinary guest under this VMID, as during a rebuild. The template counts
+   * as gone only a few seconds later, when Proxmox's list agrees.
+   */
+  isChanging?: boolean;
 }
 
 export type ObservedPlanTemplate = PlanTemplate & { observed: NonNullable<PlanTemplate['observed']> };

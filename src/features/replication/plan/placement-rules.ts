@@ -249,6 +249,7 @@ export const postponedReason: Reason = {
 
 /** Returns the reason a source cannot currently be copied to any node, if there is one. */
 export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Reason | undefined {
+  if (source.isChanging) return postponedReason;
   if (!source.observed || !isOnline(model, source.node)) {
     const message = `The scan could not read template ${source.vmid} on node ${source.node ?? 'unknown'}`;
     return { code: 'SOURCE_UNAVAILABLE', message };
