@@ -4,12 +4,15 @@ import type { Clock } from '../../../lib/clock.ts';
 export interface ScaledClock extends Clock {
   /** Sets the speed as a multiple of the underlying clock's speed. */
   setSpeed(factor: number): void;
+  /** Releases all timers, so that the process can exit. Pending and later sleeps never end. */
+  stop(): void;
 }
 
 /** Creates a clock that runs `factor` times as fast as `clock`. */
 export function createScaledClock(clock: Clock, factor: number): ScaledClock {
   let base = { at: clock.now(), real: clock.now(), factor };
   let changed = new AbortController();
+  let isStopped = false;
   const now = () => base.at + (clock.now() - base.real) * base.factor;
 
   /** Sleeps, but returns early if the speed changes. */
@@ -22,11 +25,17 @@ export function createScaledClock(clock: Clock, factor: number): ScaledClock {
     }
   }
 
+  function interruptSleeps(): void {
+    changed.abort();
+    changed = new AbortController();
+  }
+
   return {
     now,
     sleep: async (ms, signal) => {
       const end = now() + ms;
       for (;;) {
+        if (isStopped) await new Promise<never>(() => undefined);
         const before = changed;
         await sleepUnchanged(end - now(), signal);
         if (before === changed) return;
@@ -34,8 +43,11 @@ export function createScaledClock(clock: Clock, factor: number): ScaledClock {
     },
     setSpeed: (faster) => {
       base = { at: now(), real: clock.now(), factor: faster };
-      changed.abort();
-      changed = new AbortController();
+      interruptSleeps();
+    },
+    stop: () => {
+      isStopped = true;
+      interruptSleeps();
     },
   };
 }

@@ -85,6 +85,8 @@ async function serveSimulator(options: SimulatorOptions, context: CliContext): P
   } finally {
     await mirror?.close();
     await running.close();
+    // Simulated tasks would keep the process alive until they finish.
+    clock.stop();
   }
 }
 

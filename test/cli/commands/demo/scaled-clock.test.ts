@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createScaledClock } from '../../../../src/cli/commands/demo/scaled-clock.ts';
 import { ManualClock } from '../../../support/manual-clock.ts';
 
@@ -32,4 +32,17 @@ it("a scaled clock's sleep() rejects when its signal is aborted", async () => {
   const sleeping = createScaledClock(new ManualClock(0), 10).sleep(1000, controller.signal);
   controller.abort(new Error('enough'));
   await expect(sleeping).rejects.toThrow('enough');
+});
+
+it('a stopped clock holds no timer and wakes nobody', async () => {
+  const clock = new ManualClock(0);
+  const fast = createScaledClock(clock, 10);
+  const wake = vi.fn();
+  void fast.sleep(1000).finally(wake);
+  fast.stop();
+  void fast.sleep(1000).finally(wake);
+  await clock.advance(0);
+  expect(clock.sleeping).toBe(0);
+  await clock.advance(1000);
+  expect(wake).not.toHaveBeenCalled();
 });
