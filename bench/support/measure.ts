@@ -42,7 +42,7 @@ export async function measure(
   const before = await server.readUsage();
   const result = await fire(server, request, seconds, firstIteration);
   const after = await server.readUsage();
-  const failed = result.non2xx + result.errors;
+  const failed = result.non2xx + result.errors + result.mismatches;
   if (failed > 0 || result.requests.total === 0) {
     throw new Error(`${fill(request.path, 0)}: ${failed} of ${result.requests.total} requests failed`);
   }
@@ -68,7 +68,9 @@ function fire({ url }: PinnedServer, request: BenchRequest, duration: number, fi
   // Build constant requests only once. Otherwise the client becomes the bottleneck.
   const isSame = typeof path === 'string' && typeof body !== 'function';
   const requests = [{ method, headers, ...(isSame ? create() : { setupRequest }) }];
-  return autocannon({ url, connections, duration, requests });
+  // GraphQL reports a failed field with HTTP 200.
+  const verifyBody = (response: unknown) => !String(response).includes('"errors":');
+  return autocannon({ url, connections, duration, requests, verifyBody });
 }
 
 function fill(text: PerRequest, iteration: number): string {
