@@ -5,6 +5,7 @@ import { describeConfigChanges, describeRestartRequired, describeSettings } from
 import { isBehindProxy } from '../config/environment.ts';
 import { findDashboardUrl } from '../config/server-url.ts';
 import { createFamilyService } from '../features/families/index.ts';
+import { abandonEvaluations } from '../features/placements/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import { createProblemService, readEditedRuleProblems } from '../features/status/index.ts';
 import type { Services } from '../graphql/services.ts';
@@ -126,10 +127,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     start: async () => {
       ({ port } = await server.listen());
       await recordScanInterval(dependencies, config);
-      if (await isAuthUnconfigured(config, store)) {
-        logger.warn(isBehindProxy(config) ? proxyWarning : openWarning);
-        if (config.corsOrigins?.length) logger.warn(corsNeedsAuthMessage);
-      }
+      await logMissingAuth(options, store);
       sender.start();
       pruner.start();
       await clusters.start();
@@ -147,10 +145,19 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       return [...(isRenewed ? ['server TLS certificate'] : []), ...changes, ...restartRequired];
     },
     stop: async () => {
-      await Promise.all([server.close(), clusters.stop(), sender.stop(), pruner.stop()]);
+      // Requests that are in progress still get their evaluation.
+      const closed = server.close();
+      const abandon = () => closed.then(() => abandonEvaluations(store));
+      await Promise.all([closed, clusters.stop(abandon), sender.stop(), pruner.stop()]);
       await store.close();
     },
   };
+}
+
+async function logMissingAuth({ config, logger }: TemplateHubOptions, store: Store): Promise<void> {
+  if (!(await isAuthUnconfigured(config, store))) return;
+  logger.warn(isBehindProxy(config) ? proxyWarning : openWarning);
+  if (config.corsOrigins?.length) logger.warn(corsNeedsAuthMessage);
 }
 
 async function logEditedRules({ config, logger }: TemplateHubOptions, store: Store): Promise<void> {
@@ -207,7 +214,11 @@ interface ReloadableServices {
    * a time.
    */
   replace(config: Config, record: () => Promise<void>): Promise<readonly string[]>;
-  stop(): Promise<void>;
+  /**
+   * @param abandon - Ends the work that the services would wait for. It is called once they have been told to stop, so
+   *   that no step counts as failed. A command never starts the services, and finishes its work instead.
+   */
+  stop(abandon: () => Promise<void>): Promise<void>;
 }
 
 function createReloadableServices(
@@ -216,6 +227,7 @@ function createReloadableServices(
 ): ReloadableServices {
   let config = initialConfig;
   let services = open(initialConfig);
+  let started = false;
   let stopped = false;
   let pendingReload: Promise<unknown> = Promise.resolve();
   const replaceNow = async (nextConfig: Config, record: () => Promise<void>) => {
@@ -238,17 +250,20 @@ function createReloadableServices(
   };
   return {
     current: () => services,
-    start: () => services.start(),
+    start: () => {
+      started = true;
+      return services.start();
+    },
     replace: (nextConfig, record) => {
       const replaced = pendingReload.then(() => replaceNow(nextConfig, record));
       // A failed reload is reported to the caller and must not affect later reloads.
       pendingReload = replaced.catch(() => undefined);
       return replaced;
     },
-    stop: async () => {
+    stop: async (abandon) => {
       stopped = true;
       await pendingReload;
-      await services.stop();
+      await Promise.all([services.stop(), started ? abandon() : undefined]);
     },
   };
 }

@@ -11,6 +11,7 @@ import {
 import { LeaseLostError, type JobEvents, type JobLogger, type JobService } from '../jobs/index.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { coalesce } from '../lib/concurrency.ts';
+import { isShutdown } from '../lib/shutdown.ts';
 import type { Store } from '../store/store.ts';
 import type { OptionalFeatures } from './optional-features.ts';
 
@@ -150,7 +151,7 @@ export async function runStage<Result>(
     await recordStageSuccess(store, scope).catch(logUnrecorded);
     return result;
   } catch (error) {
-    if (signal?.aborted || error instanceof LeaseLostError) throw error;
+    if (signal?.aborted || error instanceof LeaseLostError || isShutdown(error)) throw error;
     logger.error({ err: error, ...scope }, 'A stage failed and will be retried');
     await recordStageFailure(store, scope).catch(logUnrecorded);
     throw error;

@@ -1,3 +1,4 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import PQueue from 'p-queue';
 import { sleepUnlessAborted, type Clock } from './clock.ts';
 
@@ -105,6 +106,17 @@ export async function withDeadline<Result>(
   } finally {
     deadline.abort();
     await timer;
+  }
+}
+
+/**
+ * Iterates over `items`, and lets the event loop handle requests, timers and signals between two of them. Awaiting a
+ * query is not enough for that, because SQLite answers synchronously.
+ */
+export async function* inTurns<Item>(items: readonly Item[]): AsyncGenerator<Item> {
+  for (const [index, item] of items.entries()) {
+    if (index > 0) await yieldToEventLoop();
+    yield item;
   }
 }
 

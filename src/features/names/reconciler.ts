@@ -1,3 +1,4 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { JobService } from '../../jobs/index.ts';
 import { createLimiter, createWakeSignal, type PassRunner, type Limiter } from '../../lib/concurrency.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
@@ -141,7 +142,8 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
   const { store, clock, random, logger, jobs, signal, inSync } = options;
   const clusterId = cluster.evaluation.id;
   const find = (candidate: TaggedCluster) => findTagDrift(store.prisma, candidate, clock.now());
-  const drift = await options.comparisons.run(() => find(cluster), signal);
+  // SQLite answers synchronously, so the comparisons of all clusters would otherwise block every request.
+  const drift = await options.comparisons.run(() => yieldToEventLoop(cluster).then(find), signal);
   if (!hasWork(drift)) {
     if (!drift.isWaiting) inSync.add(cluster.evaluation);
     return true;

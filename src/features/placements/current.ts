@@ -5,7 +5,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { chunk } from '../../store/chunk.ts';
+import { inTurns } from '../../lib/concurrency.ts';
+import { ShutdownError } from '../../lib/shutdown.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
 import { evaluateCluster, type ClusterEvaluation, type Evaluation } from './evaluate.ts';
@@ -33,6 +34,17 @@ interface Cache {
 
 const caches = new WeakMap<object, Cache>();
 
+/** The database clients of the servers that are stopping. */
+const abandoned = new WeakSet<object>();
+
+/**
+ * Makes the running evaluation of a store, and every later one, fail before its next cluster. A server calls this when
+ * it stops, because evaluating many large clusters takes longer than a shutdown may.
+ */
+export function abandonEvaluations(store: Store): void {
+  abandoned.add((store.unscoped ?? store).prisma);
+}
+
 /**
  * Returns the current evaluation of the clusters in the store's access scope. A scope with an `ownerId`, such as a
  * teacher's, includes no clusters.
@@ -41,6 +53,8 @@ const caches = new WeakMap<object, Cache>();
  * cluster in it. Callers can therefore detect changes by comparing references.
  *
  * Must not be called inside a transaction.
+ *
+ * @throws {ShutdownError} After `abandonEvaluations`. A partial evaluation is never returned or cached.
  */
 export async function readEvaluation({ store, clock }: EvaluationContext): Promise<Evaluation> {
   const root = store.unscoped ?? store;
@@ -87,9 +101,6 @@ export function createAliasAvoider(context: EvaluationContext, clusterId: string
  */
 const maxChanges = 50_000;
 
-/** The number of clusters that are read from the database at once, which limits memory use. */
-const clustersPerSnapshot = 5;
-
 async function refresh(
   store: Store,
   now: number,
@@ -120,9 +131,11 @@ async function refresh(
   );
   const evaluate = async (staleIds: readonly string[], links: Evaluation['links']): Promise<Evaluation> => {
     const catalog = { ...shared.catalog, links };
-    for (const batch of chunk(staleIds, clustersPerSnapshot))
-      for (const snapshot of await readClusterSnapshots(prisma, batch, databaseId, now))
+    for await (const id of inTurns(staleIds)) {
+      if (abandoned.has(prisma)) throw new ShutdownError();
+      for (const snapshot of await readClusterSnapshots(prisma, [id], databaseId, now))
         clusters.set(snapshot.id, evaluateCluster(snapshot, catalog));
+    }
     return { ...catalog, clusters: [...clusters.values()].sort((a, b) => compareStrings(a.id, b.id)) };
   };
   const stale = ids.filter((id) => !clusters.has(id));

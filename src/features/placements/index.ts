@@ -55,7 +55,7 @@ export {
   type AliasPlacement,
 } from './aliases/alias.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
-export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
+export { abandonEvaluations, createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
 export {
   formatWorkKey,
   parseUpcomingWork,

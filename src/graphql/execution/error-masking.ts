@@ -1,6 +1,7 @@
 import { PothosValidationError } from '@pothos/core';
 import { GraphQLError, type ExecutionResult } from 'graphql';
 import { handleStreamOrSingleExecutionResult, type Plugin } from 'graphql-yoga';
+import { isShutdown } from '../../lib/shutdown.ts';
 import type { Logger } from '../../telemetry/logger.ts';
 import type { GraphqlContext } from '../context.ts';
 
@@ -57,6 +58,8 @@ function maskError(error: GraphQLError, { logger, requestId, redaction }: MaskOp
       code: typeof code === 'string' ? code : 'BAD_USER_INPUT',
     });
   }
+  if (isShutdown(originalError))
+    return rewrite(error, 'The server is shutting down.', { code: 'NOT_AVAILABLE' });
   logger.error({ requestId, err: originalError, path: error.path }, 'GraphQL field failed');
   const message = `Internal server error. See the server log for request ID ${requestId}.`;
   return rewrite(error, message, { code: 'INTERNAL_SERVER_ERROR', requestId });

@@ -1,0 +1,84 @@
+/** Tests what an evaluation of several clusters means for the rest of the process, and for its shutdown. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createTemplateHub } from '../../src/app/main.ts';
+import { abandonEvaluations, readEvaluation } from '../../src/features/placements/index.ts';
+import { createSilentLogger } from '../../src/telemetry/logger.ts';
+import { createTestConfig } from '../support/config.ts';
+import { createTestDatabase } from '../support/database.ts';
+import { ManualClock } from '../support/manual-clock.ts';
+import { reusePrisma } from '../support/reused-prisma.ts';
+import { watchStatements } from '../support/watch-statements.ts';
+
+const clusterIds = Array.from({ length: 20 }, (_, index) => `lab${index + 10}`);
+
+async function openFleet() {
+  const folder = mkdtempSync(join(tmpdir(), 'hub-shutdown-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const databaseUrl = await createTestDatabase(join(folder, 'hub.db'));
+  const config = createTestConfig({ databaseUrl, clusters: [] });
+  const clock = new ManualClock();
+  const logger = createSilentLogger();
+  const hub = await createTemplateHub({ config, logger, clock, createPrisma: reusePrisma });
+  await hub.store.prisma.cluster.createMany({ data: clusterIds.map((id) => ({ id, name: id, host: id })) });
+  const evaluate = () => readEvaluation({ store: hub.store, clock });
+  return { hub, evaluate, errors: vi.spyOn(logger, 'error') };
+}
+
+/** Counts the reads of a cluster's state, each of which has one query for its blockers. `started` resolves at the first. */
+function watchReads() {
+  const { promise: started, resolve } = Promise.withResolvers<void>();
+  const reads = { count: 0, started };
+  const stop = watchStatements((text) => {
+    if (!/FROM \S*plan_blockers/.test(text)) return;
+    reads.count += 1;
+    resolve();
+  });
+  onTestFinished(stop);
+  return reads;
+}
+
+test('other work runs between two clusters', async () => {
+  const { hub, evaluate } = await openFleet();
+  onTestFinished(() => hub.stop());
+  const reads = watchReads();
+  const evaluation = evaluate();
+  await reads.started;
+  const readBefore = await new Promise((resolve) => setImmediate(() => resolve(reads.count)));
+  expect((await evaluation).clusters).toHaveLength(clusterIds.length);
+  expect(readBefore).toBe(1);
+});
+
+test('no caller gets a part of an abandoned evaluation, then or later', async () => {
+  const { hub, evaluate } = await openFleet();
+  onTestFinished(() => hub.stop());
+  const reads = watchReads();
+  const evaluation = evaluate();
+  await reads.started;
+  abandonEvaluations(hub.store);
+  await expect(evaluation).rejects.toMatchObject({ code: 'SHUTTING_DOWN' });
+  await expect(evaluate()).rejects.toMatchObject({ code: 'SHUTTING_DOWN' });
+  expect(reads.count).toBe(1);
+});
+
+test('a server that stops abandons its first evaluation, and logs no error', async () => {
+  const { hub, errors } = await openFleet();
+  const reads = watchReads();
+  await hub.start();
+  await reads.started;
+  await hub.stop();
+  expect(reads.count).toBeLessThan(clusterIds.length);
+  expect(errors).not.toHaveBeenCalled();
+});
+
+test('a command that stops finishes its evaluation', async () => {
+  const { hub, errors } = await openFleet();
+  const reads = watchReads();
+  hub.jobs?.events.emit('assigned', clusterIds);
+  await reads.started;
+  await hub.stop();
+  expect(reads.count).toBe(clusterIds.length);
+  expect(errors).not.toHaveBeenCalled();
+});
