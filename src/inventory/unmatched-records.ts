@@ -19,7 +19,9 @@ const whereUnmatched = { OR: [{ clusterId: null }, { cluster: { configured: fals
 export async function readUnmatchedAddresses({
   template,
 }: Pick<Database, 'template'>): Promise<UnmatchedAddress[]> {
-  return countByAddress(await template.findMany({ where: whereUnmatched, select: { clusterIp: true } }));
+  // Every health check asks for this. As one query, the alternatives could not use an index and would read all templates.
+  const reads = whereUnmatched.OR.map((where) => template.findMany({ where, select: { clusterIp: true } }));
+  return countByAddress((await Promise.all(reads)).flat());
 }
 
 /** A database record that `forgetCluster` deletes. */
