@@ -34,7 +34,7 @@ export interface ScanSummary {
 /** Per-cluster state kept between scans, so that only new or changed guests are read. */
 export interface TemplateCache {
   guests: GuestCache;
-  /** Start of the last scan that read the configurations that were due, in epoch milliseconds. */
+  /** When the last scan began to read the configurations that were due, in epoch milliseconds. */
   scannedAt?: number;
   /**
    * The summary of the last scan. Undefined before the first scan, if the last scan could not reach the cluster, or if

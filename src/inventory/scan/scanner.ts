@@ -127,7 +127,7 @@ async function collectGuests(
   options: ObserveOptions,
   { at, lists, resources }: { at: number; lists: ClusterLists; resources: ClusterResources },
 ): Promise<ScanData> {
-  const { client, clusterId, cache, signal, maxAgeMs } = options;
+  const { client, clusterId, cache, clock, signal, maxAgeMs } = options;
   const guests = resources.guests.sort((a, b) => a.vmid - b.vmid);
   const known = new Set(options.known.map(({ vmid }) => vmid));
   pruneCache(cache, guests);
@@ -141,7 +141,8 @@ async function collectGuests(
 
   const nodes = await readNodeVersions(observeNodes(resources, lists.status), { client, cache, signal });
   const online = new Set(nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
-  const interval = { from: cache.scannedAt, to: at, periodMs: maxAgeMs };
+  // A scan may have waited minutes for its slot. Counting from its start would make the next scan repeat these reads.
+  const interval = { from: cache.scannedAt, to: clock.now(), periodMs: maxAgeMs };
   // Guests on offline nodes miss their periodic rereads. Expire them, so that they are read when their node returns.
   cache.guests.expire(guests.filter(({ node }) => !online.has(node)).map(({ vmid }) => vmid));
   const storages = resources.storages.filter(({ node, available }) => available && online.has(node));
@@ -161,7 +162,7 @@ async function collectGuests(
     guests.filter(({ node, vmid }) => online.has(node) && markerSources.has(vmid) && !readVmids.has(vmid)),
     readOptions,
   );
-  cache.scannedAt = at;
+  cache.scannedAt = interval.to;
 
   const listed = new Set(guests.map(({ vmid }) => vmid));
   const expected = new Set([...known, ...markerSources]);

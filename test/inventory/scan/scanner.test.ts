@@ -68,6 +68,15 @@ describe('observeCluster', () => {
     });
   });
 
+  it('does not count the wait for a slot towards the age of the configurations', async () => {
+    const { client, clock } = cluster;
+    const options = { client, clock, clusterId: 'lab', known: [], cache: createTemplateCache() };
+    await observeCluster({ ...options, limiter: { run: (read) => clock.advance(10 * 60_000).then(read) } });
+    cluster.takeCalls();
+    await observeCluster(options);
+    expect(cluster.takeCalls()).toEqual(lists);
+  });
+
   it('does not reread unchanged configurations', async () => {
     await observe();
     cluster.takeCalls();
