@@ -2,6 +2,7 @@ import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import { needsAction, type Problem } from '../../domain/problem.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
+import { inTurns } from '../../lib/concurrency.ts';
 import type { Store } from '../../store/store.ts';
 import { readEvaluation, type Evaluation } from '../placements/index.ts';
 import { aliasTopic } from './aliases.ts';
@@ -119,13 +120,16 @@ async function readProblems(
   const findings = [...scanFindings, ...evaluation.clusters.flatMap(listStorageProblems)];
   const clusters = evaluation.clusters.filter(({ id }) => clusterIds.includes(id));
   const replicating = await readReplicatingClusters(store, clusterIds);
+  const derived: Problem[][] = [];
+  for await (const cluster of inTurns(clusters))
+    derived.push([
+      ...rules.flatMap((list) => list(cluster)),
+      ...listLinkProblems(cluster, evaluation, findings),
+    ]);
   const isRestricted = Boolean(scope?.clusters);
   const all = addChannelProblems({ evaluation, clusterIds, moves, isRestricted, replicating }, [
     ...findings.filter((finding) => clusterIds.includes(finding.clusterId ?? '')),
-    ...clusters.flatMap((cluster) => [
-      ...rules.flatMap((list) => list(cluster)),
-      ...listLinkProblems(cluster, evaluation, findings),
-    ]),
+    ...derived.flat(),
     ...describeUnconfirmedPromotions(clusters.flatMap(({ unconfirmed }) => unconfirmed)),
     ...recorded.flat(),
   ]);
