@@ -13,6 +13,8 @@ import { reusePrisma } from '../support/reused-prisma.ts';
 import { watchStatements } from '../support/watch-statements.ts';
 
 const clusterIds = Array.from({ length: 20 }, (_, index) => `lab${index + 10}`);
+/** Five clusters are read at once. */
+const readsPerEvaluation = clusterIds.length / 5;
 
 async function openFleet() {
   const folder = mkdtempSync(join(tmpdir(), 'hub-shutdown-'));
@@ -27,7 +29,7 @@ async function openFleet() {
   return { hub, evaluate, errors: vi.spyOn(logger, 'error') };
 }
 
-/** Counts the reads of a cluster's state, each of which has one query for its blockers. `started` resolves at the first. */
+/** Counts the reads of the clusters' state, each of which has one query for blockers. `started` resolves at the first. */
 function watchReads() {
   const { promise: started, resolve } = Promise.withResolvers<void>();
   const reads = { count: 0, started };
@@ -43,12 +45,14 @@ function watchReads() {
 test('other work runs between two clusters', async () => {
   const { hub, evaluate } = await openFleet();
   onTestFinished(() => hub.stop());
-  const reads = watchReads();
-  const evaluation = evaluate();
-  await reads.started;
-  const readBefore = await new Promise((resolve) => setImmediate(() => resolve(reads.count)));
-  expect((await evaluation).clusters).toHaveLength(clusterIds.length);
-  expect(readBefore).toBe(1);
+  let turns = 0;
+  let next = setImmediate(function count() {
+    turns += 1;
+    next = setImmediate(count);
+  });
+  onTestFinished(() => clearImmediate(next));
+  expect((await evaluate()).clusters).toHaveLength(clusterIds.length);
+  expect(turns).toBeGreaterThanOrEqual(clusterIds.length - 1);
 });
 
 test('no caller gets a part of an abandoned evaluation, then or later', async () => {
@@ -69,7 +73,7 @@ test('a server that stops abandons its first evaluation, and logs no error', asy
   await hub.start();
   await reads.started;
   await hub.stop();
-  expect(reads.count).toBeLessThan(clusterIds.length);
+  expect(reads.count).toBeLessThan(readsPerEvaluation);
   expect(errors).not.toHaveBeenCalled();
 });
 
@@ -79,6 +83,6 @@ test('a command that stops finishes its evaluation', async () => {
   hub.jobs?.events.emit('assigned', clusterIds);
   await reads.started;
   await hub.stop();
-  expect(reads.count).toBe(clusterIds.length);
+  expect(reads.count).toBe(readsPerEvaluation);
   expect(errors).not.toHaveBeenCalled();
 });

@@ -7,6 +7,7 @@ import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { inTurns } from '../../lib/concurrency.ts';
 import { ShutdownError } from '../../lib/shutdown.ts';
+import { chunk } from '../../store/chunk.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
 import { evaluateCluster, type ClusterEvaluation, type Evaluation } from './evaluate.ts';
@@ -38,8 +39,8 @@ const caches = new WeakMap<object, Cache>();
 const abandoned = new WeakSet<object>();
 
 /**
- * Makes the running evaluation of a store, and every later one, fail before its next cluster. A server calls this when
- * it stops, because evaluating many large clusters takes longer than a shutdown may.
+ * Makes the running evaluation of a store, and every later one, fail before it reads more clusters. A server calls this
+ * when it stops, because evaluating many large clusters takes longer than a shutdown may.
  */
 export function abandonEvaluations(store: Store): void {
   abandoned.add((store.unscoped ?? store).prisma);
@@ -101,6 +102,9 @@ export function createAliasAvoider(context: EvaluationContext, clusterId: string
  */
 const maxChanges = 50_000;
 
+/** The number of clusters that are read from the database at once, which limits memory use. */
+const clustersPerSnapshot = 5;
+
 async function refresh(
   store: Store,
   now: number,
@@ -131,9 +135,9 @@ async function refresh(
   );
   const evaluate = async (staleIds: readonly string[], links: Evaluation['links']): Promise<Evaluation> => {
     const catalog = { ...shared.catalog, links };
-    for await (const id of inTurns(staleIds)) {
+    for await (const batch of inTurns(chunk(staleIds, clustersPerSnapshot))) {
       if (abandoned.has(prisma)) throw new ShutdownError();
-      for (const snapshot of await readClusterSnapshots(prisma, [id], databaseId, now))
+      for await (const snapshot of inTurns(await readClusterSnapshots(prisma, batch, databaseId, now)))
         clusters.set(snapshot.id, evaluateCluster(snapshot, catalog));
     }
     return { ...catalog, clusters: [...clusters.values()].sort((a, b) => compareStrings(a.id, b.id)) };
