@@ -215,8 +215,10 @@ interface ReloadableServices {
    */
   replace(config: Config, record: () => Promise<void>): Promise<readonly string[]>;
   /**
+   * Waits for a running reload, and then stops the services.
+   *
    * @param abandon - Ends the work that the services would wait for. It is called once they have been told to stop, so
-   *   that no step counts as failed. A command never starts the services, and finishes its work instead.
+   *   that no step counts as failed. It is not called if they were never started, so a command finishes its work.
    */
   stop(abandon: () => Promise<void>): Promise<void>;
 }

@@ -19,7 +19,7 @@ const whereUnmatched = { OR: [{ clusterId: null }, { cluster: { configured: fals
 export async function readUnmatchedAddresses({
   template,
 }: Pick<Database, 'template'>): Promise<UnmatchedAddress[]> {
-  // Every health check asks for this. As one query, the alternatives could not use an index and would read all templates.
+  // Every health check runs this. A single query with OR could not use an index, and would read all templates.
   const reads = whereUnmatched.OR.map((where) => template.findMany({ where, select: { clusterIp: true } }));
   return countByAddress((await Promise.all(reads)).flat());
 }

@@ -37,7 +37,7 @@ export async function confirmObservation(options: ConfirmOptions): Promise<Clust
   return confirmed;
 }
 
-/** As in a scan, a template that no node lists any more is gone only if its VMID is free. */
+/** Lists the nodes' guests once. As in a scan, a template that no node lists is gone only if its VMID is free. */
 async function confirmNodes(options: ConfirmOptions): Promise<Pass<ClusterObservation>> {
   const { client, observation, nodes, cache, signal } = options;
   const names = observation.nodes.filter(({ name, state }) => nodes.includes(name) && state === 'ONLINE');

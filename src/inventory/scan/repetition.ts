@@ -11,7 +11,7 @@ export interface Pass<Result> {
   readonly conflicts: readonly string[];
 }
 
-/** A rebuild can spoil two passes, with its deletion and with its creation. This allows for two in a row. */
+/** A rebuild can cause conflicts in two passes, by its deletion and its creation. Five passes allow for two rebuilds. */
 const maxPasses = 5;
 
 /**

@@ -39,7 +39,7 @@ export function addGoodBuild(world: World): World {
   };
 }
 
-/** Compares the SMBIOS UUID, which neither a replica nor a recovered template shares with its build. */
+/** Returns whether the build itself exists. Its replicas and a recovered template have other SMBIOS UUIDs. */
 function hasBuild({ simulator }: StartedSimulator, build: WorldGuest): boolean {
   const guests = simulator.snapshot().clusters.flatMap((cluster) => cluster.guests);
   return guests.some(({ config }) => config['smbios1'] === build.config['smbios1']);

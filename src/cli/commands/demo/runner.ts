@@ -132,8 +132,8 @@ async function runInteractive(demo: Demo): Promise<void> {
 }
 
 /**
- * The first run is slow enough to watch in the dashboard, but the user only waits for the examples that follow it.
- * Returns a function that restores the interactive speed.
+ * Speeds up the simulator after the first run. That run stays slow enough to watch in the dashboard, but the examples
+ * that follow would only keep the user waiting. Returns a function that restores the interactive speed.
  */
 function speedUpAfterFirstCopies({ hub }: DemoServer, clock: ScaledClock): () => void {
   const offRun = hub.jobs?.events.on('run', ({ status, stepsTotal }) => {

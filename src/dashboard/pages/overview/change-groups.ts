@@ -112,7 +112,7 @@ function isDetail(change: RecentChange, changes: readonly RecentChange[]): boole
       // A scan can discover a new copy just before its run records it.
       return ofSameGuest.some(({ kind, name }) => kind === 'REPLICATED' && name === change.name);
     case 'MISSING': {
-      // A scan can also miss a removed copy just before its run records the removal.
+      // A scan can find that a copy is gone just before its run records the removal.
       const next = changes.slice(0, changes.indexOf(change)).findLast((other) => hasSameVmid(other, change));
       return next?.kind === 'REMOVED' && next.name === change.name;
     }
