@@ -16,6 +16,7 @@ import { ServerProcess } from '../../../workflows/real/server-process.ts';
 const speed = 25;
 /** These templates give each scan more requests than the client sends at once. To save time, they get no replicas. */
 const scannedVmids = Array.from({ length: 30 }, (_, index) => 9000 + index);
+const allVmids = { first: 100, last: 999_999_999 };
 
 export type SocketLab = Awaited<ReturnType<typeof openSocketLab>>;
 
@@ -47,7 +48,7 @@ export async function openSocketLab(seed: number, closers: (() => unknown)[]) {
   };
   writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify([cluster]), { mode: 0o600 });
   const preload = new URL(`preload-clock.ts?speed=${speed}&origin=${origin}`, import.meta.url);
-  const server = new ServerProcess(temp.folder, { NODE_OPTIONS: `--import ${preload.href}` });
+  const server = new ServerProcess(temp.folder, allVmids, { NODE_OPTIONS: `--import ${preload.href}` });
   closers.push(() => server.stop('SIGTERM'));
   await server.start();
 
