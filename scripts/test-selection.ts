@@ -44,7 +44,7 @@ export const gateTests = {
   'exhaustive tables and properties that are too slow for `npm test`': [
     'features/placements/evaluate-properties.',
     'features/replication/plan/planner-properties.',
-    'features/status/channels.',
+    'features/status/{channels,summary}.',
     'graphql/reads/{filters,statements,template-columns}.',
     'graphql/schema/server/activity-readers.',
     'inventory/early-stop.',
