@@ -1,11 +1,15 @@
 /** Runs every GraphQL operation and curl command of a page, from top to bottom, against a new demo. */
 import { exec, spawn } from 'node:child_process';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
+import Database from 'better-sqlite3';
 import { parse, print, separateOperations } from 'graphql';
 import { expect, inject, onTestFinished, test } from 'vitest';
 import { documentedSimulatorPort } from '../../src/cli/commands/demo/conversion.ts';
 import { openBrowser } from '../browser/open-browser.ts';
+import { createTempFolder, findSample, legacyClusters, runHubInProcess } from '../cli/support.ts';
 import { startDemo } from '../support/demo.ts';
 import { readBlocks, readPage, type CodeBlock } from '../support/markdown.ts';
 
@@ -143,6 +147,34 @@ test.each([
   await expect.poll(listImages).toEqual(['pve1 noble-1', 'pve2 noble-1', 'pve3 noble-1']);
   await demo.settle();
   expect(await demo.listProblems()).toEqual([]);
+});
+
+/** Copies the sample portal's files to a folder, with loopback addresses. Returns the path of the database. */
+function copyPortal(folder: string): string {
+  const [original, loopback] = ['10.220.', '127.0.'];
+  writeFileSync(join(folder, 'clusters.json'), JSON.stringify(legacyClusters).replaceAll(original, loopback));
+  const file = join(folder, 'lab_portal.db');
+  copyFileSync(findSample('lab_portal'), file);
+  const database = new Database(file);
+  database.prepare('UPDATE templates SET cluster_ip = replace(cluster_ip, ?, ?)').run(original, loopback);
+  database.close();
+  return file;
+}
+
+test("the README's import uses the portal's clusters.json, and leaves its database unchanged", async () => {
+  const temp = createTempFolder();
+  onTestFinished(() => temp.remove());
+  const portal = copyPortal(temp.folder);
+  const before = readFileSync(portal);
+  const [program, args = ''] = readBlocks('README.md', 'Import')[0]?.code.split(' -- ') ?? [];
+  expect(program).toBe('npm run -s hub');
+
+  const imported = await runHubInProcess(args.replace('/path/to/', '').split(' '), temp);
+
+  expect(imported).toMatchObject({ code: 0, stderr: '' });
+  const listed = await runHubInProcess(['template', 'list', '--cluster', 'cluster2', '--json'], temp);
+  expect(JSON.parse(listed.stdout)).toHaveLength(8);
+  expect(readFileSync(portal).equals(before)).toBe(true);
 });
 
 test.each([
