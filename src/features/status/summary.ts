@@ -26,6 +26,7 @@ import { listStorageProblems } from './storages.ts';
 import { addTemplateNames } from './template-names.ts';
 import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
+import { withholdUnseenDeletions } from './unseen-guests.ts';
 import { readVolumeProblems } from './volumes.ts';
 
 const topics: readonly Topic[] = [
@@ -134,7 +135,7 @@ async function readProblems(
     ...recorded.flat(),
   ]);
   const causes = attributeToCauses(omitFutileRuns(omitDriftInUse(addRetries(all, clusters, clock.now()))));
-  const named = await addTemplateNames(store, evaluation, causes);
+  const named = await addTemplateNames(store, evaluation, await withholdUnseenDeletions(store, causes));
   const grouped = groupProblems(named.sort(compareProblems));
   return addStates(
     store,

@@ -160,6 +160,12 @@ function adviseMove(original: Template, { nodes, policy }: RemainingFacts): Advi
 /** Returns undefined for an original that Template Hub did not make. */
 function adviseDeletion(row: Template, facts: RemainingFacts): Advice | undefined {
   const destroy = formatDestroyCommand(row);
+  if (row.isClassTemplate && row.imported)
+    return {
+      code: 'CLASS',
+      reason: 'An imported class base that no scan has seen. Its VMID may belong to another guest by now.',
+      commands: [],
+    };
   if (row.isClassTemplate)
     return {
       code: 'CLASS',

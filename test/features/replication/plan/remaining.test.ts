@@ -80,3 +80,12 @@ test('leftover guests are listed for the whole cluster or an excluded node, but 
   expect(list({ excluded: true }, facts)).toMatchObject([{ code: 'LEFTOVER', guests: [{ vmid: 300 }] }]);
   expect(list({ sourceVmids: [100] }, facts)).toEqual([]);
 });
+
+test('an imported class base is offered for deletion only after a scan has seen it', () => {
+  const listCommands = (imported: boolean) =>
+    list({ all: true }, { templates: [{ ...noble, isClassTemplate: true, imported }] }).map(
+      ({ commands }) => commands,
+    );
+  expect(listCommands(true)).toEqual([[]]);
+  expect(listCommands(false)).toEqual([['qm destroy 100 # as root on pve1']]);
+});
