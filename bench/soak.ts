@@ -1,13 +1,15 @@
 /**
  * `npm run -s bench -- soak [--minutes 10]`: loads a server to half its capacity while it replicates on two
  * clusters, serves 500 reconnecting subscribers, and scans a third cluster that sends malicious responses.
- * Exits with code 1 on any error, or if memory grows by more than 5%.
+ * Exits with code 1 on any error, or if memory grows by more than 5%. The preparation takes about two minutes in
+ * addition to `--minutes`.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import autocannon from 'autocannon';
+import Database from 'better-sqlite3';
 import { z } from 'zod';
 import { lists } from './busy/lists.ts';
 import { startHostileCluster } from './soak/hostile-cluster.ts';
@@ -29,8 +31,10 @@ const folder = mkdtempSync(join(tmpdir(), 'template-hub-soak-'));
 const programs: Program[] = [];
 const hostile = await startHostileCluster();
 try {
+  print('Starting the server and waiting for its first copy, which takes about a minute');
   const hub = await startHub();
-  await waitFor(async () => ((await countCopies()) > 0 ? true : undefined));
+  await waitFor(async () => (countCopies() > 0 ? true : undefined));
+  print(`Warming up for ${warmUpSeconds} s, then measuring the capacity for ${capacitySeconds} s`);
   await fire(warmUpSeconds);
   const rate = (await fire(capacitySeconds)).requests.total / capacitySeconds;
   if (rate === 0) throw new Error('The server did not respond to any request');
@@ -38,16 +42,16 @@ try {
     `Capacity is ${Math.round(rate)} requests per second; running at half that rate for ${values.minutes} min`,
   );
   const audience = startSubscribers(url, subscribers);
-  const before = { copies: await countCopies(), attacks: hostile.countAttacks() };
+  const before = { copies: countCopies(), attacks: hostile.countAttacks() };
   const samples: number[] = [];
   const sampling = setInterval(() => samples.push(hub.readMemory()), 1000);
   const result = await fire(seconds, rate / 2);
   clearInterval(sampling);
-  const copies = (await countCopies()) - before.copies;
-  const { connections, failures } = await audience.stop();
+  const copies = countCopies() - before.copies;
+  const { connections, answered, failures } = await audience.stop();
   for (const failure of failures.slice(0, 10)) print(failure);
   print(
-    `${copies} copies, ${connections} subscribers, ${hostile.countAttacks() - before.attacks} hostile responses`,
+    `${copies} copies, ${answered} of ${connections} subscribers answered, ${hostile.countAttacks() - before.attacks} hostile responses`,
   );
   const errors = result.errors + result.non2xx + result.mismatches + failures.length;
   const medians = listMedians(samples);
@@ -87,19 +91,18 @@ async function startHub(): Promise<Program> {
   return hub;
 }
 
-/** Counts the completed replication steps. */
-async function countCopies(): Promise<number> {
-  const query = '{ replicationRuns(first: 10) { nodes { stepsDone } } }';
-  const headers = { 'content-type': 'application/json' };
-  const response = await fetch(`${url}/graphql`, {
-    method: 'POST',
-    headers,
-    body: JSON.stringify({ query }),
-  });
-  const run = z.object({ stepsDone: z.int() });
-  const shape = z.object({ data: z.object({ replicationRuns: z.object({ nodes: z.array(run) }) }) });
-  const { nodes } = shape.parse(await response.json()).data.replicationRuns;
-  return nodes.reduce((sum, { stepsDone }) => sum + stepsDone, 0);
+/**
+ * Counts the completed replication steps. It reads the database, because a saturated server accepts only a few
+ * connections per second, and a request would wait for minutes behind those of the subscribers.
+ */
+function countCopies(): number {
+  const database = new Database(join(folder, 'hub.db'), { readonly: true });
+  try {
+    const statement = database.prepare("SELECT count(*) FROM replication_steps WHERE phase = 'DONE'");
+    return z.int().parse(statement.pluck().get());
+  } finally {
+    database.close();
+  }
 }
 
 /**
