@@ -10,7 +10,8 @@ import { measure, type BenchRequest } from './support/measure.ts';
 import { pin, startPinned, type PinnedServer } from './support/pinned-server.ts';
 import { hubServer, serverFlags } from './support/server-command.ts';
 
-const seconds = Number(process.env['BENCH_SECONDS'] ?? 6);
+/** A round has a fixed number of requests, so that a slow machine only takes longer. */
+const load = { connections: 4, amount: Number(process.env['BENCH_REQUESTS'] ?? families.count) };
 const rounds = 3;
 const fields = 'vmid name node clusterId';
 const byName = `query Named($family: String!, $node: String!) {
@@ -23,6 +24,7 @@ let server: PinnedServer | undefined;
 try {
   pin(process.pid, 1);
   const database = join(folder, 'hub.db');
+  process.stdout.write('Writing the database, which can take a minute\n');
   const originals = await writeFamilies(database);
   server = await startPinned(hubServer, `file:${database}`, serverFlags);
   const nameLookup = (iteration: number) =>
@@ -55,9 +57,8 @@ async function compare(
   if (!left || !right) throw new TypeError('Expected two requests to compare');
   const ratios: number[] = [];
   for (let round = 0; round <= rounds; round += 1) {
-    const options = { seconds: seconds / rounds, warmUp: 0, firstIteration: round * 1_000_000 };
-    const nameLookup = await measure(hub, left, options);
-    const idLookup = await measure(hub, right, options);
+    const nameLookup = await measure(hub, left, load);
+    const idLookup = await measure(hub, right, load);
     // The first round warms up the JIT compiler.
     if (round > 0) ratios.push(nameLookup.cpuMicroseconds / idLookup.cpuMicroseconds);
     const [a, b] = [nameLookup, idLookup].map(({ cpuMicroseconds }) => cpuMicroseconds.toFixed(0));

@@ -52,7 +52,7 @@ async function queryAll(
   const before = await readCpu(targets);
   let completed = 0;
   for (const server of targets)
-    completed += (await measure(server, benchRequest, { seconds: time, warmUp: 0 })).requests;
+    completed += (await measure(server, benchRequest, { connections: 64, duration: time })).requests;
   return (completed / ((await readCpu(targets)) - before)) * targets.length;
 }
 

@@ -9,7 +9,7 @@ export const families = { count: 500, versions: 20, nodes: 4 } as const;
 export async function writeFamilies(file: string): Promise<number> {
   const store = await openStore({ url: `file:${file}` });
   const { prisma } = store;
-  const [clusterId, clusterIp] = ['cluster1', '10.0.0.1'];
+  const [clusterId, clusterIp] = ['cluster1', '127.0.0.1'];
   await prisma.cluster.create({ data: { id: clusterId, name: clusterId, host: clusterIp } });
   const nodes = Array.from({ length: families.nodes }, (_, index) => `pve${index + 1}`);
   await prisma.node.createMany({

@@ -22,25 +22,16 @@ export interface Measured {
   readonly rss: number;
 }
 
-interface MeasureOptions {
-  readonly seconds: number;
-  /** Seconds of JIT warm-up before the measurement. */
-  readonly warmUp?: number;
-  /** First iteration number. Use a fresh range to avoid responses cached by earlier measurements. */
-  readonly firstIteration?: number;
-}
+/** The number of connections, and either the `duration` in seconds or the `amount` of requests. */
+type Load = { readonly connections: number } & ({ readonly duration: number } | { readonly amount: number });
 
-const connections = 64;
-
-/** Sends requests over 64 connections for the given time and measures the server's resource use. */
-export async function measure(
-  server: PinnedServer,
-  request: BenchRequest,
-  { seconds, warmUp = 3, firstIteration = 1_000_000 }: MeasureOptions,
-): Promise<Measured> {
-  if (warmUp > 0) await fire(server, request, warmUp, 0);
+/**
+ * Sends requests and measures the server's resource use. Use `amount` for slow requests, because it waits for every
+ * response. Those that are open at the end of a `duration` are not counted, and burden the next measurement.
+ */
+export async function measure(server: PinnedServer, request: BenchRequest, load: Load): Promise<Measured> {
   const before = await server.readUsage();
-  const result = await fire(server, request, seconds, firstIteration);
+  const result = await fire(server, request, load);
   const after = await server.readUsage();
   const failed = result.non2xx + result.errors + result.mismatches;
   if (failed > 0 || result.requests.total === 0) {
@@ -56,10 +47,10 @@ export async function measure(
   };
 }
 
-function fire({ url }: PinnedServer, request: BenchRequest, duration: number, firstIteration: number) {
+function fire({ url }: PinnedServer, request: BenchRequest, load: Load) {
   const { method, path, body } = request;
   const headers = { ...(body ? { 'content-type': 'application/json' } : {}), ...request.headers };
-  let iteration = firstIteration;
+  let iteration = 0;
   const create = () => ({ path: fill(path, iteration), ...(body ? { body: fill(body, iteration) } : {}) });
   const setupRequest = (sent: object) => {
     iteration += 1;
@@ -70,7 +61,7 @@ function fire({ url }: PinnedServer, request: BenchRequest, duration: number, fi
   const requests = [{ method, headers, ...(isSame ? create() : { setupRequest }) }];
   // GraphQL reports a failed field with HTTP 200.
   const verifyBody = (response: unknown) => !String(response).includes('"errors":');
-  return autocannon({ url, connections, duration, requests, verifyBody });
+  return autocannon({ url, ...load, requests, verifyBody });
 }
 
 function fill(text: PerRequest, iteration: number): string {
