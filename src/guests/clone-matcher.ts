@@ -12,7 +12,7 @@ export interface CloneSource {
   readonly volumes?: readonly { storage?: string; volume?: string; node?: string }[];
   /** The build IDs and generations by which a marker can name its image. */
   readonly builds: readonly string[];
-  /** Its `ctime`, in epoch seconds. */
+  /** The template's `ctime`, in epoch seconds. */
   readonly createdAt?: number;
 }
 

@@ -9,7 +9,7 @@ import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { ClusterReading } from './plan/report.ts';
 
-/** Fewer than the five that a client allows, so that a running copy never queues behind a reading. */
+/** The limit on concurrent configuration requests. A client allows five, so two remain for running copies. */
 const maxInFlight = 3;
 
 const clusterFailures = ['UNREACHABLE', 'TIMEOUT', 'TLS_UNTRUSTED', 'UNAUTHENTICATED'] as const;
@@ -60,7 +60,7 @@ async function readCluster(client: ProxmoxClient, signal?: AbortSignal): Promise
   return { readAt, guests: read, storages, offlineNodes: [...offline].sort(), seesAllGuests };
 }
 
-/** An entry on a guest replaces the privileges from `/vms`, and NoAccess on its pool cancels them. */
+/** An ACL entry on a guest replaces the privileges from `/vms`, and NoAccess on its pool cancels them. */
 async function canSeeAllGuests(client: ProxmoxClient, signal?: AbortSignal): Promise<boolean> {
   const held = await getPermissions(client, { signal });
   if (!held['/vms']?.[requiredTo.readGuests]) return false;

@@ -128,7 +128,7 @@ export interface RemainingGroup {
   code: 'CLASS' | 'PREVIOUS_IMAGE' | 'OTHER_REPLICA' | 'ORIGINAL' | 'LINK_COPY' | 'BUILT' | 'LEFTOVER';
   clusterId: string;
   guests: Pick<ReplicaRemoval, 'vmid' | 'name' | 'node'>[];
-  /** Why they stay, and what to do. */
+  /** Why the guests stay, and what the administrator should do next. */
   reason: string;
   commands: string[];
 }

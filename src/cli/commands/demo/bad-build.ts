@@ -55,7 +55,7 @@ export async function makeBadBuild(running: StartedSimulator, { replicator }: Te
   await simulator.control({ do: 'remove-guest', cluster: clusterId, vmid: template.vmid, task: true });
   await simulator.control({ do: 'add-guest', cluster: clusterId, guest: badBuild });
   await simulator.control({ do: 'broadcast', cluster: clusterId });
-  // A requested run does not wait for the quiet minute.
+  // A requested run starts at once. An automatic run would wait until the template is unchanged for a minute.
   await replicator?.request({ clusterId, trigger: 'COMMAND' });
   return true;
 }

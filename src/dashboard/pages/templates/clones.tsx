@@ -25,7 +25,7 @@ const columns: readonly Column<Report['possiblyRelated'][number]>[] = [
   { name: 'Relation', value: describeEvidence },
 ];
 
-/** Lists the guests that were cloned from a template. This is no live query, because it reads every guest. */
+/** Lists the guests that were cloned from a template. The query runs only on request, because it reads every guest. */
 export function Clones({ clusterId, vmid }: { clusterId: string; vmid: number }) {
   const [report, setReport] = useState<Report>();
   const { isBusy, errors, run } = useAction();

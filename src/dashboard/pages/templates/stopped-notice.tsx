@@ -37,7 +37,7 @@ interface StoppedNoticeProps {
   onResumed(): Promise<void>;
 }
 
-/** Says so if the policy excludes an original, and offers to resume copying. */
+/** Shows a notice if the policy excludes an original, and offers to resume copying. */
 export function StoppedNotice({ template, policy, onResumed }: StoppedNoticeProps) {
   const clusterId = template.clusterId ?? '';
   const name = template.versionedName;

@@ -12,7 +12,7 @@ export interface Image {
   readonly kind: (typeof kinds)[number];
   /** The row that stands for the image: its original if that exists, or else a copy. */
   readonly template: TemplateRow;
-  /** The templates that hold it or have held it. */
+  /** The existing and deleted templates that have this image. */
   readonly rows: readonly TemplateRow[];
   /** See `CloneSource.builds`. */
   readonly builds: readonly string[];

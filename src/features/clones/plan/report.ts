@@ -62,7 +62,7 @@ export function reportClones(
   );
   const unreadableGuests = guests.filter(({ config }) => !config).length;
   const changed = sources.filter(({ hasChanged }) => hasChanged).map(({ vmid }) => vmid);
-  // An image is shown as its template, so it gets no guests while that VMID holds something else.
+  // An image is labeled with its template's VMID, so no guest is listed under it while another guest has that VMID.
   const byImage = Map.groupBy(found, ({ image }) =>
     image && changed.includes(image.template.vmid) ? undefined : image,
   );
