@@ -215,7 +215,7 @@ interface ReloadableServices {
    */
   replace(config: Config, record: () => Promise<void>): Promise<readonly string[]>;
   /**
-   * Waits for a running reload, and then stops the services.
+   * Stops the services. A running reload starts no new ones, and may reject with a `ShutdownError`.
    *
    * @param abandon - Ends the work that the services would wait for. It is called once they have been told to stop, so
    *   that no step counts as failed. It is not called if they were never started, so a command finishes its work.
@@ -232,6 +232,15 @@ function createReloadableServices(
   let started = false;
   let stopped = false;
   let pendingReload: Promise<unknown> = Promise.resolve();
+  let restarting: Promise<void> | undefined;
+  let stopping: Promise<void> | undefined;
+  const stopServices = () => (stopping ??= services.stop());
+  const restartServices = () => {
+    services = open(config);
+    stopping = undefined;
+    restarting = services.start();
+    return restarting;
+  };
   const replaceNow = async (nextConfig: Config, record: () => Promise<void>) => {
     const changes = describeConfigChanges(config, nextConfig);
     if (stopped) return changes;
@@ -240,13 +249,12 @@ function createReloadableServices(
       await services.reconcileFamilies();
       return changes;
     }
-    await services.stop();
+    await stopServices();
     try {
       await record();
       config = nextConfig;
     } finally {
-      services = open(config);
-      await services.start();
+      if (!stopped) await restartServices();
     }
     return changes;
   };
@@ -264,8 +272,9 @@ function createReloadableServices(
     },
     stop: async (abandon) => {
       stopped = true;
-      await pendingReload;
-      await Promise.all([services.stop(), started ? abandon() : undefined]);
+      // Services cannot stop while they start. The reload reports a failed start to its own caller.
+      await restarting?.catch(() => undefined);
+      await Promise.all([stopServices(), pendingReload, started ? abandon() : undefined]);
     },
   };
 }

@@ -26,7 +26,7 @@ async function openFleet() {
   const hub = await createTemplateHub({ config, logger, clock, createPrisma: reusePrisma });
   await hub.store.prisma.cluster.createMany({ data: clusterIds.map((id) => ({ id, name: id, host: id })) });
   const evaluate = () => readEvaluation({ store: hub.store, clock });
-  return { hub, evaluate, errors: vi.spyOn(logger, 'error') };
+  return { hub, config, evaluate, errors: vi.spyOn(logger, 'error') };
 }
 
 /** Counts the reads of the clusters' state, each of which has one query for blockers. `started` resolves at the first. */
@@ -74,6 +74,21 @@ test('a server that stops abandons its first evaluation, and logs no error', asy
   await reads.started;
   await hub.stop();
   expect(reads.count).toBeLessThan(readsPerEvaluation);
+  expect(errors).not.toHaveBeenCalled();
+});
+
+test('a server that stops during a reload abandons the evaluation, and starts no new services', async () => {
+  const { hub, config, errors } = await openFleet();
+  const { jobs } = hub;
+  const reads = watchReads();
+  await hub.start();
+  const families = [{ name: 'debian', originals: { names: ['*'] }, version: { pattern: '(?<version>.+)' } }];
+  const reloaded = hub.reload({ ...config, families }).catch((error: unknown) => error);
+  await reads.started;
+  await hub.stop();
+  expect(reads.count).toBeLessThan(readsPerEvaluation);
+  expect(await reloaded).toMatchObject({ code: 'SHUTTING_DOWN' });
+  expect(hub.jobs).toBe(jobs);
   expect(errors).not.toHaveBeenCalled();
 });
 

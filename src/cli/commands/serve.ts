@@ -6,6 +6,7 @@ import { defaultServerPort } from '../../domain/defaults.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { sleepUnlessAborted } from '../../lib/clock.ts';
 import { describeError, HubError } from '../../lib/hub-error.ts';
+import { isShutdown } from '../../lib/shutdown.ts';
 import type { StartupServer } from '../../server/startup-server.ts';
 import { explainStoreError } from '../../store/errors.ts';
 import { createLogger, type Logger } from '../../telemetry/logger.ts';
@@ -85,6 +86,7 @@ async function reload(
     for (const change of changes) logger.info({ change }, 'Configuration changed');
     logger.info({ changes: changes.length }, 'Configuration reloaded');
   } catch (error) {
+    if (isShutdown(error)) return;
     logger.warn(
       { reason: describeError(error) },
       'Failed to reload the configuration; keeping the previous one',
