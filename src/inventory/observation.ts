@@ -72,6 +72,8 @@ export interface ObservedGuest {
   pool?: string;
   /** Creation time from the guest's configuration, in epoch milliseconds. */
   builtAt?: number;
+  /** Why the scan could not read the guest's configuration, if it tried. */
+  failure?: Reason;
 }
 
 /** Data derived from a template's configuration. */

@@ -71,8 +71,10 @@ async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveN
       (await listGuests(client, { kind, node }, { signal })).map((row) => ({ ...row, kind, node }));
     const lists = await Promise.all([list('qemu'), list('lxc')]);
     const rows = lists.flat();
-    // Per-node lists omit the pool and creation time (`GET /nodes/{node}/qemu`).
-    const previous = new Map(observation.guests.map(({ vmid, pool, builtAt }) => [vmid, { pool, builtAt }]));
+    // Per-node lists omit the pool, and what the scan learned from the configuration (`GET /nodes/{node}/qemu`).
+    const previous = new Map(
+      observation.guests.map(({ vmid, pool, builtAt, failure }) => [vmid, { pool, builtAt, failure }]),
+    );
     const read = await Promise.all(
       rows.filter(({ template }) => template).map((row) => readTemplate(row, options)),
     );

@@ -310,13 +310,25 @@ function toObservedGuests(
   rows: readonly GuestResource[],
   guestReads: readonly GuestReadResult[],
 ): ObservedGuest[] {
-  const reads = new Map(guestReads.map(({ row, read }) => [row.vmid, read]));
+  const reads = new Map(guestReads.map((result) => [result.row.vmid, result]));
   return rows.map(({ vmid, kind, node, name, status, lock, tags, pool, ...row }) => {
-    const read = reads.get(vmid);
+    const { read, failure } = reads.get(vmid) ?? {};
     const template = read ? read.details !== undefined : row.template;
     const running = status !== 'stopped' && status !== 'unknown';
     const builtAt = read?.builtAt;
-    return { vmid, kind, node, name: name ?? read?.name, template, running, lock, tags, pool, builtAt };
+    return {
+      vmid,
+      kind,
+      node,
+      name: name ?? read?.name,
+      template,
+      running,
+      lock,
+      tags,
+      pool,
+      builtAt,
+      failure,
+    };
   });
 }
 

@@ -22,8 +22,8 @@ function remove(lab: Lab, { vmid }: Guest) {
   return lab.simulator.control({ do: 'remove-guest', vmid, task: true });
 }
 
-async function openLab(): Promise<Lab> {
-  const lab = await openScenario('one-template');
+async function openLab(world = 'one-template'): Promise<Lab> {
+  const lab = await openScenario(world);
   for (const guest of guests) await add(lab, guest, '1G');
   await lab.control({ do: 'broadcast' });
   return lab;
@@ -73,6 +73,15 @@ test.each([
     }
   },
 );
+
+test('a rebuild adds no warning while another node is off', async () => {
+  const lab = await openLab('three-nodes');
+  await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
+  await lab.hub('scan');
+  const before = await listWarnings(lab);
+  await scanWithChange(lab, 0, (guest) => Promise.all([remove(lab, guest), add(lab, guest, '2G', false)]));
+  expect(await listWarnings(lab)).toEqual(before);
+});
 
 test.each(guests)(
   'a $type template has no lost disk while its deletion is running',

@@ -121,6 +121,12 @@ describe('assembleObservation', () => {
   });
 });
 
+it('a scan says why it could not read a guest that is no longer listed as a template', () => {
+  const entry = row({ template: false });
+  const { guests } = assemble({ guests: [entry], guestReads: [{ row: entry, failure }] });
+  expect(guests).toMatchObject([{ vmid: 100, failure }]);
+});
+
 it('a scan keeps the last known state of templates on offline nodes', () => {
   const cache = createTemplateCache();
   cache.guests.set(101, { ...config, details });

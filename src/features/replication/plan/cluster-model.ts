@@ -155,9 +155,9 @@ function joinTemplates(
         ...readSelection(undefined, row),
         profile: describeTemplate(vmid, index),
         row,
-        isChanging:
-          observation.complete &&
-          observation.guests.some((guest) => guest.vmid === vmid && guest.template === false),
+        isChanging: observation.guests.some(
+          (guest) => guest.vmid === vmid && guest.template === false && !guest.failure,
+        ),
         lineage: lineageOf(vmid),
         ...assessIntegrity(vmid, context),
       });
@@ -204,7 +204,7 @@ export interface PlanTemplate extends IntegrityResult {
   /** The template's scan result, or undefined if the scan could not read the template. */
   observed?: ObservedTemplate & { details: TemplateDetails };
   /**
-   * Whether a scan without failures found an ordinary guest under this VMID, as during a rebuild. The template counts
+   * Whether the scan read an ordinary guest's configuration under this VMID, as during a rebuild. The template counts
    * as gone only a few seconds later, when Proxmox's list agrees.
    */
   isChanging?: boolean;

@@ -170,6 +170,22 @@ describe('planReplication', () => {
     ]);
   });
 
+  it.each([
+    ['NOT_REQUESTED', undefined],
+    ['SOURCE_UNAVAILABLE', { code: 'FORBIDDEN', message: 'no' }],
+  ] as const)(
+    'while another node is off, an original that is listed as a VM is %s if its read failure is %j',
+    (code, failure) => {
+      const observation = { ...cluster(), complete: false };
+      observation.nodes[2] = node('pve3', { state: 'OFFLINE', listed: false });
+      observation.guests = [
+        { vmid: 100, kind: 'qemu', node: 'pve1', template: false, running: false, tags: [], failure },
+      ];
+      const plan = planReplication(input(observation, { rows: [row(100)] }));
+      expect(plan.placements.find((item) => item.node === 'pve2')?.reason?.code).toBe(code);
+    },
+  );
+
   it('planReplication accounts for the storage space reserved by earlier steps', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }), template({ vmid: 101, node: 'pve1' }));
     for (const item of observation.storages) if (item.node === 'pve2') item.available = 15 * gibibyte;
