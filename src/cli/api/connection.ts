@@ -85,7 +85,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   });
   const { openStore } = await import('../../store/store.ts');
   const { createLocalApi } = await import('./local.ts');
-  const { familyFacts } = await import('../../app/optional-features.ts');
+  const { familyChannels } = await import('../../features/families/index.ts');
   const { createProblemService } = await import('../../features/status/index.ts');
   const { createImportedRecordService } = await import('../../inventory/unmatched-records.ts');
   const { createTokenService } = await import('../../access/token-service.ts');
@@ -101,7 +101,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   const { clock } = context;
   const rule = createAddressRule(webhookAllowedHosts);
   const services = {
-    channels: familyFacts.channels,
+    channels: familyChannels,
     webhooks: createWebhookService({
       store,
       clock,
