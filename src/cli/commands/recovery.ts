@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { describeDeletedImages, describeRecovery } from '../../domain/recovery.ts';
+import { endSentence } from '../../domain/sentence.ts';
 import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
@@ -143,7 +144,7 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
       `In cluster ${clusterId}:`,
       ...describeKeptImages([plan.image]),
       describeRecovery(plan.source, plan),
-      ...plan.warnings.map((warning) => createNote(styled('yellow', '!'), warning.replace(/\.?$/, '.'))),
+      ...plan.warnings.map((warning) => createNote(styled('yellow', '!'), endSentence(warning))),
     ]);
   if (options.dryRun) return;
   await confirmByName({ options, action: `give the nodes this image as ${name}`, names: [name] }, context);

@@ -34,12 +34,5 @@ export function addSentence(message: string, sentence: string | false | undefine
   return sentence ? `${message.replace(/\.$/, '')}. ${sentence}` : message;
 }
 
-const finalCommand = /: (?:template-hub|qm|pct|pvesm|pvesr|pveum|ha-manager|ssh) (?!.*\. )/;
-
-/** Adds the final period to a message, unless it ends with a command that the period would be copied with. */
-export function endSentence(message: string): string {
-  return /[.?!]$/.test(message) || finalCommand.test(message) ? message : `${message}.`;
-}
-
 /** Turns the problem of an outdated copy into a note, because the server is about to repair it. */
 export const onItsWay = { severity: 'INFO', title: 'Copy being updated', remedy: null } as const;

@@ -1,5 +1,6 @@
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import { needsAction, type Problem } from '../../domain/problem.ts';
+import { endSentence } from '../../domain/sentence.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { inTurns } from '../../lib/concurrency.ts';
@@ -18,7 +19,7 @@ import { omitDriftInUse } from './in-use.ts';
 import { operationTopic } from './operations.ts';
 import { listLinkProblems, placementTopic } from './placements.ts';
 import { offerPreviousImages } from './previous-images.ts';
-import { endSentence, type Topic } from './problem.ts';
+import type { Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
 import { readStalledRuns } from './stalls.ts';

@@ -1,6 +1,7 @@
 import { useLocation } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { describeDeletedImages, describeRecovery } from '../../../domain/recovery.ts';
+import { endSentence } from '../../../domain/sentence.ts';
 import { TextField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
@@ -85,7 +86,7 @@ function RecoverForm({
             <p>{describeRecovery(plan.source, plan)}</p>
             {plan.warnings.map((warning) => (
               <p key={warning} class="notice warn">
-                {warning}
+                {endSentence(warning)}
               </p>
             ))}
           </>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { endSentence } from '../../../src/features/status/problem.ts';
+import { endSentence } from '../../src/domain/sentence.ts';
 
 test.each([
   ['The node is offline', '.'],
