@@ -62,6 +62,7 @@ export async function readClusterAddress(
 export const releasedBaseColumns = {
   classId: null,
   isClassTemplate: false,
+  isBaseCopy: false,
   isReplica: false,
   sourceVmid: null,
   sourceNode: null,

@@ -1,3 +1,4 @@
+import { findMatchingBase } from '../../inventory/lineage/base-copies.ts';
 import { parsePublishedRevision, wherePublished } from '../../inventory/lineage/publication.ts';
 import { releasedBaseColumns } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
@@ -13,6 +14,15 @@ export async function readBases(
     orderBy: { vmid: 'asc' },
   });
   return rows.flatMap((row) => (row.node === null ? [] : [{ ...row, node: row.node }]));
+}
+
+/** Returns the bases that a deployment may clone, which excludes the copies that no longer match their base. */
+export async function readDeployableBases(
+  database: Pick<Database, 'template'>,
+  classRow: Pick<ClassRow, 'id' | 'clusterId'>,
+): Promise<(TemplateRow & { node: string })[]> {
+  const rows = await readBases(database, classRow);
+  return rows.filter((row) => findMatchingBase(row, rows) !== undefined);
 }
 
 /** Returns the VMIDs of the base templates that Template Hub itself created for a class. */

@@ -1,12 +1,13 @@
 import { readReservedVmids } from '../../guests/index.ts';
 import { readAvailability } from '../../inventory/cloneable.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
+import { findMatchingBase } from '../../inventory/lineage/base-copies.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import { defaultPolicy, expandAlias } from '../placements/index.ts';
-import { findManagedBaseVmids, readBases } from './bases.ts';
+import { findManagedBaseVmids, readDeployableBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import { findTeacher, listReservedVmids, listStudents, syncMachines } from './machines.ts';
@@ -87,7 +88,7 @@ async function readClassSource(
   client: ProxmoxClient,
   { copyFrom, ...classRow }: DeployableClass & { copyFrom: 'any' | 'originals' },
 ): Promise<SourceFacts> {
-  const bases = await readBases(prisma, classRow);
+  const bases = await readDeployableBases(prisma, classRow);
   const { publication: generation } = parseClassSettings(classRow);
   if (generation !== undefined) {
     const cloneable = selectCloneable(bases, await readAvailability(prisma, classRow.clusterId));
@@ -145,16 +146,17 @@ function toClassSpec(classRow: DeployableClass): ClassSpec {
 }
 
 async function readBaseFacts(database: Database, classRow: DeployableClass): Promise<BaseFacts[]> {
-  const rows = await readBases(database, classRow);
+  const rows = await readDeployableBases(database, classRow);
   const managedVmids = await findManagedBaseVmids(database, classRow.id);
-  return rows.map(({ vmid, node, name, generation, sourceGeneration, integrity }) => ({
-    vmid,
-    node,
-    name,
-    generation: generation ?? undefined,
-    sourceGeneration: sourceGeneration ?? undefined,
-    removable: managedVmids.has(vmid),
-    damaged: integrity === 'DISK_MISSING',
+  return rows.map((row) => ({
+    vmid: row.vmid,
+    node: row.node,
+    name: row.name,
+    generation: row.generation ?? undefined,
+    // A copy is as current as its base, and stays for the clients that clone it.
+    sourceGeneration: findMatchingBase(row, rows)?.sourceGeneration ?? undefined,
+    removable: managedVmids.has(row.vmid) && !row.isBaseCopy,
+    damaged: row.integrity === 'DISK_MISSING',
   }));
 }
 

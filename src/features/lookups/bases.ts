@@ -1,5 +1,6 @@
 /** Reads class bases for the first step of a lookup. The rules are in `plan/bases.ts`. */
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { findMatchingBase, isBaseCopyToken } from '../../inventory/lineage/base-copies.ts';
 import { parsePublishedRevision } from '../../inventory/lineage/publication.ts';
 import type { Database } from '../../store/database.ts';
 import { isCurrent, type ClassBase } from './plan/bases.ts';
@@ -27,17 +28,19 @@ export async function readClassBases(
   const rows = await readWithRefusals(prisma, { AND: [whereBase, { OR: [{ id: { in: ids } }, inClasses] }] });
   const steps = await prisma.replicationStep.findMany({
     where: { ...inClasses, kind: 'CLASS_BASE', phase: 'DONE' },
-    select: { classId: true, vmid: true, sourceGeneration: true },
+    select: { classId: true, vmid: true, sourceGeneration: true, token: true },
   });
+  const baseSteps = steps.filter(({ token }) => !isBaseCopyToken(token));
   const all = rows.map((row) => {
     const isOfClass = ({ classId }: { classId: number | null }) =>
       classId !== null && classId === row.classId;
     const revision = getBaseRevision(row);
-    const isMade = revision > 0 || steps.some((step) => isOfClass(step) && step.vmid === row.vmid);
+    const isMade = revision > 0 || baseSteps.some((step) => isOfClass(step) && step.vmid === row.vmid);
     // A publication is in force from its first base on. Its step proves that even if the base was deleted.
     const latestRevision = Math.max(revision, ...[...rows, ...steps].filter(isOfClass).map(getBaseRevision));
     const addedAt = ((isMade ? row.copiedAt : row.discoveredAt) ?? row.createdAt).getTime();
-    return { ...row, isMade, revision, latestRevision, addedAt, isServable: !row.refusal };
+    const baseId = findMatchingBase(row, rows)?.id ?? null;
+    return { ...row, baseId, isMade, revision, latestRevision, addedAt, isServable: !row.refusal };
   });
   return { matches: all.filter(({ id }) => ids.includes(id)), all };
 }

@@ -2,6 +2,7 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
+import { baseColumns } from '../../inventory/lineage/base-copies.ts';
 import { areShared, readCloneStorages } from '../../inventory/shared-storage.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
@@ -20,6 +21,7 @@ export function whereCluster({ clusterId, clusterIp }: ClusterFilter): Prisma.Te
 }
 
 const columns = {
+  ...baseColumns,
   id: true,
   name: true,
   proxmoxName: true,
@@ -36,11 +38,6 @@ const columns = {
   lastVerifiedAt: true,
   state: true,
   isClassTemplate: true,
-  classId: true,
-  sourceGeneration: true,
-  copiedAt: true,
-  discoveredAt: true,
-  createdAt: true,
 } as const;
 
 /** Lists the matching templates that may be cloned, sorted by ID. */

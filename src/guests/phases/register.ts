@@ -1,5 +1,6 @@
 import type { Reason } from '../../domain/reason.ts';
 import { freshCopyColumns } from '../../inventory/drift.ts';
+import { isBaseCopyToken } from '../../inventory/lineage/base-copies.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { formatProfile, readProfile } from '../../inventory/lineage/profile.ts';
 import { describeLinkedOriginal, readLinkedOriginals, toLinkCopy } from '../../inventory/link-originals.ts';
@@ -180,6 +181,7 @@ async function saveTemplate(
     kind: step.guestKind,
     state: 'PRESENT',
     classId,
+    isBaseCopy: isBaseCopyToken(step.token),
     sourceClusterId: null,
     sourceProfile: null,
     ...lineage,

@@ -19,6 +19,7 @@ export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isCl
   Partial<
     Pick<TemplateRow, 'state' | 'buildId' | 'integrity' | 'previousProfile' | 'mayBeNewer' | 'reopenedAt'>
   > &
+  Partial<Pick<TemplateRow, 'isBaseCopy'>> &
   ProfileRow;
 
 /** A template's role and its relationship to its source. */
@@ -38,6 +39,8 @@ export interface Lineage {
    */
   classId?: number;
   classKey?: string;
+  /** Whether a class base is a copy of another base, which is then its source (see `base-copies.ts`). */
+  isBaseCopy?: boolean;
   /** Whether the guest has a lineage marker that was written for it rather than inherited by cloning. */
   marked: boolean;
   /** Whether the marker was added to an existing guest that Template Hub did not create. */

@@ -6,7 +6,7 @@
  *    is still an original then becomes a replica if its name follows the legacy convention (`legacy.ts`).
  * 2. Detach previous images from their source, and describe the remote original of each link copy.
  * 3. If a copy's source was deleted or changed, find its new source: a link copy of the same build (`link-copies.ts`),
- *    otherwise a rebuild (`orphans.ts`). Without either, the copy is an orphan.
+ *    otherwise a rebuild (`orphans.ts`). Without either, the copy is an orphan. A copy of a class base gets no new source.
  * 4. Turn each link copy that another one replaces into an outdated replica of that one (`link-copies.ts`).
  * 5. Point each replica of a replica at the original.
  *
@@ -16,6 +16,7 @@ import { getTemplateRole } from '../../domain/template-role.ts';
 import type { TrustRule } from '../../domain/trust.ts';
 import type { LinkedOriginals } from '../observation.ts';
 import { isPreviousImage } from '../previous-images.ts';
+import { isBaseCopyToken, isUnchangedSinceCopy } from './base-copies.ts';
 import { findLegacyReplicas } from './legacy.ts';
 import type { Lineage, LineageIndex, LineageRow, LineageTemplate, PolicyRules } from './lineage-index.ts';
 import { addLinkedOriginal, followLinkCopy, indexLinkCopies, supersedeLinkCopies } from './link-copies.ts';
@@ -87,6 +88,8 @@ export function resolveLineage(input: LineageInput): Map<number, Lineage> {
     if (lineage.isPrevious) continue;
     // A published base is a copy of a teacher's VM, not of the template that has its source VMID.
     if (isPublished(lineage)) lineages.set(vmid, { ...lineage, sourceReused: true });
+    else if (lineage.isBaseCopy)
+      lineages.set(vmid, { ...lineage, sourceReused: isBaseReplaced(vmid, index) });
     else lineages.set(vmid, followLinkCopy(vmid, linkCopies, index) ?? followRebuild(vmid, lineage));
   }
 
@@ -110,7 +113,11 @@ function readRecordedLineages(
     const { vmid, proof } = template;
     // The scan has found no evidence that this guest is a copy, so its stored row does not count.
     if (proof?.evidence === 'none') lineages.delete(vmid);
-    const recorded = lineageFromMarker(template) ?? lineages.get(vmid) ?? { role: 'original', marked: false };
+    const stored = lineages.get(vmid);
+    // A scan before the import knew a copy of a base only by its name, and marked it as a legacy replica.
+    const isMarkerOutdated = stored?.isBaseCopy && template.details?.marker?.token === legacyToken;
+    const marked = isMarkerOutdated ? undefined : lineageFromMarker(template);
+    const recorded = marked ?? stored ?? { role: 'original', marked: false };
     const acceptsName = proof === undefined || proof.evidence === 'name';
     const sourceVmid = legacySources.get(vmid);
     const isLegacyReplica = recorded.role === 'original' && acceptsName && sourceVmid !== undefined;
@@ -133,6 +140,7 @@ function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
     // A legacy marker does not prove that Template Hub made the copy.
     marked: marker.token !== legacyToken,
     ...(marker.token === registeredToken && { registered: true }),
+    ...(isBaseCopyToken(marker.token) && { isBaseCopy: true }),
   };
 }
 
@@ -148,6 +156,7 @@ function lineageFromRow({
   vmid,
   isReplica,
   isClassTemplate,
+  isBaseCopy,
   sourceVmid,
   classId,
   sourceGeneration,
@@ -171,10 +180,22 @@ function lineageFromRow({
     marked: false,
   };
   const role = getTemplateRole({ isReplica, isClassTemplate, sourceClusterId });
-  if (role === 'class-base') return { role, ...copy };
+  if (role === 'class-base') return { role, ...copy, ...(isBaseCopy && { isBaseCopy }) };
   const hasSource = sourceVmid !== null && sourceVmid !== vmid;
   if (role === 'replica' && (hasSource || state === 'PREVIOUS')) return { role, ...copy };
   return { role: 'original', marked: false };
+}
+
+/** Returns whether the source VMID of a base's copy now holds a template other than the base that was copied. */
+function isBaseReplaced(vmid: number, { at, templates, rows, lineages }: LineageIndex): boolean {
+  const { sourceVmid = 0, sourceGeneration = null } = lineages.get(vmid) ?? {};
+  const source = templates.get(sourceVmid);
+  const generation = source?.details?.generation ?? rows.get(sourceVmid)?.generation;
+  if (!source || !generation) return false;
+  const unrecorded = { createdAt: new Date(at), discoveredAt: null, copiedAt: null, reopenedAt: null };
+  const base = { ...unrecorded, ...rows.get(sourceVmid), generation };
+  const copy = { ...unrecorded, ...rows.get(vmid), sourceGeneration };
+  return lineages.get(sourceVmid)?.role !== 'class-base' || !isUnchangedSinceCopy(base, copy);
 }
 
 /** Returns the lineage of a previous image, which follows no original, or undefined for any other template. */

@@ -88,6 +88,7 @@ export function toSuccessionColumns({
 const originalColumns = {
   isReplica: false,
   isClassTemplate: false,
+  isBaseCopy: false,
   sourceClusterId: null,
   classId: null,
 } as const;
@@ -115,6 +116,7 @@ function toLineageColumns(
     // The legacy contract also flags a class base as a replica, so marked class bases have both flags.
     isReplica: role === 'replica' || marked || row?.isReplica === true,
     isClassTemplate: role === 'class-base',
+    isBaseCopy: lineage.isBaseCopy === true,
     sourceClusterId: null,
     sourceVmid: sourceVmid ?? null,
     // A replica that follows a rebuild remembers where its own original was.

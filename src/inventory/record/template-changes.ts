@@ -3,6 +3,7 @@ import { getTemplateRole } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../assigned-name.ts';
 import { toDriftColumns } from '../drift.ts';
 import { assessIntegrity } from '../integrity.ts';
+import { needsChangeTime } from '../lineage/base-copies.ts';
 import { resolveBuildId } from '../lineage/builds.ts';
 import { mayHaveChangedSinceCopy } from '../lineage/generation.ts';
 import { isImportedVmidReused, outdatesLegacyReplicas } from '../lineage/legacy.ts';
@@ -89,7 +90,9 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const existingRows = new Map(input.rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
   for (const template of templates) {
     const row = existingRows.get(template.vmid);
-    if (row && (hasNewDisk(template, row) || outdatesLegacyReplicas(template, row, input.rows)))
+    if (!row) continue;
+    const outdatesBaseCopy = isRowStale(row, templatesByVmid) && needsChangeTime(row, input.rows);
+    if (hasNewDisk(template, row) || outdatesLegacyReplicas(template, row, input.rows) || outdatesBaseCopy)
       existingRows.set(row.vmid, { ...row, reopenedAt: new Date(observation.at) });
   }
 

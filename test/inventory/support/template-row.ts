@@ -22,6 +22,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     sourceClusterId: null,
     originalTemplateId: null,
     isClassTemplate: false,
+    isBaseCopy: false,
     classId: null,
     machineId: null,
     identity: null,

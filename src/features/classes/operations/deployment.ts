@@ -2,7 +2,7 @@ import { maxUnconfirmedRemovals } from '../../../guests/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listAllUsers } from '../../../proxmox/endpoints/access.ts';
 import type { Database } from '../../../store/database.ts';
-import { readBases } from '../bases.ts';
+import { readDeployableBases } from '../bases.ts';
 import {
   findDeployableClass,
   getRetryingClient,
@@ -55,7 +55,7 @@ export async function deployClass(context: ClassContext, input: DeployClassInput
     teacherMachine: teacherOnly || settings.teacherMachine,
     teacherOnly,
   };
-  const hasBases = (await readBases(context.store.prisma, classRow)).length > 0;
+  const hasBases = (await readDeployableBases(context.store.prisma, classRow)).length > 0;
   const planned = await context.store.prisma.classMachine.findMany({ where: { classId, state: 'PLANNED' } });
   if (students !== undefined) assertCoversRoster(overrides.students, planned);
   return submitClassRequest(context, {

@@ -1,5 +1,6 @@
 /** Groups a cluster's template rows by image: the disk content that an original shares with its copies. */
 import { actsAsOriginal } from '../../../domain/template-role.ts';
+import { findMatchingBase } from '../../../inventory/lineage/base-copies.ts';
 import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import { findOrigin, isSameTemplate } from '../../../inventory/lineage/origin.ts';
@@ -49,8 +50,8 @@ export function listImages(
 
 /** Ranks the rows that could represent an image: existing before deleted, and originals before copies. */
 function rank(row: TemplateRow): number {
-  if (row.state === 'MISSING') return actsAsOriginal(row) ? 4 : 5;
-  if (row.isClassTemplate) return 3;
+  if (row.state === 'MISSING') return actsAsOriginal(row) ? 5 : 6;
+  if (row.isClassTemplate) return row.isBaseCopy ? 4 : 3;
   if (actsAsOriginal(row)) return 0;
   return row.state === 'PREVIOUS' ? 1 : 2;
 }
@@ -70,7 +71,8 @@ export function wasReopened(row: TemplateRow): boolean {
 function splitBuild(rows: TemplateRow[]): TemplateRow[][] {
   const reopened = rows.find(wasReopened);
   const groups = Map.groupBy(rows, (row) => {
-    if (row.isClassTemplate && mayHaveChangedSinceCopy(reopened, row)) return 'earlier';
+    if (row.isClassTemplate && mayHaveChangedSinceCopy(reopened, findMatchingBase(row, rows) ?? row))
+      return 'earlier';
     if (row.state === 'MISSING' || row.isClassTemplate) return 'unknown';
     return row.state === 'PRESENT' || actsAsOriginal(row) ? 'present' : getImageKey(row);
   });

@@ -1,6 +1,7 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { defaultProxmoxPort } from '../../../domain/defaults.ts';
 import { isUnmatchedCluster } from '../../../domain/unmatched-records.ts';
+import { isSourceBase } from '../../../inventory/lineage/base-copies.ts';
 import { formatEndpoint, listEndpointAliases, type ClusterEndpoints } from '../../../lib/endpoint.ts';
 import { getTable, type LegacyTable, type LegacyTables } from '../legacy-database.ts';
 import type { ImportNotes } from '../report.ts';
@@ -174,7 +175,7 @@ const trackingColumns = [
 /** Converts any schema version of the `templates` table, skipping rows without a valid VMID. */
 function convertTemplates(table: LegacyTable, context: ConversionContext): TemplateDraft[] {
   reportMissingColumns(table.columns, context.notes);
-  return table.rows.flatMap((row) => {
+  const drafts = table.rows.flatMap((row) => {
     const vmid = readInteger(row['proxmox_vmid']);
     if (vmid === undefined || Math.abs(vmid) > maxInteger) {
       const reason = `proxmox_vmid ${JSON.stringify(row['proxmox_vmid'])} is not a valid VMID`;
@@ -183,6 +184,8 @@ function convertTemplates(table: LegacyTable, context: ConversionContext): Templ
     }
     return [convertTemplate(row, vmid, context)];
   });
+  const bases = drafts.filter(({ isClassTemplate }) => isClassTemplate);
+  return drafts.map((draft) => ({ ...draft, isBaseCopy: bases.some((base) => isSourceBase(base, draft)) }));
 }
 
 function reportMissingColumns(columns: readonly string[], notes: ImportNotes): void {

@@ -173,7 +173,14 @@ function mergeMachines(
 export type TemplateUpdate = Partial<
   Pick<
     TemplateDraft,
-    'isReplica' | 'sourceVmid' | 'sourceNode' | 'isClassTemplate' | 'classId' | 'clusterId' | 'clusterIp'
+    | 'isReplica'
+    | 'sourceVmid'
+    | 'sourceNode'
+    | 'isClassTemplate'
+    | 'isBaseCopy'
+    | 'classId'
+    | 'clusterId'
+    | 'clusterIp'
   >
 >;
 
@@ -271,6 +278,7 @@ function computeUpdate(row: ConnectedTemplate, draft: TemplateDraft): TemplateUp
   return {
     ...(addsLineage && { isReplica: true, sourceVmid: draft.sourceVmid, sourceNode: draft.sourceNode }),
     ...(addsClass && { isClassTemplate: true, classId: draft.classId }),
+    ...(addsClass && draft.isBaseCopy && { isBaseCopy: true, sourceVmid: draft.sourceVmid }),
     ...(addsCluster && { clusterId: row.clusterId, clusterIp: row.clusterIp }),
   };
 }

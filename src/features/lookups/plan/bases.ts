@@ -5,6 +5,9 @@ import type { Candidates, ServableTemplate } from './types.ts';
 export interface ClassBase extends ServableTemplate {
   /** Null if the class is unknown, as after the loss of the database. */
   readonly classId: number | null;
+  readonly isBaseCopy: boolean;
+  /** For a copy, the ID of its base, or null if it no longer matches that base. For any other base, its own ID. */
+  readonly baseId: number | null;
   /** Whether Template Hub made the base. Otherwise it was registered or imported. */
   readonly isMade: boolean;
   /** 0 for a copy of the original, and 1 for the first publication. */
@@ -21,17 +24,22 @@ export function getClassKey({ id, classId, clusterId, clusterIp }: ClassBase): s
   return classId === null ? `template ${id}` : `class ${classId} in ${clusterId ?? clusterIp}`;
 }
 
-/** A registered base has the build ID of its original, whatever was changed in it, so its name must match too. */
+/**
+ * A copy matches only its base and that base's other copies. Other bases match by their build. A registered base has
+ * the build ID of its original, whatever was changed in it, so its name must match too.
+ */
 function hasSameContent(a: ClassBase, b: ClassBase): boolean {
+  if (a.isBaseCopy || b.isBaseCopy) return (a.baseId ?? a.id) === (b.baseId ?? b.id);
   if (getClassKey(a) !== getClassKey(b) || a.isMade !== b.isMade || a.buildId !== b.buildId) return false;
   return a.isMade ? a.revision === b.revision : a.name === b.name;
 }
 
 /**
  * A base that Template Hub made is current until the next publication, or until it is made again under its name from
- * a rebuilt original. Registered and imported bases are always current.
+ * a rebuilt original. Registered and imported bases are always current. A copy is current if it matches a current base.
  */
 export function isCurrent(base: ClassBase, bases: readonly ClassBase[]): boolean {
+  if (base.isBaseCopy) return bases.some((other) => other.id === base.baseId && isCurrent(other, bases));
   if (!base.isMade) return true;
   const isReplaced = bases
     .filter((other) => other.isMade && other.name === base.name && getClassKey(other) === getClassKey(base))
