@@ -4,6 +4,7 @@ import { findMatchingBase, isBaseCopyToken } from '../../inventory/lineage/base-
 import { parsePublishedRevision } from '../../inventory/lineage/publication.ts';
 import type { Database } from '../../store/database.ts';
 import { isCurrent, type ClassBase } from './plan/bases.ts';
+import type { ServableTemplate } from './plan/types.ts';
 import { readWithRefusals } from './servable.ts';
 
 /** What a deleted class leaves behind may hold a teacher's files, and is never served. */
@@ -43,6 +44,17 @@ export async function readClassBases(
     return { ...row, baseId, isMade, revision, latestRevision, addedAt, isServable: !row.refusal };
   });
   return { matches: all.filter(({ id }) => ids.includes(id)), all };
+}
+
+/** Leaves out the copies that no longer match their base, because those answer only to their own VMIDs. */
+export async function omitUnmatchedCopies(
+  prisma: Database,
+  templates: ServableTemplate[],
+): Promise<ServableTemplate[]> {
+  const ids = templates.filter(({ isClassTemplate }) => isClassTemplate).map(({ id }) => id);
+  if (ids.length === 0) return templates;
+  const { matches } = await readClassBases(prisma, { id: { in: ids }, isBaseCopy: true });
+  return templates.filter(({ id }) => !matches.some((copy) => copy.id === id && copy.baseId === null));
 }
 
 /** Returns the publication that a base holds, or 0 if it was not published from a teacher VM. */

@@ -7,7 +7,7 @@ import { getBuildKey, type Build } from '../../inventory/revocations.ts';
 import { loadClusterPreference, whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import { readEvaluation } from '../placements/index.ts';
-import { readClassBases } from './bases.ts';
+import { omitUnmatchedCopies, readClassBases } from './bases.ts';
 import { readUnscopedCluster, type LookupContext } from './context.ts';
 import type { ChannelContext } from './find-by-channel.ts';
 import { getClassKey, isCurrent, listBaseCandidates, type ClassBase } from './plan/bases.ts';
@@ -47,7 +47,8 @@ export async function findTemplatesByName(
   const named = [{ name }, { proxmoxName: name }].map((match) =>
     originals.length > 0 ? { ...match, NOT: wherePublished } : match,
   );
-  const found = await findServable(prisma, { ...inCluster, OR: [...named, ...replicas] });
+  const servable = await findServable(prisma, { ...inCluster, OR: [...named, ...replicas] });
+  const found = await omitUnmatchedCopies(prisma, servable);
   const mayAnswer = await loadClusterPreference(prisma, {
     ...inCluster,
     OR: [{ name }, { proxmoxName: name }],
@@ -117,7 +118,8 @@ async function findBaseImage(
 ): Promise<FoundImage | undefined> {
   if (clusterId === undefined) return undefined;
   const { store } = context;
-  const { matches, all } = await readClassBases(store.prisma, { clusterId, name });
+  const { matches: named, all } = await readClassBases(store.prisma, { clusterId, name });
+  const matches = named.filter(({ baseId }) => baseId !== null);
   if (matches.length === 0) return undefined;
   if (await isNameOfOriginal((store.unscoped ?? store).prisma, { clusterId, name }, matches))
     return undefined;

@@ -143,9 +143,12 @@ type TemplateData = Omit<Prisma.TemplateCreateManyInput, 'id'>;
 /** A template row to import, before its ID is assigned. Its references still use legacy IDs. */
 export interface TemplateDraft extends TemplateData {
   readonly legacyId?: number;
+  readonly clusterId: string | null;
   readonly clusterIp: string | null;
   readonly node: string | null;
   readonly isReplica: boolean;
+  readonly isClassTemplate: boolean;
+  readonly sourceVmid: number | null;
   readonly createdAt: Date;
   lastVerifiedAt: Date | null;
   classId: number | null;
