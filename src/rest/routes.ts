@@ -57,7 +57,7 @@ export interface RestRoute {
 }
 
 const templateTables = ['templates', 'clusters', 'classes', 'nodes'];
-const lookupTables = [...templateTables, 'revoked_builds'];
+const lookupTables = [...templateTables, 'revoked_builds', 'replication_steps'];
 /** The tables that decide which of several namesakes serves a node. */
 const mergeTables = ['replication_policies', 'storages', 'families', 'family_versions', 'family_channels'];
 

@@ -7,7 +7,7 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readClusterEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { readClassBases } from './bases.ts';
-import { listBaseCandidates } from './plan/bases.ts';
+import { listBaseCandidates, type ClassBase } from './plan/bases.ts';
 import type { Candidates, ServableTemplate } from './plan/types.ts';
 import {
   attachedReplica,
@@ -30,12 +30,16 @@ export interface Distribution {
 interface OriginalFilter extends ClusterFilter {
   readonly vmid: number;
   /** The same VMID can exist in several clusters. Those that have this node are preferred. */
-  readonly node?: string;
+  readonly node?: string | null;
 }
 
 /** The templates that hold the image of a VMID, and their cluster. */
 export interface VmidImage extends Candidates {
   readonly clusterId: string | null;
+  /** Set if the VMID is that of an original or a replica. */
+  readonly original?: ServableTemplate;
+  /** Set if the VMID is that of a class base. */
+  readonly base?: ClassBase;
 }
 
 /** Finds the image that the VMID of an original, a replica or a class base means. Null if there is none. */
@@ -45,10 +49,10 @@ export async function findImageByVmid(
 ): Promise<VmidImage | null> {
   const { prisma } = context.store;
   const distribution = await findDistribution(context, filter);
-  if (distribution) return { clusterId: distribution.original.clusterId, instances: distribution.instances };
+  if (distribution) return { ...distribution, clusterId: distribution.original.clusterId };
   const { matches, all } = await readClassBases(prisma, whereAsked(filter));
   const base = matches.find(await loadVmidPreference(prisma, filter));
-  return base ? { clusterId: base.clusterId, ...listBaseCandidates([base], all) } : null;
+  return base ? { clusterId: base.clusterId, base, ...listBaseCandidates([base], all) } : null;
 }
 
 /**
@@ -129,6 +133,23 @@ async function findCandidates(
   return [...servable, ...damagedOriginals];
 }
 
+/** Lists the IDs of the configured clusters that have both an existing template with the VMID and the node. */
+export async function listClustersWithVmid(prisma: Database, filter: OriginalFilter): Promise<string[]> {
+  const nodes = typeof filter.node === 'string' ? { some: { name: filter.node } } : undefined;
+  const rows = await prisma.template.findMany({
+    where: { AND: [whereAsked(filter), { state: { not: 'MISSING' }, cluster: { configured: true, nodes } }] },
+    select: { clusterId: true },
+  });
+  return [...new Set(rows.flatMap(({ clusterId }) => clusterId ?? []))].sort();
+}
+
+/** Returns whether the template with the VMID holds a revoked build. */
+export async function isVmidRevoked(prisma: Database, filter: OriginalFilter): Promise<boolean> {
+  const mayAnswer = await loadVmidPreference(prisma, filter);
+  const rows = await readWithRefusals(prisma, whereAsked(filter));
+  return rows.some((row) => mayAnswer(row) && row.refusal === 'REVOKED');
+}
+
 function whereAsked(filter: OriginalFilter): Prisma.TemplateWhereInput {
   return { ...whereCluster(filter), vmid: filter.vmid };
 }
@@ -136,7 +157,7 @@ function whereAsked(filter: OriginalFilter): Prisma.TemplateWhereInput {
 /** Among the clusters that may answer for a VMID, prefers those with the node, whatever role the VMID has in each. */
 async function loadVmidPreference(prisma: Database, filter: OriginalFilter): Promise<ClusterPreference> {
   const mayAnswer = await loadClusterPreference(prisma, whereAsked(filter));
-  if (filter.node === undefined) return mayAnswer;
+  if (typeof filter.node !== 'string') return mayAnswer;
   const withNode = await prisma.template.findMany({
     where: { AND: [whereAsked(filter), { cluster: { nodes: { some: { name: filter.node } } } }] },
     select: { clusterId: true },

@@ -1,22 +1,28 @@
 /** Joins the two steps of a lookup, and reads what the second one needs. */
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { readAvailability } from '../../inventory/cloneable.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import { latestChannel, readEvaluation, type Evaluation } from '../placements/index.ts';
+import {
+  latestChannel,
+  readClusterEvaluation,
+  readEvaluation,
+  type Evaluation,
+} from '../placements/index.ts';
+import type { LookupContext } from './context.ts';
 import { findImageByChannel, type ChannelContext } from './find-by-channel.ts';
 import { findImageByName } from './find-by-name.ts';
-import type { VmidImage } from './find-by-vmid.ts';
-import { chooseForNode } from './plan/choose-for-node.ts';
-import { postpone, resolveTemplate } from './plan/resolution.ts';
+import { findImageByVmid, isVmidRevoked, listClustersWithVmid, type VmidImage } from './find-by-vmid.ts';
+import { postpone, resolveTemplate, resolveVmid } from './plan/resolution.ts';
 import type {
   Resolution,
   ResolutionFacts,
   ResolutionReason,
   ResolutionRequest,
-  ServableTemplate,
+  VmidRequest,
 } from './plan/types.ts';
-import { explainWait } from './plan/wait.ts';
+import { explainPendingCopy, explainWait } from './plan/wait.ts';
 
 /** The reasons that may end by themselves, or that the placements can explain. */
 const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
@@ -26,31 +32,81 @@ const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
   'NOT_IN_CLUSTER',
 ]);
 
-/** Completes a lookup by VMID, which starts with `findImageByVmid`. Null if the node can clone no template. */
-export async function findNearest(
-  store: Store,
-  image: VmidImage,
-  node: string,
-): Promise<ServableTemplate | null> {
-  const choice = chooseForNode(image, node, await readUnscopedAvailability(store, image.clusterId));
-  return choice && !choice.obstacle ? choice.template : null;
-}
-
 /** Teachers cannot read storages. The templates to choose from are already limited to the caller's scope. */
 function readUnscopedAvailability(store: Store, clusterId: string | null = null) {
   return readAvailability((store.unscoped ?? store).prisma, clusterId);
 }
 
+/** The answer of both steps of a lookup. */
+interface Attempt {
+  readonly resolution: Resolution;
+  /** Adds why the image is unavailable, or what the lookup waits for. This needs an evaluation, which is costly. */
+  explain(): Promise<Resolution>;
+}
+
 /**
- * Finds the template to clone for a name or a channel, within the caller's access scope. If the requested node has no
- * template of its own, the result is a template on shared storage or the reason why the image is not available. That
- * reason is `NOT_CLONEABLE` if the template is expected to arrive.
+ * Finds the template to clone for a name, a channel or a VMID, within the caller's access scope. If the requested node
+ * has no template of its own, the result is a template on shared storage or the reason why the image is not available.
+ * That reason is `NOT_CLONEABLE` if the template is expected to arrive.
  */
-export async function lookUpTemplate(context: ChannelContext, asked: ResolutionRequest): Promise<Resolution> {
+export async function lookUpTemplate(
+  context: ChannelContext,
+  request: ResolutionRequest | VmidRequest,
+): Promise<Resolution> {
+  const attempt = () => ('vmid' in request ? lookUpVmid(context, request) : lookUpName(context, request));
+  const first = await attempt();
+  if (!unavailableReasons.has(first.resolution.reasonCode)) return first.resolution;
+  const explained = await first.explain();
+  if (explained.reasonCode === 'NOT_CLONEABLE') return explained;
+  // A copy that has finished since the first attempt was neither found nor awaited, and the client would give up.
+  const { resolution } = await attempt();
+  return resolution.instance ? resolution : explained;
+}
+
+async function lookUpName(context: ChannelContext, asked: ResolutionRequest): Promise<Attempt> {
   const named = await readResolutionFacts(context, asked);
   const aliased = await context.channels.followAlias(context, asked, named.clusterIds);
-  if (!aliased) return resolveForNode(context, asked, named);
-  return resolveForNode(context, aliased, await readResolutionFacts(context, aliased));
+  const request = aliased ?? asked;
+  const facts = aliased ? await readResolutionFacts(context, aliased) : named;
+  const resolution = resolveTemplate(request, facts, context.now);
+  return { resolution, explain: () => explainFailure(context, request, { facts, resolution }) };
+}
+
+async function lookUpVmid(context: LookupContext, request: VmidRequest): Promise<Attempt> {
+  const { store, now } = context;
+  const { prisma } = store;
+  const clusters = await prisma.cluster.findMany({ select: { id: true }, orderBy: { id: 'asc' } });
+  const image = await findImageByVmid({ store, clock: { now: () => now } }, request);
+  const resolution = resolveVmid(request, {
+    knownClusterIds: clusters.map(({ id }) => id),
+    clusterIds: await listClustersWithVmid(prisma, request),
+    image,
+    isRevoked: !image?.instances.length && (await isVmidRevoked(prisma, request)),
+    availability: await readUnscopedAvailability(store, image?.clusterId),
+  });
+  const explain = async () => {
+    const wait = image && (await readVmidWait(context, image, request.node ?? undefined));
+    return wait ? postpone(resolution, wait) : resolution;
+  };
+  return { resolution, explain };
+}
+
+/** Describes the unfinished copy that will give a node the image of a VMID, if there is one. */
+async function readVmidWait(
+  { store, now }: LookupContext,
+  { clusterId, original, base, instances }: VmidImage,
+  node: string | undefined,
+): Promise<string | undefined> {
+  if (clusterId === null) return undefined;
+  if (base) {
+    const copies = { sourceVmid: { in: instances.map(({ vmid }) => vmid) } };
+    // The bases that Template Hub makes for one revision are copies of the same source, not of each other.
+    const siblings = base.isMade ? [{ sourceGeneration: base.sourceGeneration }] : [];
+    const where = { clusterId, classId: base.classId, targetNode: node, OR: [copies, ...siblings] };
+    return readBaseWait(store.prisma, where);
+  }
+  const cluster = await readClusterEvaluation({ store, clock: { now: () => now } }, clusterId);
+  return explainPendingCopy(cluster?.originals.find(({ id }) => id === original?.id)?.placements ?? [], node);
 }
 
 /** The first step. The name of a family takes precedence over that of a template, which has only `latest`. */
@@ -83,21 +139,18 @@ async function findClusterIds(prisma: Database, { node, clusterId }: ResolutionR
   return clusters.map(({ id }) => id).sort();
 }
 
-/** The second step. An evaluation is costly, so it is read only to explain a failure. */
-async function resolveForNode(
+/** Explains why a name or a channel gave no template. */
+async function explainFailure(
   context: ChannelContext,
   request: ResolutionRequest,
-  facts: ResolutionFacts,
+  { facts, resolution }: { facts: ResolutionFacts; resolution: Resolution },
 ): Promise<Resolution> {
   const { store, now, channels } = context;
-  const resolution = resolveTemplate(request, facts, now);
-  const { reasonCode, reason } = resolution;
-  if (!unavailableReasons.has(reasonCode)) return resolution;
   const evaluation = await readEvaluation({ store, clock: { now: () => now } });
   const wait = await readWait({ ...context, evaluation }, request, facts);
   if (wait !== undefined) return postpone(resolution, wait);
   const details = await channels.explainUnavailable({ ...context, evaluation }, request, facts);
-  return { ...resolution, reason: [reason, ...details].join(' ') };
+  return { ...resolution, reason: [resolution.reason, ...details].join(' ') };
 }
 
 /** Reads what a failed lookup waits for. See `explainWait`. */
@@ -108,7 +161,13 @@ async function readWait(
 ): Promise<string | undefined> {
   const { store, now, channels, evaluation } = context;
   const { clusterIds, pointer } = facts;
-  if (pointer?.classId) return readBaseWait(store.prisma, pointer.classId, request);
+  if (pointer?.classId) {
+    const onNode = typeof request.node === 'string' ? [{ targetNode: request.node }] : [];
+    return readBaseWait(store.prisma, {
+      classId: pointer.classId,
+      OR: [{ name: request.family }, ...onNode],
+    });
+  }
   const cluster = evaluation.clusters.find(({ id }) => id === clusterIds[0]);
   const byName = request.channel === latestChannel ? { name: request.family } : undefined;
   const subject = (await channels.findAwaitedVersions(context, request, facts)) ?? byName;
@@ -131,16 +190,14 @@ async function readWait(
   });
 }
 
-/** Finds an unfinished base that has the requested name or is meant for the node, as during a publication. */
+/** Describes an unfinished base or copy of a base whose step matches the condition, if there is one. */
 async function readBaseWait(
   prisma: Database,
-  classId: number,
-  { family: name, node }: ResolutionRequest,
+  where: Prisma.ReplicationStepWhereInput,
 ): Promise<string | undefined> {
-  const steps = await prisma.replicationStep.findMany({
-    where: { classId, kind: 'CLASS_BASE', finishedAt: null },
-    select: { name: true, targetNode: true },
+  const awaited = await prisma.replicationStep.findFirst({
+    where: { ...where, kind: 'CLASS_BASE', finishedAt: null },
+    select: { targetNode: true },
   });
-  const awaited = steps.find((step) => step.name === name || step.targetNode === node);
-  return awaited && `The class's new base on ${awaited.targetNode} is planned or in progress.`;
+  return awaited ? `The class's new base on ${awaited.targetNode} is planned or in progress.` : undefined;
 }

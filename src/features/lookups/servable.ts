@@ -48,11 +48,44 @@ export async function findServable(
   return (await readWithRefusals(prisma, where)).filter(({ refusal }) => !refusal);
 }
 
-/** Lists the matching templates, sorted by ID, each with the reason why it may not be cloned, if any. */
-export async function readWithRefusals(prisma: Database, where: Prisma.TemplateWhereInput) {
+/**
+ * Lists the matching templates, sorted by ID, each with the reason why it may not be cloned, if any.
+ *
+ * @param options - See `findCloneRefusal`.
+ */
+export async function readWithRefusals(
+  prisma: Database,
+  where: Prisma.TemplateWhereInput,
+  options: { readonly isCarrier?: boolean } = {},
+) {
+  // Steps are read before the templates, so that a removal that finishes in between is not overlooked.
+  const isBeingDeleted = await readDeletions(prisma);
   const rows = await prisma.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });
   const isRevoked = await readRevocations(prisma, rows);
-  return rows.map((row) => ({ ...row, refusal: findCloneRefusal({ ...row, isRevoked: isRevoked(row) }) }));
+  return rows.map((row) => ({
+    ...row,
+    refusal: isBeingDeleted(row)
+      ? ('BEING_DELETED' as const)
+      : findCloneRefusal({ ...row, ...options, isRevoked: isRevoked(row) }),
+  }));
+}
+
+/** Returns a test for whether a step is deleting a template at this moment. */
+async function readDeletions(prisma: Database): Promise<(template: ServableTemplate) => boolean> {
+  // The index on the phase starts with the cluster ID. Without the IDs, the query would read every step.
+  const clusters = await prisma.cluster.findMany({ select: { id: true } });
+  const steps = await prisma.replicationStep.findMany({
+    where: { clusterId: { in: clusters.map(({ id }) => id) }, phase: { in: ['REMOVING', 'ROLLING_BACK'] } },
+    select: { clusterId: true, vmid: true, sourceVmid: true, kind: true, phase: true },
+  });
+  return ({ clusterId, vmid, sourceVmid }) =>
+    steps.some((step) => {
+      if (step.clusterId !== clusterId || step.vmid !== vmid) return false;
+      // A rollback deletes only the step's own copy, which a scan may already have recorded.
+      const isOwnCopy =
+        (step.kind === 'REPLICA' || step.kind === 'CLASS_BASE') && step.sourceVmid === sourceVmid;
+      return step.phase === 'REMOVING' || isOwnCopy;
+    });
 }
 
 /** An orphaned replica has lost its original, so an original that now has the same VMID is unrelated. */
@@ -69,26 +102,12 @@ export async function findServableWithReplicas(
     where: whereMember,
     select: { clusterId: true, vmid: true, isReplica: true },
   });
-  // Steps are read before the templates, so that a removal that finishes in between is not overlooked.
-  const removals = await prisma.replicationStep.findMany({
-    where: { clusterId: { in: members.flatMap(({ clusterId }) => clusterId ?? []) }, phase: 'REMOVING' },
-    select: { clusterId: true, vmid: true },
-  });
   const wherePresentReplica = { ...whereReplica, state: 'PRESENT' } as const;
   const whereReplicas = members
     .filter(({ isReplica }) => !isReplica)
     .map(({ clusterId, vmid }) => ({ ...wherePresentReplica, clusterId, sourceVmid: vmid }));
-  const templates = await prisma.template.findMany({
-    where: { OR: [whereMember, ...whereReplicas] },
-    select: columns,
-    orderBy: [{ vmid: 'asc' }, { id: 'asc' }],
-  });
-  const isRevoked = await readRevocations(prisma, templates);
-  return templates.filter(
-    (row) =>
-      !findCloneRefusal({ ...row, isRevoked: isRevoked(row), isCarrier: true }) &&
-      !removals.some(({ clusterId, vmid }) => clusterId === row.clusterId && vmid === row.vmid),
-  );
+  const rows = await readWithRefusals(prisma, { OR: [whereMember, ...whereReplicas] }, { isCarrier: true });
+  return rows.filter(({ refusal }) => !refusal).toSorted((a, b) => a.vmid - b.vmid);
 }
 
 /** Reads a node's storages, and returns a test for whether Proxmox clones a template of another node to it. */

@@ -18,14 +18,18 @@ const family = {
 };
 const first = { vmid: 7001, name: 'web-1' };
 
-async function lookUp(cluster: FollowedCluster, name: string, node: string) {
-  const source = `{ result: resolveTemplate(family: "${name}", node: "${node}") { reasonCode } }`;
+async function lookUp(cluster: FollowedCluster, nameOrVmid: string | number, node: string) {
+  const selection = typeof nameOrVmid === 'number' ? `vmid: ${nameOrVmid}` : `name: "${nameOrVmid}"`;
+  const source = `{ result: resolveTemplate(${selection}, node: "${node}") { reasonCode } }`;
   const { reasonCode } = await cluster.query(source, z.object({ reasonCode: z.string().nullable() }));
   return reasonCode ?? 'found';
 }
 
 /** Expects each lookup to be told to wait, and to get no other failure from then until it succeeds. */
-async function expectWaits(cluster: FollowedCluster, lookups: readonly (readonly [string, string])[]) {
+async function expectWaits(
+  cluster: FollowedCluster,
+  lookups: readonly (readonly [string | number, string])[],
+) {
   const clients = lookups.map(([name, node]) => ({ name, node, answers: new Set<string>() }));
   for (let elapsed = 0; elapsed < 5 * minute; elapsed += 3 * second) {
     const waiting = clients.filter(({ answers }) => !answers.has('found'));
@@ -48,6 +52,7 @@ test('lookups wait for the copies of a changed original', async () => {
   await cluster.change({ do: 'set-guest', vmid: original.vmid, config });
   await expectWaits(cluster, [
     [original.name, 'pve2'],
+    [original.vmid, 'pve2'],
     [`${original.name}-replica`, 'pve2'],
   ]);
 });
@@ -59,6 +64,7 @@ test('lookups wait for the copies and the transfer of a first version', async ()
     ['web-1', 'edge1'],
     ['web', 'edge1'],
     ['web', 'pve1'],
+    [first.vmid, 'pve2'],
     ['www', 'pve2'],
   ]);
 });

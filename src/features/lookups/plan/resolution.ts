@@ -1,24 +1,51 @@
-/** Turns the facts of a lookup by name or channel into its answer: a template, or the reason why there is none. */
-import { findCloneObstacle } from '../../../inventory/cloneable.ts';
+/** Turns the facts of a lookup into its answer: a template, or the reason why there is none. */
+import { describeUnknownCluster } from '../../../domain/unknown-cluster.ts';
+import { findCloneObstacle, type Availability } from '../../../inventory/cloneable.ts';
+import { suggestAlternatives } from '../../../lib/suggestions.ts';
 import { chooseForNode } from './choose-for-node.ts';
-import type { Resolution, ResolutionFacts, ResolutionReason, ResolutionRequest } from './types.ts';
+import type {
+  Candidates,
+  Resolution,
+  ResolutionFacts,
+  ResolutionReason,
+  ResolutionRequest,
+  VmidFacts,
+  VmidRequest,
+} from './types.ts';
 
-/** Selects the template to clone. `now` is in epoch milliseconds. */
+/** Selects the template to clone for a name or a channel. `now` is in epoch milliseconds. */
 export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFacts, now: number): Resolution {
   const { family } = request;
   const version = facts.pointer?.version ?? null;
   const rejection =
     checkPointer(request, facts, now) ?? checkLocation(request, facts) ?? checkName(family, facts);
   if (rejection) return { family, version, instance: null, reasonCode: rejection[0], reason: rejection[1] };
-  const { clusterIds, availability } = facts;
-  const instances = facts.instances.filter(({ clusterId }) => clusterId === clusterIds[0]);
-  const choice = chooseForNode({ ...facts, instances }, request.node, availability);
+  const instances = facts.instances.filter(({ clusterId }) => clusterId === facts.clusterIds[0]);
+  return selectTemplate({ ...request, version }, { ...facts, instances }, facts.availability);
+}
+
+/** Selects the template to clone for a VMID. */
+export function resolveVmid(request: VmidRequest, facts: VmidFacts): Resolution {
+  const subject = { family: String(request.vmid), version: null };
+  const rejection = checkVmid(request, facts);
+  if (rejection) return { ...subject, instance: null, reasonCode: rejection[0], reason: rejection[1] };
+  return selectTemplate({ ...request, ...subject }, facts.image ?? { instances: [] }, facts.availability);
+}
+
+/** Chooses among the templates of one cluster, or explains why the requested location can clone none of them. */
+function selectTemplate(
+  request: Pick<Resolution, 'family' | 'version'> & Pick<ResolutionRequest, 'node' | 'clusterId'>,
+  candidates: Candidates,
+  availability: Availability,
+): Resolution {
+  const { family, version } = request;
+  const choice = chooseForNode(candidates, request.node, availability);
   if (choice?.obstacle) {
     const reason = `${describe(family, version)} cannot be cloned. ${choice.obstacle.message}.`;
     return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
   }
   if (choice) return { family, version, instance: choice.template, reasonCode: null, reason: null };
-  const others = instances.filter(
+  const others = candidates.instances.filter(
     (row) => row.node !== null && !findCloneObstacle(row, row.node, availability),
   );
   const where = others.map(({ node, vmid }) => `${node} (${vmid})`).join(', ');
@@ -39,6 +66,23 @@ export function postpone({ family, version }: Resolution, wait: string): Resolut
 }
 
 type ResolutionFailure = readonly [ResolutionReason, string];
+
+function checkVmid({ vmid, node, clusterId }: VmidRequest, facts: VmidFacts): ResolutionFailure | undefined {
+  const { knownClusterIds, clusterIds, image, availability } = facts;
+  if (typeof clusterId === 'string' && !knownClusterIds.includes(clusterId))
+    return ['CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, knownClusterIds)];
+  if (clusterIds.length > 1)
+    return [
+      'VMID_AMBIGUOUS',
+      `Several clusters have a template ${vmid} and a node ${node}. Set "clusterId" to one of: ${clusterIds.join(', ')}.`,
+    ];
+  // A cluster that was never scanned has no nodes on record.
+  const nodes = availability.nodes.map(({ name }) => name).sort();
+  if (image && typeof node === 'string' && nodes.length > 0 && !nodes.includes(node))
+    return ['NODE_NOT_FOUND', `${image.clusterId} has no node "${node}"${suggestAlternatives(node, nodes)}`];
+  if (facts.isRevoked) return ['REVOKED', `Template ${vmid} was revoked.`];
+  return image ? undefined : ['TEMPLATE_NOT_FOUND', `No template that may be cloned has VMID ${vmid}.`];
+}
 
 function checkPointer(
   { family, channel }: ResolutionRequest,

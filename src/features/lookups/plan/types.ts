@@ -14,7 +14,15 @@ export interface ResolutionRequest {
   readonly ignoreObstacles?: boolean;
 }
 
+/** A request to find the template to clone for the VMID of an original, a replica or a class base. */
+export interface VmidRequest extends Pick<ResolutionRequest, 'node' | 'clusterId'> {
+  readonly vmid: number;
+  /** Ignored if `clusterId` is set. */
+  readonly clusterIp?: string | null;
+}
+
 export type ResolutionReason =
+  | 'TEMPLATE_NOT_FOUND'
   | 'FAMILY_NOT_FOUND'
   | 'CHANNEL_NOT_FOUND'
   | 'CHANNEL_EMPTY'
@@ -23,6 +31,7 @@ export type ResolutionReason =
   | 'NODE_NOT_FOUND'
   | 'NODE_AMBIGUOUS'
   | 'NAME_AMBIGUOUS'
+  | 'VMID_AMBIGUOUS'
   | 'NOT_IN_CLUSTER'
   | 'NOT_ON_NODE'
   | 'NOT_CLONEABLE';
@@ -40,6 +49,7 @@ export type ServableTemplate = Pick<
   | 'isReplica'
   | 'isClassTemplate'
   | 'sourceVmid'
+  | 'sourceGeneration'
   | 'buildId'
   | 'integrity'
   | 'storageNames'
@@ -87,8 +97,23 @@ export interface Destination {
 /** The input of the second step. */
 export type ResolutionFacts = FoundImage & Destination;
 
+/** The input of the second step of a lookup by VMID. */
+export interface VmidFacts {
+  /** IDs of the clusters that the caller can see. */
+  readonly knownClusterIds: readonly string[];
+  /** IDs of the configured clusters that have both the VMID and the node. */
+  readonly clusterIds: readonly string[];
+  /** Null if no template that may be served has the VMID. */
+  readonly image: (Candidates & Pick<Template, 'clusterId'>) | null;
+  /** Whether the VMID gives nothing because its build is revoked. */
+  readonly isRevoked: boolean;
+  /** The availability of the image's cluster. */
+  readonly availability: Availability;
+}
+
 /** The template to clone, or the reason why none is available. */
 export interface Resolution {
+  /** The requested name, or the requested VMID as a string. */
   readonly family: string;
   readonly version: string | null;
   readonly instance: ServableTemplate | null;

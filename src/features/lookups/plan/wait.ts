@@ -45,12 +45,21 @@ export function explainWait(subject: LookupSubject, facts: WaitFacts): string | 
   );
 }
 
+/** Describes a copy that is planned or in progress on the node, or on any node if `node` is undefined. */
+export function explainPendingCopy(
+  placements: EvaluatedOriginal['placements'],
+  node: string | undefined,
+): string | undefined {
+  const copy = placements
+    .filter((placement) => node === undefined || placement.node === node)
+    .find(({ status }) => status === 'WAITING' || status === 'IN_PROGRESS');
+  return copy && `Its copy on ${copy.node} is ${copy.status === 'WAITING' ? 'planned' : 'in progress'}.`;
+}
+
 function explainWork(subject: LookupSubject, facts: WaitFacts): string | undefined {
   const { cluster, node } = facts;
-  const copy = listPlacements(subject, facts).find(
-    ({ status }) => status === 'WAITING' || status === 'IN_PROGRESS',
-  );
-  if (copy) return `Its copy on ${copy.node} is ${copy.status === 'WAITING' ? 'planned' : 'in progress'}.`;
+  const copy = explainPendingCopy(listPlacements(subject, facts), node);
+  if (copy) return copy;
   if (node !== undefined && findNodeExclusion(cluster.policy, node)) return undefined;
   return hasTransfer(subject, facts)
     ? `Its transfer to cluster ${cluster.id} is planned or in progress.`

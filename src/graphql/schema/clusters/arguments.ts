@@ -1,6 +1,5 @@
 import type { Cluster, PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
 import { describeUnknownCluster } from '../../../domain/unknown-cluster.ts';
-import { suggestAlternatives } from '../../../lib/suggestions.ts';
 import { explainUnknownCluster, loadClusterPreference, whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
@@ -22,30 +21,6 @@ export async function requireCluster(
   const ids = clusters.map(({ id }) => id);
   if (ids.includes(clusterId)) return;
   throw new RequestError('CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, ids));
-}
-
-/**
- * Checks that a node exists, so that a mistyped name causes an error rather than an empty result. The check
- * is skipped if the cluster has never been scanned.
- *
- * @throws {RequestError} `BAD_USER_INPUT` if the node does not exist.
- */
-export async function requireNode(
-  { node }: PrismaClient,
-  { clusterId, name }: { readonly clusterId: string | null; readonly name: string },
-): Promise<void> {
-  if (clusterId === null) return;
-  const nodes = await node.findMany({
-    where: { clusterId },
-    select: { name: true },
-    orderBy: { name: 'asc' },
-  });
-  const names = nodes.map((row) => row.name);
-  if (names.length === 0 || names.includes(name)) return;
-  throw new RequestError(
-    'BAD_USER_INPUT',
-    `${clusterId} has no node "${name}"${suggestAlternatives(name, names)}`,
-  );
 }
 
 /**

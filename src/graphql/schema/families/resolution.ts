@@ -5,6 +5,8 @@ import { builder, defineEnum } from '../builder.ts';
 const ResolutionReason = defineEnum('ResolutionReason', {
   description: 'Reason why `resolveTemplate` found no template to clone.',
   values: {
+    TEMPLATE_NOT_FOUND:
+      'No template that may be cloned has the requested VMID. It may be deleted, outdated, not verified, or a base of a deleted class.',
     FAMILY_NOT_FOUND: 'No family or template has the requested name.',
     CHANNEL_NOT_FOUND: 'The family has no channel or version with the requested name.',
     CHANNEL_EMPTY: 'The channel does not point to a version yet.',
@@ -14,6 +16,7 @@ const ResolutionReason = defineEnum('ResolutionReason', {
     NODE_AMBIGUOUS: 'Several clusters have a node with the requested name.',
     NAME_AMBIGUOUS:
       'Different templates at the requested location have the name, or the bases of several classes do.',
+    VMID_AMBIGUOUS: 'Several configured clusters have both the requested VMID and the requested node.',
     NOT_IN_CLUSTER: 'The cluster has no template of the requested version.',
     NOT_ON_NODE: 'The requested node has no up-to-date template of the requested version.',
     NOT_CLONEABLE:
@@ -24,10 +27,12 @@ const ResolutionReason = defineEnum('ResolutionReason', {
 const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').implement({
   description: 'The template to clone, or the reason why none is available.',
   fields: (t) => ({
-    family: t.exposeString('family', { description: 'Name of the requested family or template.' }),
+    family: t.exposeString('family', {
+      description: 'Name of the requested family or template, or the requested VMID.',
+    }),
     version: t.exposeString('version', {
       nullable: true,
-      description: 'The version that the channel points to, if any. Null for a template name.',
+      description: 'The version that the channel points to, if any. Null for a template name or a VMID.',
     }),
     vmid: t.int({
       nullable: true,
@@ -71,7 +76,11 @@ builder.queryField('resolveTemplate', (t) =>
     args: {
       name: t.arg.string({
         description:
-          'Required. Name of a family, an alias in the cluster or, with `latest`, the name of a template or else of a class base, in that order of precedence. An alias comes before a family of another cluster, and with `latest` stands for its own channel.',
+          'Name of a family, an alias in the cluster or, with `latest`, the name of a template or else of a class base, in that order of precedence. An alias comes before a family of another cluster, and with `latest` stands for its own channel.',
+      }),
+      vmid: t.arg.int({
+        description:
+          'VMID of an original, a replica or a class base, instead of `name`. For an original or a replica, the candidates are those of `nodeDistribution`. A base gives itself if the node can clone it, or else its copy or a base of its class with the same content.',
       }),
       family: t.arg.string({
         description: 'The former spelling of `name`.',
@@ -85,21 +94,35 @@ builder.queryField('resolveTemplate', (t) =>
       node: t.arg.string({ description: 'Node on which the clone will be created.' }),
       clusterId: t.arg.string({
         description:
-          'Cluster ID. Required if `node` is omitted or several clusters have a node of that name.',
+          'Cluster ID. Required if `node` is omitted or several clusters have a node of that name. With `vmid`, only the clusters that have that VMID count.',
       }),
     },
     description:
-      'Returns the template to clone on a node for a name (for a VMID, use `nearestTemplate`). The name of a class base means the current base with that name. If that node has no copy and cannot use the template on shared storage, or if Proxmox cannot clone it at present, the result gives the reason.',
+      'Returns the template to clone on a node for either a name or a VMID. The name of a class base means the current base with that name. If that node has no copy and cannot use the template on shared storage, or if Proxmox cannot clone it at present, the result gives the reason.',
     resolve: (_parent, args, { store, clock, services: { channels } }) => {
-      const name = args.name ?? args.family;
-      if (typeof name !== 'string' || name !== (args.family ?? name))
-        throw new RequestError(
-          'BAD_USER_INPUT',
-          'Specify the template with "name", which replaces "family".',
-        );
-      if (typeof args.node !== 'string' && typeof args.clusterId !== 'string')
+      const selection = readSelection(args);
+      const { node, clusterId } = args;
+      if (typeof node !== 'string' && typeof clusterId !== 'string')
         throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');
-      return lookUpTemplate({ store, channels, now: clock.now() }, { ...args, family: name });
+      return lookUpTemplate({ store, channels, now: clock.now() }, { ...selection, node, clusterId });
     },
   }),
 );
+
+interface Selection {
+  readonly name?: string | null;
+  readonly family?: string | null;
+  readonly vmid?: number | null;
+  readonly channel: string;
+}
+
+/** @throws {RequestError} `BAD_USER_INPUT` unless the arguments give exactly one name or VMID. */
+function readSelection({ name, family, vmid, channel }: Selection) {
+  const [selected, ...others] = new Set([name, family, vmid].flatMap((value) => value ?? []));
+  if (selected === undefined || others.length > 0)
+    throw new RequestError('BAD_USER_INPUT', 'Specify the template with either "name" or "vmid".');
+  if (typeof selected === 'string') return { family: selected, channel };
+  if (channel !== 'latest')
+    throw new RequestError('BAD_USER_INPUT', 'A VMID has no channels. Omit "channel", or use "name".');
+  return { vmid: selected };
+}

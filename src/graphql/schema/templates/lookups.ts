@@ -1,16 +1,16 @@
 import {
   findDistribution,
-  findImageByVmid,
-  findNearest,
   listTemplatesByName,
+  lookUpTemplate,
   whereRemoteCopyOf,
   type Distribution,
   type ServableTemplate,
 } from '../../../features/lookups/index.ts';
 import { findNamedOriginals, type NamedOriginal } from '../../../features/placements/index.ts';
+import { RequestError } from '../../errors.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder } from '../builder.ts';
-import { clusterArguments, requireCluster, requireNode } from '../clusters/arguments.ts';
+import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
 import { TemplateRef } from './types.ts';
 
 builder.queryFields((t) => ({
@@ -38,15 +38,16 @@ builder.queryFields((t) => ({
       ...clusterArguments,
     },
     description:
-      'Returns the template to clone on a node for a VMID (for a name, use `resolveTemplate`): the one on that node, or else one on shared storage that it has. Null if Proxmox can clone none to the node. For an original or a replica, the candidates are those of `nodeDistribution`. A class base gives itself if the node can clone it, or else a base of its class with the same content. Revoked versions, outdated replicas and templates that are not verified are excluded.',
-    resolve: async (query, _parent, args, context) => {
-      const { prisma } = context;
-      await requireCluster(prisma, args);
-      const image = await findImageByVmid(context, args);
-      if (!image) return null;
-      await requireNode(prisma, { clusterId: image.clusterId, name: args.node });
-      const found = await findNearest(context.store, image, args.node);
-      return found && prisma.template.findUnique({ ...query, where: { id: found.id } });
+      'Returns the `template` of `resolveTemplate(vmid:)`, or null if there is none. An unknown cluster or node is an error. So is an ambiguous VMID, which several configured clusters with that node have.',
+    resolve: async (query, _parent, args, { store, clock, loaders, services: { channels } }) => {
+      const { instance, reasonCode, reason } = await lookUpTemplate(
+        { store, channels, now: clock.now() },
+        args,
+      );
+      if (reasonCode === 'CLUSTER_NOT_FOUND') throw new RequestError(reasonCode, String(reason));
+      if (reasonCode === 'NODE_NOT_FOUND' || reasonCode === 'VMID_AMBIGUOUS')
+        throw new RequestError('BAD_USER_INPUT', String(reason));
+      return instance && loaders.templates.load({ id: instance.id, query });
     },
   }),
 }));

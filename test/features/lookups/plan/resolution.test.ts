@@ -14,6 +14,7 @@ const instance = {
   clusterIp: null,
   isClassTemplate: false,
   sourceVmid: 200,
+  sourceGeneration: null,
   buildId: null,
   integrity: 'VERIFIED',
   storageNames: null,
