@@ -132,6 +132,7 @@ function createJobHandlers(
       BUILD: buildRun,
       CLASS_DEPLOY: classRun,
       CLASS_STUDENTS: classRun,
+      CLASS_REPLICATE: classRun,
       CLASS_RESET: classRun,
       CLASS_PUBLISH: classRun,
       CLASS_DELETE: classRun,

@@ -15,6 +15,7 @@ import type { EngineCluster } from './runtime.ts';
 export const runPriorities: Readonly<Record<RunKind, 'URGENT' | 'NORMAL' | 'BACKGROUND'>> = {
   CLASS_DEPLOY: 'URGENT',
   CLASS_STUDENTS: 'URGENT',
+  CLASS_REPLICATE: 'URGENT',
   CLASS_RESET: 'URGENT',
   CLASS_PUBLISH: 'URGENT',
   RECOVERY: 'URGENT',

@@ -41,6 +41,7 @@ export const runKindLabels: Readonly<Record<RunRow['kind'], string>> = {
   REMOVAL: 'Removal',
   CLASS_DEPLOY: 'Class deployment',
   CLASS_STUDENTS: 'Roster change',
+  CLASS_REPLICATE: 'Class base replication',
   CLASS_RESET: 'VM reset',
   CLASS_PUBLISH: 'Class publication',
   CLASS_DELETE: 'Class deletion',

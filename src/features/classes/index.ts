@@ -22,6 +22,7 @@ export {
 export type { ClassStatus } from './live-status.ts';
 export { syncScannedMachines } from './machines.ts';
 export { parseClassSettings } from './model.ts';
+export type { BaseCopyResult } from './operations/base-copies.ts';
 export type { PowerResult } from './operations/power.ts';
 export type { ClassTemplateRegistration, RegistrationResult } from './operations/registration.ts';
 export { checkClassRetry, type ClassResult } from './operations/submission.ts';

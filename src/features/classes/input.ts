@@ -228,6 +228,9 @@ export const registerClassTemplateSchema = z.strictObject({
   node: node.optional(),
   /** Whether to write a lineage marker to the template's description, for recovery after database loss. */
   writeMarker: z.boolean().default(false),
+  /** Whether to copy the template to the nodes of the class that cannot clone it. */
+  replicate: z.boolean().default(false),
+  trigger: trigger.default('MUTATION'),
   /** The template name to record in offline mode, when the name cannot be read from Proxmox. */
   name: displayName.optional(),
   /** Whether to validate the request without saving anything. */

@@ -1,3 +1,4 @@
+import { JobError } from '../../jobs/index.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { ClassContext, ClassServiceOptions } from './context.ts';
 import { ClassError } from './errors.ts';
@@ -15,9 +16,11 @@ import type {
   UpdateClassInput,
   UpdateStudentInput,
 } from './input.ts';
+import { parseClassInput, registerClassTemplateSchema } from './input.ts';
 import { createStatusReader, type ClassStatus } from './live-status.ts';
 import type { ClassRow, MachineRow } from './model.ts';
 import { attachMachine } from './operations/attachment.ts';
+import { copyBase, describeCopyFailure, type BaseCopyResult } from './operations/base-copies.ts';
 import { createClass, previewClass } from './operations/creation.ts';
 import { deleteClass, removeStudents } from './operations/deletion.ts';
 import { addStudents, deployClass, resetStudent } from './operations/deployment.ts';
@@ -55,7 +58,7 @@ export interface ClassService {
    * `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS`, `SOURCE_NOT_USABLE`, `SOURCE_NOT_FOUND`, `CLASS_TEMPLATE_AS_SOURCE`,
    * `PROXMOX_FAILURE`
    */
-  registerClassTemplate(input: RegisterClassTemplateInput): Promise<RegistrationResult>;
+  registerClassTemplate(input: RegisterClassTemplateInput): Promise<RegistrationResult & BaseCopyResult>;
   /** Attaches an existing guest to a class. Deleting the class keeps the guest. */
   attachMachine(input: AttachMachineInput): Promise<MachineRow>;
   /** Changes the settings or the owner of a class. On existing guests, only the teacher's access changes. */
@@ -89,7 +92,7 @@ export function createClassService(
     addStudents: (input) => mapProxmoxErrors(() => addStudents(requireOnline(context), input)),
     resetStudent: (input) => mapProxmoxErrors(() => resetStudent(requireOnline(context), input)),
     deleteClass: (input) => mapProxmoxErrors(() => deleteClass(requireOnline(context), input)),
-    registerClassTemplate: (input) => mapProxmoxErrors(() => registerClassTemplate(context, input)),
+    registerClassTemplate: (input) => registerAndCopy(context, input),
     updateClass: (input) => mapProxmoxErrors(() => updateClass(requireOnline(context), input)),
     updateStudent: (input) => mapProxmoxErrors(() => updateStudent(requireOnline(context), input)),
     removeStudents: (input) => mapProxmoxErrors(() => removeStudents(requireOnline(context), input)),
@@ -100,6 +103,23 @@ export function createClassService(
     readStatus: (classId) => status.read(classId),
     attachMachine: (input) => mapProxmoxErrors(() => attachMachine(requireOnline(context), input)),
   };
+}
+
+/** The registration stands even if its copies cannot start, so their errors are part of the result. */
+async function registerAndCopy(
+  context: ClassServiceOptions,
+  input: RegisterClassTemplateInput,
+): Promise<RegistrationResult & BaseCopyResult> {
+  const { replicate, trigger, dryRun } = parseClassInput(registerClassTemplateSchema, input);
+  const registered = await mapProxmoxErrors(() => registerClassTemplate(context, input));
+  if (!replicate) return registered;
+  const request = { ...registered.registration, trigger, dryRun };
+  try {
+    return { ...registered, ...(await mapProxmoxErrors(() => copyBase(requireOnline(context), request))) };
+  } catch (error) {
+    if (!(error instanceof ClassError || error instanceof JobError)) throw error;
+    return { ...registered, copyErrors: [describeCopyFailure(request, error)] };
+  }
 }
 
 function requireOnline(context: ClassServiceOptions): ClassContext {

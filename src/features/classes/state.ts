@@ -16,6 +16,7 @@ export async function computeClassState(
   const classRow = await database.class.findUnique({ where: { id: classId } });
   if (classRow === null || (await hasActiveRun(database, classId))) return undefined;
   const last = await database.replicationRun.findFirst({ where: { classId }, orderBy: { id: 'desc' } });
+  if (classRow.state === 'DRAFT' && last?.kind === 'CLASS_REPLICATE') return 'DRAFT';
   const isDeletion = last?.kind === 'CLASS_DELETE' || classRow.state === 'DELETED';
   return isDeletion ? computeDeletionState(database, classRow) : computeDeploymentState(database, classId);
 }

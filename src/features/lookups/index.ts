@@ -9,11 +9,12 @@
  * If there is none, `plan/resolution.ts` gives the reason, and `plan/wait.ts` decides whether to try again.
  */
 
-export { getBaseRevision, readCurrentBaseIds } from './bases.ts';
+export { getBaseRevision, readClassBases, readCurrentBaseIds } from './bases.ts';
 export type { LookupContext } from './context.ts';
 export type { ChannelSource } from './find-by-channel.ts';
 export { listTemplatesByName } from './find-by-name.ts';
 export { findDistribution, whereRemoteCopyOf, type Distribution } from './find-by-vmid.ts';
 export { lookUpTemplate } from './lookup.ts';
+export { listBaseCandidates } from './plan/bases.ts';
 export type { Resolution, ResolutionFacts, ResolutionRequest, ServableTemplate } from './plan/types.ts';
 export { findServable, loadSharedStorageCheck, whereCluster } from './servable.ts';

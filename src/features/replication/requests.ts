@@ -159,8 +159,8 @@ export interface NamedScope extends RequestScope {
 /** The VMIDs and node names of one cluster, for validating requests. */
 interface ClusterNames {
   readonly clusterId: string;
-  /** VMIDs of the original templates and class base templates. */
   readonly originals: ReadonlySet<number>;
+  readonly classBases: ReadonlySet<number>;
   /** Maps each replica's VMID to the VMID of its source. */
   readonly replicas: ReadonlyMap<number, number | null>;
   /** VMIDs of the guests that are not templates. Populated only if the data comes from a live scan. */
@@ -220,7 +220,8 @@ async function readClusterNames(
   const guests = observation?.guests ?? [];
   return {
     clusterId,
-    originals: new Set(rows.filter(({ isReplica }) => !isReplica).map(({ vmid }) => vmid)),
+    originals: new Set(rows.filter((row) => !row.isReplica && !row.isClassTemplate).map(({ vmid }) => vmid)),
+    classBases: new Set(rows.filter(({ isClassTemplate }) => isClassTemplate).map(({ vmid }) => vmid)),
     replicas: new Map(
       rows.filter(({ isReplica }) => isReplica).map(({ vmid, sourceVmid }) => [vmid, sourceVmid]),
     ),
@@ -270,6 +271,9 @@ function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestSc
 }
 
 function describeVmid(vmid: number, clusterNames: readonly ClusterNames[], where: string): string {
+  const withBase = clusterNames.find(({ classBases }) => classBases.has(vmid));
+  if (withBase)
+    return `Template ${vmid} in ${withBase.clusterId} is the base template of a class. To copy a registered base to the nodes of its class, call registerClassTemplate with replicate: true (template-hub class register-template --replicate).`;
   const owner = clusterNames.find(({ replicas }) => replicas.has(vmid));
   const source = owner?.replicas.get(vmid);
   if (owner)

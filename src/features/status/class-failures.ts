@@ -29,6 +29,7 @@ const nextActions: Readonly<Record<string, string>> = {
   NOT_STARTED: 'start the VMs',
   ACCESS_NOT_GRANTED: "set the student's Proxmox user again",
   CLASS_PUBLISH: 'publish the class again',
+  CLASS_REPLICATE: 'register the base template again with replicate',
   CLASS_RESET: 'reset the VMs again',
   CLASS_DELETE: 'delete the class again',
 } satisfies Partial<Record<ProblemCode | ReplicationRun['kind'], string>>;

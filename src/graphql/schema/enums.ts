@@ -76,6 +76,7 @@ export const RunKind = defineEnum<stored.RunKind>('RunKind', {
     REMOVAL: 'Removes replicas that are no longer needed.',
     CLASS_DEPLOY: 'Creates the VMs of a class.',
     CLASS_STUDENTS: 'Changes the number of student VMs in a class.',
+    CLASS_REPLICATE: 'Copies a registered base template to the nodes of its class.',
     CLASS_RESET: 'Recreates student VMs or the teacher VM.',
     CLASS_PUBLISH: 'Makes new base templates from the teacher VM of a class.',
     CLASS_DELETE: 'Removes the VMs of a class.',

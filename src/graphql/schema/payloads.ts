@@ -144,12 +144,14 @@ interface PayloadOptions<Result> {
   readonly interfaces?: InterfaceRef<typeof builder.$inferSchemaTypes, MutationResult<Result>>[];
   /** Custom description for the `userErrors` field. */
   readonly errorsDescription?: string;
+  /** Returns the errors of a mutation that succeeded only in part. */
+  readonly listPartialErrors?: (result: Result) => readonly UserErrorShape[];
 }
 
 /** Defines a mutation payload type that has the given fields plus `userErrors`. */
 export function definePayload<Result>(
   name: string,
-  { description, fields, interfaces = [], errorsDescription }: PayloadOptions<Result>,
+  { description, fields, interfaces = [], errorsDescription, listPartialErrors }: PayloadOptions<Result>,
 ) {
   const ref = builder.objectRef<MutationResult<Result>>(name);
   const mutation = name.charAt(0).toLowerCase() + name.slice(1).replace(/Payload$/, '');
@@ -158,7 +160,8 @@ export function definePayload<Result>(
     t.field({
       type: [UserError],
       description: errorsDescription ?? 'Errors the client can correct. Empty on success.',
-      resolve: ({ userErrors }) => userErrors,
+      resolve: ({ result, userErrors }) =>
+        result && listPartialErrors ? listPartialErrors(result) : userErrors,
     }),
   );
   return ref;

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { mutate } from '../../api/client.ts';
+import { mutate, throwOnUserErrors } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation } from '../../api/graphql.ts';
 import {
@@ -11,8 +11,10 @@ import {
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { resolveOriginal } from '../originals.ts';
+import { runFields } from '../replication/run-view.ts';
+import { addWatchOptions, assertRunsSucceeded, followRuns } from '../replication/run-watcher.ts';
 import { addClassCommand, dhcpOption, teacherAccessOption, withClass } from './arguments.ts';
-import { printClass } from './view.ts';
+import { classPlanFields, describeClassPlan, printClass } from './view.ts';
 
 interface EditOptions extends ApiOptions {
   readonly name?: string;
@@ -38,6 +40,8 @@ interface TemplateOptions extends ApiOptions {
   readonly node?: string;
   readonly source: TemplateReference;
   readonly writeMarker?: boolean;
+  readonly replicate?: boolean;
+  readonly timeout?: number;
   readonly dryRun?: boolean;
 }
 
@@ -53,7 +57,16 @@ const clusterDocument = graphql(`
 const classDocument = graphql(mutation('updateClass', '__typename'));
 const studentDocument = graphql(mutation('updateStudent', '__typename'));
 const attachDocument = graphql(mutation('attachClassMachine', '__typename'));
-const templateDocument = graphql(mutation('registerClassTemplate', 'registration { vmid name node }'));
+const templateDocument = graphql(
+  mutation(
+    'registerClassTemplate',
+    `registration { vmid name node }
+    plan { ...ClassPlanFields }
+    run { ...RunFields }
+    userErrors { code message field command commands }`,
+  ),
+  [classPlanFields, runFields],
+);
 
 /** Registers `template-hub class edit` and `edit-student`. */
 export function registerClassEditing(group: Command, context: CliContext): void {
@@ -111,7 +124,7 @@ export function registerClassAttachments(group: Command, context: CliContext): v
         await printClass(api, id, options, context);
       }),
     );
-  addClassCommand(group, 'register-template', 'use an existing template as a base template')
+  addWatchOptions(addClassCommand(group, 'register-template', 'use an existing template as a base template'))
     .argument('<vmid>', 'VMID of the template', parseVmidArgument)
     .option('--cluster <id>', "cluster of the template (default: the class's)")
     .option('--node <name>', 'node of the template (default: look it up)')
@@ -121,22 +134,42 @@ export function registerClassAttachments(group: Command, context: CliContext): v
       parseTemplateArgument,
     )
     .option('--write-marker', "record the template's origin in its notes")
+    .option('--replicate', "copy it to the class's nodes that cannot clone it")
     .option('--dry-run', 'validate without making changes')
     .action((reference: string, vmid: number, options: TemplateOptions) =>
-      withClass(reference, options, context, async (api, id) => {
-        const { cluster: clusterId, node, source, writeMarker, dryRun } = options;
-        const { class: found } = await api.request(clusterDocument, { id: String(id) });
-        const cluster = clusterId ?? found?.cluster?.clusterId;
-        const { vmid: sourceVmid } = await resolveOriginal(api, source, { cluster, scan: true });
-        const input = { classId: id, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
-        const payload = await mutate(api, templateDocument, input);
-        if (options.json) {
-          writeJson(context.stdout, payload.registration);
-          return;
-        }
-        writeBlocks(context, [
-          `Template ${vmid} ${dryRun ? 'can be' : 'is'} registered for class ${reference}.`,
-        ]);
-      }),
+      registerTemplate(reference, vmid, options, context),
     );
+}
+
+async function registerTemplate(
+  reference: string,
+  vmid: number,
+  options: TemplateOptions,
+  context: CliContext,
+): Promise<void> {
+  const { cluster: clusterId, node, source, writeMarker, replicate, dryRun } = options;
+  await withClass(
+    reference,
+    options,
+    replicate ? { ...context, runsJobs: true } : context,
+    async (api, id) => {
+      const { class: found } = await api.request(clusterDocument, { id: String(id) });
+      const cluster = clusterId ?? found?.cluster?.clusterId;
+      const { vmid: sourceVmid } = await resolveOriginal(api, source, { cluster, scan: true });
+      const input = { classId: id, vmid, clusterId, node, sourceVmid, writeMarker, replicate, dryRun };
+      const { payload } = await api.request(templateDocument, { input });
+      const { registration, plan, run, userErrors } = payload;
+      if (!registration) throwOnUserErrors(userErrors);
+      if (!options.json) {
+        const outcome = `Template ${vmid} ${dryRun ? 'can be' : 'is'} registered for class ${reference}.`;
+        writeBlocks(context, [outcome, ...(plan ? describeClassPlan(plan) : [])]);
+      }
+      const runs = run ? await followRuns(api, [run], { options, context }) : [];
+      if (options.json)
+        writeJson(context.stdout, replicate ? { ...registration, plan, run: runs[0] ?? null } : registration);
+      // A node that gets no copy fails the command only now, because the other nodes get theirs.
+      throwOnUserErrors(userErrors);
+      assertRunsSucceeded(runs);
+    },
+  );
 }

@@ -85,6 +85,8 @@ export async function finishClassRun(database: Database, run: RunRow, now: Date)
 
 /** Returns the IDs of the classes whose state the run may have changed. */
 async function listClasses(database: Database, { classId, clusterId, kind }: RunRow): Promise<number[]> {
+  // The state describes a class's deployment, which the copies of a base are not part of.
+  if (kind === 'CLASS_REPLICATE') return [];
   if (classId !== null) return [classId];
   if (kind !== 'REPLICATION') return [];
   const hasPendingRemovals = { leftoverGuests: { some: { state: 'PENDING_REMOVAL' } } } as const;

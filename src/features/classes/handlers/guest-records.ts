@@ -5,6 +5,7 @@ import {
   recordCreatedTemplate,
   type GuestKey,
 } from '../../../guests/index.ts';
+import { isBaseCopyToken } from '../../../inventory/lineage/base-copies.ts';
 import type { StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
 import { mergeClassSettings, type MachineRow } from '../model.ts';
@@ -73,7 +74,8 @@ export async function isAttached(
 export async function recordClassBase(database: Database, step: StepRow, now: Date): Promise<void> {
   const { clusterId, vmid } = step;
   if (vmid !== null) await clearVmidReferences(database, { clusterId, vmid });
-  await incrementGeneration(database, step);
+  // A copy of a base brings no new content into the class.
+  if (!isBaseCopyToken(step.token)) await incrementGeneration(database, step);
   if (readCloneState(step).recipe.capture) await recordPublication(database, step);
   await recordCreatedTemplate(database, step, { now, isClassTemplate: true, detail: 'class base' });
 }

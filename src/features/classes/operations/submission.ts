@@ -160,7 +160,8 @@ async function submitPlan(
   }
 }
 
-function formatNextRunKey({ id }: ClassRow, lastRunId: number): string {
+/** Returns the idempotency key that lets only one run follow the given run of a class. */
+export function formatNextRunKey({ id }: ClassRow, lastRunId: number): string {
   return `class-${id}-after-${lastRunId}`;
 }
 
@@ -200,8 +201,12 @@ export async function findLastRun(database: Database, classRow: ClassRow): Promi
   });
   const active = runs.find(({ status }) => status !== 'FINISHED');
   if (active === undefined) return runs[0]?.id ?? 0;
+  throw createActiveRunError(classRow, active);
+}
+
+export function createActiveRunError(classRow: ClassRow, active: Pick<RunRow, 'id'>): ClassError {
   const message = `Run ${active.id} of class "${classRow.name}" is still in progress. Wait for it to finish, or cancel it.`;
-  throw new ClassError('CLASS_BUSY', message, { field: ['classId'] });
+  return new ClassError('CLASS_BUSY', message, { field: ['classId'] });
 }
 
 async function updateSettings(

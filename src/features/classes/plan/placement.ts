@@ -130,7 +130,8 @@ export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabili
   throw fail(`No node can host the class: ${reasons.join('; ')}`);
 }
 
-function findClassBlocker(
+/** Returns why a node cannot get guests that are made from the source, if it cannot. */
+export function findClassBlocker(
   facts: ClassFacts,
   capabilities: StorageCapabilities,
   node: string,

@@ -1,8 +1,14 @@
-import type { ClassTemplateRegistration, RegistrationResult } from '../../../features/classes/index.ts';
+import type {
+  BaseCopyResult,
+  ClassTemplateRegistration,
+  RegistrationResult,
+} from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
+import { ClassPlanRef } from '../classes/plan.ts';
 import { parentClassFields } from '../classes/shared.ts';
 import { dropNulls, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, requireService } from '../payloads.ts';
+import { ReplicationRunRef } from '../runs/types.ts';
 import { TemplateRef } from './types.ts';
 
 const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput', {
@@ -24,6 +30,11 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
       defaultValue: false,
       description:
         "Whether to also record the template's origin (the lineage marker) in its Proxmox description, so that the Template Hub database can be rebuilt if it is lost.",
+    }),
+    replicate: t.boolean({
+      defaultValue: false,
+      description:
+        'Whether to copy the template, as `<name>-replica`, to each node of the class that can clone neither it nor a base template with its content. Repeating the call fills only the gaps, and removes the copies that no longer match the template. The copies are deleted with the class.',
     }),
     dryRun: t.boolean({
       defaultValue: false,
@@ -48,22 +59,44 @@ const ClassTemplateRegistrationRef = builder
     }),
   });
 
-const RegisterClassTemplatePayload = definePayload<RegistrationResult>('RegisterClassTemplatePayload', {
-  fields: (t) => ({
-    registration: t.field({
-      type: ClassTemplateRegistrationRef,
-      nullable: true,
-      description: 'What was registered or, in a dry run, would be registered. Null on error.',
-      resolve: ({ result }) => result?.registration,
+const RegisterClassTemplatePayload = definePayload<RegistrationResult & BaseCopyResult>(
+  'RegisterClassTemplatePayload',
+  {
+    errorsDescription:
+      'Errors the client can correct. Empty on success. An error for the field `replicate` means that the registration stands, but that some or all of the copies were not started.',
+    listPartialErrors: ({ copyErrors = [] }) =>
+      copyErrors.map(({ code, field, message }) => ({ code, field: ['input', ...field], message })),
+    fields: (t) => ({
+      registration: t.field({
+        type: ClassTemplateRegistrationRef,
+        nullable: true,
+        description:
+          'What was registered or, in a dry run, would be registered. Null if the registration was refused.',
+        resolve: ({ result }) => result?.registration,
+      }),
+      template: t.field({
+        type: TemplateRef,
+        nullable: true,
+        description: 'The registered template. Null in a dry run, or if the registration was refused.',
+        resolve: ({ result }) => result?.template,
+      }),
+      plan: t.field({
+        type: ClassPlanRef,
+        nullable: true,
+        description:
+          'The copies that `replicate` creates, removes and keeps. Null if they cannot be planned, or if a run is already copying the template.',
+        resolve: ({ result }) => result?.plan,
+      }),
+      run: t.field({
+        type: ReplicationRunRef,
+        nullable: true,
+        description:
+          'The run that copies the template, which an earlier call may have started. Null without `replicate`, in a dry run, or if no copy is needed or can start.',
+        resolve: ({ result }) => result?.run,
+      }),
     }),
-    template: t.field({
-      type: TemplateRef,
-      nullable: true,
-      description: 'The registered template. Null in a dry run or on error.',
-      resolve: ({ result }) => result?.template,
-    }),
-  }),
-});
+  },
+);
 
 defineMutation('registerClassTemplate', {
   type: RegisterClassTemplatePayload,
@@ -71,6 +104,10 @@ defineMutation('registerClassTemplate', {
   authScopes: { admin: true },
   args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
   description:
-    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` is true. To undo a registration, delete the class or call `adoptTemplate` with `asOriginal`.\n\nUser errors: `INVALID_INPUT` (also if the template belongs to a family, or has a conflicting lineage marker and `writeMarker` is false), `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND` and `PROXMOX_FAILURE`. For `vmid`: `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS` and `SOURCE_NOT_USABLE` (not verified, or published from a teacher VM). For `sourceVmid`: `SOURCE_NOT_FOUND` and `CLASS_TEMPLATE_AS_SOURCE`.',
-  run: ({ input }, context) => requireService(context, 'classes').registerClassTemplate(dropNulls(input)),
+    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` or `replicate` is true. To undo a registration, delete the class or call `adoptTemplate` with `asOriginal`.\n\nUser errors: `INVALID_INPUT` (also if the template belongs to a family, or has a conflicting lineage marker and `writeMarker` is false), `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND` and `PROXMOX_FAILURE`. For `vmid`: `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS` and `SOURCE_NOT_USABLE` (not verified, or published from a teacher VM). For `sourceVmid`: `SOURCE_NOT_FOUND` and `CLASS_TEMPLATE_AS_SOURCE`. For `replicate`: `NO_NODE` or `NO_SPACE` for each node that is left out, and `CLASS_BUSY`, `CLUSTER_UNREACHABLE`, `COPY_NOT_POSSIBLE`, `NO_QUORUM`, `OFFLINE`, `POOL_NOT_FOUND`, `PROXMOX_FAILURE`, `SOURCE_NOT_USABLE` or `VMID_RANGE_TOO_SMALL` if no copy can start.',
+  run: ({ input }, context) =>
+    requireService(context, 'classes').registerClassTemplate({
+      ...dropNulls(input),
+      trigger: context.trigger,
+    }),
 });

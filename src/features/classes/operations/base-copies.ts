@@ -1,0 +1,131 @@
+/** Queues the run that copies a registered base to the nodes of its class. */
+import { z } from 'zod';
+import { defaultVmidRange } from '../../../domain/defaults.ts';
+import { toNewStep } from '../../../guests/index.ts';
+import { formatBaseCopyToken } from '../../../inventory/lineage/base-copies.ts';
+import { JobError, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
+import { createToken } from '../../../lib/token.ts';
+import { loadBaseCopyPlan, readBaseToCopy } from '../base-copy-loader.ts';
+import { findLiveClass, type ClassContext, type DeployableClass } from '../context.ts';
+import { ClassError } from '../errors.ts';
+import { toClassStepSpecs } from '../handlers/step-specs.ts';
+import type { SkippedNode } from '../plan/base-copies.ts';
+import type { ClassPlan } from '../plan/types.ts';
+import { findIncompleteGuests } from '../state.ts';
+import type { ClassTemplateRegistration } from './registration.ts';
+import { createActiveRunError, formatNextRunKey } from './submission.ts';
+
+export interface BaseCopyResult {
+  /** Undefined if planning failed, or if a run is already copying the base. */
+  plan?: ClassPlan;
+  /** Undefined for a dry run, and if there is nothing to do. */
+  run?: RunRow;
+  /** Why some or all of the copies were not started. */
+  copyErrors?: readonly ClassError[];
+}
+
+interface CopyRequest extends ClassTemplateRegistration {
+  trigger: RunTrigger;
+  dryRun: boolean;
+}
+
+/** The `request` of a CLASS_REPLICATE run: the base that it copies. */
+const runRequestSchema = z.object({ vmid: z.int(), generation: z.string().nullable() });
+
+/**
+ * Plans the missing copies of a base and queues their run. If a run is already copying the base, returns that run.
+ * The bases of a class can be copied at the same time, but not during another operation on the class.
+ *
+ * @throws {ClassError} `CLASS_BUSY`, `CLASS_DELETED`, `COPY_NOT_POSSIBLE`, and the errors of `loadBaseCopyPlan`
+ */
+export async function copyBase(context: ClassContext, request: CopyRequest): Promise<BaseCopyResult> {
+  const { prisma } = context.store;
+  const { classId, clusterId, vmid, trigger, dryRun } = request;
+  const classRow = await readCopyingClass(context, request);
+  const base = await readBaseToCopy(prisma, request);
+  const runs = await prisma.replicationRun.findMany({ where: { classId }, orderBy: { id: 'desc' } });
+  const copying = findCopyingRun(classRow, runs, base);
+  // A new plan would count the space and the VMIDs of the unfinished copies twice.
+  if (copying) return { run: dryRun ? undefined : copying };
+  const { skipped, ...changes } = await loadBaseCopyPlan(context, classRow, base);
+  const plan = { ...changes, rollBack: await findIncompleteGuests(prisma, classId) };
+  const result = { plan, copyErrors: skipped.map((node) => describeSkippedNode(vmid, node)) };
+  if (dryRun) return result;
+  if (plan.create.length + plan.remove.length + plan.rollBack.length === 0) return result;
+  try {
+    const run = await context.jobs.submit({
+      kind: 'CLASS_REPLICATE',
+      clusterId,
+      trigger,
+      classId,
+      idempotencyKey: formatNextRunKey(classRow, runs[0]?.id ?? 0),
+      request: { vmid, generation: base.generation, token: createToken(context.random) },
+      steps: toClassStepSpecs(classRow, plan, () => formatBaseCopyToken(createToken(context.random))).map(
+        toNewStep,
+      ),
+      rollBack: plan.rollBack.map(({ stepId }) => stepId),
+      onCreated: async (database) => {
+        // An imported class may have no cluster yet, and its deletion must find the copies.
+        await database.class.update({ where: { id: classId }, data: { clusterId } });
+        // A class without guests is deleted without a run, so the idempotency key does not reveal that.
+        await findLiveClass(database, classId);
+      },
+    });
+    return { ...result, run };
+  } catch (error) {
+    if (!(error instanceof JobError && error.code === 'IDEMPOTENCY_CONFLICT')) throw error;
+    // Another run of the class was queued during planning. It may be copying this base.
+    const newer = await prisma.replicationRun.count({ where: { classId, id: { gt: runs[0]?.id ?? 0 } } });
+    if (newer === 0) throw error;
+    return copyBase(context, request);
+  }
+}
+
+/** Returns the active run that copies the base. @throws {ClassError} `CLASS_BUSY` if another run is in the way. */
+function findCopyingRun(
+  classRow: DeployableClass,
+  runs: readonly RunRow[],
+  base: z.output<typeof runRequestSchema>,
+): RunRow | undefined {
+  for (const run of runs.filter(({ status }) => status !== 'FINISHED')) {
+    const copied = runRequestSchema.safeParse(JSON.parse(run.request)).data;
+    if (run.kind !== 'CLASS_REPLICATE' || !copied) throw createActiveRunError(classRow, run);
+    if (copied.vmid !== base.vmid) continue;
+    if (copied.generation === base.generation && run.cancelRequestedAt === null) return run;
+    throw createActiveRunError(classRow, run);
+  }
+  return undefined;
+}
+
+/** Reads the class, and fills in what an imported class lacks. */
+async function readCopyingClass(
+  { store, replicator }: ClassContext,
+  { classId, clusterId, sourceVmid }: CopyRequest,
+): Promise<DeployableClass> {
+  const classRow = await findLiveClass(store.prisma, classId);
+  if (classRow.clusterId !== null && classRow.clusterId !== clusterId) {
+    const message = `The nodes of the class are in cluster "${classRow.clusterId}". Register a template of that cluster.`;
+    throw new ClassError('COPY_NOT_POSSIBLE', message);
+  }
+  const policy = (await replicator.readPolicies([clusterId])).get(clusterId)?.policy;
+  const replicaRange = policy?.vmidRange ?? defaultVmidRange;
+  return {
+    ...classRow,
+    clusterId,
+    sourceVmid: classRow.sourceVmid ?? sourceVmid,
+    vmidFirst: classRow.vmidFirst ?? replicaRange.first,
+    vmidLast: classRow.vmidLast ?? replicaRange.last,
+  };
+}
+
+function describeSkippedNode(vmid: number, { node, code, message }: SkippedNode): ClassError {
+  const text = `Node ${node} gets no copy of template ${vmid}. ${message}. Repeat the registration once that is fixed, or remove the node from the class.`;
+  return new ClassError(code, text, { field: ['replicate'] });
+}
+
+/** Reports that no copy was started, in words that cannot be mistaken for a failed registration. */
+export function describeCopyFailure({ vmid, dryRun }: CopyRequest, cause: ClassError | JobError): ClassError {
+  const message = `Template ${vmid} ${dryRun ? 'can be' : 'is'} registered, but its copies cannot start. ${cause.message}`;
+  const code = cause instanceof ClassError ? cause.code : 'COPY_NOT_POSSIBLE';
+  return new ClassError(code, message, { field: ['replicate'], cause });
+}
