@@ -1,6 +1,7 @@
+import { readCloneState } from '../../guests/index.ts';
 import { findMatchingBase } from '../../inventory/lineage/base-copies.ts';
-import { parsePublishedRevision, wherePublished } from '../../inventory/lineage/publication.ts';
-import { releasedBaseColumns } from '../../inventory/template-rows.ts';
+import { parsePublishedRevision } from '../../inventory/lineage/publication.ts';
+import type { StepRow } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClassRow, TemplateRow } from './model.ts';
 
@@ -25,28 +26,28 @@ export async function readDeployableBases(
   return rows.filter((row) => findMatchingBase(row, rows) !== undefined);
 }
 
-/** Returns the VMIDs of the base templates that Template Hub itself created for a class. */
+/** Returns the VMIDs of the existing base templates that Template Hub itself created for a class. */
 export async function findManagedBaseVmids(
-  database: Pick<Database, 'replicationStep'>,
+  database: Pick<Database, 'replicationStep' | 'template'>,
   classId: number,
 ): Promise<Set<number>> {
   const steps = await database.replicationStep.findMany({
     where: { classId, kind: 'CLASS_BASE', phase: 'DONE' },
-    select: { vmid: true },
   });
-  return new Set(steps.flatMap(({ vmid }) => vmid ?? []));
+  const bases = await database.template.findMany({
+    where: { classId, isClassTemplate: true, state: { not: 'MISSING' } },
+  });
+  const managed = bases.filter((base) => steps.some((step) => isCreatedBy(base, step)));
+  return new Set(managed.map(({ vmid }) => vmid));
 }
 
-/**
- * Turns the remaining bases of a deleted class back into ordinary templates. Their lineage markers no longer
- * apply, because a marker cannot turn a known original into a copy. Published bases stay class templates, so that
- * a teacher's files are never replicated or served.
- */
-export async function releaseBases(database: Pick<Database, 'template'>, classId: number): Promise<void> {
-  await database.template.updateMany({
-    where: { classId, isClassTemplate: true, state: { not: 'MISSING' }, NOT: wherePublished },
-    data: releasedBaseColumns,
-  });
+/** Returns whether a step created this base, rather than an earlier guest with its VMID. */
+function isCreatedBy(base: TemplateRow, step: StepRow): boolean {
+  if (step.clusterId !== base.clusterId || step.vmid !== base.vmid) return false;
+  // No scan has read the guest since the step wrote its row.
+  if (base.generation === null || base.identity === null) return true;
+  // The steps of early releases recorded no identity.
+  return (readCloneState(step).identity ?? base.identity) === base.identity;
 }
 
 /** Returns the revision that each of the given teacher and student guests was cloned from, by row ID. */

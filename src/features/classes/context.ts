@@ -1,3 +1,4 @@
+import { isClassDeleted } from '../../domain/class-deletion.ts';
 import type { TeacherLimits } from '../../domain/teacher-limits.ts';
 import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { ClusterScanned, JobService } from '../../jobs/index.ts';
@@ -68,7 +69,7 @@ export async function findClass(database: Pick<Database, 'class'>, classId: numb
 /** Loads a class that has not been deleted. Throws `CLASS_NOT_FOUND` or `CLASS_DELETED`. */
 export async function findLiveClass(database: Pick<Database, 'class'>, classId: number): Promise<ClassRow> {
   const classRow = await findClass(database, classId);
-  if (classRow.state === 'DELETED' || classRow.state === 'DELETING') {
+  if (isClassDeleted(classRow)) {
     throw new ClassError('CLASS_DELETED', `Class "${classRow.name}" was deleted. Create a new class.`, {
       field: ['classId'],
     });

@@ -1,13 +1,15 @@
 import type { Node } from '../../../prisma/generated/sqlite/client.ts';
+import { isClassDeleted } from '../../domain/class-deletion.ts';
+import { isInUse } from '../../domain/in-use.ts';
 import { readPendingRemovals } from '../../guests/index.ts';
 import type { Database } from '../../store/database.ts';
-import { findManagedBaseVmids, readBases } from './bases.ts';
+import { findManagedBaseVmids } from './bases.ts';
 import { parseClassSettings, type ClassRow, type ClassState, type MachineRow } from './model.ts';
 import type { IncompleteGuest } from './plan/types.ts';
 
 /**
  * Computes the state of a class from its guests, or returns undefined while a run is active. A class with
- * pending removals is DEGRADED. It becomes DELETED only when all of its managed guests are gone.
+ * pending removals is DEGRADED. For a deleted class, see `computeDeletionState`.
  */
 export async function computeClassState(
   database: Database,
@@ -17,22 +19,27 @@ export async function computeClassState(
   if (classRow === null || (await hasActiveRun(database, classId))) return undefined;
   const last = await database.replicationRun.findFirst({ where: { classId }, orderBy: { id: 'desc' } });
   if (classRow.state === 'DRAFT' && last?.kind === 'CLASS_REPLICATE') return 'DRAFT';
-  const isDeletion = last?.kind === 'CLASS_DELETE' || classRow.state === 'DELETED';
+  const isDeletion = last?.kind === 'CLASS_DELETE' || isClassDeleted(classRow);
   return isDeletion ? computeDeletionState(database, classRow) : computeDeploymentState(database, classId);
 }
 
-/** Computes the state of a class whose deletion was requested. */
+/**
+ * Computes the state of a class whose deletion was requested. It is DELETED once its managed guests are gone, except
+ * for bases that only wait for their linked clones, because those need nobody's attention.
+ */
 export async function computeDeletionState(
   database: Database,
-  classRow: Pick<ClassRow, 'id' | 'clusterId'>,
+  classRow: Pick<ClassRow, 'id'>,
 ): Promise<ClassState> {
   const machines = await database.classMachine.count({
     where: { classId: classRow.id, managed: true, state: { not: 'MISSING' } },
   });
+  const pendingRemovals = await readPendingRemovals(database, classRow.id);
+  const held = pendingRemovals.filter(({ role, reasonCode }) => role === 'BASE' && isInUse(reasonCode));
   const managedVmids = await findManagedBaseVmids(database, classRow.id);
-  const bases = await readBases(database, classRow);
-  const leftovers = await countLeftovers(database, classRow.id);
-  const remaining = machines + leftovers + bases.filter(({ vmid }) => managedVmids.has(vmid)).length;
+  const bases = [...managedVmids].filter((vmid) => !held.some((base) => base.vmid === vmid));
+  const leftovers = (await countLeftovers(database, classRow.id)) - held.length;
+  const remaining = machines + leftovers + bases.length;
   return remaining > 0 ? 'DEGRADED' : 'DELETED';
 }
 

@@ -1,5 +1,6 @@
-/** Reads class bases for the first step of a lookup. The rules are in `plan/bases.ts`. */
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+/** Reads class bases for the first step of a lookup. The rules are in `plan/bases.ts`. */
+import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { findMatchingBase, isBaseCopyToken } from '../../inventory/lineage/base-copies.ts';
 import { parsePublishedRevision } from '../../inventory/lineage/publication.ts';
 import type { Database } from '../../store/database.ts';
@@ -7,11 +8,10 @@ import { isCurrent, type ClassBase } from './plan/bases.ts';
 import type { ServableTemplate } from './plan/types.ts';
 import { readWithRefusals } from './servable.ts';
 
-/** What a deleted class leaves behind may hold a teacher's files, and is never served. */
 const whereBase: Prisma.TemplateWhereInput = {
   isClassTemplate: true,
   state: { not: 'MISSING' },
-  OR: [{ classId: null }, { class: { state: { not: 'DELETED' } } }],
+  ...whereNotOfDeletedClass,
 };
 
 /** Reads the bases that match a condition, and all bases of their classes. Both lists are sorted by ID. */

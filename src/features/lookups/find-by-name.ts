@@ -1,4 +1,5 @@
 /** The first step of a lookup by template name. */
+import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import { hasYieldedName } from '../../inventory/assigned-name.ts';
 import { wherePublished } from '../../inventory/lineage/publication.ts';
@@ -86,7 +87,7 @@ async function findOriginalImage(
 ): Promise<FoundImage | undefined> {
   const { prisma } = context.store;
   const named = await prisma.template.findMany({
-    where: { ...whereListed, name, state: { notIn: ['MISSING', 'PREVIOUS'] } },
+    where: { AND: [whereListed, whereNotOfDeletedClass], name, state: { notIn: ['MISSING', 'PREVIOUS'] } },
   });
   if (named.length === 0) return undefined;
   const cluster = await readUnscopedCluster(context, clusterIds);

@@ -1,5 +1,6 @@
-/** Reads the templates that a lookup may return, which are those that are safe to clone. */
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+/** Reads the templates that a lookup may return, which are those that are safe to clone. */
+import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
 import { baseColumns } from '../../inventory/lineage/base-copies.ts';
@@ -45,7 +46,8 @@ export async function findServable(
   prisma: Database,
   where: Prisma.TemplateWhereInput,
 ): Promise<ServableTemplate[]> {
-  return (await readWithRefusals(prisma, where)).filter(({ refusal }) => !refusal);
+  const rows = await readWithRefusals(prisma, { AND: [where, whereNotOfDeletedClass] });
+  return rows.filter(({ refusal }) => !refusal);
 }
 
 /**

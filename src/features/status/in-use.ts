@@ -1,22 +1,8 @@
 /** An old template that something still uses is normal: all those of a cluster are one INFO entry. */
-import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { formatGuest } from './problem.ts';
 
 const code = 'TEMPLATES_IN_USE';
-
-const useCodes: ReadonlySet<string | null> = new Set<ProblemCode>([
-  'HAS_LINKED_CLONES',
-  'BEING_CLONED',
-  'STILL_IN_USE',
-  'HAS_REPLICAS',
-  'USED_BY_CLASS',
-]);
-
-/** Returns whether a removal with this reason only waits for the clones, copies or classes that use the template. */
-export function isInUse(reasonCode: string | null): boolean {
-  return useCodes.has(reasonCode);
-}
 
 /** A template's record, or a plan's blocker, whose message names the template and what uses it. */
 type TemplateInUse = { clusterId: string; classId?: number | null } & (

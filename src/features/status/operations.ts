@@ -1,6 +1,7 @@
-/** Problems that scans, runs and reconcilers have recorded. */
 import type { Cluster, Node } from '../../../prisma/generated/sqlite/client.ts';
 import { onNode } from '../../domain/host-commands.ts';
+/** Problems that scans, runs and reconcilers have recorded. */
+import { isInUse } from '../../domain/in-use.ts';
 import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { nameRefusal } from '../../domain/state-names.ts';
@@ -13,7 +14,7 @@ import { readPendingApprovals } from './approvals.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { readFirstScans } from './hub.ts';
-import { describeInUse, isInUse } from './in-use.ts';
+import { describeInUse } from './in-use.ts';
 import { listCopyProblems } from './placements.ts';
 import { addSentence, formatGuest, type ProblemSource, type Topic } from './problem.ts';
 import { readRecoveryLeftovers } from './recoveries.ts';

@@ -1,4 +1,5 @@
 /** Problems with the copies, removals and transfers that a cluster needs. */
+import { isInUse } from '../../domain/in-use.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { stateNames } from '../../domain/state-names.ts';
@@ -22,7 +23,7 @@ import {
 } from '../placements/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
 import { planNextAttempt } from './failures.ts';
-import { describeInUse, isInUse } from './in-use.ts';
+import { describeInUse } from './in-use.ts';
 import { addSentence, onItsWay, type Topic } from './problem.ts';
 
 /**

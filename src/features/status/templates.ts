@@ -17,6 +17,7 @@ import { findRepairExclusion } from '../replication/index.ts';
 import { readEmptyBootDrives } from './boot-isos.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { readClassBaseReplicas } from './class-base-replicas.ts';
+import { readDeletedClassBases } from './deleted-class-bases.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
@@ -266,6 +267,7 @@ export const templateTopic: Topic = {
     readUnkeptImages,
     readMergedOriginals,
     readClassBaseReplicas,
+    readDeletedClassBases,
     readEmptyBootDrives,
   ],
 };

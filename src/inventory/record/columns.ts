@@ -18,7 +18,7 @@ export interface RowContext {
   /** The cluster address, stored as `clusterIp`. */
   host: string;
   /** All classes in the database. */
-  classes: readonly Pick<Class, 'id' | 'state' | 'markerKey'>[];
+  classes: readonly Pick<Class, 'id' | 'markerKey'>[];
   /** IDs of all clusters in the database, used to detect markers that refer to an unknown cluster. */
   clusterIds: ReadonlySet<string>;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
@@ -107,11 +107,12 @@ function toLineageColumns(
     const isPlain = !row || getTemplateRole(row) === 'original';
     return isPlain ? {} : { ...originalColumns, sourceVmid: null, sourceNode: null, sourceGeneration: null };
   }
-  // A deleted class keeps only the templates that were created for it.
-  const owners = classes.filter(({ state }) => state !== 'DELETED' || (marked && registered !== true));
   // The marker's class ID is not used, because another class can get it after a lost database.
-  const owner =
-    owners.find(({ markerKey }) => markerKey === classKey) ?? owners.find(({ id }) => id === row?.classId);
+  const markedClassId = classes.find(({ markerKey }) => markerKey === classKey)?.id;
+  // A base can be registered for another class without a new marker.
+  const registeredClassId = registered && row?.state !== 'MISSING' ? row?.classId : undefined;
+  // A replica does not inherit the class of a base that had its VMID.
+  const storedClassId = role === 'replica' && row?.isClassTemplate ? undefined : row?.classId;
   return {
     // The legacy contract also flags a class base as a replica, so marked class bases have both flags.
     isReplica: role === 'replica' || marked || row?.isReplica === true,
@@ -127,7 +128,7 @@ function toLineageColumns(
       row?.sourceNode ??
       null,
     sourceGeneration: sourceGeneration ?? null,
-    classId: owner?.id ?? null,
+    classId: registeredClassId ?? markedClassId ?? storedClassId ?? null,
   };
 }
 

@@ -156,7 +156,7 @@ async function readRemovedVmids(
 export async function readRecordInputs(database: Database, clusterId: string) {
   const orderBy = { id: 'asc' } as const;
   return {
-    classes: await database.class.findMany({ select: { id: true, state: true, markerKey: true }, orderBy }),
+    classes: await database.class.findMany({ select: { id: true, markerKey: true }, orderBy }),
     clusters: await database.cluster.findMany({ select: { id: true, host: true }, orderBy }),
     links: await database.linkState.findMany({
       where: { fromId: clusterId, fileRules: { not: null } },

@@ -146,18 +146,6 @@ const databaseChanges: Record<string, Change> = {
   },
   'the original of a link copy was reopened': ({ prisma, clock }) =>
     prisma.template.updateMany({ where: original, data: { reopenedAt: new Date(clock.now()) } }),
-  async *'a class is deleted'({ prisma, control, target }) {
-    const { id } = await prisma.class.create({ data: { name: 'class' } });
-    const { vmid } = await prisma.template.findFirstOrThrow({
-      where: { clusterId: target.clusterId, isReplica: true },
-      orderBy: { id: 'asc' },
-    });
-    // A deleted class keeps its templates that have a marker.
-    await control({ do: 'set-guest', cluster: target.clusterId, vmid, config: { description: null } });
-    await prisma.template.updateMany({ where: { ...target, vmid }, data: { classId: id } });
-    yield;
-    await prisma.class.update({ where: { id }, data: { state: 'DELETED' } });
-  },
   async *'the trust rule changes'({ prisma }) {
     await prisma.cluster.update({
       where: north,

@@ -197,8 +197,8 @@ describe('class lookup', () => {
 
   it.each([
     [complete, undefined],
-    [{ ...complete, state: 'DELETED' }, 'CLASS_DELETED'],
-    [{ ...complete, state: 'DELETING' }, 'CLASS_DELETED'],
+    [{ ...complete, state: 'DELETED', deletedAt: new Date(0) }, 'CLASS_DELETED'],
+    [{ ...complete, state: 'DEGRADED', deletedAt: new Date(0) }, 'CLASS_DELETED'],
     ...Object.keys(complete).map((key) => [{ ...complete, [key]: null }, 'CLASS_NOT_DEPLOYED'] as const),
   ] as const)(
     'checks whether a class with the fields %j can be deployed (expected error: %s)',

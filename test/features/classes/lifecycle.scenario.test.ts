@@ -262,7 +262,7 @@ describe('deleteClass', () => {
     await environment.finish(remove(found));
     const left = environment.guests().map(({ vmid }) => vmid);
     expect(left.toSorted((a, b) => a - b)).toEqual([unmanagedVmid, 300, original, base?.vmid]);
-    expect(await readState(found)).toBe('DEGRADED');
+    expect(await readState(found)).toBe('DELETED');
     const problems = await listProblems(environment.store, environment.clock);
     expect(problems.filter(({ subject }) => subject !== 'replicas')).toMatchObject([
       { code: 'TEMPLATES_IN_USE', severity: 'INFO', vmid: base?.vmid },

@@ -90,7 +90,10 @@ describe('the state of a class after deletion', () => {
   });
 
   it('stays DELETED unless a guest is pending removal', async () => {
-    await store.prisma.class.update({ where: { id: classId }, data: { state: 'DELETED' } });
+    await store.prisma.class.update({
+      where: { id: classId },
+      data: { state: 'DELETED', deletedAt: new Date(0) },
+    });
     await addRun('CLASS_DEPLOY');
     expect(await computeState()).toBe('DELETED');
     await addLeftover();

@@ -169,7 +169,10 @@ test('a name of several classes is ambiguous, except for teachers, who see only 
     await findImageByVmid({ store: scope('teacher2'), clock: { now: () => 0 } }, { vmid: 101 }),
   ).toBeNull();
 
-  await hub.store.prisma.class.update({ where: { id: 2 }, data: { state: 'DELETED' } });
+  await hub.store.prisma.class.update({
+    where: { id: 2 },
+    data: { state: 'DELETED', deletedAt: new Date(0) },
+  });
   expect(await lookUp('base')).toEqual([101, 'NOT_ON_NODE', 'NOT_ON_NODE']);
   expect(await lookUp(102)).toEqual([null, null, null]);
 });

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { releaseBases } from '../../../src/features/classes/bases.ts';
 import { findUsableOriginal } from '../../../src/features/classes/source.ts';
 import { createFamilyService } from '../../../src/features/families/index.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
@@ -86,7 +85,7 @@ test("a published base with the original's name is no copy of it, also after its
   const generation = formatPublishedGeneration(1, 'token');
   const data = { isClassTemplate: true, classId, sourceGeneration: generation, buildId: generation };
   await prisma.template.updateMany({ where: { vmid: 100 }, data });
-  await releaseBases(prisma, classId);
+  await prisma.class.update({ where: { id: classId }, data: { state: 'DELETED', deletedAt: new Date(0) } });
 
   const original = { vmid: 9000 };
   expect(await lookUp()).toEqual({

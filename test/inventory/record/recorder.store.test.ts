@@ -233,14 +233,14 @@ describe('recordObservation', () => {
     expect(await row(202)).toMatchObject({ isClassTemplate: true, classId: null });
   });
 
-  it('detaches a base template from a deleted class only if the template was registered manually', async () => {
+  it('keeps registered and cloned bases with their deleted class', async () => {
     await store.prisma.class.create({
       data: { id: 6, name: 'last term', state: 'DELETED', markerKey: 'k6' },
     });
     const base = { kind: 'class-base', classId: 6, classKey: 'k6' } as const;
     cluster.guests.push(replica(201, 'pve2', { ...base, token: 'registered' }), replica(202, 'pve2', base));
     await scan();
-    expect(await row(201)).toMatchObject({ isClassTemplate: true, classId: null });
+    expect(await row(201)).toMatchObject({ isClassTemplate: true, classId: 6 });
     expect(await row(202)).toMatchObject({ isClassTemplate: true, classId: 6 });
   });
 

@@ -15,8 +15,8 @@ function reconcile(
   const observation = observe({ at: now, templates, ...more });
   const classes = {
     classes: [
-      { id: 5, state: 'DELETED', markerKey: 'k5' },
-      { id: 6, state: 'READY', markerKey: 'k6' },
+      { id: 5, markerKey: 'k5' },
+      { id: 6, markerKey: 'k6' },
     ] as const,
     clusterIds: new Set(['lab', 'north']),
   };
@@ -136,7 +136,8 @@ describe('a class base', () => {
     [{ classId: 6 }, undefined, null],
     [{ classId: 6 }, { isClassTemplate: true, classId: 6 }, 6],
     [{ classId: 6 }, { isClassTemplate: true, classId: null }, null],
-    [{ classId: 5, classKey: 'k5', token: 'registered' }, undefined, null],
+    [{ classId: 5, classKey: 'k5', token: 'registered' }, undefined, 5],
+    [{ classId: 5, classKey: 'k5', token: 'registered' }, { isClassTemplate: true, classId: 6 }, 6],
     [{ classId: 6, classKey: 'k6', token: 'registered' }, undefined, 6],
     [{}, undefined, null],
   ])('with the marker %j and the database row %j gets the class ID %s', (marker, row, classId) => {
@@ -146,7 +147,7 @@ describe('a class base', () => {
 
   it('keeps its stored isReplica value if it has no lineage marker', () => {
     const row = { isClassTemplate: true, sourceVmid: 900, classId: 5 };
-    expect(write(original, row)).toMatchObject({ classId: null });
+    expect(write(original, row)).not.toHaveProperty('classId');
     expect(write(original, row)).not.toHaveProperty('isReplica');
     expect(write(original, { ...row, isReplica: true })).not.toHaveProperty('isReplica');
   });

@@ -1,3 +1,4 @@
+import { isInUse } from '../../../domain/in-use.ts';
 import { nameVmState } from '../../../domain/state-names.ts';
 import { collectPages, type ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
@@ -50,13 +51,11 @@ function leftoverRows({ pendingRemovals, incompleteGuests }: LeftoverGuests): Ce
 /** Formats a warning for each guest that is partially created or is still awaiting deletion. */
 function leftoverWarnings({ pendingRemovals, incompleteGuests }: LeftoverGuests): Block[] {
   return [
-    ...pendingRemovals.map(({ vmid, reasonCode, reason }) =>
-      warningLine(
-        reason === null
-          ? `${vmid} is pending removal`
-          : `${vmid} is pending removal: ${reasonCode ?? ''}: ${reason}`,
-      ),
-    ),
+    ...pendingRemovals.map(({ vmid, reasonCode, reason }) => {
+      if (isInUse(reasonCode)) return `${vmid} will be removed automatically once nothing uses it.`;
+      const blocker = reason === null ? '' : `: ${reasonCode ?? ''}: ${reason}`;
+      return warningLine(`${vmid} is pending removal${blocker}`);
+    }),
     ...incompleteGuests.map(({ vmid, message }) => warningLine(`${vmid} is incomplete: ${message}`)),
   ];
 }

@@ -66,7 +66,8 @@ const classDialogTexts = {
   delete: () => ({
     title: 'Delete class',
     start: 'Delete class and VMs',
-    warning: 'The student VMs, the teacher VM and the base templates will be deleted with all their data.',
+    warning:
+      'The VMs and base templates that Template Hub created for this class will be deleted with all their data. Lookups stop returning the class’s base templates at once.',
     success: 'Deletion requested.',
   }),
 };

@@ -13,7 +13,6 @@ import { createToken } from '../../../lib/token.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import type { PlannerContext } from '../../replication/index.ts';
-import { releaseBases } from '../bases.ts';
 import { createRetryingClient } from '../context.ts';
 import type { ClassRow } from '../model.ts';
 import { inspectPendingRemovals, toPendingRemoval } from '../pending-removals.ts';
@@ -79,8 +78,24 @@ export async function finishClassRun(database: Database, run: RunRow, now: Date)
     const state = await computeClassState(database, id);
     if (state === undefined) continue;
     await database.class.update({ where: { id }, data: { state } });
-    if (state === 'DELETED') await releaseBases(database, id);
+    // A withdrawn deletion still takes effect if all of the class's guests go.
+    if (state === 'DELETED')
+      await database.class.updateMany({ where: { id, deletedAt: null }, data: { deletedAt: now } });
   }
+  if (kind === 'CLASS_DELETE' && run.outcome === 'CANCELLED') await withdrawDeletion(database, run);
+}
+
+/** Cancelling the run that began a deletion keeps what is left of the class, so that a mistake can be repaired. */
+async function withdrawDeletion(database: Database, { classId, createdAt }: RunRow): Promise<void> {
+  if (classId === null) return;
+  const { count } = await database.class.updateMany({
+    where: { id: classId, state: 'DEGRADED', deletedAt: { gte: createdAt } },
+    data: { deletedAt: null },
+  });
+  if (count === 0) return;
+  await database.leftoverGuest.deleteMany({
+    where: { classId, role: 'BASE', state: 'PENDING_REMOVAL', since: { gte: createdAt } },
+  });
 }
 
 /** Returns the IDs of the classes whose state the run may have changed. */

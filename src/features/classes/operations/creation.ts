@@ -194,6 +194,7 @@ const previewDefaults = {
   joinExpiresAt: null,
   joinNeverExpires: false,
   sourceTemplateId: null,
+  deletedAt: null,
 } as const;
 
 /** Returns the deployment plan for a class without creating the class. */

@@ -2,7 +2,7 @@ import { markForRemoval } from '../../../guests/index.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { Database } from '../../../store/database.ts';
-import { findManagedBaseVmids, readBases, releaseBases } from '../bases.ts';
+import { findManagedBaseVmids, readBases } from '../bases.ts';
 import {
   findClass,
   findDeployableClass,
@@ -27,7 +27,7 @@ import {
   type TemplateRow,
 } from '../model.ts';
 import { inspectPendingRemovals, toPendingRemoval } from '../pending-removals.ts';
-import { planDeletion, type ClassGuest } from '../plan/deletion.ts';
+import { listHeldBases, planClassDeletion, planDeletion, type ClassGuest } from '../plan/deletion.ts';
 import type { GuestPlan } from '../plan/types.ts';
 import { computeDeletionState, computeDeploymentState } from '../state.ts';
 import { submitClassRequest, type ClassResult } from './submission.ts';
@@ -43,8 +43,23 @@ export async function deleteClass(context: ClassContext, input: DeleteClassInput
     confirmed: { confirm },
     request: {},
     createPlan: () => loadDeletionPlan(context, classRow),
+    onAccepted: (database, plan) => recordDeletion(database, plan, classRow, new Date(context.clock.now())),
     onNoChanges: (database) => markDeleted(database, classRow),
   });
+}
+
+/** Puts the deletion in force, and leaves the bases that linked clones hold to later replication runs. */
+async function recordDeletion(
+  database: Database,
+  plan: GuestPlan,
+  { id: classId, clusterId }: ClassRow,
+  now: Date,
+): Promise<void> {
+  await database.class.updateMany({ where: { id: classId, deletedAt: null }, data: { deletedAt: now } });
+  if (clusterId === null) return;
+  const base = { clusterId, classId, kind: toRowKind(plan.guestKind), number: null, baseVmid: null };
+  for (const { role, vmid, node, name, reason: code, message } of listHeldBases(plan))
+    await markForRemoval(database, { ...base, role, vmid, node, name, reason: { code, message } }, now);
 }
 
 /** Removes students from a class, and deletes the guests that Template Hub created for them. */
@@ -117,7 +132,7 @@ async function loadDeletionPlan(context: ClassContext, classRow: ClassRow): Prom
   const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
   const others = pendingRemovals.filter(({ vmid }) => !members.some((guest) => guest.vmid === vmid));
   const guestKind = (await isContainer(context, classRow)) ? 'lxc' : 'qemu';
-  return planDeletion({ guestKind, guests: [...members, ...others] });
+  return planClassDeletion({ guestKind, guests: [...members, ...others] });
 }
 
 async function inspectMachine(
@@ -177,5 +192,4 @@ async function markDeleted(database: Database, classRow: ClassRow): Promise<void
   await database.classMachine.deleteMany({ where: { classId: classRow.id, vmid: null } });
   const state = await computeDeletionState(database, classRow);
   await database.class.update({ where: { id: classRow.id }, data: { state } });
-  if (state === 'DELETED') await releaseBases(database, classRow.id);
 }

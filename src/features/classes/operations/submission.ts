@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isClassDeleted } from '../../../domain/class-deletion.ts';
 import { findConfirmationError, recordRemovalBlockers, toNewStep } from '../../../guests/index.ts';
 import { JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import { createToken } from '../../../lib/token.ts';
@@ -178,6 +179,10 @@ export async function checkClassRetry(database: Database, run: RunRow): Promise<
   const classRow = await findClass(database, run.classId);
   const lastRunId = await findLastRun(database, classRow);
   if (run.kind !== 'CLASS_DELETE') await findLiveClass(database, classRow.id);
+  else if (!isClassDeleted(classRow)) {
+    const message = `Cannot retry run ${run.id}: the deletion of class "${classRow.name}" was cancelled. Delete the class again.`;
+    throw new JobError('NOTHING_TO_RETRY', message);
+  }
   const unfinished = { runId: run.id, kind: 'REMOVE', phase: { not: 'DONE' } } as const;
   if (run.kind === 'CLASS_RESET' && (await database.replicationStep.count({ where: unfinished })) > 0) {
     const message = `Cannot retry run ${run.id}: the VMs that it did not reset may contain newer work. Request the reset again.`;

@@ -37,7 +37,41 @@ const messages: Readonly<Partial<Record<RetainReason, string>>> = {
 /** If a guest is kept for one of these reasons, its removal is never attempted. */
 const finalReasons: ReadonlySet<RetainReason> = new Set(['NOT_MANAGED', 'NO_LONGER_MANAGED', 'ALREADY_GONE']);
 
-/** Plans the removal of a deleted class's guests. */
+/** What becomes of the bases that outlast their class. */
+const keptBaseMessages: Readonly<Partial<Record<RetainReason, string>>> = {
+  NOT_MANAGED:
+    'it stays a class base, but no lookup will return it and nothing will copy it. You can delete it in Proxmox, adopt it as an original, or register it for another class',
+  STILL_IN_USE:
+    'linked clones still depend on this base template. No lookup will return it, and it is removed automatically after its last linked clone',
+};
+
+/**
+ * Plans the deletion of a class. The run does not try to remove a base that has linked clones which the run leaves
+ * alone, such as a portal's student VMs. See `listHeldBases`.
+ */
+export function planClassDeletion(facts: DeletionFacts): GuestPlan {
+  const plan = planDeletion(facts);
+  const plannedVmids = new Set([...plan.remove, ...plan.attempt].map(({ vmid }) => vmid));
+  const held = facts.guests.filter(
+    ({ blocker, children = [] }) => !blocker && children.some((child) => !plannedVmids.has(child)),
+  );
+  return {
+    ...plan,
+    attempt: plan.attempt.filter(({ vmid }) => !held.some((base) => base.vmid === vmid)),
+    keep: plan.keep.map((kept) =>
+      kept.role === 'BASE' ? { ...kept, message: keptBaseMessages[kept.reason] ?? kept.message } : kept,
+    ),
+  };
+}
+
+/** Lists the bases that a deletion leaves pending until their linked clones are gone. */
+export function listHeldBases({ keep, attempt }: Removals): RetainedGuest[] {
+  return keep.filter(
+    ({ vmid, reason }) => reason === 'STILL_IN_USE' && !attempt.some((removal) => removal.vmid === vmid),
+  );
+}
+
+/** Plans the removal of guests that a class no longer needs. */
 export function planDeletion({ guestKind, guests }: DeletionFacts): GuestPlan {
   return { guestKind, detach: [], storages: [], create: [], ...planRemovals(guests), warnings: [] };
 }

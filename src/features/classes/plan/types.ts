@@ -87,8 +87,8 @@ export type RetainReason =
 export interface RetainedGuest {
   role: GuestRole;
   vmid: number;
-  node: string | undefined;
-  name: string | undefined;
+  node: string;
+  name: string;
   reason: RetainReason;
   message: string;
 }

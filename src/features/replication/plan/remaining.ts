@@ -124,7 +124,7 @@ function findClassOrigin(
 function adviseClass({ id, name }: Class, alternative: string): Advice {
   return {
     code: 'CLASS',
-    reason: `Part of the class ${name}. ${alternative} Run the following command only if the class is over: it deletes the class's VMs and the students' work on every node.`,
+    reason: `Part of the class ${name}. ${alternative} Run the following command only if the class is over: it deletes the guests that Template Hub created for the class, with the students' work on every node. Registered bases and the VMs that a portal created stay: delete those in Proxmox.`,
     commands: [`template-hub class delete ${id}`],
   };
 }

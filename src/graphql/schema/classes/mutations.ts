@@ -270,7 +270,7 @@ defineMutation('deleteClass', {
   type: DeleteClassPayload,
   args: inputArgument(DeleteClassInput, 'The class to delete.'),
   description:
-    'Removes the guests that were created for a class. Clones are removed before their base templates. The original template is kept, as are VMs added with `attachClassMachine`.',
+    'Removes the guests that were created for a class. Clones are removed before their base templates. The original template is kept, as are registered bases and VMs added with `attachClassMachine`. From the moment that the deletion is accepted, no lookup returns the bases of the class or their copies, and nothing copies them. A base that Template Hub created and that other linked clones hold is removed automatically after the last of them.',
   run: ({ input }, context) =>
     requireService(context, 'classes').deleteClass({ ...readClassInput(input), trigger: context.trigger }),
 });

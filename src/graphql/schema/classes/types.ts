@@ -1,5 +1,6 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { canManage } from '../../../access/caller.ts';
+import { isClassDeleted } from '../../../domain/class-deletion.ts';
 import { formatRoster, parseClassSettings } from '../../../features/classes/index.ts';
 import type { ClassFailure } from '../../../features/status/index.ts';
 import { parsePublishedRevision } from '../../../inventory/lineage/publication.ts';
@@ -83,10 +84,19 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
     }),
     powerReason: t.string({
       nullable: true,
-      select: { id: true, classId: true, clusterId: true, node: true, state: true },
+      select: {
+        id: true,
+        classId: true,
+        clusterId: true,
+        node: true,
+        state: true,
+        class: { select: { deletedAt: true } },
+      },
       description: 'Why the power state of a created VM is unknown. Selecting this field queries Proxmox.',
       resolve: async (machine, _args, context) => {
         const { clusterId, node: name, state } = machine;
+        // The VMs of a deleted class are expected to disappear, and scans no longer follow them.
+        if (isClassDeleted(machine.class)) return null;
         if (state !== 'PRESENT' || !clusterId || !name || (await readStatus(machine, context))) return null;
         return (await context.prisma.node.count({ where: { clusterId, name, state: 'OFFLINE' } })) > 0
           ? `Node ${name} is offline.`

@@ -21,6 +21,7 @@ const row: ClassRow = {
   clusterId: 'lab',
   sourceVmid: 9000,
   sourceTemplateId: null,
+  deletedAt: null,
   sourceName: null,
   sourceBuildId: null,
   sourceProfile: null,

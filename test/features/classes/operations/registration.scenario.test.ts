@@ -5,6 +5,7 @@ import { createClassService } from '../../../../src/features/classes/service.ts'
 import { createFamilyService } from '../../../../src/features/families/service.ts';
 import { listProblems } from '../../../../src/features/status/index.ts';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
+import { releasedBaseColumns } from '../../../../src/inventory/template-rows.ts';
 import { openClassEnvironment, type ClassEnvironment } from '../support/class-environment.ts';
 import { clusterId, createGuestInput, original, unmanagedVmid } from '../support/class-world.ts';
 
@@ -161,17 +162,18 @@ describe('registerClassTemplate', () => {
     expect((await environment.store.prisma.class.findUniqueOrThrow({ where: { id } })).state).toBe('DELETED');
   });
 
-  it.each([true, false])('is undone by deleting the class (writeMarker: %s)', async (writeMarker) => {
+  it.each([true, false])('outlasts its class (writeMarker: %s)', async (writeMarker) => {
     const { id } = await open();
     await register(id, { writeMarker });
     await environment.finish(environment.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
     await environment.finish(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
-    expect(await findBase()).toMatchObject(released);
     await scan();
-    expect(await findBase()).toMatchObject(released);
+    expect(await findBase()).toMatchObject({ isClassTemplate: true, classId: id });
     const input = { name: 'Other', clusterId, sourceVmid: original } as const;
     const other = await environment.drive(environment.classes.createClass(input));
-    expect(await register(other.id, { writeMarker })).toMatchObject({ classId: other.id });
+    await register(other.id);
+    await scan();
+    expect(await findBase()).toMatchObject({ isClassTemplate: true, classId: other.id });
   });
 
   it.each([true, false])('is undone by adoption (writeMarker: %s)', async (writeMarker) => {
@@ -222,19 +224,13 @@ describe('registerClassTemplate', () => {
     expect(await adopt(base)).toMatchObject({ ...released, integrity: 'UNTRUSTED' });
   });
 
-  it('unregisters the base template if the class is deleted without ever being deployed', async () => {
+  it('leaves a base an original if an earlier release made it one when it deleted the class', async () => {
     const { id } = await open();
-    await register(id);
+    await register(id, { writeMarker: true });
     await environment.drive(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
-    expect(await environment.store.prisma.class.findUniqueOrThrow({ where: { id } })).toMatchObject({
-      state: 'DELETED',
-    });
-    expect(await environment.store.prisma.template.findFirstOrThrow({ where: { vmid: base } })).toMatchObject(
-      {
-        isClassTemplate: false,
-        classId: null,
-      },
-    );
+    await environment.store.prisma.template.updateMany({ where: { vmid: base }, data: releasedBaseColumns });
+    await scan();
+    expect(await findBase()).toMatchObject(released);
   });
 
   it.each([
@@ -257,7 +253,7 @@ describe('registerClassTemplate', () => {
     await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
   });
 
-  it('rejects a deleted class, which would never release the template', async () => {
+  it('rejects a deleted class', async () => {
     const { id } = await open();
     await environment.drive(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
     await expect(register(id)).rejects.toMatchObject({ code: 'CLASS_DELETED' });

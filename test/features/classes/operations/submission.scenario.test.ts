@@ -165,7 +165,7 @@ it('a retry does not delete a VM that a failed reset has spared', async () => {
 
 it('a run cannot be retried after its class was deleted', async () => {
   const runId = await cancelAddition();
-  await environment.store.prisma.class.updateMany({ data: { state: 'DELETED' } });
+  await environment.store.prisma.class.updateMany({ data: { state: 'DELETED', deletedAt: new Date(0) } });
   await expect(retry(runId)).rejects.toMatchObject({ code: 'CLASS_DELETED' });
 });
 
