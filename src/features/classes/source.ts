@@ -43,11 +43,13 @@ export interface OriginalAddress {
 /**
  * Returns the row of an existing template that does not belong to a class.
  *
+ * @param advice - What the error tells the user to do if the template is a class base.
  * @throws {ClassError} `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE`
  */
 export async function findOriginal(
   database: Pick<Database, 'template'>,
   { clusterId, vmid }: OriginalAddress,
+  advice = 'Choose the original template instead.',
 ): Promise<PlacedRow> {
   const field = ['sourceVmid'];
   const found = await database.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
@@ -56,7 +58,7 @@ export async function findOriginal(
     throw new ClassError('SOURCE_NOT_FOUND', message, { field }).suggest('template-hub scan');
   }
   if (getTemplateRole(found) !== 'class-base') return { ...found, node: found.node };
-  const message = `Template ${vmid} is the base template of a class and cannot be used as a source. Choose the original template instead.`;
+  const message = `Template ${vmid} is the base template of a class and cannot be used as a source. ${advice}`;
   throw new ClassError('CLASS_TEMPLATE_AS_SOURCE', message, { field });
 }
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { ClusterObservation } from '../../inventory/observation.ts';
+import { waitForNewTemplates } from '../../inventory/scan/new-templates.ts';
 import { readTemplateRows } from '../../inventory/template-rows.ts';
 import {
   announceRuns,
@@ -12,6 +13,7 @@ import {
   type RunRow,
 } from '../../jobs/index.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import { coversCluster } from './findings.ts';
 import type { PlacementKey, PlanRequest } from './plan/types.ts';
@@ -187,10 +189,14 @@ export async function resolveClusters(
   if (listNames(scope).length === 0) return scope.clusters;
   const stored = await Promise.all(scope.clusters.map((cluster) => readClusterNames(engine, cluster.id)));
   if (findUnknownName(stored, scope) === undefined) return orderClusters(stored, scope);
+  const vmids = listNames(scope).flatMap(({ vmid }) => vmid ?? []);
   const scanned = await Promise.all(
-    scope.clusters.map(async (cluster) =>
-      readClusterNames(engine, cluster.id, await engine.stages.scanOnce({ engine, cluster })),
-    ),
+    scope.clusters.map(async (cluster) => {
+      // The scan reports a cluster that cannot be read.
+      await ignoreProxmoxError(waitForNewTemplates(cluster.client, vmids));
+      cluster.cache.guests.expire(vmids);
+      return readClusterNames(engine, cluster.id, await engine.stages.scanOnce({ engine, cluster }));
+    }),
   );
   const error = findUnknownName(scanned, scope);
   if (error && scanned.every(({ mayBeIncomplete }) => !mayBeIncomplete)) throw error;

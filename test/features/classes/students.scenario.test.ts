@@ -268,6 +268,9 @@ describe('a guest outside the class', () => {
   it('gets no permissions if it is registered with the VMID of a student', async () => {
     const { classId, first } = await deploy('Anna');
     await replaceWithRegisteredTemplate(classId, first);
+    // The registration's scan notices that the student's VM is gone. The check must not depend on that.
+    const data = { vmid: first, state: 'PRESENT' } as const;
+    await room.store.prisma.classMachine.updateMany({ where: { classId }, data });
     await expect(
       room.drive(room.classes.updateStudent({ classId, number: 1, proxmoxUser: 'ben@pve' })),
     ).rejects.toMatchObject({ code: 'NOT_MANAGED' });

@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { formatProfile, readProfile } from '../../../inventory/lineage/profile.ts';
+import { waitForNewTemplates } from '../../../inventory/scan/new-templates.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { createToken } from '../../../lib/token.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
@@ -15,7 +16,7 @@ import { assertWithinLimits, choosePlace, getLimits, lockLimits } from '../limit
 import { mergeClassSettings, type ClassRow } from '../model.ts';
 import type { ClassPlan } from '../plan/types.ts';
 import { chooseRange, overlaps, computeRangeSize, type VmidRange } from '../plan/vmid-range.ts';
-import { findUsableOriginal } from '../source.ts';
+import { findUsableOriginal, type OriginalAddress } from '../source.ts';
 import { assertCoversRoster, planMachines, readRoster, saveRoster } from './deployment.ts';
 
 type ParsedInput = Awaited<ReturnType<typeof resolveInput>>;
@@ -79,11 +80,23 @@ async function resolveSource(
   }).suggest('template-hub family list');
 }
 
+/** Returns the source's row. A template may be newer than the last scan, so it is refused only after another scan. */
+async function findOrScanSource(context: ClassContext, address: OriginalAddress) {
+  try {
+    return await findUsableOriginal(context.store.prisma, address);
+  } catch (error) {
+    const client = getRetryingClient(context, address.clusterId);
+    if (!(error instanceof ClassError) || !(await waitForNewTemplates(client, [address.vmid]))) throw error;
+    await context.replicator.scan(address.clusterId);
+    return findUsableOriginal(context.store.prisma, address);
+  }
+}
+
 /** Returns a function that builds the class row. The VMID range is chosen when that function is called. */
 async function prepareClassRow(context: ClassContext, parsed: ParsedInput) {
   const { clusterId, sourceVmid } = parsed;
   const client = getRetryingClient(context, clusterId);
-  const source = await findUsableOriginal(context.store.prisma, { clusterId, vmid: sourceVmid });
+  const source = await findOrScanSource(context, { clusterId, vmid: sourceVmid });
   await assertNodesExist(context.store.prisma, parsed);
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const taken = new Set(guests.map(({ vmid }) => vmid));

@@ -1,10 +1,9 @@
 import type { z } from 'zod';
 import { getTemplateRole } from '../../../domain/template-role.ts';
-import { isTrusted, type TrustRule } from '../../../domain/trust.ts';
+import { isTrusted } from '../../../domain/trust.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
 import { fingerprintGeneration, fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
 import {
-  findMarkers,
   markDescription,
   parseMarker,
   registeredToken,
@@ -13,7 +12,7 @@ import {
 } from '../../../inventory/lineage/marker.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
-import { toRowKind } from '../../../inventory/template-rows.ts';
+import { waitForNewTemplates } from '../../../inventory/scan/new-templates.ts';
 import type { Vault } from '../../../lib/vault.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
@@ -30,10 +29,15 @@ import { findOriginal } from '../source.ts';
 type RegistrationRequest = z.output<typeof registerClassTemplateSchema>;
 type Registration = RegistrationRequest & { clusterId: string; node: string };
 
+type Build = Pick<TemplateRow, 'sourceGeneration' | 'buildId'>;
+
 interface RegistrationFacts {
+  /** Its `sourceVmid` is that of `original`, even if the request names a replica. */
   registration: Registration;
   owner: ClassRow;
   original: TemplateRow;
+  /** The build of the template that the request names as the source. */
+  sourceBuild: Build;
   existingRow: TemplateRow | null;
   host: string;
   /** The template as read from Proxmox. Undefined in offline mode. */
@@ -60,7 +64,7 @@ export interface RegistrationResult {
 
 /**
  * Registers an existing template as a base template of a class. The operation is idempotent. Unless the server is
- * offline, it first scans the cluster, even in a dry run.
+ * offline, it first waits until Proxmox lists the template and scans the cluster, even in a dry run.
  *
  * @throws {ClassError}
  * - `INVALID_INPUT` if a value is invalid, the VMIDs are equal, the template belongs to a family, its marker
@@ -104,14 +108,14 @@ function isRepeated({ existingRow: row, registration }: RegistrationFacts): bool
 }
 
 /**
- * A base holds the build that its original had at the first registration. Lookups match bases by that build, so
- * repeating the call after a rebuild must not change it.
+ * A base holds the build that its source had at the first registration. Lookups match bases by that build, so
+ * registering the base again after a rebuild must not change it.
  */
-function findRegisteredBuild(facts: RegistrationFacts): Pick<TemplateRow, 'sourceGeneration' | 'buildId'> {
-  const { existingRow: row, original } = facts;
-  return row?.sourceGeneration && row.state !== 'MISSING' && isRepeated(facts)
+function findRegisteredBuild({ existingRow: row, original, sourceBuild }: RegistrationFacts): Build {
+  const isRegistered = row?.isClassTemplate && row.state !== 'MISSING' && row.sourceVmid === original.vmid;
+  return isRegistered && row.sourceGeneration
     ? { sourceGeneration: row.sourceGeneration, buildId: row.buildId }
-    : { sourceGeneration: original.generation, buildId: original.buildId };
+    : sourceBuild;
 }
 
 function describeRegistration(facts: RegistrationFacts): ClassTemplateRegistration {
@@ -135,7 +139,7 @@ async function validateRegistration(
   context: ClassServiceOptions,
   request: RegistrationRequest,
 ): Promise<RegistrationFacts> {
-  const { classId, vmid, sourceVmid } = request;
+  const { classId, vmid } = request;
   const { prisma } = context.store;
   const owner = await findLiveClass(prisma, classId);
   const clusterId = request.clusterId ?? owner.clusterId;
@@ -148,47 +152,104 @@ async function validateRegistration(
     const message = await explainUnknownCluster(prisma, clusterId);
     throw new ClassError('CLUSTER_NOT_FOUND', message, { field: ['clusterId'] });
   }
-  if (vmid === sourceVmid) {
-    throw new ClassError(
-      'INVALID_INPUT',
-      'The base template and its source template must have different VMIDs.',
-      { field: ['sourceVmid'] },
-    );
-  }
-  const registration = {
-    ...request,
-    clusterId,
-    node: request.node ?? (await findNode(context, clusterId, vmid)),
-  };
-  // In offline mode, the caller's input is trusted.
-  const confirmed =
-    context.replicator && (await confirmTemplate(getRetryingClient(context, clusterId), registration));
-  await context.replicator?.scan(clusterId);
-  const existingRow = await prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
-  await rejectFamilyMember(prisma, registration);
-  if (existingRow && existingRow.state !== 'MISSING' && isPublished(existingRow)) {
-    const message = `Template ${vmid} was published from a teacher VM, so it is not a copy of template ${sourceVmid}. Choose another template.`;
-    throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
-  }
+  rejectOwnSource(request);
+  const located = { ...request, clusterId, node: request.node ?? (await findNode(context, clusterId, vmid)) };
+  const { existingRow, confirmed } = await scanTemplate(context, located);
+  // The class may have been deleted during the wait.
+  await findLiveClass(prisma, classId);
+  await rejectFamilyMember(prisma, located);
+  rejectPublishedBase(existingRow, request);
+  await rejectOtherOwner(prisma, request, { existingRow, confirmed });
+  const { original, sourceBuild } = await findSource(prisma, located);
+  const registration = { ...located, sourceVmid: original.vmid };
+  rejectOwnSource(registration);
+  await rejectUnverified(prisma, registration, existingRow);
+  if (!request.writeMarker) rejectConflictingMarker(confirmed?.marker, registration);
+  return { registration, owner, original, sourceBuild, existingRow, host: cluster.host, confirmed };
+}
+
+type ScannedTemplate = Pick<RegistrationFacts, 'existingRow' | 'confirmed'>;
+
+/**
+ * Scans the cluster as soon as Proxmox lists the template. The returned row describes this guest, and never an earlier
+ * one with its VMID. In offline mode, the caller's input is trusted, and the row is returned as it is stored.
+ *
+ * The scan records a new base as an original. Automatic runs leave a new original alone for a minute (see the
+ * debounce in `replication/plan/run-start.ts`), so nothing slow may come between the scan and the registration.
+ *
+ * @throws {ClassError} `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, or `SOURCE_NOT_USABLE` if no scan has read the template
+ */
+async function scanTemplate(
+  context: ClassServiceOptions,
+  registration: Registration,
+): Promise<ScannedTemplate> {
+  const { clusterId, vmid } = registration;
+  const readRow = () =>
+    context.store.prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
+  if (context.replicator === undefined) return { existingRow: await readRow() };
+
+  const client = getRetryingClient(context, clusterId);
+  const [scan] = (await waitForNewTemplates(client, [vmid])) ? await context.replicator.scan(clusterId) : [];
+  const confirmed = await confirmTemplate(client, registration);
+  const row = await readRow();
+  const generation = fingerprintGeneration(confirmed.guest.kind, confirmed.config, row?.generation);
+  if (row?.generation === generation && row.state !== 'MISSING') return { existingRow: row, confirmed };
+
+  const reason = scan?.errorMessage ?? 'Proxmox does not list it as a finished template yet';
+  const message = `Cannot register template ${vmid}, because no scan has read it: ${reason}. Try again.`;
+  throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] }).suggest('template-hub status');
+}
+
+/**
+ * Returns the original that `sourceVmid` stands for, and the build that was cloned. A replica stands for its original,
+ * but may hold an older build. An orphan or a previous image has no original, so it stands for itself.
+ *
+ * @throws {ClassError} `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE`
+ */
+async function findSource(
+  database: Database,
+  { clusterId, sourceVmid }: Registration,
+): Promise<Pick<RegistrationFacts, 'original' | 'sourceBuild'>> {
+  // A clone of a base may have been edited, so it cannot count as a copy.
+  const advice =
+    'To get that base on other nodes, register it with replicate: true (--replicate). For a base with other content, specify the original template.';
+  const source = await findOriginal(database, { clusterId, vmid: sourceVmid }, advice);
+  const { buildId } = source;
+  if (getTemplateRole(source) !== 'replica' || source.sourceVmid === null || source.state === 'ORPHANED')
+    return { original: source, sourceBuild: { sourceGeneration: source.generation, buildId } };
+  const original = await findOriginal(database, { clusterId, vmid: source.sourceVmid }, advice);
+  // A legacy replica has no source generation, and counts as up to date.
+  const sourceGeneration = source.sourceGeneration ?? original.generation;
+  return { original, sourceBuild: { sourceGeneration, buildId } };
+}
+
+function rejectOwnSource({ vmid, sourceVmid }: RegistrationRequest): void {
+  if (vmid !== sourceVmid) return;
+  const message = 'The base template and its source template must have different VMIDs.';
+  throw new ClassError('INVALID_INPUT', message, { field: ['sourceVmid'] });
+}
+
+function rejectPublishedBase(row: TemplateRow | null, { vmid, sourceVmid }: RegistrationRequest): void {
+  if (row === null || row.state === 'MISSING' || !isPublished(row)) return;
+  const message = `Template ${vmid} was published from a teacher VM, so it is not a copy of template ${sourceVmid}. Choose another template.`;
+  throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
+}
+
+/** @throws {ClassError} `BELONGS_TO_ANOTHER_CLASS` */
+async function rejectOtherOwner(
+  database: Database,
+  { classId, vmid }: RegistrationRequest,
+  { existingRow, confirmed }: ScannedTemplate,
+): Promise<void> {
   const storedClassId = existingRow?.isClassTemplate === true ? existingRow.classId : null;
   // The marker of a registration stays in the notes when its class is deleted.
   const markerKey = confirmed?.marker?.token === registeredToken ? undefined : confirmed?.marker?.classKey;
-  const markedClass = markerKey === undefined ? null : await prisma.class.findFirst({ where: { markerKey } });
+  const markedClass =
+    markerKey === undefined ? null : await database.class.findFirst({ where: { markerKey } });
   const currentClassId = markedClass?.id ?? storedClassId ?? classId;
-  if (currentClassId !== classId) {
-    const message = `Template ${vmid} is already a base template of class ${currentClassId}.`;
-    throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
-  }
-  const original = await findOriginal(prisma, { clusterId, vmid: sourceVmid });
-  const trust = await readTrustRule(prisma, clusterId);
-  const problem = findIntegrityProblem(vmid, { row: existingRow, confirmed, trust });
-  if (problem !== undefined) {
-    const message = `Cannot register template ${vmid} as a class base template. ${problem}.`;
-    const command = existingRow ? `template-hub template show ${vmid}` : 'template-hub scan';
-    throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] }).suggest(command);
-  }
-  if (!request.writeMarker) rejectConflictingMarker(confirmed?.marker, request);
-  return { registration, owner, original, existingRow, host: cluster.host, confirmed };
+  if (currentClassId === classId) return;
+  const message = `Template ${vmid} is already a base template of class ${currentClassId}.`;
+  throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
 }
 
 /**
@@ -219,24 +280,28 @@ async function findNode(context: ClassServiceOptions, clusterId: string, vmid: n
 }
 
 /**
- * Explains why a template is not known to be VERIFIED. Class bases are exempt from the trust rule and from
+ * Rejects a template that is not known to be VERIFIED. Class bases are exempt from the trust rule and from
  * drift detection, so registering such a template would clear its problem.
+ *
+ * @throws {ClassError} `SOURCE_NOT_USABLE`
  */
-function findIntegrityProblem(
-  vmid: number,
-  { row, confirmed, trust }: { row: TemplateRow | null; confirmed?: ConfirmedTemplate; trust?: TrustRule },
-): string | undefined {
-  const generation =
-    confirmed && fingerprintGeneration(confirmed.guest.kind, confirmed.config, row?.generation);
-  if (row && row.state !== 'MISSING' && (generation ?? row.generation) === row.generation) {
-    if (row.integrity === 'VERIFIED') return undefined;
-    const remedy = row.integrity === 'UNTRUSTED' ? 'Move it to a trusted pool' : 'Repair or adopt it';
-    return `${row.integrityDetail}. ${remedy} and try again`;
+async function rejectUnverified(
+  database: Database,
+  { clusterId, vmid }: Registration,
+  row: TemplateRow | null,
+): Promise<void> {
+  const toError = (problem: string) => {
+    const message = `Cannot register template ${vmid} as a class base template. ${problem} and try again.`;
+    return new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
+  };
+  // Only offline mode gets here without a scanned row.
+  if (row === null || row.state === 'MISSING') {
+    if (isTrusted(await readTrustRule(database, clusterId), { vmid })) return;
+    throw toError('No scan has verified it yet. Scan the cluster').suggest('template-hub scan');
   }
-  // Proxmox lists a new template only after a delay.
-  return isTrusted(trust, { vmid }) && findMarkers(confirmed?.config.description).length === 0
-    ? undefined
-    : 'No scan has verified it yet. Scan the cluster and try again';
+  if (row.integrity === 'VERIFIED') return;
+  const remedy = row.integrity === 'UNTRUSTED' ? 'Move it to a trusted pool' : 'Repair or adopt it';
+  throw toError(`${row.integrityDetail}. ${remedy}`).suggest(`template-hub template show ${vmid}`);
 }
 
 /**
@@ -273,6 +338,7 @@ async function recordRegistration(
   const lineage = {
     isReplica: true,
     isClassTemplate: true,
+    isBaseCopy: false,
     versionId: null,
     classId,
     sourceVmid,
@@ -286,7 +352,7 @@ async function recordRegistration(
     ...location,
     name,
     assignedName: confirmed ? null : undefined,
-    ...toObservedColumns(confirmed, existingRow, now),
+    state: confirmed && ('PRESENT' as const),
   };
   const row = existingRow
     ? await database.template.update({ where: { id: existingRow.id }, data })
@@ -303,18 +369,6 @@ async function recordRegistration(
   } as const;
   await database.templateChange.create({ data: { ...change, detail: `base of class ${classId}` } });
   return row;
-}
-
-function toObservedColumns(confirmed: ConfirmedTemplate | undefined, row: TemplateRow | null, now: Date) {
-  if (confirmed === undefined) return {};
-  const { guest, config } = confirmed;
-  return {
-    kind: toRowKind(guest.kind),
-    state: 'PRESENT' as const,
-    generation: fingerprintGeneration(guest.kind, config, row?.generation),
-    lastVerifiedAt: now,
-    missingSince: null,
-  };
 }
 
 /** A template that has just been read from Proxmox. */

@@ -19,7 +19,8 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
     vmid: t.int({ required: true, description: 'VMID of the base template.' }),
     sourceVmid: t.int({
       required: true,
-      description: 'VMID of the original that the base template was cloned from.',
+      description:
+        'VMID of the template that the base template was cloned from. A replica is recorded as its original, with the build that the replica holds.',
     }),
     node: t.string({ description: 'Node that hosts the template. By default, the node is looked up.' }),
     name: t.string({
