@@ -40,7 +40,15 @@ export async function findIdempotentResult(
 ): Promise<IdempotencyLookup | undefined> {
   const first = await database.idempotentResult.findUnique({ where: { key } });
   if (first === null) return undefined;
-  return first.inputHash === hash(input) ? { result: first.result } : { conflict: true };
+  return hasSameInput(first, { input }) ? { result: first.result } : { conflict: true };
+}
+
+/** Returns whether a stored result belongs to a request with this input. */
+export function hasSameInput(
+  { inputHash }: { inputHash: string },
+  { input }: Pick<IdempotentRequest, 'input'>,
+): boolean {
+  return inputHash === hash(input);
 }
 
 /** Stores the result for an idempotency key and deletes expired results. */

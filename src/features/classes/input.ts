@@ -123,6 +123,7 @@ export const createClassSchema = z.strictObject({
   allowFullClones: z.boolean().default(false),
   teacherAccess,
   dhcp: z.boolean().optional(),
+  idempotencyKey: key,
 });
 
 export const rosterPreviewSchema = z.strictObject({ roster, rosterOptions });

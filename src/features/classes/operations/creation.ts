@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { isClassDeleted } from '../../../domain/class-deletion.ts';
 import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { formatProfile, readProfile } from '../../../inventory/lineage/profile.ts';
 import { waitForNewTemplates } from '../../../inventory/scan/new-templates.ts';
@@ -7,6 +8,7 @@ import { createToken } from '../../../lib/token.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { readTrustRule } from '../../../store/clusters.ts';
 import type { Database } from '../../../store/database.ts';
+import { hasSameInput, saveIdempotentResult, type IdempotentRequest } from '../../../store/idempotency.ts';
 import { lookUpTemplate } from '../../lookups/index.ts';
 import { assertTeacherAccess } from '../access.ts';
 import { getRetryingClient, type ClassContext } from '../context.ts';
@@ -23,17 +25,68 @@ type ParsedInput = Awaited<ReturnType<typeof resolveInput>>;
 
 const defaultStudents = 30;
 
-/** Creates a class and reserves a VMID range for it. Makes no changes in Proxmox. */
+/**
+ * Creates a class and reserves a VMID range for it. Makes no changes in Proxmox. A request that is repeated with its
+ * idempotency key returns the same class, even if Proxmox or the source has become unavailable.
+ */
 export async function createClass(context: ClassContext, input: CreateClassInput): Promise<ClassRow> {
+  const request = toKeyedRequest(context, input);
+  const earlier = request && (await findCreatedClass(context.store.prisma, request));
+  if (earlier) return earlier;
   const parsed = await resolveInput(context, input);
   const draft = await prepareClassRow(context, parsed);
   return context.store.transaction(async (database) => {
     if (parsed.limits) await lockLimits(database, parsed.clusterId);
+    const concurrent = request && (await findCreatedClass(database, request));
+    if (concurrent) return concurrent;
     const data = { ...(await draft(database)), markerKey: createToken(context.random) };
     const classRow = await database.class.create({ data });
     await saveRoster(database, classRow, parsed.roster);
+    if (request) await saveIdempotentResult(database, request, String(classRow.id));
     return classRow;
   });
+}
+
+interface KeyedRequest extends IdempotentRequest {
+  /** Set for a teacher, who may get only a class that they still own. */
+  readonly requiredOwnerId?: string;
+}
+
+/** Returns undefined without a key. The owner's ID is part of the input, so a key works for one caller only. */
+function toKeyedRequest(
+  { clock, isTeacher }: ClassContext,
+  input: CreateClassInput,
+): KeyedRequest | undefined {
+  const { idempotencyKey, owner: _displayName, ...parsed } = parseClassInput(createClassSchema, input);
+  if (idempotencyKey === undefined) return undefined;
+  return {
+    key: `classes/${idempotencyKey}`,
+    mutation: 'createClass',
+    input: parsed,
+    now: clock.now(),
+    requiredOwnerId: isTeacher ? parsed.ownerId : undefined,
+  };
+}
+
+/**
+ * Returns the class that was created with a request's key, if any. The key of a deleted class is freed instead, so that
+ * a repeated course gets a new class.
+ *
+ * @throws {ClassError} `IDEMPOTENCY_CONFLICT`
+ */
+async function findCreatedClass(database: Database, request: KeyedRequest): Promise<ClassRow | undefined> {
+  const { key, requiredOwnerId } = request;
+  const saved = await database.idempotentResult.findUnique({ where: { key } });
+  if (saved === null) return undefined;
+  const classRow = await database.class.findUnique({ where: { id: Number(saved.result) } });
+  if (classRow === null || isClassDeleted(classRow)) {
+    await database.idempotentResult.deleteMany({ where: { key, result: saved.result } });
+    return undefined;
+  }
+  const isAccessible = requiredOwnerId === undefined || requiredOwnerId === classRow.ownerId;
+  if (isAccessible && hasSameInput(saved, request)) return classRow;
+  const message = 'The idempotency key was already used for a different request. Use a new key.';
+  throw new ClassError('IDEMPOTENCY_CONFLICT', message, { field: ['idempotencyKey'] });
 }
 
 /** Validates the input, resolves its source and roster, and applies the defaults that depend on the roster. */

@@ -3,7 +3,13 @@ import { getCallerId } from '../../../access/caller.ts';
 import type { ClassPlan, ClassResult } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
 import { MachineRole } from '../enums.ts';
-import { confirmDescription, dropNulls, defineInput, inputArgument } from '../inputs.ts';
+import {
+  confirmDescription,
+  dropNulls,
+  defineInput,
+  idempotencyKeyDescription,
+  inputArgument,
+} from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { ClassPlanRef } from './plan.ts';
 import { readRosterInput, rosterFields, RosterRef } from './roster.ts';
@@ -75,6 +81,7 @@ const CreateClassInput = defineInput('createClass', (t) => ({
   }),
   teacherAccess: t.string({ description: teacherAccessDescription }),
   dhcp: t.boolean({ description: dhcpDescription }),
+  idempotencyKey: t.string({ description: `${idempotencyKeyDescription} Deleting the class frees its key.` }),
   dryRun: t.boolean({
     defaultValue: false,
     description: 'Whether to return the deployment plan without creating the class.',
