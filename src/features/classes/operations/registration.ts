@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { isClassDeleted } from '../../../domain/class-deletion.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { isTrusted } from '../../../domain/trust.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
@@ -71,7 +72,7 @@ export interface RegistrationResult {
  *   must be replaced but `writeMarker` is false, or neither the input nor the class names a cluster
  * - `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND`
  * - `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE` or `BELONGS_TO_ANOTHER_CLASS` for `vmid`
- * - `SOURCE_NOT_USABLE` if `vmid` is not verified or was published from a teacher VM
+ * - `SOURCE_NOT_USABLE` if `vmid` is not verified, is a copy of a base, or was published from a teacher VM
  * - `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE` for `sourceVmid`
  * @throws {ProxmoxError} If a request fails. The class service converts it to `PROXMOX_FAILURE`.
  */
@@ -163,6 +164,7 @@ async function validateRegistration(
   const { original, sourceBuild } = await findSource(prisma, located);
   const registration = { ...located, sourceVmid: original.vmid };
   rejectOwnSource(registration);
+  rejectBaseCopy(existingRow);
   await rejectUnverified(prisma, registration, existingRow);
   if (!request.writeMarker) rejectConflictingMarker(confirmed?.marker, registration);
   return { registration, owner, original, sourceBuild, existingRow, host: cluster.host, confirmed };
@@ -235,18 +237,33 @@ function rejectPublishedBase(row: TemplateRow | null, { vmid, sourceVmid }: Regi
   throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
 }
 
-/** @throws {ClassError} `BELONGS_TO_ANOTHER_CLASS` */
+/** As a base of its own, a copy would no longer match the base that it was copied from. */
+function rejectBaseCopy(row: TemplateRow | null): void {
+  if (row === null || row.state === 'MISSING' || !row.isBaseCopy) return;
+  const message = `Template ${row.vmid} is a copy of base template ${row.sourceVmid}. Register that base instead, or a full clone of the copy.`;
+  throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
+}
+
+/**
+ * Rejects a base of another class. A deleted class gives up the bases that were registered for it, but not those that
+ * Template Hub created, which are removed with the class.
+ *
+ * @throws {ClassError} `BELONGS_TO_ANOTHER_CLASS`
+ */
 async function rejectOtherOwner(
   database: Database,
   { classId, vmid }: RegistrationRequest,
   { existingRow, confirmed }: ScannedTemplate,
 ): Promise<void> {
   const storedClassId = existingRow?.isClassTemplate === true ? existingRow.classId : null;
-  // The marker of a registration stays in the notes when its class is deleted.
+  const storedClass =
+    storedClassId === null ? null : await database.class.findUnique({ where: { id: storedClassId } });
+  const liveClass = storedClass && !isClassDeleted(storedClass) ? storedClass : null;
+  // The marker of a registration may name an earlier class.
   const markerKey = confirmed?.marker?.token === registeredToken ? undefined : confirmed?.marker?.classKey;
   const markedClass =
     markerKey === undefined ? null : await database.class.findFirst({ where: { markerKey } });
-  const currentClassId = markedClass?.id ?? storedClassId ?? classId;
+  const currentClassId = markedClass?.id ?? liveClass?.id ?? classId;
   if (currentClassId === classId) return;
   const message = `Template ${vmid} is already a base template of class ${currentClassId}.`;
   throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });

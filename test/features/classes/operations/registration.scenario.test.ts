@@ -176,6 +176,70 @@ describe('registerClassTemplate', () => {
     expect(await findBase()).toMatchObject({ isClassTemplate: true, classId: other.id });
   });
 
+  it.each([
+    [false, false],
+    [false, true],
+    [true, false],
+    [true, true],
+  ])(
+    'moves a base to another class once a deletion is accepted (writeMarker: %s, then %s)',
+    async (first, second) => {
+      const { id: classId } = await open();
+      const { classes, jobs } = environment;
+      const other = await environment.drive(
+        classes.createClass({ name: 'Other', clusterId, sourceVmid: original }),
+      );
+      const before = await register(classId, { writeMarker: first });
+      await environment.finish(classes.deployClass({ classId, trigger: 'COMMAND' }));
+      await environment.drive(classes.deleteClass({ classId, trigger: 'COMMAND' }));
+      await register(other.id, { writeMarker: second });
+      await environment.drive(jobs.settled());
+      await scan();
+      expect(await findBase()).toMatchObject({
+        isClassTemplate: true,
+        classId: other.id,
+        state: 'PRESENT',
+        buildId: before?.buildId,
+      });
+    },
+  );
+
+  it.each([
+    ['cloned', false, 'BELONGS_TO_ANOTHER_CLASS'],
+    ['published', true, 'SOURCE_NOT_USABLE'],
+  ])('rejects a base that was %s for a deleted class', async (_title, isPublished, code) => {
+    const { id: classId } = await open();
+    const { classes, simulator, store } = environment;
+    const request = { classId, trigger: 'COMMAND' } as const;
+    await environment.finish(classes.deployClass({ ...request, teacherOnly: isPublished }));
+    if (isPublished) await environment.finish(classes.publishClass({ ...request, confirm: 'Linux' }));
+    const { vmid, node } = await store.prisma.template.findFirstOrThrow({
+      where: { classId, state: { not: 'MISSING' } },
+      orderBy: { id: 'desc' },
+    });
+    await simulator.control({ do: 'set-guest', vmid, config: { protection: '1' } });
+    await environment.finish(classes.deleteClass(request));
+    const other = await environment.drive(
+      classes.createClass({ name: 'Other', clusterId, sourceVmid: original }),
+    );
+    await expect(register(other.id, { vmid, node, writeMarker: true })).rejects.toMatchObject({ code });
+  });
+
+  it('rejects a base as the source, and a copy of a base as the template', async () => {
+    const { id } = await open();
+    await register(id, { replicate: true });
+    await environment.drive(environment.jobs.settled());
+    const { vmid, node } = await environment.store.prisma.template.findFirstOrThrow({
+      where: { isBaseCopy: true },
+    });
+    const fromBase = register(id, { vmid, node, sourceVmid: base });
+    await expect(fromBase).rejects.toMatchObject({ code: 'CLASS_TEMPLATE_AS_SOURCE' });
+    await expect(fromBase).rejects.toThrow('replicate: true');
+    await expect(register(id, { vmid, node, writeMarker: true })).rejects.toMatchObject({
+      code: 'SOURCE_NOT_USABLE',
+    });
+  });
+
   it.each([true, false])('is undone by adoption (writeMarker: %s)', async (writeMarker) => {
     const { id } = await open();
     await register(id, { writeMarker });
