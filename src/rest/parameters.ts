@@ -30,6 +30,7 @@ export const clusterParameters = z.object({
 export const listParameters = clusterParameters.extend({
   node: text.optional().describe('Filter by node name.'),
   vmid: integer.optional().describe('Filter by VMID.'),
+  source_vmid: integer.optional().describe('Filter by the VMID from which a template was copied.'),
   is_replica: booleanFlag
     .optional()
     .describe('If true, only replicas are returned. If false, replicas are excluded.'),

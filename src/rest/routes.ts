@@ -109,6 +109,7 @@ function readListFilter({ query }: RestRequest): Variables {
     clusterIp: values.cluster_id === undefined ? equals(values.cluster_ip) : undefined,
     node: equals(values.node),
     vmid: equals(values.vmid),
+    sourceVmid: equals(values.source_vmid),
     isReplica: equals(values.is_replica),
     isClassTemplate: equals(values.is_class_template),
     classId: equals(values.class_id),

@@ -79,6 +79,7 @@ test('the OpenAPI document lists every route with its parameter types', () => {
       is_replica: 'boolean',
       is_class_template: 'boolean',
       class_id: 'integer',
+      source_vmid: 'integer',
     },
     '/api/templates/by-name/{name}': { name: 'string', ...cluster },
     '/api/templates/nodes': { ...cluster, vmid: 'integer' },

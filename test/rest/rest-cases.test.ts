@@ -47,6 +47,17 @@ describe.each([
     },
   );
 
+  test('filters the list by source_vmid', async () => {
+    const rows = z.array(z.looseObject({ source_vmid: z.int().nullable() }));
+    const list = async (search: string) =>
+      rows.parse(await (await fetch(`${hub.url}/api/templates?${search}`)).json());
+    const all = await list('');
+    expect(await list('source_vmid=401')).toMatchObject([{ proxmox_vmid: 402 }]);
+    expect(await list('source_vmid=111')).toEqual(all.filter((row) => row.source_vmid === 111));
+    expect(await list('source_vmid=401&is_replica=false')).toEqual([]);
+    expect((await fetch(`${hub.url}/api/templates?source_vmid=x`)).status).toBe(400);
+  });
+
   test('returns zero counts from the stats route for an unknown cluster_id', async () => {
     const response = await fetch(`${hub.url}/api/templates/stats?cluster_id=nowhere`);
     expect(response.status).toBe(200);

@@ -10,6 +10,7 @@ const names = [
   'is_replica',
   'is_class_template',
   'class_id',
+  'source_vmid',
 ] as const;
 const values = [
   '10.220.15.249',
