@@ -13,6 +13,7 @@ export const gateTests = {
     'app/{main,optional-features,rebuilds,run-start,stages}.',
     'cli/commands/serve/start-and-stop.',
     'docs/api-examples.',
+    'examples/portal.',
     'features/replication/{happy-path,service}.',
     'features/status/headline.',
     'features/classes/operations/registration.',

@@ -53,15 +53,23 @@ export async function computeDeploymentState(database: Database, classId: number
   return missing + (await countLeftovers(database, classId)) === 0 ? 'READY' : 'DEGRADED';
 }
 
-/** What users see of a class whose last run left it READY. VMs and nodes change without a run, so it is never stored. */
-export type DeployedState = 'DRAFT' | 'TEACHER_ONLY' | 'READY' | 'NODE_OFFLINE' | 'UNKNOWN' | 'DEGRADED';
+/** What users see of a class that is stored as DRAFT or READY. Guests and nodes change without a run, so it is never stored. */
+export type DeployedState =
+  | 'DRAFT'
+  | 'BASES_ONLY'
+  | 'TEACHER_ONLY'
+  | 'READY'
+  | 'NODE_OFFLINE'
+  | 'UNKNOWN'
+  | 'DEGRADED';
 
 export function deriveDeployedState(
   machines: readonly Pick<MachineRow, 'role' | 'state' | 'node'>[],
   nodes: readonly Pick<Node, 'name' | 'state'>[],
+  { hasRegisteredBase = false } = {},
 ): DeployedState {
   const created = machines.filter(({ state }) => state !== 'PLANNED');
-  if (created.length === 0) return 'DRAFT';
+  if (created.length === 0) return hasRegisteredBase ? 'BASES_ONLY' : 'DRAFT';
   if (created.some(({ state }) => state === 'MISSING')) return 'DEGRADED';
   const hosts = nodes.filter(({ name }) => created.some(({ node }) => node === name));
   if (hosts.some(({ state }) => state === 'OFFLINE')) return 'NODE_OFFLINE';
@@ -79,12 +87,32 @@ export async function readDeployedStates(
     where: { id: { in: [...new Set(ids)] } },
     select: { id: true, clusterId: true, machines: { select: { role: true, state: true, node: true } } },
   });
+  const registered = await findClassesWithRegisteredBases(database, ids);
   return new Map(
     classes.map(({ id, clusterId, machines }) => {
       const nodes = unavailable.filter((node) => node.clusterId === clusterId);
-      return [id, deriveDeployedState(machines, nodes)];
+      return [id, deriveDeployedState(machines, nodes, { hasRegisteredBase: registered.has(id) })];
     }),
   );
+}
+
+/** Returns the IDs of the classes that have a registered or imported base, or a copy of one. */
+async function findClassesWithRegisteredBases(
+  database: Database,
+  ids: readonly number[],
+): Promise<Set<number>> {
+  const classId = { in: [...new Set(ids)] };
+  const bases = await database.template.findMany({
+    where: { classId, isClassTemplate: true, state: { not: 'MISSING' } },
+    select: { classId: true, vmid: true, isBaseCopy: true },
+  });
+  const steps = await database.replicationStep.findMany({
+    where: { classId, kind: 'CLASS_BASE', phase: 'DONE' },
+    select: { classId: true, vmid: true },
+  });
+  const managed = new Set(steps.map((step) => `${step.classId}/${step.vmid}`));
+  const registered = bases.filter((base) => base.isBaseCopy || !managed.has(`${base.classId}/${base.vmid}`));
+  return new Set(registered.flatMap((base) => base.classId ?? []));
 }
 
 /** Counts the guests that are pending removal or were left incomplete by earlier runs. */

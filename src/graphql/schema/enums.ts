@@ -221,6 +221,8 @@ export const ClassState = defineEnum('ClassState', {
   description: 'Current state of a class.',
   values: {
     ...recordedClassStates,
+    BASES_ONLY:
+      'The class has registered base templates, but no VMs in Template Hub. Typically, a portal clones them.',
     TEACHER_ONLY: 'The teacher VM exists, but no student VM does.',
     NODE_OFFLINE: 'Some VMs of the class are on an offline node.',
     UNKNOWN: 'The last scan did not reach a node that has VMs of the class.',

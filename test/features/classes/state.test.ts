@@ -23,3 +23,11 @@ test('a class is not ready while the state of its node is unknown', () => {
   const machines = [{ role: 'STUDENT', state: 'PRESENT', node: 'pve2' }] as const;
   expect(deriveDeployedState(machines, [{ name: 'pve2', state: 'UNKNOWN' }])).toBe('UNKNOWN');
 });
+
+test.each([
+  ['PLANNED', 'BASES_ONLY'],
+  ['PRESENT', 'READY'],
+] as const)('a class with a registered base and a %s student VM is %s', (state, expected) => {
+  const machines = [{ role: 'STUDENT', state, node: 'pve1' }] as const;
+  expect(deriveDeployedState(machines, [], { hasRegisteredBase: true })).toBe(expected);
+});

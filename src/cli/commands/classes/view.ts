@@ -325,6 +325,7 @@ function describeNextStep(classView: ClassView): Block[] {
       `To create all VMs, run: template-hub class deploy ${databaseId}`,
       `For only the teacher VM, run: template-hub class deploy ${databaseId} --teacher-only`,
     ];
+  if (state === 'BASES_ONLY') return ['VMs that a portal clones from these bases are not listed here.'];
   if (behind > 0)
     return [
       `${pluralize(behind, 'VM is', 'VMs are')} behind revision ${revision}.`,

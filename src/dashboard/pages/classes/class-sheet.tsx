@@ -16,7 +16,7 @@ import {
   type ClassPlan,
   type ClassView,
 } from './documents.ts';
-import { formatVms, nameAssignee } from './labels.ts';
+import { formatVms, nameAssignee, isUndeployed } from './labels.ts';
 import { RosterField, type RosterValue } from './roster-field.tsx';
 
 export interface ClassAction {
@@ -117,15 +117,13 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       nameToConfirm={(plan) =>
         kind === 'delete' || (plan && plan.remove.length > confirmationThreshold) ? classView.name : undefined
       }
-      describe={(plan) =>
-        plan && <ClassPlanLines plan={plan} isFirstDeployment={classView.state === 'DRAFT'} />
-      }
+      describe={(plan) => plan && <ClassPlanLines plan={plan} isFirstDeployment={isUndeployed(classView)} />}
       onClose={onClose}
     >
       {kind === 'add' && (
         <RosterField value={options} change={(roster) => setOptions({ ...options, ...roster })} />
       )}
-      {kind === 'add' && classView.state === 'DRAFT' && classView.hasTeacherMachine && (
+      {kind === 'add' && isUndeployed(classView) && classView.hasTeacherMachine && (
         <p class="notice warn">This deploys all VMs. To prepare the teacher VM, deploy it first.</p>
       )}
       {kind === 'deployTeacher' && <p>The student VMs are created when you publish the teacher VM.</p>}

@@ -17,7 +17,7 @@ import { RunTable } from '../runs/runs.tsx';
 import { ClassSheet, type ClassAction } from './class-sheet.tsx';
 import { classDocument, type ClassView } from './documents.ts';
 import { EditClassSheet, EditStudentSheet } from './edit-sheets.tsx';
-import { classStateLabels, wasCreated } from './labels.ts';
+import { classStateLabels, isUndeployed, wasCreated } from './labels.ts';
 import './classes.css';
 import { Students, type ClassDialog } from './students.tsx';
 
@@ -71,7 +71,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
             <RunProgress run={run} />
           </Card>
         ))}
-      {state !== 'DELETED' && (
+      {state !== 'DELETED' && !isPortalClass(classView) && (
         <Students classView={classView} canManage={canManage} open={open} refetch={refetch} />
       )}
       <div class="grid">
@@ -100,8 +100,15 @@ function isPreparing({ hasTeacherMachine, revision, students }: ClassView): bool
   return hasTeacherMachine && revision === 0 && !students.some(wasCreated);
 }
 
+/** Returns whether the class has only registered bases and no roster, so that there is nobody to deploy VMs for. */
+function isPortalClass({ state, students }: ClassView): boolean {
+  return state === 'BASES_ONLY' && students.length === 0;
+}
+
 function describeNextStep(classView: ClassView): string | undefined {
   const { state } = classView;
+  if (state === 'BASES_ONLY')
+    return 'This class has registered base templates. VMs that a portal clones from them are not listed here.';
   if (state === 'DRAFT')
     return classView.hasTeacherMachine
       ? 'Deploy the teacher VM to prepare it for the students, or deploy all VMs to give them the template as it is.'
@@ -112,7 +119,10 @@ function describeNextStep(classView: ClassView): string | undefined {
 }
 
 function ClassActions({ classView, open }: { classView: ClassView; open: (dialog: ClassDialog) => void }) {
-  const isIncomplete = classView.state === 'DRAFT' || classView.state === 'DEGRADED';
+  const edit = { label: 'Edit class', select: () => open({ kind: 'edit' }) };
+  const remove = { label: 'Delete class', isDestructive: true, select: () => open({ kind: 'delete' }) };
+  if (isPortalClass(classView)) return <Menu label="More actions" items={[edit, remove]} />;
+  const isIncomplete = isUndeployed(classView) || classView.state === 'DEGRADED';
   const canPublish = classView.teacherMachine?.state === 'PRESENT';
   const isEarly = isPreparing(classView);
   const deploy = () => open({ kind: 'deploy' });
@@ -126,9 +136,9 @@ function ClassActions({ classView, open }: { classView: ClassView; open: (dialog
       <Menu
         label="More actions"
         items={[
-          { label: 'Edit class', select: () => open({ kind: 'edit' }) },
+          edit,
           !isIncomplete && { label: isEarly ? 'Deploy all VMs' : 'Recreate missing VMs', select: deploy },
-          { label: 'Delete class', isDestructive: true, select: () => open({ kind: 'delete' }) },
+          remove,
         ]}
       />
       {renderButton('add', 'Add students')}

@@ -8,6 +8,7 @@ export const classStateLabels: Readonly<
   Record<ClassView['state'], readonly [label: string, variant: string]>
 > = {
   DRAFT: ['Draft', ''],
+  BASES_ONLY: ['Bases only', ''],
   DEPLOYING: ['Deploying', 'busy'],
   TEACHER_ONLY: ['Teacher only', ''],
   READY: ['Ready', ''],
@@ -17,6 +18,9 @@ export const classStateLabels: Readonly<
   DELETING: ['Deleting', 'busy'],
   DELETED: ['Deleted', ''],
 };
+
+/** Returns whether Template Hub has created no VM for a class. */
+export const isUndeployed = ({ state }: ClassView) => state === 'DRAFT' || state === 'BASES_ONLY';
 
 /** Returns whether a VM exists in Proxmox, or did until it went missing. */
 export const wasCreated = ({ state }: Machine) => state !== 'PLANNED';

@@ -169,7 +169,7 @@ export const ClassRef = builder.prismaNode('Class', {
       select: { id: true, state: true },
       description: 'State of the class, derived from its runs, and its VMs and nodes as of the last scan.',
       resolve: ({ id, state }, _args, { loaders }) =>
-        state === 'READY' ? loaders.deployedClassState.load(id) : state,
+        state === 'DRAFT' || state === 'READY' ? loaders.deployedClassState.load(id) : state,
     }),
     sourceVmid: t.exposeInt('sourceVmid', {
       nullable: true,
