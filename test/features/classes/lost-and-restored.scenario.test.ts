@@ -224,7 +224,10 @@ describe('attaching a guest', () => {
     await runReplication();
     expect(guestExists(old)).toBe(true);
     expect(await environment.store.prisma.leftoverGuest.count({ where: { vmid: old } })).toBe(0);
-    await deleteClass();
+    const { run } = await environment.drive(
+      environment.classes.deleteClass({ classId, trigger: 'MUTATION' }),
+    );
+    expect(run).toBeUndefined();
     expect(guestExists(old)).toBe(true);
   });
 

@@ -149,6 +149,8 @@ async function submitPlan(
       steps: toClassStepSpecs(classRow, plan, () => createToken(context.random)).map(toNewStep),
       rollBack: plan.rollBack.map(({ stepId }) => stepId),
       onCreated: async (database) => {
+        // A class without guests is deleted without a run, so the idempotency key does not reveal that.
+        if (kind !== 'CLASS_DELETE') await findLiveClass(database, classRow.id);
         await confirmLimits(context, database, submission, plan);
         await submission.onAccepted?.(database, plan);
         await recordPlan(database, submission, plan);

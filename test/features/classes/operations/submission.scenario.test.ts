@@ -135,6 +135,17 @@ it('an empty class cannot be deleted while another request is deploying it', asy
   expect((await readClass()).state).toBe('READY');
 });
 
+it('a deployment is refused if its class was deleted without a run during planning', async () => {
+  const input = { name: 'Unix', clusterId, sourceVmid: original, students: 1, teacherMachine: false };
+  classId = (await environment.drive(environment.classes.createClass(input))).id;
+  const rejected = await overtake(
+    (classes) => classes.deployClass({ classId, trigger: 'MUTATION' }),
+    () => environment.drive(environment.classes.deleteClass({ classId, trigger: 'MUTATION' })),
+  );
+  expect(rejected).toMatchObject({ code: 'CLASS_DELETED' });
+  expect((await readClass()).state).toBe('DELETED');
+});
+
 async function cancelAddition(): Promise<number> {
   const { classes, jobs } = environment;
   const request = await environment.drive(classes.addStudents({ classId, count: 1, trigger: 'MUTATION' }));
