@@ -4,7 +4,9 @@ import type { VariablesOf } from '../../live/graphql.ts';
 import type { createClassDocument } from './documents.ts';
 
 /** The `createClass` input, with every field required so that the compiler catches omissions. */
-export type ClassInput = Required<Omit<VariablesOf<typeof createClassDocument>['input'], 'dryRun'>>;
+export type ClassInput = Required<
+  Omit<VariablesOf<typeof createClassDocument>['input'], 'dryRun' | 'idempotencyKey'>
+>;
 
 /** Form values, keyed by their path in the mutation input. */
 export interface ClassForm {
