@@ -18,7 +18,7 @@ describe('new class form', () => {
     const schema = buildSchema(readFileSync(join(import.meta.dirname, '../../../../schema.graphql'), 'utf8'));
     const type = schema.getType('CreateClassInput');
     if (!isInputObjectType(type)) throw new TypeError('the schema has no CreateClassInput');
-    const input = { ...toClassInput(emptyClass, source), dryRun: true };
+    const input = { ...toClassInput(emptyClass, source), dryRun: true, idempotencyKey: null };
     expect(Object.keys(type.getFields()).filter((name) => !Object.hasOwn(input, name))).toEqual([]);
   });
 
