@@ -90,9 +90,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const existingRows = new Map(input.rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
   for (const template of templates) {
     const row = existingRows.get(template.vmid);
-    if (!row) continue;
-    const outdatesBaseCopy = isRowStale(row, templatesByVmid) && needsChangeTime(row, input.rows);
-    if (hasNewDisk(template, row) || outdatesLegacyReplicas(template, row, input.rows) || outdatesBaseCopy)
+    if (row && countsAsReopened(template, row, context))
       existingRows.set(row.vmid, { ...row, reopenedAt: new Date(observation.at) });
   }
 
@@ -153,6 +151,16 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
         updateUnobservedRow(row, node, { ...scanned, result, resolved: lineages.get(vmid) });
   for (const row of rows) if (gone.has(row.vmid)) markRowMissing(row, { observation, result });
   return result;
+}
+
+/** Returns whether a template has changed in a way that comparing generations would not reveal to its copies. */
+function countsAsReopened(
+  template: ObservedTemplate,
+  row: TemplateRow,
+  { rows, templatesByVmid }: ReconcileInput & RowContext,
+): boolean {
+  if (hasNewDisk(template, row) || outdatesLegacyReplicas(template, row, rows)) return true;
+  return isRowStale(row, templatesByVmid) && needsChangeTime(row, rows);
 }
 
 /** Checks whether a row was verified after this scan started. A slow scan must not overwrite newer data. */

@@ -107,6 +107,22 @@ test.each<Columns>([{ name: 'exam' }, { buildId: 'b' }, { classId: 2 }, { integr
   },
 );
 
+test('a copy matches only its base, until that is registered for another class', async () => {
+  const copy = { name: 'base-replica', isBaseCopy: true, sourceVmid: 101, sourceGeneration: 'new' };
+  await register(101, 'pve1', { generation: 'new' });
+  await register(102, 'pve2', copy);
+  await register(103, 'pve3', { ...copy, sourceGeneration: 'old' });
+  expect(await lookUp(101)).toEqual([101, 102, null]);
+  expect(await lookUp(103)).toEqual([null, null, 103]);
+  for (const name of ['base', 'base-replica']) expect(await lookUp(name)).toEqual([101, 102, 'NOT_ON_NODE']);
+
+  await update(101, { classId: 2 });
+  await register(113, 'pve3', { ...copy, classId: 2 });
+  expect(await lookUp(101)).toEqual([101, null, 113]);
+  expect(await lookUp(102)).toEqual([null, 102, null]);
+  expect(await lookUp('base-replica')).toEqual([101, 'NOT_ON_NODE', 113]);
+});
+
 test('a base on shared storage gives itself until its node is off', async () => {
   await register(101, 'pve1', onNas);
   await register(102, 'pve2');

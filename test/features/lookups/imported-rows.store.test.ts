@@ -46,6 +46,11 @@ describe.each([
     expect(data).toEqual({ nodeDistribution: null });
   });
 
+  test('lead from a class base to its copy', async () => {
+    const { data } = await hub.query('{ nearestTemplate(vmid: 401, node: "pve2") { vmid } }');
+    expect(data).toEqual({ nearestTemplate: { vmid: 402 } });
+  });
+
   test('answer for their own address, and for what only they have', async () => {
     const old = { cluster_ip: oldCluster.host };
     expect(await get(`/nodes?vmid=111&cluster_ip=${oldCluster.host}`)).toMatchObject(old);

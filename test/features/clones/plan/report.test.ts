@@ -146,3 +146,13 @@ test.each(['PRESENT', 'MISSING'] as const)(
     ]);
   },
 );
+
+test("a copy of a base has the base's image, even if it was made after the original was reopened", () => {
+  const ofClass = { ...copy, isClassTemplate: true, classId: 1 };
+  const base = row(401, { ...ofClass, generation: other, copiedAt: new Date(1000) });
+  const lineage = { isBaseCopy: true, sourceVmid: 401, sourceGeneration: other, copiedAt: new Date(3000) };
+  const baseCopy = row(400, { ...ofClass, ...lineage });
+  const reopened = row(900, { discoveredAt: new Date(0), reopenedAt: new Date(2000) });
+  const images = listImages(400, [reopened, baseCopy, base], []);
+  expect(images.map((image) => image.rows.map(({ vmid }) => vmid))).toEqual([[900], [401, 400]]);
+});
