@@ -10,6 +10,7 @@ import { z } from 'zod';
 export const gateTests = {
   'what people do every day, and the core': [
     'workflows/',
+    'portal/storages.',
     'app/{main,optional-features,rebuilds,run-start,stages}.',
     'cli/commands/serve/start-and-stop.',
     'docs/api-examples.',

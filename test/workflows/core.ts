@@ -3,27 +3,13 @@ import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
 import type { Administrator } from './support/administrator.ts';
 import { clusterId } from './support/lab.ts';
+import { mutate } from './support/mutations.ts';
 import type { Template } from './support/observer.ts';
 import type { Workflow } from './support/workflow.ts';
 
 const name = 'noble';
 /** `/cluster/resources` shows a conversion up to about 14 seconds late. */
 const resourceLagMs = 20_000;
-
-const userErrors = z.array(z.object({ message: z.string() }));
-
-/** Executes a mutation, fails on a user error, and returns the selected fields of its payload. */
-async function mutate<Fields extends z.ZodRawShape>(
-  { lab }: Administrator,
-  call: string,
-  selection: string,
-  fields: Fields,
-) {
-  const source = `mutation { result: ${call} { ${selection} userErrors { message } } }`;
-  const payload = await lab.query(source, z.looseObject({ userErrors }));
-  deepEqual(payload.userErrors, []);
-  return z.object(fields).parse(payload);
-}
 
 /** Waits until the server has noticed an original. */
 function waitUntilListed(admin: Administrator, { vmid, node }: Template): Promise<void> {

@@ -1,7 +1,9 @@
 /** What a lab portal does, through Template Hub's HTTP API and Proxmox's API. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { z } from 'zod';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
+import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 import {
   cloneGuest,
   convertToTemplate,
@@ -9,6 +11,7 @@ import {
   deleteGuest,
 } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { listGuests } from '../../../src/proxmox/endpoints/guests.ts';
+import { listStorageContent } from '../../../src/proxmox/endpoints/storages.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import { drive, type ManualClock } from '../../support/manual-clock.ts';
 import type { Labels } from '../../workflows/support/lab.ts';
@@ -20,6 +23,10 @@ interface Site {
   readonly client: ProxmoxClient;
   readonly clock: ManualClock;
   readonly labels: Labels;
+  /** The storage of all guests. */
+  readonly storage: string;
+  /** Whether every node can clone every template. */
+  readonly isShared: boolean;
 }
 
 type Vm = Pick<GuestAddress, 'vmid' | 'node'>;
@@ -28,6 +35,13 @@ interface Template extends Vm {
   readonly name: string;
   /** The label on its disk. */
   readonly content: string;
+}
+
+interface NewBase extends Omit<Template, 'content'> {
+  /** What is installed in it. */
+  readonly material: string;
+  /** Whether Template Hub is asked to copy it to the other nodes. */
+  readonly replicate?: boolean;
 }
 
 /** Returns the VMID of the template to clone on a node, if there is one. */
@@ -42,20 +56,40 @@ const classShape = z.object({
 });
 const classIds = z.object({ id: z.string(), databaseId: z.int() });
 
+const firstStudentVmid = 500;
+/** During a clone of this length, Proxmox and Template Hub both come to know the guest as a VM. */
+const minCloneMs = 20_000;
+
 function toAddress({ vmid, node }: Vm): GuestAddress {
   return { kind: 'qemu', vmid, node };
+}
+
+/** Resolves when an HTTP server of this process receives its next request. */
+async function waitForRequest(): Promise<void> {
+  const channel = 'http.server.request.start';
+  const { promise, resolve } = Promise.withResolvers<unknown>();
+  subscribe(channel, resolve);
+  await promise;
+  unsubscribe(channel, resolve);
 }
 
 export class Portal {
   readonly #site: Site;
   readonly #students: Vm[] = [];
-  #nextVmid = 500;
 
   constructor(site: Site) {
     this.#site = site;
   }
 
+  get hasSharedStorage(): boolean {
+    return this.#site.isShared;
+  }
+
   byVmid(vmid: number): Lookup {
+    return (node) => this.#queryVmid(`resolveTemplate(vmid: ${vmid}, node: "${node}")`);
+  }
+
+  byNearestTemplate(vmid: number): Lookup {
     return (node) => this.#queryVmid(`nearestTemplate(vmid: ${vmid}, node: "${node}")`);
   }
 
@@ -77,13 +111,19 @@ export class Portal {
   }
 
   /** Gives a student a linked clone of a template, and returns the content of its disk. */
-  async cloneStudent(template: Vm): Promise<string> {
-    const student = await this.#clone(template, { name: 'student', full: false });
+  async cloneStudent(templateVmid: number, node: string): Promise<string> {
+    const student = { vmid: firstStudentVmid + this.#students.length, node };
+    await this.#clone(templateVmid, student, { name: 'student', full: false });
     this.#students.push(student);
     return this.#read(student);
   }
 
-  /** Deletes the VMs that `cloneStudent` has made. */
+  /** Returns the content of each VM that `cloneStudent` has made. */
+  readOwnStudents(): Promise<string[]> {
+    return Promise.all(this.#students.map((student) => this.#read(student)));
+  }
+
+  /** Deletes the VMs that `cloneStudent` has made. The next students get their VMIDs. */
   async deleteStudents(): Promise<void> {
     for (const student of this.#students.splice(0)) await this.delete(student);
   }
@@ -109,34 +149,38 @@ export class Portal {
     return Promise.all(students.map((student) => this.#read(vmShape.parse(student))));
   }
 
-  /** Copies the node's template of an original, adds course material, converts the copy and registers it at once. */
+  /**
+   * Clones the node's template of an original, adds course material, and converts the clone. It then registers the
+   * base once, without a pause, and waits for its copies.
+   */
   async makeBase(
     { classId, sourceVmid }: { classId: number; sourceVmid: number },
-    { node, name, material }: { node: string; name: string; material: string },
-  ): Promise<Template> {
-    const vmid = await this.byVmid(sourceVmid)(node);
-    ok(vmid, `${node} has no template for ${sourceVmid}`);
-    const base = await this.#clone({ vmid, node }, { name, full: true });
-    const content = await this.install(base, material);
+    { material, replicate = false, ...base }: NewBase,
+  ): Promise<void> {
+    const { clock } = this.#site;
+    const templateVmid = await this.byVmid(sourceVmid)(base.node);
+    ok(templateVmid, `${base.node} has no template for ${sourceVmid}`);
+    const startedAt = clock.now();
+    await this.#clone(templateVmid, base, { name: base.name, full: true });
+    ok(clock.now() - startedAt > minCloneMs, 'The simulated clone was faster than a real one');
+    await this.install(base, material);
     await this.#convert(base);
-    await this.#mutate(
+    await this.run(
       'registerClassTemplate',
-      `classId: ${classId}, vmid: ${base.vmid}, sourceVmid: ${sourceVmid}`,
+      `classId: ${classId}, vmid: ${base.vmid}, sourceVmid: ${sourceVmid}, replicate: ${replicate}`,
     );
-    return { ...base, name, content };
   }
 
-  /** Appends ` + <material>` to a VM's content, and returns the result. */
-  async install(vm: Vm, material: string): Promise<string> {
+  /** Appends ` + <material>` to a VM's content. */
+  async install(vm: Vm, material: string): Promise<void> {
     const content = `${await this.#read(vm)} + ${material}`;
     await this.#site.labels.writeLabel(toAddress(vm), content);
-    return content;
   }
 
   /** Deletes a template, and makes it again under the same VMID. */
   async rebuild(template: Template): Promise<void> {
     await this.delete(template);
-    const set = { name: template.name, memory: 512, scsi0: `data:${32 / 1024}` };
+    const set = { name: template.name, memory: 512, scsi0: `${this.#site.storage}:${32 / 1024}` };
     await this.#runTask((client) => createVm(client, toAddress(template), { set }));
     await this.#site.labels.writeLabel(toAddress(template), template.content);
     await this.#convert(template);
@@ -144,6 +188,11 @@ export class Portal {
 
   delete(vm: Vm): Promise<void> {
     return this.#runTask((client) => deleteGuest(client, toAddress(vm)));
+  }
+
+  /** Returns as soon as the deletion is accepted. */
+  async deleteClass(id: string, name: string): Promise<void> {
+    await this.#mutate('deleteClass', `id: "${id}", confirm: "${name}"`);
   }
 
   /** Executes a mutation, and waits until the run that it has started, if any, has succeeded. */
@@ -166,6 +215,16 @@ export class Portal {
     return guests.map(({ name = '' }) => name).toSorted();
   }
 
+  /** Lists the volumes on a node that belong to no guest there. */
+  async listStrayVolumes(node: string): Promise<string[]> {
+    const { client, storage, isShared } = this.#site;
+    const { guests } = await listClusterResources(client);
+    const owners = guests.filter((guest) => isShared || guest.node === node);
+    return (await listStorageContent(client, { node, storage }))
+      .filter(({ vmid }) => !owners.some((owner) => owner.vmid === vmid))
+      .map(({ volume }) => volume);
+  }
+
   async listWarnings() {
     const shape = z.array(z.object({ severity: z.string(), code: z.string(), message: z.string() }));
     const problems = await this.#query('{ result: problems { severity code message } }', shape);
@@ -181,10 +240,13 @@ export class Portal {
     return this.#site.labels.readLabel(toAddress(vm));
   }
 
-  async #clone(template: Vm, options: { name: string; full: boolean }): Promise<Vm> {
-    const newid = this.#nextVmid++;
-    await this.#runTask((client) => cloneGuest(client, toAddress(template), { ...options, newid }));
-    return { vmid: newid, node: template.node };
+  /** Proxmox refuses a template of another node, unless its storage is shared. */
+  async #clone(templateVmid: number, clone: Vm, options: { name: string; full: boolean }): Promise<void> {
+    const { guests } = await listClusterResources(this.#site.client);
+    const template = guests.find(({ vmid }) => vmid === templateVmid);
+    ok(template, `Template ${templateVmid} does not exist`);
+    const parameters = { ...options, newid: clone.vmid, target: clone.node };
+    await this.#runTask((client) => cloneGuest(client, toAddress(template), parameters));
   }
 
   #convert(vm: Vm): Promise<void> {
@@ -203,7 +265,10 @@ export class Portal {
   /** Fails on a user error. Time passes meanwhile, because a mutation may wait for a scan. */
   async #mutate(name: string, input: string, selection = ''): Promise<Record<string, unknown>> {
     const source = `mutation { result: ${name}(input: { ${input} }) { ${selection} userErrors { message } } }`;
-    const payload = await drive(this.#site.clock, this.#query(source, z.record(z.string(), z.unknown())));
+    const response = this.#query(source, z.record(z.string(), z.unknown()));
+    // Otherwise simulated seconds would pass while the request is on its way, which amounts to a pause.
+    await Promise.race([waitForRequest(), response]);
+    const payload = await drive(this.#site.clock, response);
     deepEqual(payload['userErrors'], []);
     return payload;
   }

@@ -35,6 +35,10 @@ export const original = { vmid: 111, name: 'ubuntu', node: 'pve1', content: 'ubu
 export const legacyReplica = { ...original, vmid: 201, name: 'ubuntu-replica-pve2', node: 'pve2' };
 export const importedBase = { vmid: 301, name: 'python-base', node: 'pve1', content: 'python' };
 
+/** Each disk is full, and the storage is so slow that a full clone takes `copyMs`. */
+const diskBytes = 32 * 1024 ** 2;
+export const copyMs = 23_000;
+
 const host = locations[0].ip;
 /** The cluster's former address. Its rows come first, and their VMIDs now belong to other guests. */
 const formerHost = '127.0.9.1';
@@ -54,25 +58,28 @@ const legacyRows = `
     (5, 'python-base',         301, '${host}',       'pve1', 1, 111,  'pve1', 1, 1);
 `;
 
-function buildWorld(storage: StorageKind): WorldInput {
-  const cluster = buildCluster('lab', storage);
+function buildWorld(kind: StorageKind, storage: string): WorldInput {
+  const cluster = buildCluster('lab', kind);
+  const bandwidth = Math.floor(diskBytes / (copyMs / 1000));
+  const storages = cluster.storages?.map((entry) => ({ ...entry, bandwidth }));
   const guests = [original, legacyReplica, importedBase].map(({ content, ...guest }) => ({
     ...guest,
     template: true,
     config: { memory: '512' },
-    disks: [{ key: 'scsi0', storage: 'data', size: 32 * 1024 ** 2, data: 1024, image: content }],
+    disks: [{ key: 'scsi0', storage, size: diskBytes, data: diskBytes, image: content }],
   }));
-  return { clusters: [{ ...cluster, nodes: [...cluster.nodes, { name: 'pve3' }], guests }] };
+  return { clusters: [{ ...cluster, nodes: [...cluster.nodes, { name: 'pve3' }], storages, guests }] };
 }
 
 /** Runs `template-hub import`, and starts a server on simulated time. It stops when the test ends. */
-export async function importAndStart(storage: StorageKind): Promise<Portal> {
+export async function importAndStart(kind: StorageKind): Promise<Portal> {
+  const storage = kind === 'shared' ? 'nas' : 'data';
   const directory = createTempFolder();
   onTestFinished(() => directory.remove());
   const { folder } = directory;
   const clock = new ManualClock();
   const random = createRandom(1);
-  const simulator = createSimulator({ world: buildWorld(storage), clock, random });
+  const simulator = createSimulator({ world: buildWorld(kind, storage), clock, random });
   const createClient: typeof createProxmoxClient = (options) =>
     createProxmoxClient({ ...options, transport: createSimulatorTransport(simulator) });
 
@@ -104,6 +111,8 @@ export async function importAndStart(storage: StorageKind): Promise<Portal> {
   const { url } = await hub.start();
   return new Portal({
     url,
+    storage,
+    isShared: kind === 'shared',
     clock,
     client: createClient({
       connection: { clusterId: 'lab', host, token, tls: { mode: 'insecure' } },
@@ -111,7 +120,7 @@ export async function importAndStart(storage: StorageKind): Promise<Portal> {
       random,
     }),
     labels: createSimulatedLabels({
-      control: (step) => simulator.control(step),
+      control: (step) => simulator.control(step.do === 'write-data' ? { ...step, bytes: diskBytes } : step),
       state: async () => simulator.state(),
     }),
   });

@@ -4,6 +4,7 @@ import { core } from '../core.ts';
 import { findingClones } from '../finding-clones.ts';
 import { housekeeping, nightly } from '../housekeeping.ts';
 import { sharedNames } from '../names.ts';
+import { portal } from '../portal.ts';
 import { recovering } from '../recovering.ts';
 import { cloning, linking, rebuilding, slow, updating } from '../renewing.ts';
 import { listVariants, type Variant, type Workflow } from '../support/workflow.ts';
@@ -17,6 +18,7 @@ export interface TestCase {
 
 /** The longest come first, so that the run does not end with one of them alone. */
 const workflows = [
+  ...portal,
   ...updating,
   ...recovering,
   ...undoWeek,

@@ -158,13 +158,13 @@ export class Administrator {
   }
 
   /** @param name - The clone's name without the lab's prefix. */
-  makeLinkedClone(template: GuestAddress, name: string): Promise<GuestAddress> {
-    return this.#clone(template, { name, full: false });
+  makeLinkedClone(template: GuestAddress, name: string, vmid = this.takeVmid()): Promise<GuestAddress> {
+    return this.#clone(template, { name, vmid, full: false });
   }
 
   /** @param name - The clone's name without the lab's prefix. */
-  makeFullClone(source: GuestAddress, name: string): Promise<GuestAddress> {
-    return this.#clone(source, { name, full: true });
+  makeFullClone(source: GuestAddress, name: string, vmid = this.takeVmid()): Promise<GuestAddress> {
+    return this.#clone(source, { name, vmid, full: true });
   }
 
   /** Converts a guest as it is. The nodes are not expected to serve it. */
@@ -289,9 +289,12 @@ export class Administrator {
     return runTask(this.#tasks, start);
   }
 
-  async #clone(source: GuestAddress, { name, full }: { name: string; full: boolean }): Promise<GuestAddress> {
+  async #clone(
+    source: GuestAddress,
+    { name, vmid, full }: { name: string; vmid: number; full: boolean },
+  ): Promise<GuestAddress> {
     const { client, namePrefix } = this.lab;
-    const clone = { ...source, vmid: this.takeVmid() };
+    const clone = { ...source, vmid };
     await this.#run(() => cloneGuest(client, source, { newid: clone.vmid, name: namePrefix + name, full }));
     return clone;
   }

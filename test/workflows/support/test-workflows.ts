@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { openSimulatedLab } from './simulated-lab.ts';
+import { openSimulatedLab, type SimulatedLabSettings } from './simulated-lab.ts';
 import { listVariants, runWorkflow, type Workflow } from './workflow.ts';
 
 /** Defines a test for each variant of each workflow. */
-export function testWorkflows(workflows: readonly Workflow[]): void {
+export function testWorkflows(workflows: readonly (Workflow & SimulatedLabSettings)[]): void {
   // Vitest would shorten `$title`.
   describe.each(workflows.map((workflow) => [workflow.title, workflow] as const))(
     '%s',

@@ -1,0 +1,158 @@
+/** The course of `test/portal`, in a form that also runs on a real cluster. */
+import { equal, ok } from 'node:assert/strict';
+import { z } from 'zod';
+import { describeError } from '../../src/lib/hub-error.ts';
+import { listStorageContent } from '../../src/proxmox/endpoints/storages.ts';
+import type { GuestAddress } from '../../src/proxmox/guests/address.ts';
+import type { Administrator } from './support/administrator.ts';
+import { clusterId, vmidsPerWorkflow, type Lab } from './support/lab.ts';
+import { mutate } from './support/mutations.ts';
+import type { Template } from './support/observer.ts';
+import type { Workflow } from './support/workflow.ts';
+
+const originalName = 'noble';
+const className = 'networks';
+const baseName = 'networks-base';
+/** The test's disks are tiny. This stands for a real clone's duration, in which Proxmox begins to list the guest as a VM. */
+const cloneMs = 23_000;
+/** An original would be copied within this time. */
+const replicationMs = 2 * 60_000;
+
+/** What is the same in each term. */
+interface Course {
+  readonly original: Template;
+  readonly baseVmid: number;
+  readonly students: readonly GuestAddress[];
+  /** The class's range, from which the copies of the base get their VMIDs. */
+  readonly vmids: { readonly first: number; readonly last: number };
+}
+
+async function createClass(admin: Administrator, { original, students, vmids }: Course) {
+  const input = `
+    clusterId: "${clusterId}", name: "${className}", sourceVmid: ${original.vmid}, students: ${students.length},
+    vmids: { first: ${vmids.first}, last: ${vmids.last} }`;
+  const payload = await mutate(admin, `createClass(input: { ${input} })`, 'class { id databaseId }', {
+    class: z.object({ id: z.string(), databaseId: z.int() }),
+  });
+  return payload.class;
+}
+
+/** Makes the base from a replica, registers it once and without a pause, and waits for its copies. */
+async function makeBase(
+  admin: Administrator,
+  { vmid, classId, label }: { vmid: number; classId: number; label: string },
+): Promise<GuestAddress> {
+  const { lab } = admin;
+  const replica = await admin.resolve(originalName, lab.nodes[1]);
+  const base = await admin.makeFullClone(replica, baseName, vmid);
+  await admin.wait(cloneMs);
+  await lab.writeLabel(base, label);
+  await admin.convert(base);
+  const input = `classId: ${classId}, vmid: ${vmid}, sourceVmid: ${replica.vmid}, replicate: true`;
+  const { run } = await mutate(admin, `registerClassTemplate(input: { ${input} })`, 'run { id }', {
+    run: z.object({ id: z.string() }),
+  });
+  await admin.waitUntil(async () => {
+    const { outcome } = await lab.query(
+      `{ result: replicationRun(id: "${run.id}") { outcome } }`,
+      z.object({ outcome: z.string().nullable() }),
+    );
+    if (outcome === null) return 'The copies of the base have not ended';
+    equal(outcome, 'SUCCEEDED', `The copies of the base have ended with ${outcome}`);
+    return undefined;
+  });
+  return base;
+}
+
+/** Returns the VMID that a node is offered for the base. Throws if the lookups disagree. */
+async function lookUpBase(lab: Lab, { vmid }: GuestAddress, node: string): Promise<number | undefined> {
+  const shape = z.object({ vmid: z.int().nullable() }).nullable();
+  const answers = [];
+  for (const field of [
+    `resolveTemplate(vmid: ${vmid}, node: "${node}")`,
+    `resolveTemplate(name: "${lab.namePrefix}${baseName}", node: "${node}")`,
+    `nearestTemplate(vmid: ${vmid}, node: "${node}")`,
+  ])
+    answers.push((await lab.query(`{ result: ${field} { vmid } }`, shape))?.vmid ?? undefined);
+  equal(new Set(answers).size, 1, `The lookups of the base on ${node} return ${JSON.stringify(answers)}`);
+  return answers[0];
+}
+
+async function expectNoBase(lab: Lab, base: GuestAddress): Promise<void> {
+  for (const node of lab.nodes) {
+    const vmid = await lookUpBase(lab, base, node);
+    equal(vmid, undefined, `${node} is offered ${vmid}, although the class is deleted`);
+  }
+}
+
+async function expectLabel(lab: Lab, students: readonly GuestAddress[], label: string): Promise<void> {
+  for (const student of students) {
+    const found = await lab.readLabel(student);
+    equal(found, label, `The student on ${student.node} has the label "${found}" instead of "${label}"`);
+  }
+}
+
+/** Waits until the workflow's volumes on each node are those of its guests there, which have one each. */
+function expectNoStrayVolumes(admin: Administrator): Promise<void> {
+  const { lab } = admin;
+  const findDefect = async (guests: readonly GuestAddress[]) => {
+    for (const node of lab.nodes) {
+      const disks = await listStorageContent(
+        lab.client,
+        { node, storage: lab.storage },
+        { content: 'images' },
+      );
+      const own = disks.filter(({ vmid }) => vmid !== undefined && lab.isOwnGuest({ vmid, name: '' }));
+      if (own.length !== guests.filter((guest) => guest.node === node).length)
+        return `${node} has the volumes ${own.map(({ volume }) => volume).join(', ')}`;
+    }
+    return undefined;
+  };
+  // A directory storage fails a whole listing if another workflow deletes a disk meanwhile.
+  return admin.waitUntil((guests) => findDefect(guests).catch(describeError));
+}
+
+async function teach(admin: Administrator, course: Course, term: string): Promise<void> {
+  const { lab } = admin;
+  const { students } = course;
+  const label = lab.namePrefix + term;
+  const { id, databaseId } = await createClass(admin, course);
+  const base = await makeBase(admin, { vmid: course.baseVmid, classId: databaseId, label });
+  for (const student of students) {
+    const vmid = await lookUpBase(lab, base, student.node);
+    ok(vmid, `${student.node} is offered no base in ${term}`);
+    await admin.makeLinkedClone({ ...student, vmid }, 'student', student.vmid);
+  }
+  await expectLabel(lab, students, label);
+
+  // The portal deletes the class before its guests.
+  await mutate(admin, `deleteClass(input: { id: "${id}", confirm: "${className}" })`, '', {});
+  await expectNoBase(lab, base);
+  await admin.wait(replicationMs);
+  await expectNoBase(lab, base);
+  await expectLabel(lab, students, label);
+  for (const guest of [...students, base]) await admin.delete(guest);
+  // Only the original and its replicas may remain.
+  await admin.expectServed();
+  await expectNoStrayVolumes(admin);
+}
+
+const repeatedCourse: Workflow = {
+  title: "give a portal's course in two terms",
+  namePattern: '<name>-replica',
+  async run(admin) {
+    const { nodes, firstVmid } = admin.lab;
+    const original = await admin.make({ name: originalName });
+    await admin.expectServed();
+    const course = {
+      original,
+      baseVmid: admin.takeVmid(),
+      students: nodes.map((node) => ({ kind: original.kind, node, vmid: admin.takeVmid() })),
+      // The default range would be outside the VMIDs that a workflow may use on a real cluster.
+      vmids: { first: admin.takeVmid(), last: firstVmid + vmidsPerWorkflow - 1 },
+    };
+    for (const term of ['autumn', 'spring']) await teach(admin, course, term);
+  },
+};
+
+export const portal = [repeatedCourse];
