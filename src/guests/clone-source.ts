@@ -13,6 +13,7 @@ import {
   withoutAppendedDrives,
   writeBaselineNote,
 } from '../inventory/settings.ts';
+import { listCloneStorages } from '../inventory/shared-storage.ts';
 import { fromRowKind, type TemplateRow } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
 import type { Vault } from '../lib/vault.ts';
@@ -374,13 +375,17 @@ export function assertSourceNotMoved(step: StepRow, { address: { vmid, node } }:
     throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${vmid} was moved to ${node}`);
 }
 
-/** Returns the step's `parameters` with the fingerprints that let other steps clone its finished template. */
+/** Returns the step's `parameters` with the fingerprints and storages that let others clone its finished template. */
 export function withResult(step: StepRow, template: Guest): string {
   const { address, config } = template;
   const result = hasExpectedContent(step, template)
     ? { generation: fingerprintGeneration(address.kind, config), configDigest: config.digest }
     : undefined;
-  return formatCloneState({ ...readCloneState(step), result });
+  return formatCloneState({
+    ...readCloneState(step),
+    result,
+    cloneStorages: listCloneStorages(config.disks),
+  });
 }
 
 function toMarkerKind(kind: StepKind): MarkerKind {

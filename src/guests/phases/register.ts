@@ -82,7 +82,8 @@ export async function recordCreatedTemplate(
     buildId: await readCopiedBuildId(database, step),
     copiedAt: (await readCopyTime(database, step)) ?? now,
   };
-  await saveTemplate(database, step, { lineage, now, kind: 'REPLICATED', detail });
+  const { cloneStorages } = readCloneState(step);
+  await saveTemplate(database, step, { lineage, cloneStorages, now, kind: 'REPLICATED', detail });
 }
 
 /** Saves a newly built original, so that the next scan reads it even if Proxmox's resource list is stale. */
@@ -155,6 +156,8 @@ export async function recordDeletedTemplate(
 
 interface SavedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
   readonly kind: 'REPLICATED' | 'DISCOVERED' | 'RECOVERED';
+  /** Without them, lookups offer a template on shared storage to other nodes only after the next scan. */
+  readonly cloneStorages?: readonly string[];
   readonly lineage: Pick<
     TemplateRow,
     | 'isReplica'
@@ -171,7 +174,7 @@ interface SavedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
 async function saveTemplate(
   database: Database,
   step: StepRow,
-  { lineage, now, kind, detail }: SavedTemplate,
+  { lineage, cloneStorages, now, kind, detail }: SavedTemplate,
 ): Promise<void> {
   const vmid = requireVmid(step);
   const { clusterId, classId, runId, name, targetNode: node } = step;
@@ -185,6 +188,7 @@ async function saveTemplate(
     sourceClusterId: null,
     sourceProfile: null,
     ...lineage,
+    ...(cloneStorages && { cloneStorageNames: cloneStorages.join(',') }),
     // Clear values left by an earlier guest with this VMID. The next scan fills them in.
     assignedName: null,
     generation: null,
