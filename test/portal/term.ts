@@ -6,6 +6,8 @@ import { copyMs, importedBase, legacyReplica, nodes, original } from './support/
 
 /** The time within which every node must have a new template: two minutes, and a clone and a migration for each. */
 const promisedMs = 2 * 60_000 + (nodes.length - 1) * 2 * copyMs;
+/** By default, a replication run starts this often. It removes the copies that linked clones no longer hold. */
+const replicationIntervalMs = 30 * 60_000;
 const rebuilt = { ...original, content: 'ubuntu, second build' };
 
 type Template = typeof original;
@@ -196,7 +198,7 @@ export async function playTerms(portal: Portal): Promise<void> {
 
   await portal.deleteStudents();
   for (const { base } of [spring, summer]) await portal.delete(base);
-  await portal.wait(promisedMs);
+  await portal.wait(replicationIntervalMs + promisedMs);
   await expectNoLeftovers(portal);
   await expectOriginal(portal, rebuilt);
 }

@@ -132,6 +132,8 @@ async function teach(admin: Administrator, course: Course, term: string): Promis
   await expectNoBase(lab, base);
   await expectLabel(lab, students, label);
   for (const guest of [...students, base]) await admin.delete(guest);
+  // The next replication run removes the copies that the students held. `test/portal` waits half an hour for it.
+  await mutate(admin, `replicate(input: { clusterId: "${clusterId}" })`, '', {});
   // Only the original and its replicas may remain.
   await admin.expectServed();
   await expectNoStrayVolumes(admin);
