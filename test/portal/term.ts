@@ -57,12 +57,10 @@ function listNames(portal: Portal): Promise<string[][]> {
 }
 
 async function expectNoLeftovers(portal: Portal): Promise<void> {
-  const replicas = portal.hasSharedStorage ? [] : ['ubuntu-replica'];
-  const previousImages = portal.hasSharedStorage ? [] : ['previous-90000-ubuntu'];
   expect.soft(await listNames(portal)).toEqual([
     [importedBase.name, 'ubuntu'],
-    [...replicas, legacyReplica.name],
-    [...previousImages, ...replicas],
+    ['ubuntu-replica', legacyReplica.name],
+    ['previous-90000-ubuntu', 'ubuntu-replica'],
   ]);
   for (const node of nodes) expect.soft(await portal.listStrayVolumes(node), node).toEqual([]);
 }
