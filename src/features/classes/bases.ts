@@ -41,6 +41,24 @@ export async function findManagedBaseVmids(
   return new Set(managed.map(({ vmid }) => vmid));
 }
 
+/** Returns those of the given class IDs that have a registered or imported base, or a copy of one. */
+export async function findClassesWithRegisteredBases(
+  database: Pick<Database, 'replicationStep' | 'template'>,
+  ids: readonly number[],
+): Promise<Set<number>> {
+  const classId = { in: [...new Set(ids)] };
+  const steps = await database.replicationStep.findMany({
+    where: { classId, kind: 'CLASS_BASE', phase: 'DONE' },
+  });
+  const bases = await database.template.findMany({
+    where: { classId, isClassTemplate: true, state: { not: 'MISSING' } },
+  });
+  const registered = bases.filter(
+    (base) => base.isBaseCopy || !steps.some((step) => isCreatedBy(base, step)),
+  );
+  return new Set(registered.flatMap((base) => base.classId ?? []));
+}
+
 /** Returns whether a step created this base, rather than an earlier guest with its VMID. */
 function isCreatedBy(base: TemplateRow, step: StepRow): boolean {
   if (step.clusterId !== base.clusterId || step.vmid !== base.vmid) return false;

@@ -3,7 +3,7 @@ import { isClassDeleted } from '../../domain/class-deletion.ts';
 import { isInUse } from '../../domain/in-use.ts';
 import { readPendingRemovals } from '../../guests/index.ts';
 import type { Database } from '../../store/database.ts';
-import { findManagedBaseVmids } from './bases.ts';
+import { findClassesWithRegisteredBases, findManagedBaseVmids } from './bases.ts';
 import { parseClassSettings, type ClassRow, type ClassState, type MachineRow } from './model.ts';
 import type { IncompleteGuest } from './plan/types.ts';
 
@@ -94,25 +94,6 @@ export async function readDeployedStates(
       return [id, deriveDeployedState(machines, nodes, { hasRegisteredBase: registered.has(id) })];
     }),
   );
-}
-
-/** Returns the IDs of the classes that have a registered or imported base, or a copy of one. */
-async function findClassesWithRegisteredBases(
-  database: Database,
-  ids: readonly number[],
-): Promise<Set<number>> {
-  const classId = { in: [...new Set(ids)] };
-  const bases = await database.template.findMany({
-    where: { classId, isClassTemplate: true, state: { not: 'MISSING' } },
-    select: { classId: true, vmid: true, isBaseCopy: true },
-  });
-  const steps = await database.replicationStep.findMany({
-    where: { classId, kind: 'CLASS_BASE', phase: 'DONE' },
-    select: { classId: true, vmid: true },
-  });
-  const managed = new Set(steps.map((step) => `${step.classId}/${step.vmid}`));
-  const registered = bases.filter((base) => base.isBaseCopy || !managed.has(`${base.classId}/${base.vmid}`));
-  return new Set(registered.flatMap((base) => base.classId ?? []));
 }
 
 /** Counts the guests that are pending removal or were left incomplete by earlier runs. */
