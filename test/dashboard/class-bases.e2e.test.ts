@@ -22,6 +22,8 @@ test('a class with only a registered base is no draft, and its page offers no de
   await page.getByText('Bases only').waitFor();
   expect(await page.getByRole('button', { name: /Deploy|Add students/ }).count()).toBe(0);
   await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem').first().waitFor();
-  expect(await page.getByRole('menuitem').allTextContents()).toEqual(['Edit class', 'Delete class']);
+  expect(await page.locator('.action-menu').getByRole('button').allTextContents()).toEqual([
+    'Edit class',
+    'Delete class',
+  ]);
 });
