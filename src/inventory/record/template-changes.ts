@@ -94,16 +94,12 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
       existingRows.set(row.vmid, { ...row, reopenedAt: new Date(observation.at) });
   }
 
-  const trustedRows = [...existingRows.values()].map((row) =>
-    isRowStale(row, templatesByVmid) ? clearLineage(row) : row,
-  );
-  const nodes = observation.nodes.map(({ name }) => name);
   const lineages = resolveLineage({
     at: observation.at,
     templates: observation.templates,
-    rows: trustedRows,
+    rows: clearStaleLineages([...existingRows.values()], templatesByVmid),
     gone: observation.gone,
-    nodes,
+    nodes: observation.nodes.map(({ name }) => name),
     findFamily,
     trust: observation.trust,
     originals: observation.originals,
@@ -151,6 +147,11 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
         updateUnobservedRow(row, node, { ...scanned, result, resolved: lineages.get(vmid) });
   for (const row of rows) if (gone.has(row.vmid)) markRowMissing(row, { observation, result });
   return result;
+}
+
+/** Drops the recorded lineage of each row that no longer describes the guest with its VMID. */
+function clearStaleLineages(rows: readonly TemplateRow[], templatesByVmid: RowContext['templatesByVmid']) {
+  return rows.map((row) => (isRowStale(row, templatesByVmid) ? clearLineage(row) : row));
 }
 
 /** Returns whether a template has changed in a way that comparing generations would not reveal to its copies. */

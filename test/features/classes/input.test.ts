@@ -38,7 +38,7 @@ it.each([
     'registerClassTemplate',
     registerClassTemplateSchema,
     { classId: 1, clusterId: 'lab', vmid: 300, sourceVmid: 100, node: 'pve1' },
-    { writeMarker: false, dryRun: false },
+    { writeMarker: false, dryRun: false, replicate: false, trigger: 'MUTATION' },
   ],
   ['attachMachine', attachMachineSchema, { classId: 1, vmid: 300 }, { role: 'STUDENT' }],
 ])('the input schema of %s fills in default values for omitted fields', (_title, schema, input, defaults) => {

@@ -33,6 +33,7 @@ export function createEngine(
         CLASS_PUBLISH: run,
         CLASS_RESET: run,
         CLASS_DELETE: run,
+        CLASS_REPLICATE: run,
         BUILD: run,
       },
     },
