@@ -1,7 +1,7 @@
 /** Joins the two steps of a lookup, and reads what the second one needs. */
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
-import { readAvailability } from '../../inventory/cloneable.ts';
+import { readAvailability, type Availability } from '../../inventory/cloneable.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import {
@@ -102,8 +102,10 @@ async function readVmidWait(
     const copies = { sourceVmid: { in: instances.map(({ vmid }) => vmid) } };
     // The bases that Template Hub makes for one revision are copies of the same source, not of each other.
     const siblings = base.isMade ? [{ sourceGeneration: base.sourceGeneration }] : [];
-    const where = { clusterId, classId: base.classId, targetNode: node, OR: [copies, ...siblings] };
-    return readBaseWait(store.prisma, where);
+    const where = { clusterId, classId: base.classId, OR: [copies, ...siblings] };
+    const serving =
+      node === undefined ? [] : [whereStepServes(node, await readUnscopedAvailability(store, clusterId))];
+    return readBaseWait(store.prisma, { ...where, AND: serving });
   }
   const cluster = await readClusterEvaluation({ store, clock: { now: () => now } }, clusterId);
   return explainPendingCopy(cluster?.originals.find(({ id }) => id === original?.id)?.placements ?? [], node);
@@ -162,7 +164,8 @@ async function readWait(
   const { store, now, channels, evaluation } = context;
   const { clusterIds, pointer } = facts;
   if (pointer?.classId) {
-    const onNode = typeof request.node === 'string' ? [{ targetNode: request.node }] : [];
+    const onNode =
+      typeof request.node === 'string' ? [whereStepServes(request.node, facts.availability)] : [];
     return readBaseWait(store.prisma, {
       classId: pointer.classId,
       OR: [{ name: request.family }, ...onNode],
@@ -188,6 +191,12 @@ async function readWait(
     findFamily,
     now,
   });
+}
+
+/** Matches the steps whose copy will be on a node, or on shared storage that it has. */
+function whereStepServes(node: string, { storages }: Availability): Prisma.ReplicationStepWhereInput {
+  const shared = storages.filter((storage) => storage.node === node && storage.shared && storage.enabled);
+  return { OR: [{ targetNode: node }, { targetStorage: { in: shared.map(({ name }) => name) } }] };
 }
 
 /** Describes an unfinished base or copy of a base whose step matches the condition, if there is one. */

@@ -12,6 +12,16 @@ beforeAll(async () => {
     await prisma.cluster.create({ data: { id, name: id, host: `${id}.test`, configured: true } });
     await prisma.node.createMany({ data: nodes.map((name) => ({ clusterId: id, name, state: 'ONLINE' })) });
   }
+  const storage = { clusterId, type: 'dir', content: 'images', active: true, enabled: true };
+  await prisma.storage.createMany({
+    data: [
+      { ...storage, node: 'pve2', name: 'nas', shared: true },
+      { ...storage, node: 'pve3', name: 'nas', shared: true },
+      { ...storage, node: 'pve2', name: 'san', shared: true },
+      { ...storage, node: 'pve2', name: 'local', shared: false },
+      { ...storage, node: 'pve3', name: 'local', shared: false },
+    ],
+  });
   await prisma.class.create({ data: { id: 1, clusterId, name: 'Networks' } });
 });
 afterAll(() => hub.close());
@@ -98,6 +108,22 @@ test('a lookup waits only for a copy of the requested base to the requested node
   expect(await lookUp('vmid: 400, node: "pve2"')).toEqual(refused('NOT_CLONEABLE'));
   expect(await lookUp('vmid: 400, node: "pve3"')).toEqual(refused('NOT_ON_NODE'));
 });
+
+test.each([
+  ['nas', 'NOT_CLONEABLE'],
+  ['san', 'NOT_ON_NODE'],
+  ['local', 'NOT_ON_NODE'],
+])(
+  'while a base is copied to storage %s of another node, a lookup says %s',
+  async (targetStorage, reasonCode) => {
+    await addStep({ kind: 'CLASS_BASE', classId: 1, sourceVmid: 400, targetNode: 'pve2', targetStorage });
+    const { data } = await hub.query(`{
+    byVmid: resolveTemplate(vmid: 400, node: "pve3") { reasonCode }
+    byName: resolveTemplate(name: "base", node: "pve3") { reasonCode }
+  }`);
+    expect(data).toEqual({ byVmid: { reasonCode }, byName: { reasonCode } });
+  },
+);
 
 test('no lookup returns a template that is being deleted, also if REST has cached it', async () => {
   const get = async (path: string) => (await fetch(`${hub.url}/api/templates/${path}`)).json();
