@@ -123,6 +123,18 @@ test('a copy matches only its base, until that is registered for another class',
   expect(await lookUp('base-replica')).toEqual([101, 'NOT_ON_NODE', 113]);
 });
 
+test("a base's own copy comes before a newer base that only has its name", async () => {
+  await register(101, 'pve1', { generation: 'new' });
+  await register(102, 'pve2', {
+    name: 'base-replica',
+    isBaseCopy: true,
+    sourceVmid: 101,
+    sourceGeneration: 'new',
+  });
+  await register(103, 'pve2');
+  expect(await lookUp(101)).toEqual([101, 102, null]);
+});
+
 test('a base on shared storage gives itself until its node is off', async () => {
   await register(101, 'pve1', onNas);
   await register(102, 'pve2');

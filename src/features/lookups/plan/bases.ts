@@ -50,14 +50,18 @@ export function isCurrent(base: ClassBase, bases: readonly ClassBase[]): boolean
   return base.revision === base.latestRevision && !isReplaced;
 }
 
-/** Lists the requested bases and those with the same content, newest first, if they may be cloned. */
+/**
+ * Lists the requested bases and those with the same content, if they may be cloned. Recorded copies come before bases
+ * whose content is only inferred from their name or revision. Otherwise the newest comes first.
+ */
 export function listBaseCandidates(requested: readonly ClassBase[], bases: readonly ClassBase[]): Candidates {
   // The content of a base that has lost a disk is still known, unlike that of one that is not verified.
   const known = requested.filter(({ isServable, integrity }) => isServable || integrity === 'DISK_MISSING');
+  const isRecorded = ({ baseId }: ClassBase) => known.some((other) => other.baseId === baseId);
   return {
     instances: bases
       .filter((base) => base.isServable && known.some((other) => hasSameContent(base, other)))
-      .sort((a, b) => b.addedAt - a.addedAt || b.id - a.id),
+      .sort((a, b) => Number(isRecorded(b)) - Number(isRecorded(a)) || b.addedAt - a.addedAt || b.id - a.id),
     preferredIds: known.map(({ id }) => id),
   };
 }
