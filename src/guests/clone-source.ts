@@ -46,6 +46,8 @@ export async function readSource(context: StepContext, step: StepRow): Promise<S
   if (source.state === 'hidden') throw new StepFailure('give-up', describeHidden(getClonedVmid(step)));
   if (source.state === 'absent' || source.address.kind !== fromRowKind(step.guestKind))
     throw outdatedPlan(step, 'SOURCE_GONE', `Template ${getClonedVmid(step)} was deleted`);
+  if (await hasBecomeClassBase(context, step))
+    throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${step.sourceVmid} was registered as a class base`);
   const { address, config } = source;
   // A capture (the step that publishes a class's teacher VM) copies a regular guest, so the checks for templates do not
   // apply. The capture's own phases check the teacher VM before and after the copy.
@@ -55,6 +57,14 @@ export async function readSource(context: StepContext, step: StepRow): Promise<S
   }
   const generation = step.sourceGeneration ?? fingerprintGeneration(address.kind, config);
   return { address, config, generation };
+}
+
+/** Only its class copies a base. A registration changes nothing in Proxmox, so only the database shows it. */
+async function hasBecomeClassBase({ store }: StepContext, step: StepRow): Promise<boolean> {
+  if (!isPlannedByServer(step) || step.classId !== null) return false;
+  const { clusterId, sourceVmid: vmid } = step;
+  const where = { clusterId, vmid, isClassTemplate: true, state: { not: 'MISSING' } } as const;
+  return (await store.prisma.template.count({ where })) > 0;
 }
 
 /** A recovery has no original, so its source is the kept copy itself. */

@@ -9,7 +9,7 @@ import {
   second,
   type FollowedCluster,
 } from '../app/support/followed-cluster.ts';
-import { buildTemplate, token } from '../campaigns/fault/sweep/world.ts';
+import { buildTemplate, original, token } from '../campaigns/fault/sweep/world.ts';
 import { otherIdentity } from '../support/environment/request-watch.ts';
 
 const waiting = { vmid: 8000, name: 'waiting' };
@@ -91,6 +91,21 @@ describe.each([
     expect(run?.outcome).toBe('BLOCKED');
     for (const step of run?.steps ?? []) expect(step).toMatchObject({ phase: 'CANCELLED', errorCode });
   });
+});
+
+test('waiting replicas are dropped if their original is registered as a class base', async () => {
+  const cluster = await planCopies();
+  const succeeded = z.object({ userErrors: z.array(z.never()) });
+  const source = `clusterId: "lab", sourceVmid: ${original.vmid}`;
+  for (const call of [
+    `createClass(input: { name: "Networks", students: 0, ${source} })`,
+    `registerClassTemplate(input: { classId: 1, vmid: ${waiting.vmid}, ${source} })`,
+  ])
+    await cluster.query(`mutation { result: ${call} { userErrors { message } } }`, succeeded);
+
+  expect(await watchWarnings(cluster)).toEqual([]);
+
+  expect(cluster.listTemplates(waiting.name)).toHaveLength(1);
 });
 
 test('the next plan copies an original that was rebuilt while its copies waited', async () => {
