@@ -18,6 +18,7 @@ import {
   readCloneRequest,
   requireCallGuest,
 } from './call.ts';
+import { moveDisk } from './disk-move.ts';
 import { listAgentInterfaces } from './guest-interfaces.ts';
 import {
   describeCurrent,
@@ -48,6 +49,7 @@ export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
     [`GET ${base}/feature`]: getFeature,
     [`POST ${base}/clone`]: clone,
     [`POST ${base}/template`]: convert,
+    [`POST ${base}/move_disk`]: (call) => moveDisk(call, 'qemu'),
     [`PUT ${base}/resize`]: resize,
     [`GET ${base}/migrate`]: precheckMigration,
     [`POST ${base}/migrate`]: migrateVm,

@@ -25,6 +25,7 @@ export const storageHandlers: Handlers = {
   'GET /storage': listDefinitions,
   'POST /storage': createDirectoryStorage,
   'PUT /storage/{storage}': updateStorage,
+  'DELETE /storage/{storage}': deleteStorage,
   'GET /storage/{storage}': ({ cluster, parameters }) =>
     describeDefinition(
       cluster,
@@ -83,6 +84,13 @@ function updateStorage({ cluster, parameters }: ApiCall): object {
   // An empty list of nodes also lifts the restriction.
   cluster.setStorage({ ...updated, nodes: updated.nodes?.length ? updated.nodes : undefined });
   return { storage: storage.id, type: storage.type };
+}
+
+function deleteStorage({ cluster, parameters }: ApiCall): null {
+  const id = parameters.require('storage');
+  if (!cluster.storages.has(id)) throw serverError(`delete storage failed: storage '${id}' does not exist`);
+  cluster.removeStorage(id);
+  return null;
 }
 
 function listDefinitions({ cluster, identity, parameters }: ApiCall): object[] {

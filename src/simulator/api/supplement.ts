@@ -37,6 +37,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     createVm(bundled),
     createContainer(bundled),
     resizeDisk(bundled),
+    moveVolume(),
     define(
       'POST /nodes/{node}/qemu/{vmid}/status/reboot',
       needs('/vms/{vmid}', 'VM.PowerMgmt'),
@@ -76,6 +77,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
       preallocation: { ...text, enum: ['off', 'metadata', 'falloc', 'full'] },
       delete: text,
     }),
+    define('DELETE /storage/{storage}', needs('/storage', 'Datastore.Allocate'), { storage: volume.storage }),
     define('GET /', all),
     define('GET /access/domains', { user: 'world' }),
     define('GET /nodes/{node}/time', needs('/nodes/{node}', 'Sys.Audit'), { node }, proxied),
@@ -226,6 +228,23 @@ function resizeDisk(bundled: readonly SchemaEndpoint[]): object {
       size: { ...requiredText, pattern: '\\+?\\d+(\\.\\d+)?[KMGT]?' },
       digest: { ...text, maxLength: 40 },
       skiplock: flag,
+    },
+    proxied,
+  );
+}
+
+function moveVolume(): object {
+  return define(
+    'POST /nodes/{node}/lxc/{vmid}/move_volume',
+    needs('/vms/{vmid}', 'VM.Config.Disk'),
+    {
+      node,
+      vmid: vmid('path'),
+      volume: requiredText,
+      storage: { ...text, format: 'pve-storage-id' },
+      delete: flag,
+      digest: { ...text, maxLength: 40 },
+      bwlimit: unsigned,
     },
     proxied,
   );

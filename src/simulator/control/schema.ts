@@ -83,6 +83,15 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   z.object({ do: z.literal('restore-guest'), cluster, vmid, as: vmid.optional() }),
   /** Migrates a guest with its local volumes at once, without validation, and records the task. */
   z.object({ do: z.literal('move-guest'), cluster, vmid, node: z.string() }),
+  /** Starts `qm disk move` or `pct move-volume` as root. The response contains the task's UPID. */
+  z.object({
+    do: z.literal('start-disk-move'),
+    cluster,
+    vmid,
+    disk: z.string(),
+    storage: z.string(),
+    deleteSource: z.boolean().default(false),
+  }),
   /** Takes a snapshot without validation. Does nothing if the name is already in use. */
   z.object({ do: z.literal('snapshot-guest'), cluster, vmid, name: z.string() }),
   z.object({
@@ -120,6 +129,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   z.object({ do: z.literal('set-pool'), cluster, pool: poolSchema }),
   /** Adds or replaces a storage definition. */
   z.object({ do: z.literal('set-storage'), cluster, storage: storageSchema }),
+  /** Removes a storage definition and its ACL entries, like `pvesm remove`. Its volumes stay. */
+  z.object({ do: z.literal('remove-storage'), cluster, storage: z.string() }),
   /** Sets datacenter options. Null removes an option. */
   z.object({ do: z.literal('set-options'), cluster, options: z.record(z.string(), z.string().nullable()) }),
   /** Invalidates all tickets issued so far. */

@@ -4,11 +4,13 @@ import type { Cluster, Node } from '../engine/cluster.ts';
 import { changeDrive, formatDrive, listConfigVolumes, parseDrive } from '../engine/drives.ts';
 import { createGuest, isTemplate, type Guest } from '../engine/guests.ts';
 import { applyChanges } from '../engine/property-string.ts';
+import { spawnOnNode } from '../engine/start-task.ts';
 import { broadcast } from '../engine/statistics.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { ControlError } from '../errors.ts';
 import { startBackup } from '../guests/backup.ts';
 import { forgetGuest, removeGuest } from '../guests/destroy.ts';
+import { beginMove, moveTaskTypes } from '../guests/disk-move.ts';
 import { setRunning } from '../guests/power.ts';
 import { recordSnapshot } from '../guests/snapshot.ts';
 import { chooseSuffix } from '../storage/volume-names.ts';
@@ -66,6 +68,8 @@ async function runClusterStep(
     case 'start-backup':
       requireNode(cluster, step.node);
       return { upid: startBackup(cluster, step).upid };
+    case 'start-disk-move':
+      return startDiskMove(cluster, step);
     case 'add-task':
       return { upid: addTask(cluster, step.task) };
     case 'fault-on':
@@ -144,6 +148,9 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
       break;
     case 'set-storage':
       cluster.setStorage(step.storage);
+      break;
+    case 'remove-storage':
+      cluster.removeStorage(step.storage);
       break;
     case 'set-options':
       applyChanges(cluster.options, Object.entries(step.options));
@@ -276,6 +283,14 @@ function duplicateGuest(cluster: Cluster, saved: Guest, vmid: number): Guest {
   }
   cluster.guests.add(guest);
   return guest;
+}
+
+function startDiskMove(cluster: Cluster, step: StepByAction<'start-disk-move'>): ControlReport {
+  const guest = requireGuest(cluster, step.vmid);
+  const { node } = guest;
+  const run = beginMove(cluster, { ...step, guest });
+  const origin = { node, type: moveTaskTypes[guest.type], id: String(guest.vmid), user: 'root@pam' };
+  return { upid: spawnOnNode(cluster, origin, (worker) => run({ cluster, worker, node })).upid };
 }
 
 function moveGuest(cluster: Cluster, { vmid, node }: StepByAction<'move-guest'>): ControlReport {

@@ -116,6 +116,13 @@ export class Cluster {
     this.storages.set(storage.id, { ...storage, shared });
   }
 
+  /** Removes a storage's definition, ACL entries and pool membership. Its volumes return if it is added again. */
+  removeStorage(id: string): void {
+    this.storages.delete(id);
+    this.access.clearPath(`/storage/${id}`);
+    for (const pool of this.pools.values()) pool.storages.delete(id);
+  }
+
   nowSeconds(): number {
     return Math.floor(this.clock.now() / 1000);
   }

@@ -10,6 +10,7 @@ import { copyTree } from '../storage/copy.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import type { CloneRequest } from './clone-plan.ts';
+import type { CopyRequest } from './clone-vm.ts';
 import { removeGuest } from './destroy.ts';
 import { readState, supportsFeature } from './features.ts';
 import { requireGuest, requireUnlocked } from './guest-lock.ts';
@@ -150,7 +151,16 @@ async function cloneVolume(
     created.push(volume);
     return volume;
   }
-  const storage = cluster.requireStorage(request.storage ?? source.storage);
+  return copyContainerVolume(call, source, { request, created });
+}
+
+/** Copies a container's files to a new volume, which it adds to `created`, for a full clone or a move. */
+export async function copyContainerVolume(
+  call: StorageCall,
+  source: Volume,
+  { request, created }: { readonly request: CopyRequest; readonly created: Volume[] },
+): Promise<Volume> {
+  const storage = call.cluster.requireStorage(request.storage ?? source.storage);
   const format = storage.type === 'zfspool' ? 'subvol' : 'raw';
   const target = await allocateVolume(call, {
     storage: storage.id,

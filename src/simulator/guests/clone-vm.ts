@@ -133,11 +133,15 @@ function finishClone({ cluster }: StorageCall, { request, plan, stub }: CloneCon
   cluster.counts[isLinked ? 'linkedClones' : 'fullClones'] += 1;
 }
 
+/** The owner (`newid`) of a disk's copy, and where and how to make it. */
+export type CopyRequest = Pick<CloneRequest, 'newid'> &
+  Partial<Pick<CloneRequest, 'storage' | 'format' | 'snapname' | 'bwlimit'>>;
+
 export interface DriveClone extends PlannedDrive {
-  readonly request: CloneRequest;
+  readonly request: CopyRequest;
   /** The QEMU drive mirror jobs, or undefined if the source VM does not need mirroring. */
-  readonly mirrors: MirrorJobs | undefined;
-  readonly isLast: boolean;
+  readonly mirrors?: MirrorJobs | undefined;
+  readonly isLast?: boolean;
   /** The volumes created so far, which are freed if the clone fails. */
   readonly created: Volume[];
 }
@@ -157,7 +161,8 @@ async function linkDrive(call: StorageCall, source: Volume, clone: DriveClone): 
   return volume;
 }
 
-async function copyDrive(call: StorageCall, source: Volume, clone: DriveClone): Promise<Volume> {
+/** Copies a drive to a new volume, for a full clone or a move. */
+export async function copyDrive(call: StorageCall, source: Volume, clone: DriveClone): Promise<Volume> {
   const { drive, method, request, mirrors } = clone;
   const { cluster, worker } = call;
   worker.log(`create full clone of drive ${drive.key} (${drive.volume})`);
@@ -186,7 +191,7 @@ function requireVolume({ cluster, node }: StorageCall, drive: Drive): Volume {
 }
 
 /** Chooses a cloned disk's format. An unsupported format is replaced by the storage's default. */
-function chooseFormat({ cluster, worker }: StorageCall, source: Volume, request: CloneRequest): string {
+function chooseFormat({ cluster, worker }: StorageCall, source: Volume, request: CopyRequest): string {
   const storage = request.storage ?? source.storage;
   const { formats } = findKind(cluster.requireStorage(storage).type);
   const requested = request.format ?? source.format;
@@ -200,7 +205,7 @@ function chooseFormat({ cluster, worker }: StorageCall, source: Volume, request:
 }
 
 /** Returns the bandwidth limit in bytes per second, or undefined if unlimited. */
-function findLimit({ cluster }: StorageCall, { bwlimit }: CloneRequest): number | undefined {
+function findLimit({ cluster }: StorageCall, { bwlimit }: CopyRequest): number | undefined {
   const general = cluster.options.get('bwlimit') ?? '';
   const configured = Number(
     /(?:^|,)clone=(\d+)/.exec(general)?.[1] ?? /(?:^|,)default=(\d+)/.exec(general)?.[1] ?? 0,

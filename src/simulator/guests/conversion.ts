@@ -51,7 +51,7 @@ async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Pro
 const hasFixedSize = (drive: Drive): boolean => findFixedSize(drive) !== undefined;
 
 /** Converts a drive to a base volume if its storage allows, and returns the new drive configuration. */
-async function convertDrive(call: StorageCall, drive: Drive): Promise<string> {
+export async function convertDrive(call: StorageCall, drive: Drive): Promise<string> {
   const { cluster, node } = call;
   if (isCdrom(drive) || !supportsFeature(cluster, drive, { feature: 'template' })) return formatDrive(drive);
   const volume = cluster.volumes.findById(drive.volume, node);

@@ -52,6 +52,7 @@ export async function eraseGuest(call: StorageCall, guest: Guest, unreferenced =
   const volumes = listOwnVolumes(call, guest);
   if (guest.type === 'qemu' && isTemplate(guest)) requireNoClones(call, volumes);
   if (guest.type === 'qemu') warnOfRemovedStorages(call, guest);
+  else requireStorages(call.cluster, guest);
   for (const volume of volumes) await removeVolume(call, guest, volume);
   if (unreferenced) await removeUnreferenced(call, guest);
   call.cluster.requireWritable(call.node, describeConfigPath(guest.type, call.node, guest.vmid));
@@ -77,6 +78,14 @@ function warnOfRemovedStorages({ cluster, worker }: StorageCall, guest: Guest): 
   }
 }
 
+/** A container cannot be deleted while the storage of one of its volumes is gone. */
+function requireStorages(cluster: Cluster, guest: Guest): void {
+  for (const { volume } of listDisks(guest)) {
+    const id = parseVolumeId(volume);
+    if (id) cluster.requireStorage(id.storage);
+  }
+}
+
 function listDisks(guest: Guest): Drive[] {
   return listConfigVolumes(guest.config).filter(
     (drive) => !isCdrom(drive) || drive.volume.includes('cloudinit'),
@@ -86,7 +95,8 @@ function listDisks(guest: Guest): Drive[] {
 function listOwnVolumes({ cluster, node }: StorageCall, guest: Guest): Volume[] {
   return listDisks(guest)
     .map((drive) => cluster.volumes.findById(drive.volume, node))
-    .filter((volume): volume is Volume => volume !== undefined && volume.vmid === guest.vmid);
+    .filter((volume): volume is Volume => volume !== undefined && volume.vmid === guest.vmid)
+    .filter((volume) => cluster.storages.has(volume.storage));
 }
 
 function requireNoClones(call: StorageCall, volumes: readonly Volume[]): void {

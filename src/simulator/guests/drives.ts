@@ -1,5 +1,5 @@
 import type { Identity } from '../access/permissions.ts';
-import type { Storage } from '../engine/cluster.ts';
+import type { Cluster, Storage } from '../engine/cluster.ts';
 import {
   changeDrive,
   findFixedSize,
@@ -72,10 +72,16 @@ export async function detachDrive(call: StorageCall, guest: Guest, key: string):
     await freeVolume(call, volume);
     return;
   }
-  const number = Array.from({ length: 256 }, (_, index) => index).find(
-    (candidate) => !guest.config.has(`unused${candidate}`),
-  );
-  call.cluster.guests.change(guest, ({ config }) => config.set(`unused${number}`, drive.volume));
+  addUnusedVolume(call.cluster, guest, drive.volume);
+}
+
+/** Lists a volume under the guest's first free `unusedN` key, and returns that key. */
+export function addUnusedVolume(cluster: Cluster, guest: Guest, volume: string): string {
+  let number = 0;
+  while (guest.config.has(`unused${number}`)) number += 1;
+  const key = `unused${number}`;
+  cluster.guests.change(guest, ({ config }) => config.set(key, volume));
+  return key;
 }
 
 interface AttachOptions {
