@@ -24,6 +24,17 @@ export function formatMigrateCommand({ node, kind, vmid }: Guest, target: string
   return onNode(node ?? '', `${guestTools[kind]} migrate ${vmid} ${quoteShell(target)}`);
 }
 
+/** Returns the command that moves a drive, such as `scsi0` or `rootfs`, to a storage and deletes its old volume. */
+export function formatMoveDiskCommand({ node, kind, vmid }: Guest, drive: string, storage: string): string {
+  const move = kind === 'LXC' ? 'pct move-volume' : 'qm disk move';
+  return onNode(node ?? '', `${move} ${vmid} ${drive} ${quoteShell(storage)} --delete 1`);
+}
+
+/** Returns the command that deletes an unused drive, such as `unused0`, with its volume. */
+export function formatDeleteDriveCommand({ node, kind, vmid }: Guest, drive: string): string {
+  return onNode(node ?? '', `${guestTools[kind]} set ${vmid} --delete ${drive}`);
+}
+
 /** Returns the command that allows a protected guest to be deleted. */
 export function formatUnprotectCommand({ node, kind, vmid }: Guest): string {
   return onNode(node ?? '', `${guestTools[kind]} set ${vmid} --protection 0`);

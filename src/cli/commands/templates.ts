@@ -28,6 +28,7 @@ import { registerHistory } from './template-history.ts';
 
 interface ListOptions extends ClusterOptions {
   readonly node?: string;
+  readonly storage?: string;
   readonly name?: string;
   readonly vmid?: number;
   readonly role?: 'original' | 'replica' | 'class';
@@ -41,6 +42,7 @@ export function registerTemplate(group: Command, context: CliContext): void {
     .description('list templates')
     .option('--cluster <id>', 'filter by cluster')
     .option('--node <name>', 'filter by node')
+    .option('--storage <id>', 'filter by the storage of any disk')
     .option('--name <name>', 'filter by exact name')
     .option('--vmid <number>', 'filter by VMID', parseVmidArgument)
     .option('--role <role>', 'filter by role: original, replica or class', parseRole)
@@ -90,11 +92,12 @@ async function findTemplates(api: ApiClient, options: ListOptions): Promise<Temp
 }
 
 function buildFilter(options: ListOptions): TemplateFilter {
-  const { cluster, node, name, vmid, role, includeDeleted } = options;
+  const { cluster, node, storage, name, vmid, role, includeDeleted } = options;
   return {
     ...(includeDeleted && { OR: [{ state: { eq: 'MISSING' } }, {}] }),
     ...(cluster !== undefined && { clusterId: { eq: cluster } }),
     ...(node !== undefined && { node: { eq: node } }),
+    ...(storage !== undefined && { storage: { eq: storage } }),
     ...(name !== undefined && { name: { eq: name } }),
     ...(vmid !== undefined && { vmid: { eq: vmid } }),
     ...(role !== undefined && { isClassTemplate: { eq: role === 'class' } }),

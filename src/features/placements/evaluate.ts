@@ -85,6 +85,8 @@ export interface ClusterEvaluation
   readonly originals: readonly EvaluatedOriginal[];
   /** The originals and copies that a removed family built, by VMID. */
   readonly abandoned: ReadonlyMap<number, AbandonedBuild>;
+  /** The replicas that have their original's current image. */
+  readonly currentReplicas: readonly SnapshotTemplate[];
   /** The replicas whose original is gone. */
   readonly orphans: readonly SnapshotTemplate[];
   /** The replicas that are kept after a rebuild, so that it can be undone. */
@@ -182,6 +184,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     updating,
     originals,
     abandoned,
+    currentReplicas: templates.filter((row) => getTemplateRole(row) === 'replica' && row.state === 'PRESENT'),
     orphans,
     previousImages: templates.filter(({ state }) => state === 'PREVIOUS'),
     retiredOrphans: listRetiredOrphans(orphans, catalog),

@@ -309,9 +309,10 @@ function storeChoice(
  * @throws {StepFailure} `PREVIOUS_IMAGE_PENDING` if it is not. The next plan then keeps another replica.
  */
 export async function checkKeptCopy(
-  { store, client, clock, signal }: StepContext,
+  context: StepContext,
   key: { clusterId: string; vmid: number },
 ): Promise<void> {
+  const { store, clock } = context;
   const { template } = store.prisma;
   const replica = await template.findFirst({ where: { ...key, state: { in: ['OUTDATED', 'ORPHANED'] } } });
   if (!replica || hasExpired(replica, clock.now())) return;
@@ -319,19 +320,23 @@ export async function checkKeptCopy(
     replica,
     await template.findMany({ where: { clusterId: key.clusterId, state: 'PREVIOUS' } }),
   );
-  if (!kept) return;
+  if (!kept || (await isStillIntact(context, kept))) return;
+  const message = `Template ${key.vmid} is kept because the previous image ${kept.vmid} was deleted or changed.`;
+  throw new StepFailure('replan', { code: 'PREVIOUS_IMAGE_PENDING', message });
+}
+
+/** Asks Proxmox whether a template still has the disks that the last scan recorded. */
+export async function isStillIntact({ client, signal }: StepContext, kept: TemplateRow): Promise<boolean> {
   // A guest without a `vmgenid` keeps its generation if a backup is restored over it.
   const wasRestored = async (address: GuestAddress) => {
     const since = Math.floor(Number(kept.lastVerifiedAt) / 1000);
     return (await readTaskHistory(client, address, { since, signal })).restores.length > 0;
   };
   const guest = await inspectVmid(client, kept.vmid, signal);
-  const isIntact =
+  return (
     guest.state === 'present' &&
     isPlannedGuest(guest, { generation: kept.generation, isTemplate: true }) &&
     !(await hasLostDisk({ node: guest.address.node, disks: guest.config.disks }, { client, signal })) &&
-    !(await wasRestored(guest.address));
-  if (isIntact) return;
-  const message = `Template ${key.vmid} is kept because the previous image ${kept.vmid} was deleted or changed.`;
-  throw new StepFailure('replan', { code: 'PREVIOUS_IMAGE_PENDING', message });
+    !(await wasRestored(guest.address))
+  );
 }

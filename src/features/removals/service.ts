@@ -13,6 +13,7 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { ApprovalRequest, DeferralCode, GateDecision, SelectedRemoval } from '../replication/index.ts';
 import { readCandidates, type RemovalContext } from './candidates.ts';
+import { assertNotLastCopy } from './last-copies.ts';
 import { findHolds, findRoutineRemovals } from './plan/gate.ts';
 import { checkKeptCopy } from './previous-images.ts';
 
@@ -102,16 +103,17 @@ async function saveDecisions(store: Store, clusterId: string, rows: readonly Dec
 }
 
 /**
- * Applies the removal gate again just before a guest is deleted. Does nothing if the removal was requested by
+ * Applies the removal gate again just before a guest is deleted. The gate ignores a removal that was requested by
  * a user or cleans up an incomplete copy.
- * @throws {StepFailure} `STILL_WANTED` if the template must be kept.
+ * @throws {StepFailure} `STILL_WANTED` or `LAST_COPY` if the template must be kept.
  */
 export async function authorizeRemoval(
   context: StepContext & RemovalContext,
   step: StepRow,
   { address: { vmid, node }, config: { tags } }: PresentGuest,
 ): Promise<void> {
-  const { cause } = readRemoveOptions(step);
+  const { cause, keepsLastCopy } = readRemoveOptions(step);
+  if (keepsLastCopy) await assertNotLastCopy(context, step);
   if (cause === undefined || cause === 'REQUESTED') return;
   const { clusterId } = step;
   const candidates = await readCandidates(context, clusterId, [{ vmid, node, cause, tags }]);

@@ -18,6 +18,7 @@ export {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './plan/cluster-model.ts';
+export { findImageHolder, type ImageFacts } from './plan/last-copies.ts';
 export { findSourceBlocker, isRequested, postponedReason } from './plan/placement-rules.ts';
 export { findRecoveryBlocker } from './plan/recoverable.ts';
 export { findRoute } from './plan/routes.ts';

@@ -9,9 +9,10 @@ import {
   type RemovalTarget,
 } from '../../guests/index.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
+import { readAvailability } from '../../inventory/cloneable.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { expireCache } from '../../inventory/scan/cache.ts';
-import { fromRowKind } from '../../inventory/template-rows.ts';
+import { fromRowKind, toRowKind } from '../../inventory/template-rows.ts';
 import {
   getCluster,
   JobError,
@@ -20,15 +21,25 @@ import {
   type EngineCluster,
   type RunHandler,
 } from '../../jobs/index.ts';
+import { didYouMean } from '../../lib/suggestions.ts';
 import { createToken } from '../../lib/token.ts';
+import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { listLostNames } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { readPlanInput } from './plan-input.ts';
-import { buildClusterModel } from './plan/cluster-model.ts';
+import { buildClusterModel, type PlanContext } from './plan/cluster-model.ts';
 import { planExclusion } from './plan/exclusion.ts';
+import { findLastCopies } from './plan/last-copies.ts';
 import { listExcludedReplicas } from './plan/placement-rules.ts';
-import { listRemaining, type RemainingFacts } from './plan/remaining.ts';
+import { describeLastCopy, listRemaining, type RemainingFacts } from './plan/remaining.ts';
+import {
+  isOnStorage,
+  listStayingOnStorage,
+  listStorageWarnings,
+  type StorageRetirement,
+  type StoredGuest,
+} from './plan/storage-retirement.ts';
 import { excludeTemplates } from './policy-changes.ts';
 import { describeRemovals, partitionRemovals, type PartitionedRemovals } from './removals.ts';
 import type { ReplicationRuntime } from './runtime.ts';
@@ -54,8 +65,8 @@ export const removalRunHandler: RunHandler = {
 };
 
 /**
- * Queues the removal of replicas and reports which removals are currently blocked. Blocked removals are
- * queued too, and are checked again when their step executes.
+ * Queues the removal of replicas and reports which removals are currently blocked. The run skips those. Only
+ * `vmids` can select the last copy of an image.
  *
  * @throws {JobError} `INVALID_RUN_REQUEST`, `TEMPLATE_NOT_FOUND`, `NOT_A_REPLICA`, `CLUSTER_NOT_FOUND`,
  * `CONFIRMATION_NEEDED` or `CLUSTER_UNREACHABLE`.
@@ -67,16 +78,26 @@ export async function removeReplicas(
   const { clusterId, trigger, idempotencyKey, confirm, excludeSources, dryRun = false } = request;
   const cluster = getCluster(engine, clusterId);
   const selection = parseSelection(request);
-  const { remove: selected, keep: unverified } = await selectReplicas(engine, cluster, selection);
+  const { remove: selected, keep: unverified, context } = await selectReplicas(engine, cluster, selection);
   const facts = await readRemainingFacts(engine, clusterId);
   const templates = facts.templates.filter(({ state }) => state !== 'MISSING');
-  const targets = await resolveMarkerSources(cluster, selected, templates);
-  const { remove, keep } = await checkRemovals(cluster, targets, dryRun);
-  const removed = new Set(remove.map(({ vmid }) => vmid));
+  const confirmed = selected.filter(({ vmid }) => request.previewedVmids?.includes(vmid) ?? true);
+  const targets = await resolveMarkerSources(cluster, confirmed, templates);
+  const { remove: removable, keep } = await checkRemovals(cluster, targets, dryRun);
+  const keepsLastCopy = selection.vmids === undefined;
+  const availability = await readAvailability(engine.store.prisma, clusterId);
+  const lastCopies = keepsLastCopy
+    ? findLastCopies({ templates, availability, selected: toVmids(removable) })
+    : new Set<number>();
+  const remove = removable.filter(({ vmid }) => !lastCopies.has(vmid));
+  const removed = toVmids(remove);
+  const { storage } = selection;
+  const retirement = context && storage ? { ...context, storage, facts, removed, lastCopies } : undefined;
   const sources = excludeSources ? listSources(selection, selected, templates) : [];
   const exclusion = planExclusion(sources, templates.filter(actsAsOriginal));
   const warnings = [
     ...exclusion.warnings,
+    ...(retirement && !excludeSources ? listStorageWarnings(retirement) : []),
     ...listLostNames(templates, removed).map(
       ({ name, nodes }) =>
         `This deletes the name ${name} on ${nodes.join(', ')}. Tools that clone this name there will fail.`,
@@ -85,14 +106,15 @@ export async function removeReplicas(
       .filter(({ vmid, state }) => state === 'PREVIOUS' && removed.has(vmid))
       .map((row) => `${formatTemplate(row)} is a previous image, and cannot be made again.`),
   ];
-  const remaining = listRemaining(
-    facts,
-    selection,
-    new Set([...selected, ...unverified].map(({ vmid }) => vmid)),
-  );
+  const remaining = retirement
+    ? listStayingOnStorage(retirement, await readStudentGuests(cluster, retirement))
+    : [
+        ...listRemaining(facts, selection, toVmids([...selected, ...unverified])),
+        ...removable.flatMap((copy) => (lastCopies.has(copy.vmid) ? describeLastCopy(copy, clusterId) : [])),
+      ];
   const preview = { ...describeRemovals({ remove, keep: [...keep, ...unverified] }), remaining, warnings };
   if (dryRun) return preview;
-  const unconfirmed = findConfirmationError({ count: targets.length, name: clusterId, confirm });
+  const unconfirmed = findConfirmationError({ count: remove.length, name: clusterId, confirm });
   if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);
   const run = await submitRun(engine, {
     kind: 'REMOVAL',
@@ -100,10 +122,32 @@ export async function removeReplicas(
     trigger,
     idempotencyKey,
     request: { ...selection, ...(excludeSources && { excludeSources }) },
-    steps: targets.map((replica) => toNewStep(toRemoveStepSpec(replica, createToken(engine.random)))),
+    steps: remove.map((replica) =>
+      toNewStep(toRemoveStepSpec(replica, createToken(engine.random), { keepsLastCopy })),
+    ),
   });
   if (excludeSources) await excludeTemplates(engine, clusterId, exclusion.names);
   return { ...preview, run };
+}
+
+function toVmids(guests: readonly { vmid: number }[]): Set<number> {
+  return new Set(guests.map(({ vmid }) => vmid));
+}
+
+/** Reads the drives of the VMs that Template Hub created for classes. Scans read only those of templates. */
+async function readStudentGuests(
+  { client }: EngineCluster,
+  { facts, input }: StorageRetirement,
+): Promise<StoredGuest[]> {
+  const vmids = new Set(facts.classes.flatMap(({ machines }) => machines.map(({ vmid }) => vmid)));
+  const guests: StoredGuest[] = [];
+  for (const { vmid, name = '', node, kind, template } of input.observation.guests) {
+    if (template || !vmids.has(vmid)) continue;
+    const config = await ignoreProxmoxError(getGuestConfig(client, { vmid, node, kind }));
+    const hasSnapshots = config?.parent !== undefined;
+    guests.push({ vmid, name, node, kind: toRowKind(kind), disks: config?.disks, hasSnapshots });
+  }
+  return guests;
 }
 
 async function readRemainingFacts(engine: ReplicationRuntime, clusterId: string): Promise<RemainingFacts> {
@@ -170,26 +214,29 @@ function parseSelection({
   sourceVmids,
   deletedSources,
   excluded,
+  storage,
   all,
 }: ReplicaSelection): ReplicaSelection {
   const selection = {
     ...(vmids && { vmids: [...new Set(vmids)] }),
     ...((sourceVmids ?? deletedSources) && { sourceVmids: sourceVmids ?? [] }),
     ...(excluded && { excluded }),
+    ...(storage !== undefined && { storage }),
     ...(all && { all }),
   };
   if (Object.keys(selection).length === 1) return { ...selection, ...(deletedSources && { deletedSources }) };
   throw new JobError(
     'INVALID_RUN_REQUEST',
-    'Select the replicas with exactly one of "vmids", "sourceVmids", "excluded" and "all".',
+    'Select the replicas with exactly one of "vmids", "sourceVmids", "excluded", "storage" and "all".',
   );
 }
 
+/** Every selection other than `vmids` scans the cluster, and also returns the result as `context`. */
 async function selectReplicas(
   engine: ReplicationRuntime,
   cluster: EngineCluster,
   { vmids, ...selection }: ReplicaSelection,
-): Promise<PartitionedRemovals<RequestedRemoval>> {
+): Promise<PartitionedRemovals<RequestedRemoval> & { context?: PlanContext }> {
   const clusterId = cluster.id;
   if (vmids) {
     const rows = await engine.store.prisma.template.findMany({
@@ -202,7 +249,8 @@ async function selectReplicas(
     };
   }
   const selected: PartitionedRemovals<RequestedRemoval> = { remove: [], keep: [] };
-  for (const row of await findMatchingReplicas(engine, cluster, selection)) {
+  const context = await scanCluster(engine, cluster);
+  for (const row of await findMatchingReplicas(engine, context, selection)) {
     const removal = toRequestedRemoval(row, { clusterId, vmid: row.vmid });
     // A user's own template inherits the lineage marker of the replica that it was cloned from.
     if (row.integrity === 'UNVERIFIED') {
@@ -210,15 +258,10 @@ async function selectReplicas(
       selected.keep.push({ ...removal, reason: { code: 'NOT_MANAGED', message } });
     } else selected.remove.push(removal);
   }
-  return selected;
+  return { ...selected, context };
 }
 
-/** Scans the cluster and returns the matching replicas, sorted by VMID. Class templates never match. */
-async function findMatchingReplicas(
-  engine: ReplicationRuntime,
-  cluster: EngineCluster,
-  { sourceVmids, deletedSources = [], excluded }: ReplicaSelection,
-): Promise<Template[]> {
+async function scanCluster(engine: ReplicationRuntime, cluster: EngineCluster): Promise<PlanContext> {
   const clusterId = cluster.id;
   expireCache(cluster.cache);
   const observation = await engine.stages.scanOnce({ engine, cluster });
@@ -226,6 +269,19 @@ async function findMatchingReplicas(
     const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'the cluster is unreachable';
     throw new JobError('CLUSTER_UNREACHABLE', `Cannot list the replicas of cluster "${clusterId}": ${cause}`);
   }
+  const policy = await readPolicy(engine, clusterId);
+  const input = await readPlanInput({ engine, cluster }, { observation, policy });
+  return { input, model: buildClusterModel(input) };
+}
+
+/** Returns the matching replicas, sorted by VMID. Class templates and previous images never match. */
+async function findMatchingReplicas(
+  engine: ReplicationRuntime,
+  context: PlanContext,
+  { sourceVmids, deletedSources = [], excluded, storage }: ReplicaSelection,
+): Promise<Template[]> {
+  const { observation } = context.input;
+  const { clusterId } = observation;
   const rows = await engine.store.prisma.template.findMany({
     where: { clusterId, isClassTemplate: false, node: { not: null }, state: { not: 'MISSING' } },
     orderBy: { vmid: 'asc' },
@@ -248,13 +304,22 @@ async function findMatchingReplicas(
       'template-hub template list --role original',
     );
   }
+  if (storage !== undefined) {
+    const stored = rows.filter((row) => isOnStorage(row, storage, observation));
+    if (stored.length === 0) await assertStorageKnown(engine, clusterId, storage);
+    return replicas.filter((row) => stored.includes(row));
+  }
   if (!excluded) return replicas;
-  const input = await readPlanInput(
-    { engine, cluster },
-    { observation, policy: await readPolicy(engine, clusterId) },
-  );
-  const matching = new Set(listExcludedReplicas({ input, model: buildClusterModel(input) }));
+  const matching = new Set(listExcludedReplicas(context));
   return replicas.filter(({ vmid }) => matching.has(vmid));
+}
+
+/** A misspelled storage must not look empty. A removed one is still known. */
+async function assertStorageKnown({ store }: ReplicationRuntime, clusterId: string, storage: string) {
+  const names = (await store.prisma.storage.findMany({ where: { clusterId } })).map(({ name }) => name);
+  if (names.includes(storage)) return;
+  const message = `Cluster ${clusterId} has no storage "${storage}"${didYouMean(storage, names)}`;
+  throw new JobError('INVALID_RUN_REQUEST', message, { field: ['storage'] });
 }
 
 /** Lists the replicas of the deleted originals that had a name. Refuses if their pools or guest types differ. */

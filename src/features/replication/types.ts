@@ -108,11 +108,15 @@ export interface ReplicaSelection {
   deletedSources?: readonly string[];
   /** Selects the replicas that the policy excludes. */
   excluded?: boolean;
+  /** Selects the replicas that have a disk on this storage. */
+  storage?: string;
   all?: boolean;
 }
 
 export interface RemovalRequest extends ReplicaSelection {
   clusterId: string;
+  /** Limits the selection to the replicas that a confirmed preview would remove. */
+  previewedVmids?: readonly number[];
   /** Whether to exclude the names of the replicas' originals in the policy, so that no run recreates the replicas. */
   excludeSources?: boolean;
   trigger: RunTrigger;
@@ -125,7 +129,15 @@ export interface RemovalRequest extends ReplicaSelection {
 
 /** Guests that a removal leaves behind for the same reason. */
 export interface RemainingGroup {
-  code: 'CLASS' | 'PREVIOUS_IMAGE' | 'OTHER_REPLICA' | 'ORIGINAL' | 'LINK_COPY' | 'BUILT' | 'LEFTOVER';
+  code:
+    | 'CLASS'
+    | 'PREVIOUS_IMAGE'
+    | 'LAST_COPY'
+    | 'OTHER_REPLICA'
+    | 'ORIGINAL'
+    | 'LINK_COPY'
+    | 'BUILT'
+    | 'LEFTOVER';
   clusterId: string;
   guests: Pick<ReplicaRemoval, 'vmid' | 'name' | 'node'>[];
   /** Why the guests stay, and what the administrator should do next. */
@@ -137,7 +149,7 @@ export interface RemovalResult {
   remaining: RemainingGroup[];
   /** Consequences to show before the removal is confirmed. */
   warnings: string[];
-  /** The queued run, which also attempts the removals reported as blocked. Undefined for a dry run. */
+  /** The queued run, which attempts only the removals in `remove`. Undefined for a dry run. */
   run?: RunRow;
   remove: ReplicaRemoval[];
   keep: DeferredRemoval[];

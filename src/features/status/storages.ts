@@ -2,7 +2,8 @@
 import { onNode } from '../../domain/host-commands.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { quoteShell } from '../../lib/shell.ts';
-import type { ClusterEvaluation } from '../placements/index.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import { getTargetStorage, type ClusterEvaluation } from '../placements/index.ts';
 
 /** Reports each storage that holds templates and is inactive on an online node. */
 export function listStorageProblems({ id: clusterId, inactiveStorages }: ClusterEvaluation): Problem[] {
@@ -18,6 +19,33 @@ export function listStorageProblems({ id: clusterId, inactiveStorages }: Cluster
         title: 'Storage inactive',
         message: `Storage ${name} is not active on ${nodes.join(', ')}, so its templates cannot be cloned there. Mount, import or enable it`,
         remedy: { commands: nodes.map((node) => onNode(node, `pvesm status --storage ${quoteShell(name)}`)) },
+      },
+    );
+  });
+}
+
+/** Counts, for each storage, the replicas on it that the policy would put on another. Nothing moves them by itself. */
+export function listReplicasElsewhere(cluster: ClusterEvaluation): Problem[] {
+  const { id: clusterId, policy, currentReplicas } = cluster;
+  const misplaced = currentReplicas.flatMap(({ node, storageNames }) => {
+    const target = node && getTargetStorage(policy, node);
+    // An unknown storage has its own warning, and the replicas could not be made there.
+    if (!node || !target || !cluster.storageNames.includes(target)) return [];
+    return splitNames(storageNames ?? '').flatMap((storage) => (storage === target ? [] : { node, storage }));
+  });
+  return [...Map.groupBy(misplaced, ({ storage }) => storage)].map(([storage, replicas]) => {
+    const count = replicas.length === 1 ? '1 replica is' : `${replicas.length} replicas are`;
+    const command = `template-hub replicate remove --storage ${quoteShell(storage)} --cluster ${clusterId}`;
+    return createProblem(
+      { clusterId, nodes: [...new Set(replicas.map(({ node }) => node))].sort() },
+      {
+        kind: 'DEGRADED',
+        code: 'REPLICAS_ON_OTHER_STORAGE',
+        severity: 'INFO',
+        subject: `storage ${storage}`,
+        title: 'Replicas on another storage',
+        message: `${count} on storage ${storage}, but the policy names another. Move the disks in Proxmox, or remove the replicas so that the next run makes them where the policy says`,
+        remedy: { commands: [command] },
       },
     );
   });

@@ -23,7 +23,7 @@ import type { Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
 import { readStalledRuns } from './stalls.ts';
-import { listStorageProblems } from './storages.ts';
+import { listReplicasElsewhere, listStorageProblems } from './storages.ts';
 import { addTemplateNames } from './template-names.ts';
 import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
@@ -126,6 +126,7 @@ async function readProblems(
   for await (const cluster of inTurns(clusters))
     derived.push([
       ...rules.flatMap((list) => list(cluster)),
+      ...listReplicasElsewhere(cluster),
       ...listLinkProblems(cluster, evaluation, findings),
     ]);
   const isRestricted = Boolean(scope?.clusters);

@@ -28,6 +28,8 @@ const removeOptionsSchema = z.object({
   fingerprint: z.string().optional(),
   /** Why a template is removed. Not set for class guests and incomplete copies. */
   cause: removalCauseSchema.optional(),
+  /** Whether the replica stays if it is the last copy of its image, because the user did not give its VMID. */
+  keepsLastCopy: z.boolean().optional(),
   /** The expected identity of the original to remove. `generation` comes from `fingerprintGeneration`. */
   original: z
     .object({ name: z.string(), generation: z.string(), family: z.string(), version: z.string() })

@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import { isCode } from '../../../domain/problem-codes.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
@@ -76,6 +75,7 @@ interface RemoveOptions extends ApiOptions, WatchOptions {
   readonly cluster?: string;
   readonly source?: TemplateReference[];
   readonly excluded?: boolean;
+  readonly storage?: string;
   readonly all?: boolean;
   readonly excludeSources?: boolean;
   readonly dryRun?: boolean;
@@ -85,6 +85,7 @@ interface RemoveOptions extends ApiOptions, WatchOptions {
 const examples = formatExamples(
   'replicate remove 90000 90001',
   'replicate remove --source noble --exclude-sources',
+  'replicate remove --storage old',
   'replicate remove --all --dry-run',
 );
 
@@ -99,7 +100,8 @@ export function registerRemove(group: Command, context: CliContext): void {
       collectTemplates,
     )
     .option('--excluded', 'remove the replicas that the policy excludes')
-    .option('--all', 'remove every replica except previous images')
+    .option('--storage <id>', 'remove the replicas on this storage, and list what stays on it')
+    .option('--all', 'remove every replica except previous images and last copies')
     .option(
       '--exclude-sources',
       'stop copying the originals and their rebuilds, by excluding their names in the policy',
@@ -122,9 +124,9 @@ const removeDocument = graphql(
 );
 
 async function removeReplicas(vmids: number[], options: RemoveOptions, context: CliContext): Promise<void> {
-  const { source, excluded, all, excludeSources } = options;
-  if ([vmids.length > 0, source, excluded, all].filter(Boolean).length !== 1)
-    throw new UsageError('Specify exactly one of: replica VMIDs, --source, --excluded or --all.');
+  const { source, excluded, storage, all, excludeSources } = options;
+  if ([vmids.length > 0, source, excluded, storage, all].filter(Boolean).length !== 1)
+    throw new UsageError('Specify exactly one of: replica VMIDs, --source, --excluded, --storage or --all.');
   await withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, async (api) => {
     const has = source && hasTemplateOrCopies;
     const clusterId = await locateCluster(api, source ?? vmids, {
@@ -133,7 +135,7 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
       scan: true,
     });
     const sources = source && (await resolveSources(api, clusterId, source));
-    const selection = { vmids: vmids.length > 0 ? vmids : undefined, ...sources, excluded, all };
+    const selection = { vmids: vmids.length > 0 ? vmids : undefined, ...sources, excluded, storage, all };
     const { remove, keep, remaining, warnings } = await mutate(api, removeDocument, {
       clusterId,
       ...selection,
@@ -161,14 +163,12 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     }
     const removal = `remove ${pluralize(remove.length, 'replica')} from cluster ${clusterId}`;
     const action = stopsCopying(options) ? `stop copying ${source?.join(', ')} and ${removal}` : removal;
-    // Replicas that appeared after the preview were not confirmed. Blocked removals are reported by the run.
-    const previewed = [...remove, ...keep.filter(({ reasonCode }) => !isCode(reasonCode, 'NOT_MANAGED'))];
-    const confirmed = selection.vmids ?? previewed.map(({ vmid }) => vmid);
-    if (options.yes) assertNoDeletedNames(sources?.deletedSources, confirmed, clusterId);
+    // The selection is sent again, because as `vmids` the confirmed replicas would go even if they became last copies.
+    const confirmed = remove.map(({ vmid }) => vmid);
     await confirmByName({ options, action, names: [clusterId] }, context);
     const { run } = await mutate(api, removeDocument, {
       clusterId,
-      ...(stopsCopying(options) ? sources : { vmids: confirmed }),
+      ...(selection.vmids ? { vmids: confirmed } : { ...selection, previewedVmids: confirmed }),
       excludeSources,
       confirm: clusterId,
     });
@@ -189,15 +189,6 @@ async function resolveSources(api: ApiClient, cluster: string, references: reado
   return { sourceVmids, ...(deletedSources.length > 0 && { deletedSources }) };
 }
 
-/** A script may run between a deletion and its rebuild, so only a person may select the last copies by name. */
-function assertNoDeletedNames(names: string[] | undefined, vmids: number[], clusterId: string): void {
-  if (!names || vmids.length === 0) return;
-  throw new CommandFailed(
-    'TEMPLATE_NOT_FOUND',
-    `The original of ${names.join(', ')} was deleted, so nothing was removed. To remove its last copies, omit --yes and confirm at the prompt, or give their VMIDs.`,
-  ).suggest(`template-hub replicate remove ${vmids.join(' ')} --cluster ${clusterId}`);
-}
-
 type RemainingGroup = ResultOf<typeof removeDocument>['payload']['remaining'][number];
 
 function describeRemaining({ guests, reason, commands }: RemainingGroup): Block[] {
@@ -215,16 +206,16 @@ function stopsCopying({ source, excludeSources }: RemoveOptions): boolean {
 }
 
 function describePreview(preview: Removals, warnings: readonly string[], options: RemoveOptions): Block[] {
-  const { excluded, excludeSources } = options;
+  const { excluded, storage, excludeSources } = options;
   const removals = describeRemovals(preview);
   const notes = [
-    ...(removals.length > 0 ? removals : ['No matching replicas found.']),
+    ...(removals.length > 0 ? removals : ['No replicas to remove.']),
     ...warnings.map((text) => createNote(styled('yellow', '!'), text)),
   ];
   if (preview.remove.length === 0 && !stopsCopying(options)) return notes;
-  if (excluded && !excludeSources) return notes;
+  if ((excluded || storage) && !excludeSources) return notes;
   const consequence = excludeSources
     ? 'The originals that still exist will be excluded by name, so their rebuilds are not copied either. This saves a policy that overrides the policy in the clusters file.'
-    : 'Replicas whose original was deleted cannot be made again. Others come back if the policy requires them, unless you add --exclude-sources.';
+    : 'Replicas whose original is deleted or damaged cannot be made again. Others come back if the policy requires them, unless you add --exclude-sources.';
   return [...notes, createNote(styled('yellow', '!'), consequence)];
 }

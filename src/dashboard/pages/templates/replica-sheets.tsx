@@ -130,8 +130,8 @@ function createRemoval({ clusterId, selection }: Omit<RemoveSheetProps, 'onClose
   };
 }
 
-function findNameToConfirm({ remove, keep }: RemovalPreview, clusterId: string): string | undefined {
-  return remove.length + keep.length > confirmationThreshold ? clusterId : undefined;
+function findNameToConfirm({ remove }: RemovalPreview, clusterId: string): string | undefined {
+  return remove.length > confirmationThreshold ? clusterId : undefined;
 }
 
 function describeRemoval({ remove, keep, remaining, warnings }: RemovalPreview) {
@@ -214,7 +214,7 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
           hint={
             excludeSources
               ? `They are excluded by name, so their rebuilds are too. ${policyNotice}`
-              : 'Replicas whose original was deleted cannot be made again. Others come back if the policy requires them, unless you exclude their templates.'
+              : 'Replicas whose original is deleted or damaged cannot be made again. Others come back if the policy requires them, unless you exclude their templates.'
           }
           value={excludeSources}
           change={setExclude}

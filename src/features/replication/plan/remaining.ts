@@ -13,7 +13,7 @@ import { matchesSelector } from '../../../domain/template-selector.ts';
 import { findOrigin, isSameTemplate, type Origin } from '../../../inventory/lineage/origin.ts';
 import { parseProfile, readProfile } from '../../../inventory/lineage/profile.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../../placements/index.ts';
-import type { RemainingGroup, ReplicaSelection } from '../types.ts';
+import type { RemainingGroup, ReplicaRemoval, ReplicaSelection } from '../types.ts';
 
 export interface RemainingFacts {
   readonly clusterId: string;
@@ -134,14 +134,30 @@ function describeClassMove({ nodes }: Class): string {
   return `To keep the class, migrate these guests in Proxmox${edit}. Linked clones on ZFS or a directory need their disks moved to another storage first.`;
 }
 
+/** Returns the command that removes replicas, even if they are the last copies of their images. */
+export function formatRemoveCommand(copies: readonly { vmid: number }[], clusterId: string): string {
+  return `template-hub replicate remove ${copies.map(({ vmid }) => vmid).join(' ')} --cluster ${clusterId}`;
+}
+
+/** Describes a selected replica that stays because nothing else holds its image (see `findImageHolder`). */
+export function describeLastCopy({ vmid, name, node }: ReplicaRemoval, clusterId: string): RemainingGroup {
+  return {
+    code: 'LAST_COPY',
+    clusterId,
+    guests: [{ vmid, name, node }],
+    reason:
+      'The last copy of an image that has no intact original online. To get a lost original back, see "template-hub template recover". To delete the image for good, remove this copy by its VMID.',
+    commands: [formatRemoveCommand([{ vmid }], clusterId)],
+  };
+}
+
 function adviseReplicas(copies: readonly Template[], arePrevious: boolean, clusterId: string): Advice {
-  const vmids = copies.map(({ vmid }) => vmid).join(' ');
   return {
     code: arePrevious ? 'PREVIOUS_IMAGE' : 'OTHER_REPLICA',
     reason: arePrevious
       ? 'Previous images stay until they expire, so that a rebuild can be undone. If you no longer need that, remove them now.'
       : 'Replicas of another build, or of an original that is deleted or not verified. They may be its last copies. If you no longer need them, remove them.',
-    commands: [`template-hub replicate remove ${vmids} --cluster ${clusterId}`],
+    commands: [formatRemoveCommand(copies, clusterId)],
   };
 }
 

@@ -118,7 +118,8 @@ function validatePlacements({
 }
 
 const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
-  description: 'Input for `removeReplicas`. Set exactly one of `vmids`, `sourceVmids`, `excluded` and `all`.',
+  description:
+    'Input for `removeReplicas`. Set exactly one of `vmids`, `sourceVmids`, `excluded`, `storage` and `all`. Only `vmids` removes the last copy of an image that has no intact original online.',
   fields: (t) => ({
     clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
     vmids: t.intList({ description: 'VMIDs of the replicas to remove.' }),
@@ -127,11 +128,19 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
     }),
     deletedSources: t.stringList({
       description:
-        'Removes the last replicas of the deleted originals that had these names. Can join or replace `sourceVmids`.',
+        'Removes the replicas of the deleted originals that had these names. Can join or replace `sourceVmids`.',
     }),
     excluded: t.boolean({
       description:
         'Removes the replicas that the replication policy no longer requires, because their template or node is excluded, the original is on shared storage, or another original with the same name is used on the node.',
+    }),
+    storage: t.string({
+      description:
+        'Removes the replicas that have a disk on this storage, except previous images. The next run makes them where the policy says.',
+    }),
+    previewedVmids: t.intList({
+      description:
+        'Limits the selection to these VMIDs. Pass those in `remove` of a dry run, so that nothing else is removed. Unlike `vmids`, this spares a replica that has since become a last copy.',
     }),
     all: t.boolean({
       description:
@@ -166,19 +175,19 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
     }),
     keep: t.field({
       type: [DeferredRemovalRef],
-      description:
-        'Replicas whose removal is currently blocked. The run checks each replica again and keeps it if it is still blocked.',
+      description: 'Replicas whose removal is currently blocked. The run skips them.',
       resolve: ({ result }) => result?.keep ?? [],
     }),
     remaining: t.field({
       type: [RemainingGroupRef],
-      description: 'What else stays of the selected templates or, with `excluded`, on the excluded nodes.',
+      description:
+        'What else stays of the selected templates, on the excluded nodes or on the storage, including last copies.',
       resolve: ({ result }, _args, { caller }) =>
         result?.remaining.filter(({ clusterId }) => caller.clusters?.includes(clusterId) ?? true) ?? [],
     }),
     warnings: t.stringList({
       description:
-        'Messages about the names that tools clone and that the removal deletes from a node, about previous images, and about what else `excludeSources` affects.',
+        'Messages about the names that tools clone and that the removal deletes from a node, about previous images, about where the replicas of `storage` return, and about what else `excludeSources` affects.',
       resolve: ({ result }) => result?.warnings ?? [],
     }),
   }),

@@ -74,7 +74,7 @@ export const RemainingGroupRef = builder.objectRef<RemainingGroup>('RemainingGro
   description: 'Guests that a removal leaves behind for the same reason.',
   fields: (t) => ({
     code: t.exposeString('code', {
-      description: 'CLASS, PREVIOUS_IMAGE, OTHER_REPLICA, ORIGINAL, LINK_COPY, BUILT or LEFTOVER.',
+      description: 'CLASS, PREVIOUS_IMAGE, LAST_COPY, OTHER_REPLICA, ORIGINAL, LINK_COPY, BUILT or LEFTOVER.',
     }),
     clusterId: t.exposeString('clusterId', {
       description: 'Cluster of the guests. A link copy may be in another.',
