@@ -2,6 +2,7 @@ import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { getAccountUser } from '../domain/account.ts';
 import { fingerprintGeneration, wasCopyReopened } from '../inventory/lineage/generation.ts';
 import { markDescription, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
+import { wasMovedSinceScan } from '../inventory/moves/evidence.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
 import { toTemplateDetails } from '../inventory/scan/guests.ts';
@@ -21,9 +22,10 @@ import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
+import { isMigration, preservesContent } from '../proxmox/tasks/task-types.ts';
 import { getSourceLookup } from './expected-address.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from './inspection.ts';
-import { isPlannedGuest } from './planned-guest.ts';
+import { isPlannedTemplate } from './planned-guest.ts';
 import { digestContent } from './preconditions/content.ts';
 import { readCloneState, requireVmid, formatCloneState } from './step-state.ts';
 
@@ -146,7 +148,7 @@ export function describeLineage(step: StepRow, generation: string, classKey?: st
 async function checkLineageSource(context: StepContext, step: StepRow, source: PresentGuest): Promise<void> {
   const { address, marker } = source;
   const isPlanned =
-    isPlannedGuest(source, { generation: step.sourceGeneration, isTemplate: true }) &&
+    (await isPlannedTemplate(context, source, step.sourceGeneration)) &&
     (step.sourceGeneration !== null || (await isBaseOfClass(context, step, source)));
   if (!isPlanned)
     throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${address.vmid} was rebuilt or replaced`);
@@ -164,7 +166,7 @@ async function checkLineageSource(context: StepContext, step: StepRow, source: P
  * yet, or a base that takes the place of a deleted original.
  */
 async function isBaseOfClass(
-  { store: { prisma } }: StepContext,
+  context: StepContext,
   { clusterId, classId }: StepRow,
   source: PresentGuest,
 ): Promise<boolean> {
@@ -172,26 +174,25 @@ async function isBaseOfClass(
   if (source.marker?.classId === classId) return true;
   // A base that the legacy application made has no marker.
   const where = { clusterId, classId, vmid: source.address.vmid, state: { not: 'MISSING' } } as const;
-  const row = await prisma.template.findFirst({ where });
-  return row !== null && isPlannedGuest(source, { generation: row.generation });
+  const row = await context.store.prisma.template.findFirst({ where });
+  return row !== null && isPlannedTemplate(context, source, row.generation);
 }
 
 /** Checks a replica or class base template that is cloned in place of the lineage source, or a kept copy. */
 async function checkCopy(context: StepContext, step: StepRow, source: PresentGuest): Promise<void> {
-  const { store } = context;
   const { address, config, marker } = source;
   const isCurrent =
     step.kind === 'RECOVER'
-      ? isPlannedGuest(source, { generation: step.sourceGeneration })
+      ? await isPlannedTemplate(context, source, step.sourceGeneration)
       : marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
   const original = clonesCopy(step) ? step.sourceVmid : step.name;
-  if (!marker || !isCurrent || !isPlannedGuest(source, { isTemplate: true })) {
+  if (!marker || !isCurrent || !config.template) {
     const change = `Copy ${address.vmid} of template ${original} was replaced`;
     throw outdatedPlan(step, 'SOURCE_CHANGED', change);
   }
   const isIntact =
-    (await hasProvenMarker(store, step.clusterId, { address, config })) &&
-    (await isUnmodified(store, step, { address, config, marker })) &&
+    (await hasProvenMarker(context, { address, config })) &&
+    (await isUnmodified(context, step, { address, config, marker })) &&
     !(await hasForeignTask(context, step, address));
   if (isIntact) return;
   // Give up instead of planning again. A scan does not notice all of the changes checked above, so the next plan could
@@ -209,10 +210,11 @@ const whereKeptCopy = {
 
 /** Compares a copy with the step's expected content and with the copy's last verified state. */
 async function isUnmodified(
-  { prisma }: StepContext['store'],
+  context: StepContext,
   step: StepRow,
   guest: Guest & { marker: Marker },
 ): Promise<boolean> {
+  const { prisma } = context.store;
   const { address, config, marker } = guest;
   if (!hasExpectedContent(step, guest)) return false;
   const row = await prisma.template.findFirst({
@@ -231,11 +233,11 @@ async function isUnmodified(
     where: { token: marker.token, runId: row.generation === null ? undefined : step.runId },
   });
   const known = (creator && readCloneState(creator).result) ?? row;
-  if (known.generation === null) return false;
+  if (known.generation === null || !(await isPlannedTemplate(context, guest, known.generation))) return false;
   // Proxmox masks the cloud-init password (`vm_config` in qemu-server), so only the digest of the whole configuration
-  // file reveals a change.
+  // file reveals a change. A move changes that digest too, and is accepted as it would be by a scan.
   const hasSamePassword = !('cipassword' in config.options) || known.configDigest === config.digest;
-  return hasSamePassword && isPlannedGuest(guest, { generation: known.generation });
+  return hasSamePassword || (await wasMovedSinceScan(context, guest, row)) === true;
 }
 
 /**
@@ -288,11 +290,9 @@ export async function readCopyHistory(
 }
 
 function withoutMigrations<Task extends Pick<TaskStatus, 'type'>>(tasks: readonly Task[]): Task[] {
-  return tasks.filter(({ type }) => !migrationTaskTypes.has(type));
+  return tasks.filter(({ type }) => !isMigration(type));
 }
 
-const migrationTaskTypes = new Set(['qmigrate', 'vzmigrate', 'hamigrate']);
-const readOnlyTaskTypes = new Set(['qmclone', 'vzclone', 'vzdump']);
 /** Allows for a difference between the clocks of Template Hub and the node. */
 const clockToleranceMs = 60_000;
 
@@ -315,7 +315,7 @@ export function includesForeignChange(
   // Tasks before the conversion created the copy, or belong to an earlier guest with this VMID.
   const since = Math.max(0, ...trusted.map(({ startTime }) => startTime));
   return tasks.some((task) => {
-    if (isOwn(task) || readOnlyTaskTypes.has(task.type)) return false;
+    if (isOwn(task) || preservesContent(task.type)) return false;
     // Start times have whole seconds (`starttime` in `GET /nodes/{node}/tasks`), so a task that helped to create the
     // copy can have the same start time as the conversion. Such a task belongs to another user if `account` did not
     // convert the copy, or if it is the tunnel that received a transfer. It counts as a change only if it started

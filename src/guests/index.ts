@@ -51,7 +51,7 @@ export {
   hasFingerprint,
   type Ownership,
 } from './ownership.ts';
-export { isPlannedGuest } from './planned-guest.ts';
+export { isPlannedGuest, isPlannedTemplate } from './planned-guest.ts';
 export { inspectAfterBackup, describeBeingCloned, isBeingCloned } from './locks.ts';
 export { readMarkedClass } from './marked-class.ts';
 export {

@@ -82,7 +82,7 @@ export async function inspectProvenVmid(
 ): Promise<GuestInspection> {
   const inspection = await inspectVmid(client, lookup, signal);
   if (inspection.state !== 'present' || inspection.marker === undefined) return inspection;
-  return (await hasProvenMarker(store, client.clusterId, inspection))
+  return (await hasProvenMarker({ store, client }, inspection))
     ? inspection
     : { ...inspection, marker: undefined };
 }

@@ -1,8 +1,10 @@
+import { fingerprintGeneration, fingerprintIdentity } from '../inventory/lineage/generation.ts';
 /**
  * Checks whether the guest at a VMID is still the guest that a step was planned for. A plan may be hours old, and in
  * the meantime people can delete, rebuild or replace a guest under the same VMID.
  */
-import { fingerprintGeneration, fingerprintIdentity } from '../inventory/lineage/generation.ts';
+import { hasGeneration, type LiveGuest, type MoveContext } from '../inventory/moves/evidence.ts';
+import { StepFailure } from '../jobs/index.ts';
 import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 
@@ -30,4 +32,23 @@ export function isPlannedGuest({ address, config }: FoundGuest, planned: Planned
   if (isTemplate && !config.template) return false;
   if (identity && identity !== fingerprintIdentity(config.options)) return false;
   return !generation || generation === fingerprintGeneration(address.kind, config, generation);
+}
+
+/**
+ * Returns whether a guest is the template that was planned with this generation. The disks of a copy or a class base
+ * may have been moved since. Without a generation, any template matches.
+ *
+ * @throws {StepFailure} `LOCKED` if a move cannot be judged yet. The step then tries again.
+ */
+export async function isPlannedTemplate(
+  context: MoveContext,
+  guest: LiveGuest,
+  generation: string | null | undefined,
+): Promise<boolean> {
+  if (isPlannedGuest(guest, { generation, isTemplate: true })) return true;
+  if (!guest.config.template || !generation) return false;
+  const isPlanned = await hasGeneration(context, guest, generation);
+  if (isPlanned !== undefined) return isPlanned;
+  const message = `A disk of template ${guest.address.vmid} is being moved, or its task history cannot be read.`;
+  throw new StepFailure('retry', { code: 'LOCKED', message });
 }

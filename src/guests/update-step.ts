@@ -28,7 +28,7 @@ import {
 import { outdatedPlan, readSource } from './clone-source.ts';
 import { findGuestConfig } from './inspection.ts';
 import { completeStep } from './phases/register.ts';
-import { isPlannedGuest } from './planned-guest.ts';
+import { isPlannedTemplate } from './planned-guest.ts';
 import { readUpdateOptions } from './step-state.ts';
 
 /** Gives UPDATE steps access to copies in other clusters. */
@@ -78,7 +78,7 @@ async function updateCopy(context: StepContext, step: StepRow, remote: RemoteCop
 
   let copy = await findGuestConfig(client, address, signal);
   if (copy === undefined) throw outdatedPlan(step, 'SOURCE_CHANGED', `Copy ${vmid} was deleted or moved`);
-  if (!isPlannedGuest({ address, config: copy }, { generation, isTemplate: true }))
+  if (!(await isPlannedTemplate({ ...context, client }, { address, config: copy }, generation)))
     throw outdatedPlan(step, 'SOURCE_CHANGED', `Copy ${vmid} was replaced`);
   if (isPending(copy)) {
     if (digestSettings(readSettings(copy.options)) !== baseline)

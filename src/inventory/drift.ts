@@ -226,8 +226,10 @@ export function compareCopy(
     checkVolumes(copy, row) ??
     (expected ? compareSettings(toComparedCopy(copy), row, expected) : checkBaseline(copy, row));
   if (drift?.integrity === 'DISK_MISSING' || row?.editDecision === 'ACCEPTING') return drift;
+  // This includes a guest without a machine ID, because a move would hide its plain disk (see `hasPlainDisk`).
+  if (row?.integrityCode === 'DISK_REPLACED' && (row.machineId ?? undefined) === copy.machineId)
+    return replacedDisk;
   if (!isSameMachine(copy, row)) return drift;
-  if (row.integrityCode === 'DISK_REPLACED') return replacedDisk;
   // Adding a disk changes both the settings and the generation. Report that as an ordinary edit, which can be undone,
   // rather than as a replaced disk.
   if (drift?.integrity === 'MODIFIED' && row.generation !== copy.generation) return drift;
@@ -245,16 +247,16 @@ const replacedDisk: Drift = {
 };
 
 /**
- * Returns whether a copy's disk was replaced since the last scan. A move to another storage looks the same and
- * counts too. A migration to another node does not count, although it recreates and may rename the volumes
+ * Returns whether a copy's disk was replaced since the last scan. A proven move to another storage (see
+ * `moves/rules.ts`) and a migration to another node do not count, although they recreate and may rename the volumes
  * (`sync_offline_local_volumes` in qemu-server).
  */
 function hasReplacedDisk(
-  { generation, disks, diskCreatedAt = 0 }: TemplateDetails,
+  { generation, disks, diskCreatedAt = 0, moves }: TemplateDetails,
   node: string,
   row: DriftRow,
 ): boolean {
-  if (row.node !== node || !row.generation) return false;
+  if (moves || row.node !== node || !row.generation) return false;
   if (row.diskCreatedAt && diskCreatedAt > row.diskCreatedAt.getTime()) return true;
   // A changed generation or storage counts only if the copy was intact at the last scan. Otherwise, the change may be
   // someone undoing a reported edit, such as an added disk.

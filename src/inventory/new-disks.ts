@@ -19,7 +19,7 @@ export function hasNewDisk(
   { node, details }: Pick<ObservedTemplate, 'node' | 'details'>,
   row: DiskColumns,
 ): boolean {
-  if (row.sourceVmid !== null || details === undefined) return false;
+  if (row.sourceVmid !== null || details === undefined || details.moves) return false;
   const { generation, machineId, diskCreatedAt, diskBytes, missingDisks } = details;
   // A migration recreates the volumes, so a template that has moved is not checked. Without a machine ID, however, a
   // migration looks the same as a rebuild on another node, so the check continues.

@@ -88,6 +88,10 @@ export interface TemplateDetails {
   machineId?: string;
   /** Creation time of the newest disk in epoch milliseconds, if its storage reports one. */
   diskCreatedAt?: number;
+  /** The same for each disk, by configuration key. */
+  diskTimes?: Record<string, number>;
+  /** Set by `proveObservation` if the disks differ from the recorded ones only by moves: the UPIDs of those tasks. */
+  moves?: string[];
   /** The hash that binds a marker to this guest (see `fingerprintIdentity`). */
   identity?: string;
   /** The template's full description in Proxmox, including any lineage markers. */
@@ -148,7 +152,7 @@ export interface ObservedTemplate {
   tags: string[];
   pool?: string;
   lock?: string;
-  /** Whether this scan verified the template: its node is online and its configuration is current. */
+  /** Whether this scan verified the template: its node is online, its configuration is current, and no move is pending. */
   isRead: boolean;
   /** Details from the template's configuration; undefined if the read failed (see `failure`). */
   details?: TemplateDetails;

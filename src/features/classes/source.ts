@@ -8,13 +8,13 @@ import {
   type Availability,
 } from '../../inventory/cloneable.ts';
 import {
-  fingerprintGeneration,
   isCopiedDisk,
   mayHaveChangedSinceCopy,
   wasCopyReopened,
 } from '../../inventory/lineage/generation.ts';
 import { parseProfile, readProfile } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle } from '../../inventory/lineage/successors.ts';
+import { readGeneration } from '../../inventory/moves/evidence.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -218,7 +218,7 @@ function describeTemplate(client: ProxmoxClient, row: PlacedRow) {
 export async function describeGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
-  row: Pick<TemplateRow, 'name' | 'generation'> & { withPending?: boolean },
+  row: (TemplateRow | { name: string; generation: null }) & { withPending?: boolean },
 ): Promise<SourceFacts & { generation: string }> {
   const { kind } = guest;
   const config = await getGuestConfig(client, guest, { withPending: row.withPending });
@@ -227,7 +227,11 @@ export async function describeGuest(
   return {
     ...guest,
     name: row.name,
-    generation: fingerprintGeneration(kind, config, row.generation),
+    generation: await readGeneration(
+      client,
+      { address: guest, config },
+      row.generation === null ? null : row,
+    ),
     drives: config.disks.flatMap(toDrive),
     login: config.disks.some(({ cloudinit }) => cloudinit) ? findLogin(config.options) : undefined,
     staticAddresses: listStaticAddresses(config.options),

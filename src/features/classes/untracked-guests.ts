@@ -56,7 +56,7 @@ async function readMarkedGuest(
   const { marker } = inspection;
   // Guests created by cross-cluster transfers are recovered by the links feature.
   if (marker.transfer !== undefined) return undefined;
-  return { ...inspection, marker, isProven: await hasProvenMarker(store, client.clusterId, inspection) };
+  return { ...inspection, marker, isProven: await hasProvenMarker({ store, client }, inspection) };
 }
 
 async function recordUntrackedGuest(

@@ -3,7 +3,7 @@ import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { findGuestConfig, isBeingCloned } from '../../guests/index.ts';
 import { getProxmoxName, readNameNote, writeNameNote } from '../../inventory/assigned-name.ts';
-import { fingerprintGeneration } from '../../inventory/lineage/generation.ts';
+import { hasGeneration } from '../../inventory/moves/evidence.ts';
 import { isRevocationTag } from '../../inventory/revocations.ts';
 import { hasLostDisk } from '../../inventory/scan/volumes.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
@@ -68,7 +68,7 @@ export async function syncClusterTags(
 /** Dependencies for updating tags. Valid only while this server holds the cluster's tag lease. */
 export interface TagSyncContext {
   readonly client: ProxmoxClient;
-  readonly store: Pick<Store, 'transaction'>;
+  readonly store: Pick<Store, 'prisma' | 'transaction'>;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Pick<JobLogger, 'info' | 'warn'>;
@@ -202,7 +202,10 @@ async function writeTags(
   const { vmid, node, kind, generation } = row;
   const guest: GuestAddress = { vmid, node, kind: fromRowKind(kind) };
   const config = await findGuestConfig(client, guest, signal);
-  if (!config?.template || fingerprintGeneration(guest.kind, config, generation) !== generation)
+  if (
+    !config?.template ||
+    !(await hasGeneration({ store, client, signal }, { address: guest, config }, generation))
+  )
     return undefined;
   const tags = mergeTags({ ...facts, current: config.tags });
   const isRenamed = mayRename && (name.regular !== row.name || name.assigned !== row.assignedName);

@@ -4,7 +4,7 @@ import {
   getStorageKey,
   hasForeignTask,
   inspectVmid,
-  isPlannedGuest,
+  isPlannedTemplate,
   readTaskHistory,
 } from '../../guests/index.ts';
 import { isUnchangedCopy } from '../../inventory/kept-images.ts';
@@ -335,7 +335,7 @@ export async function isStillIntact({ client, signal }: StepContext, kept: Templ
   const guest = await inspectVmid(client, kept.vmid, signal);
   return (
     guest.state === 'present' &&
-    isPlannedGuest(guest, { generation: kept.generation, isTemplate: true }) &&
+    (await isPlannedTemplate({ store, client, signal }, guest, kept.generation)) &&
     !(await hasLostDisk({ node: guest.address.node, disks: guest.config.disks }, { client, signal })) &&
     !(await wasRestored(guest.address))
   );

@@ -189,6 +189,7 @@ function suggestRemedy(
       isDestructive: true,
     };
     return {
+      advice: `To keep the copy as it is, run "template-hub template adopt ${vmid} --cluster ${clusterId}"`,
       remedy: createRemedy(`template-hub template discard-edits ${vmid} --cluster ${clusterId}`, action),
     };
   }

@@ -10,7 +10,7 @@ type HashedConfig = Pick<GuestConfig, 'options' | 'disks'>;
  * migration writes the size of their content to the configuration (`config_update_local_disksizes` in qemu-server),
  * whereas creation, cloning and `qm rescan` write the size of the volume, which depends on the storage.
  */
-const firmwareSizes = { efidisk0: 528 * 1024, tpmstate0: 4 * 2 ** 20 };
+const firmwareSizes: Record<string, number> = { efidisk0: 528 * 1024, tpmstate0: 4 * 2 ** 20 };
 
 /**
  * The other sizes of an EFI disk: with `efitype=2m`, on ZFS, on LVM, and in a configuration without a size. The sizes
@@ -25,7 +25,8 @@ const otherEfiSizes = [128 * 1024, 2 ** 20, 4 * 2 ** 20, undefined];
  *
  * @param recorded - A stored generation. A template with firmware disks has several equivalent generations (see
  *   `listEquivalentGenerations`), and if `recorded` is one of them, it is returned. When you compare the result with a
- *   stored generation, always pass that generation here.
+ *   stored generation, always pass that generation here. For a copy, whose disks may have been moved, use
+ *   `hasGeneration` instead.
  */
 export function fingerprintGeneration(
   kind: GuestKind,
@@ -132,11 +133,23 @@ function matchGroup(text: string | undefined, pattern: RegExp): string | undefin
   return text === undefined ? undefined : pattern.exec(text)?.[1];
 }
 
+type HashedDisk = Pick<Disk, 'drive' | 'volume' | 'size'>;
+
+/** Returns a disk's size in bytes, in a form that does not depend on its storage (see `firmwareSizes`). */
+export function getStableSize({ drive, size }: HashedDisk): number | undefined {
+  return firmwareSizes[drive] ?? size;
+}
+
+/** Returns whether two disks count as the same in a generation: they have the same key, volume number and size. */
+export function isHashedAlike(a: HashedDisk, b: HashedDisk): boolean {
+  return describeDisk({ ...a, size: getStableSize(a) }) === describeDisk({ ...b, size: getStableSize(b) });
+}
+
 /**
  * Describes a disk in a form that migration does not change. Omits the volume's storage, directory, prefix
  * and file extension.
  */
-function describeDisk({ drive, volume = '', size }: Disk): string {
+function describeDisk({ drive, volume = '', size }: HashedDisk): string {
   const name = volume.replace(/^.*[:/]/, '');
   const own = name.replace(/\.(?:raw|qcow2|vmdk|subvol)$/, '').replace(/^(?:base|basevol|vm|subvol)-/, '');
   return `${drive} ${own} ${size ?? '?'}`;

@@ -8,10 +8,10 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { ignoreNameNote, keepRegularNames } from '../assigned-name.ts';
 import { followAdoptedOriginals } from '../lineage/adoption.ts';
-import { fingerprintGeneration } from '../lineage/generation.ts';
 import { markDescription } from '../lineage/marker.ts';
 import { keepRecordedGenerations } from '../lineage/recorded-generations.ts';
 import { readLinkedOriginals } from '../link-originals.ts';
+import { followMoves, hasGeneration, type MoveContext, type ScanMoveContext } from '../moves/evidence.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from '../scan/cache.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
@@ -43,7 +43,7 @@ export async function proveObservation(
   scanned: ClusterObservation,
 ): Promise<ClusterObservation> {
   if (!scanned.reachable) return scanned;
-  const observation = await keepGenerations(context.store, scanned);
+  const observation = await keepGenerations(context, scanned);
   const claims = listClaims(observation);
   const loaded = await loadEvidence(context.store, observation.clusterId, claims);
   const hasSignatures = loaded.some(({ claim, key }) => key && claim.marker?.guest !== undefined);
@@ -91,17 +91,15 @@ async function readOwnTemplates(
   return { built, machines: await readOwnMachines(store.prisma, observation.clusterId, built) };
 }
 
-async function keepGenerations(
-  { prisma, vault }: Pick<Store, 'prisma' | 'vault'>,
-  scanned: ClusterObservation,
-) {
+async function keepGenerations(context: ScanMoveContext & { store: Store }, scanned: ClusterObservation) {
+  const { prisma, vault } = context.store;
   const signer = createMarkerSigner(vault);
   const observation = await keepRecordedGenerations(
     prisma,
     scanned,
     (marker) => verifyMarker(signer, scanned.clusterId, marker) !== undefined,
   );
-  return keepRegularNames(prisma, observation);
+  return keepRegularNames(prisma, await followMoves(context, observation));
 }
 
 /** Reads from the database, or returns undefined if there is no usable database. */
@@ -118,7 +116,7 @@ export async function previewProof(
 ): Promise<ClusterObservation> {
   const { clusterId } = scanned;
   const observation =
-    (await readStore?.((store) => keepGenerations(store, scanned))) ??
+    (await readStore?.((store) => keepGenerations({ store }, scanned))) ??
     (await keepRecordedGenerations(undefined, scanned, () => false));
   const claims = listClaims(observation);
   const stored = await readStore?.(async (store) => {
@@ -198,14 +196,17 @@ function applyEvidence(
 
 /** Returns whether a guest that was read outside a scan has a proven marker. */
 export async function hasProvenMarker(
-  store: Store,
-  clusterId: string,
+  context: MoveContext & { store: Store },
   { address, config }: { address: GuestAddress; config: GuestConfig },
 ): Promise<boolean> {
+  const { store } = context;
+  const { clusterId } = context.client;
   const claim = readClaim(clusterId, address, config);
   const [evidence] = await loadEvidence(store, clusterId, [claim]);
   const pin = (await readPins(store.prisma, clusterId))?.[claim.vmid];
-  const generation = fingerprintGeneration(address.kind, config, evidence?.row?.generation);
+  const recorded = evidence?.row?.generation;
+  const isRecorded = recorded && (await hasGeneration(context, { address, config }, recorded));
+  const generation = isRecorded ? recorded : claim.generation;
   return (
     evidence !== undefined &&
     isMarkerProven({ ...claim, generation }, { ...evidence, pin: pin === unreadPin ? hashClaim(claim) : pin })

@@ -3,6 +3,7 @@ import { getTemplateRole } from '../../domain/template-role.ts';
 import { isDataDisk, listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import { formatProfile, isNewlyDiscovered, readProfile } from '../lineage/profile.ts';
+import { formatDiskRecord } from '../moves/disk-record.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { areShared, listCloneStorages, readCloneStorages } from '../shared-storage.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
@@ -51,14 +52,18 @@ export function toTemplateColumns(
     previousProfile: details && row && formatPreviousProfile(row, details),
     hasLostMarker: details && hasLostMarker(template, row),
     ...toSuccessionColumns(lineage),
-    // Clear the disks' creation time if the template has moved or has a new generation, because it then has different
-    // volumes.
-    diskCreatedAt:
-      row?.node === node && (!details || row.generation === details.generation) ? undefined : null,
+    diskCreatedAt: hasOtherVolumes(template, row) ? null : undefined,
+    diskRecord: details && formatDiskRecord(details, row, context.observation.at),
     ...toLineageColumns(lineage, row, context),
     ...(details && toDetailColumns(details)),
     ...(details && toStorageColumns(details, node, row, context.observation)),
   };
+}
+
+/** A migration, a move and a new generation all give a template other volumes than the recorded ones. */
+function hasOtherVolumes({ node, details }: ObservedTemplate, row: TemplateRow | undefined): boolean {
+  if (row?.node !== node) return true;
+  return details !== undefined && (details.moves !== undefined || details.generation !== row.generation);
 }
 
 /** A legacy replica, which has no source generation, never had a marker. Classes track their own templates. */

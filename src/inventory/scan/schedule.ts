@@ -5,12 +5,13 @@
  */
 import type { StorageVolume } from '../../proxmox/endpoints/storages.ts';
 
-const rereadPeriodMs = 10 * 60_000;
+/** The time between two reads of an unchanged configuration. */
+export const rereadPeriodMs = 10 * 60_000;
 /**
  * The time between two listings of a storage's volumes. It is long because, on file storage, a listing runs `qemu-img`
  * for every disk of every guest (`list_images` in pve-storage's `Plugin.pm`).
  */
-const listingPeriodMs = 3_600_000;
+export const listingPeriodMs = 3_600_000;
 
 /** The multiples of this number, modulo 1, are evenly spread, also for VMIDs in steps of 10 or 100. */
 const goldenRatio = (1 + Math.sqrt(5)) / 2;
@@ -55,6 +56,12 @@ export class VolumeListings {
   /** When a listing of each storage was last due. Contains only the storages that the last scan could reach. */
   #listedAt = new Map<string, number>();
   readonly #forPlans = new Map<string, { at: number; volumes: StorageVolume[] }>();
+
+  /** Returns the storages that the last scan could reach, but this one cannot. Call it before `takeDue`. */
+  listLost(reachable: readonly string[]): Set<string> {
+    const current = new Set(reachable);
+    return new Set([...this.#listedAt.keys()].filter((key) => !current.has(key)));
+  }
 
   /**
    * Returns the reachable storages that must be listed now, and records them as listed. A storage is due if it is new,

@@ -38,9 +38,10 @@ interface ExpiryInput {
 /** Discards the cached volume checks that are due, so that `checkTemplateVolumes` repeats them. */
 export function expireVolumeChecks(cache: TemplateCache, { guests, storages, interval }: ExpiryInput): void {
   const reachable = storages.map(({ node, storage }) => `${node}/${storage}`);
+  const lost = cache.listings.listLost(reachable);
   const due = cache.listings.takeDue(reachable, interval.to);
   const mayRetry = isRetryDue(interval);
-  if (due.size === 0 && !mayRetry) return;
+  if (due.size === 0 && lost.size === 0 && !mayRetry) return;
   for (const { vmid, node } of guests) {
     const cached = cache.guests.get(vmid);
     if (!cached?.details) continue;
@@ -49,8 +50,10 @@ export function expireVolumeChecks(cache: TemplateCache, { guests, storages, int
     if (isDue || (mayRetry && details.missingDisks === null))
       cache.guests.set(vmid, {
         ...cached,
-        details: { ...details, missingDisks: undefined, diskCreatedAt: undefined },
+        details: { ...details, missingDisks: undefined, diskCreatedAt: undefined, diskTimes: undefined },
       });
+    // People empty a storage before they remove it, so the cached configuration may name disks that have since moved.
+    if (details.disks.some(({ storage }) => lost.has(`${node}/${storage}`))) cache.guests.expire([vmid]);
   }
 }
 
@@ -125,28 +128,29 @@ async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Pr
     throw error;
   });
   if (missingDisks === undefined) return template;
-  const diskCreatedAt = missingDisks ? await readDiskCreationTime(template, details, check) : undefined;
+  const times = missingDisks ? await readCreationTimes(template, details, check) : {};
   const cached = check.cache.guests.get(vmid);
   if (cached?.details?.digest === details.digest)
-    check.cache.guests.set(vmid, { ...cached, details: { ...cached.details, missingDisks, diskCreatedAt } });
-  return { ...template, details: { ...details, missingDisks, diskCreatedAt } };
+    check.cache.guests.set(vmid, { ...cached, details: { ...cached.details, missingDisks, ...times } });
+  return { ...template, details: { ...details, missingDisks, ...times } };
 }
 
 /**
- * Returns when the newest disk of a template was created, in epoch milliseconds. ZFS does not report this time
+ * Returns when the disks of a template were created, in epoch milliseconds. ZFS does not report this time
  * (`list_images` in pve-storage's `ZFSPoolPlugin.pm`).
  */
-async function readDiskCreationTime(
+async function readCreationTimes(
   template: ObservedTemplate,
   { disks }: TemplateDetails,
   check: VolumeCheck,
-): Promise<number | undefined> {
-  const times: number[] = [];
+): Promise<Pick<TemplateDetails, 'diskCreatedAt' | 'diskTimes'>> {
+  const diskTimes: Record<string, number> = {};
   for (const disk of disks.filter(isCopiedDisk)) {
     const seconds = (await listVolumes(template, disk, check))?.get(toVolumeName(disk.volume));
-    if (seconds !== undefined) times.push(seconds * 1000);
+    if (seconds !== undefined) diskTimes[disk.drive] = seconds * 1000;
   }
-  return times.length === 0 ? undefined : Math.max(...times);
+  const times = Object.values(diskTimes);
+  return times.length === 0 ? {} : { diskTimes, diskCreatedAt: Math.max(...times) };
 }
 
 /** Returns the keys of the disks that are certain to be missing, or undefined if the check must be repeated. */

@@ -21,6 +21,8 @@ export interface TaskStatus extends TaskOrigin {
   running: boolean;
   /** The task's result (`OK`, `WARNINGS: n` or an error message); undefined while it is running. */
   exitStatus?: string;
+  /** When the task ended, in epoch seconds. Only task lists report it. */
+  endTime?: number;
 }
 
 /** Returns whether a task has ended without an error. Warnings count as success. */
@@ -72,7 +74,7 @@ const row = z
     // For a running task, the node's list reports RUNNING and the cluster's list omits the status.
     const running = endtime === undefined && (status === undefined || status === 'RUNNING');
     const exitStatus = running ? undefined : status;
-    return { ...describeTask(upid, fields), running, exitStatus };
+    return { ...describeTask(upid, fields), running, exitStatus, endTime: endtime };
   });
 
 const status = z.object({ ...common, status: z.enum(['running', 'stopped']), exitstatus: maybe(text) });

@@ -70,6 +70,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     copiedAt: null,
     builtAt: null,
     diskCreatedAt: null,
+    diskRecord: null,
     discoveredAt: null,
     versionId: null,
     ...overrides,

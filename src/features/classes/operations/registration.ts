@@ -3,7 +3,7 @@ import { isClassDeleted } from '../../../domain/class-deletion.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { isTrusted } from '../../../domain/trust.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
-import { fingerprintGeneration, fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
+import { fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
 import {
   markDescription,
   parseMarker,
@@ -12,6 +12,7 @@ import {
   type Marker,
 } from '../../../inventory/lineage/marker.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
+import { readGeneration } from '../../../inventory/moves/evidence.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
 import { waitForNewTemplates } from '../../../inventory/scan/new-templates.ts';
 import type { Vault } from '../../../lib/vault.ts';
@@ -194,7 +195,8 @@ async function scanTemplate(
   const [scan] = (await waitForNewTemplates(client, [vmid])) ? await context.replicator.scan(clusterId) : [];
   const confirmed = await confirmTemplate(client, registration);
   const row = await readRow();
-  const generation = fingerprintGeneration(confirmed.guest.kind, confirmed.config, row?.generation);
+  const guest = { address: confirmed.guest, config: confirmed.config };
+  const generation = await readGeneration(client, guest, row);
   if (row?.generation === generation && row.state !== 'MISSING') return { existingRow: row, confirmed };
 
   const reason = scan?.errorMessage ?? 'Proxmox does not list it as a finished template yet';

@@ -1,8 +1,9 @@
-/** Assigns a cluster's guests to the images of one name, and says what the result may lack. */
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { matchClone } from '../../../guests/index.ts';
 import { fingerprintGeneration, fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
 import { findMarkers, parseMarker } from '../../../inventory/lineage/marker.ts';
+/** Assigns a cluster's guests to the images of one name, and says what the result may lack. */
+import { matchesRow } from '../../../inventory/moves/evidence.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import type { GuestResource, StorageResource } from '../../../proxmox/endpoints/cluster-resources.ts';
 import type { GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
@@ -170,12 +171,9 @@ function isOwn(guest: Guest, rows: readonly TemplateRow[]): boolean {
   return marker.guest === undefined || marker.guest === fingerprintIdentity(guest.config?.options ?? {});
 }
 
-function isRecorded({ vmid, kind, config }: Guest, rows: readonly TemplateRow[]): boolean {
+function isRecorded({ vmid, kind, node, config }: Guest, rows: readonly TemplateRow[]): boolean {
   if (!config?.template) return false;
   return rows
     .filter((row) => row.vmid === vmid && row.state !== 'MISSING')
-    .some(
-      ({ generation }) =>
-        generation === null || fingerprintGeneration(kind, config, generation) === generation,
-    );
+    .some((row) => row.generation === null || matchesRow({ address: { vmid, kind, node }, config }, row));
 }
