@@ -40,6 +40,21 @@ describe('moving a disk', () => {
     expect(volumes).toMatchObject([{ volid: `${storage}:${name}`, image: 'golden' }]);
   });
 
+  it.each([
+    { vmid: 600, disk: 'scsi0', storage: 'thin', size: '8M' },
+    { vmid: 600, disk: 'scsi0', storage: 'zfs', size: '5M' },
+    { vmid: 610, disk: 'rootfs', storage: 'thin', size: '4100K' },
+  ])('records $size for a $disk of 4100K on $storage', async ({ vmid, disk, storage, size }) => {
+    const lab = createLab();
+    await lab.control({ do: 'resize-disk', vmid, disk, size: '4100K' });
+    await moveDisks(lab, { vmid, storage });
+    expect(lab.guest(vmid)?.config[disk]).toContain(`size=${size}`);
+  });
+
+  it('fails for a container template on a storage without base volumes', async () => {
+    await expect(moveDisks(createLab(), { vmid: 610, storage: 'thick' })).rejects.toThrow('base images');
+  });
+
   it('blocks clones of a VM without showing a lock', async () => {
     const lab = createLab();
     const before = lab.guest(600)?.config;
@@ -76,6 +91,14 @@ describe('removing a storage', () => {
     await lab.call('DELETE', '/storage/old');
     expect((await lab.run('DELETE', vm)).exit).toBe('WARNINGS: 2');
     expect(lab.volumes()).toContain('pve1 old:600/base-600-disk-0.qcow2');
+  });
+
+  it('leaves a moved container without its root disk if it is destroyed with an unused volume there', async () => {
+    const lab = createLab();
+    await moveDisks(lab, { vmid: 610, storage: 'thin' });
+    await removeStorage(lab, { storage: 'old' });
+    expect((await lab.run('DELETE', container)).exit).toBe(`storage 'old' does not exist`);
+    expect(lab.volumes()).not.toContain('pve1 thin:base-610-disk-0');
   });
 
   it('keeps a container from being destroyed until the storage is added again', async () => {

@@ -125,6 +125,7 @@ export function getGuestConfig(
     const text = `cannot use 'snapshot' parameter with 'current'`;
     throw parameterError({ snapshot: text, current: text });
   }
+  const notes = guest.config.get('description');
   if (name === undefined)
     return {
       ...serializeConfig(
@@ -132,6 +133,8 @@ export function getGuestConfig(
         parameters.flag('current') ? guest.config : readPendingConfig(guest),
         options,
       ),
+      // Proxmox trims the notes of a VM, but ends those of a container with a newline.
+      ...(guest.type === 'lxc' && notes ? { description: `${notes.trimEnd()}\n` } : {}),
       digest: digestGuest(guest),
     };
   const snapshot = guest.snapshots.get(name);

@@ -21,7 +21,7 @@ import {
   readCloneRequest,
   requireCallGuest,
 } from './call.ts';
-import { moveDisk } from './disk-move.ts';
+import { moveDisk, resize } from './disks.ts';
 import { listContainerInterfaces } from './guest-interfaces.ts';
 import { describeCurrent, describeLiveGuest, getGuestConfig, listGuests } from './guest-views.ts';
 import { backUpContainer } from './lxc-backup.ts';
@@ -46,6 +46,7 @@ export function createLxcHandlers(options: Endpoint['parameters']): Handlers {
     [`POST ${base}/clone`]: clone,
     [`POST ${base}/template`]: convert,
     [`POST ${base}/move_volume`]: (call) => moveDisk(call, 'lxc'),
+    [`PUT ${base}/resize`]: (call) => resize(call, 'lxc'),
     [`GET ${base}/migrate`]: precheck,
     [`POST ${base}/migrate`]: migrate,
     [`DELETE ${base}`]: destroy,

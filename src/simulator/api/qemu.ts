@@ -5,20 +5,12 @@ import { type CloneRequest, planClone } from '../guests/clone-plan.ts';
 import { cloneVm } from '../guests/clone-vm.ts';
 import { checkConversion, convertVm } from '../guests/conversion.ts';
 import { checkDestruction, destroyGuest } from '../guests/destroy.ts';
-import { resizeDisk } from '../guests/drives.ts';
 import { guestSupports, listSharedNodes } from '../guests/features.ts';
 import { requireVm } from '../guests/guest-lock.ts';
 import { injectVmidConflict } from '../guests/identity.ts';
 import { requireRootForOption } from '../guests/privileges.ts';
-import {
-  type ApiCall,
-  createRequestContext,
-  forkWorker,
-  type Handlers,
-  readCloneRequest,
-  requireCallGuest,
-} from './call.ts';
-import { moveDisk } from './disk-move.ts';
+import { type ApiCall, forkWorker, type Handlers, readCloneRequest, requireCallGuest } from './call.ts';
+import { moveDisk, resize } from './disks.ts';
 import { listAgentInterfaces } from './guest-interfaces.ts';
 import {
   describeCurrent,
@@ -50,7 +42,7 @@ export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
     [`POST ${base}/clone`]: clone,
     [`POST ${base}/template`]: convert,
     [`POST ${base}/move_disk`]: (call) => moveDisk(call, 'qemu'),
-    [`PUT ${base}/resize`]: resize,
+    [`PUT ${base}/resize`]: (call) => resize(call, 'qemu'),
     [`GET ${base}/migrate`]: precheckMigration,
     [`POST ${base}/migrate`]: migrateVm,
     'GET /nodes/{node}/qemu/{vmid}/agent/network-get-interfaces': listAgentInterfaces,
@@ -110,22 +102,6 @@ async function clone(call: ApiCall): Promise<string> {
   return forkWorker(call, { type: 'qmclone', id: request.vmid }, (work) =>
     cloneVm(work, request, wasRunning),
   );
-}
-
-async function resize(call: ApiCall): Promise<string | null> {
-  const { cluster, parameters } = call;
-  const guest = requireCallGuest(call, 'qemu');
-  const request = {
-    disk: parameters.require('disk'),
-    size: parameters.require('size'),
-    digest: parameters.text('digest'),
-    identity: call.identity,
-  };
-  if (cluster.behaviour.major >= 8) {
-    return forkWorker(call, { type: 'resize', id: guest.vmid }, (work) => resizeDisk(work, guest, request));
-  }
-  await resizeDisk(createRequestContext(call), guest, request);
-  return null;
 }
 
 async function convert(call: ApiCall): Promise<string> {

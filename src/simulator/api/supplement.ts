@@ -36,8 +36,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listRoles(),
     createVm(bundled),
     createContainer(bundled),
-    resizeDisk(bundled),
-    moveVolume(),
+    ...listDiskEndpoints(bundled),
     define(
       'POST /nodes/{node}/qemu/{vmid}/status/reboot',
       needs('/vms/{vmid}', 'VM.PowerMgmt'),
@@ -215,39 +214,27 @@ function createContainer(bundled: readonly SchemaEndpoint[]): object {
   return define('POST /nodes/{node}/lxc', all, parameters, proxied);
 }
 
-function resizeDisk(bundled: readonly SchemaEndpoint[]): object {
+function listDiskEndpoints(bundled: readonly SchemaEndpoint[]): object[] {
   const template = bundled.find((endpoint) => endpoint.id === 'POST /nodes/{node}/qemu/{vmid}/template');
   const disk = z.looseObject({}).catch({}).parse(template?.parameters['disk']);
-  return define(
-    'PUT /nodes/{node}/qemu/{vmid}/resize',
-    needs('/vms/{vmid}', 'VM.Config.Disk'),
-    {
-      node,
-      vmid: vmid('path'),
+  const size = { ...requiredText, pattern: '\\+?\\d+(\\.\\d+)?[KMGT]?' };
+  const common = { node, vmid: vmid('path'), digest: { ...text, maxLength: 40 } };
+  const endpoint = (id: string, parameters: object) =>
+    define(id, needs('/vms/{vmid}', 'VM.Config.Disk'), { ...common, ...parameters }, proxied);
+  return [
+    endpoint('PUT /nodes/{node}/qemu/{vmid}/resize', {
       disk: { ...disk, in: 'body', optional: false },
-      size: { ...requiredText, pattern: '\\+?\\d+(\\.\\d+)?[KMGT]?' },
-      digest: { ...text, maxLength: 40 },
+      size,
       skiplock: flag,
-    },
-    proxied,
-  );
-}
-
-function moveVolume(): object {
-  return define(
-    'POST /nodes/{node}/lxc/{vmid}/move_volume',
-    needs('/vms/{vmid}', 'VM.Config.Disk'),
-    {
-      node,
-      vmid: vmid('path'),
+    }),
+    endpoint('PUT /nodes/{node}/lxc/{vmid}/resize', { disk: requiredText, size }),
+    endpoint('POST /nodes/{node}/lxc/{vmid}/move_volume', {
       volume: requiredText,
       storage: { ...text, format: 'pve-storage-id' },
       delete: flag,
-      digest: { ...text, maxLength: 40 },
       bwlimit: unsigned,
-    },
-    proxied,
-  );
+    }),
+  ];
 }
 
 function listFileEndpoints(): object[] {

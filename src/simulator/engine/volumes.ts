@@ -21,6 +21,8 @@ export interface Volume {
   image?: string;
   /** Whether a full thin pool has discarded writes to the volume. */
   isDamaged?: boolean;
+  /** Whether a migration wrote the volume. It does not protect a base volume, as a conversion does. */
+  isMigrated?: boolean;
   system?: WorldVolume['system'];
   readonly file?: WorldVolume['file'];
   readonly backup?: WorldVolume['backup'];

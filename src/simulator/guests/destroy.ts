@@ -49,11 +49,7 @@ export async function destroyGuest(call: StorageCall, guest: Guest, options: Des
  * guest's file lock.
  */
 export async function eraseGuest(call: StorageCall, guest: Guest, unreferenced = false): Promise<void> {
-  const volumes = listOwnVolumes(call, guest);
-  if (guest.type === 'qemu' && isTemplate(guest)) requireNoClones(call, volumes);
-  if (guest.type === 'qemu') warnOfRemovedStorages(call, guest);
-  else requireStorages(call.cluster, guest);
-  for (const volume of volumes) await removeVolume(call, guest, volume);
+  await (guest.type === 'qemu' ? removeVmVolumes(call, guest) : removeContainerVolumes(call, guest));
   if (unreferenced) await removeUnreferenced(call, guest);
   call.cluster.requireWritable(call.node, describeConfigPath(guest.type, call.node, guest.vmid));
   removeGuest(call.cluster, guest);
@@ -78,12 +74,21 @@ function warnOfRemovedStorages({ cluster, worker }: StorageCall, guest: Guest): 
   }
 }
 
-/** A container cannot be deleted while the storage of one of its volumes is gone. */
-function requireStorages(cluster: Cluster, guest: Guest): void {
-  for (const { volume } of listDisks(guest)) {
-    const id = parseVolumeId(volume);
-    if (id) cluster.requireStorage(id.storage);
+/** Stops at the first volume that cannot be deleted, as on a removed storage. The earlier ones are gone by then. */
+async function removeContainerVolumes(call: StorageCall, guest: Guest): Promise<void> {
+  for (const drive of listDisks(guest)) {
+    const id = parseVolumeId(drive.volume);
+    if (id) call.cluster.requireStorage(id.storage);
+    const volume = call.cluster.volumes.findById(drive.volume, call.node);
+    if (volume?.vmid === guest.vmid) await removeVolume(call, guest, volume);
   }
+}
+
+async function removeVmVolumes(call: StorageCall, guest: Guest): Promise<void> {
+  const volumes = listOwnVolumes(call, guest);
+  if (isTemplate(guest)) requireNoClones(call, volumes);
+  warnOfRemovedStorages(call, guest);
+  for (const volume of volumes) await removeVolume(call, guest, volume);
 }
 
 function listDisks(guest: Guest): Drive[] {

@@ -10,6 +10,7 @@ import {
   formatDrive,
   isCdrom,
   isCloudinit,
+  isDriveKey,
   parseDrive,
   parseVolumeId,
 } from '../engine/drives.ts';
@@ -53,6 +54,10 @@ export function beginMove(cluster: Cluster, move: DiskMove): (call: StorageCall)
     return (call) => withGuestLock(call, move.guest, () => moveVmDisk(call, move));
   }
   if (move.guest.running) throw serverError('cannot move volumes of a running container');
+  if (!isDriveKey(move.disk))
+    throw serverError(
+      `cannot move volume '${move.disk}', only configured volumes can be moved to another storage`,
+    );
   const drive = requireMovableDrive(move);
   cluster.guests.setLock(move.guest, 'disk');
   return (call) => moveContainerVolume(call, move, drive);
@@ -107,7 +112,7 @@ async function moveVmDisk(call: StorageCall, move: DiskMove): Promise<void> {
     const method = isCloudinit(drive) ? 'cloudinit' : 'full';
     const request = { newid: guest.vmid, storage, format, bwlimit };
     const copy = await copyDrive(call, source, { drive, method, request, created });
-    const options = { size: formatSize(copy.size), format: undefined };
+    const options = { size: isDriveKey(drive.key) ? formatSize(copy.size) : undefined, format: undefined };
     await replaceDrive(call, guest, changeDrive(drive, describeVolume(copy), options));
   } catch (error) {
     if (error instanceof WorkerKilled) throw error;
@@ -129,11 +134,20 @@ async function moveContainerVolume(call: StorageCall, move: DiskMove, drive: Dri
   const created: Volume[] = [];
   try {
     const source = requireVolume(call, drive.volume);
+    const { type, content } = cluster.requireStorage(storage);
+    if (!content.includes('rootdir'))
+      throw serverError(`content type 'rootdir' is not available or configured on storage '${storage}'`);
     const request = { newid: guest.vmid, storage, bwlimit };
     const copy = await copyContainerVolume(call, source, { request, created });
-    await replaceDrive(call, guest, changeDrive(drive, describeVolume(copy)));
+    if (isTemplate(guest) && type === 'lvm') throw serverError(`can't create base images in lvm storage`);
+    // Unlike a VM, a container records the size of the source, which the target may have rounded up.
+    await replaceDrive(
+      call,
+      guest,
+      changeDrive(drive, describeVolume(copy), { size: formatSize(source.size) }),
+    );
     if (move.deleteSource) await freeSource(call, source);
-    // Unlike a VM, a container also lists a source that could not be deleted.
+    // A container also lists a source that could not be deleted.
     if (cluster.volumes.findById(drive.volume, call.node)) addUnusedVolume(cluster, guest, drive.volume);
   } catch (error) {
     if (error instanceof WorkerKilled) throw error;
@@ -147,7 +161,8 @@ async function moveContainerVolume(call: StorageCall, move: DiskMove, drive: Dri
 /** Writes the moved drive to the configuration. The volume of a template first becomes a base volume. */
 async function replaceDrive(call: StorageCall, guest: Guest, drive: Drive): Promise<void> {
   call.cluster.requireWritable(call.node, describeConfigPath(guest.type, call.node, guest.vmid));
-  const line = isTemplate(guest) ? await convertDrive(call, drive) : formatDrive(drive);
+  const line =
+    isTemplate(guest) && isDriveKey(drive.key) ? await convertDrive(call, drive) : formatDrive(drive);
   call.cluster.guests.change(guest, ({ config }) => config.set(drive.key, line));
 }
 

@@ -126,6 +126,7 @@ async function copyAll(
     const spec = { storage: to.id, vmid: migration.guest.vmid, size: volume.size, format: volume.format };
     const name = translateVolumeName(volume, { from: local.from.type, to: to.type });
     const copy = await allocateVolume(targetCall, { ...spec, ...(name === undefined ? {} : { name }) });
+    copy.isMigrated = true;
     copies.push({ local, copy });
     await sendImage(call, { local, copy, target: migration.target, log });
     inheritContents(copy, volume, measureData(call.cluster, volume));
@@ -157,6 +158,7 @@ async function finish(call: StorageCall, { migration, log, copies }: Phase): Pro
     'migration-breaks',
     (fault) => fault.when === 'late' && (fault.vmid === undefined || fault.vmid === guest.vmid),
   );
+  if (guest.type === 'lxc') log.write('start final cleanup');
   await worker.sleep(finishTime);
   if (broken) {
     log.write(`ERROR: ${broken.message}`);

@@ -4,6 +4,7 @@ import type { Channel } from '../engine/transfers.ts';
 import { inheritContents, type Volume } from '../engine/volumes.ts';
 import { serverError, WorkerStopped } from '../errors.ts';
 import { describePath, measureSpace, requireActive } from './access.ts';
+import { describeMkfs, describeRsync } from './container-logs.ts';
 import type { StorageCall } from './storage-lock.ts';
 import { writeToThinPool } from './thin-pool.ts';
 
@@ -180,6 +181,7 @@ export async function copyTree(call: StorageCall, { source, target, limit }: Ima
   const { cluster, worker, node } = call;
   const from = requireActive(cluster, source.storage, node);
   const to = requireActive(cluster, target.storage, node);
+  if (target.format === 'raw') for (const line of describeMkfs(target)) worker.log(line);
   const data = measureData(cluster, source);
   const failing = findCopyFault(call);
   if (failing || (to.type !== 'lvmthin' && measureSpace(cluster, to, node).available < data)) {
@@ -198,6 +200,5 @@ export async function copyTree(call: StorageCall, { source, target, limit }: Ima
   }
   cluster.transfers.count(node, { read: data, written: measureWrite(to, data) });
   inheritContents(target, source, data);
-  worker.log(`Number of files: 20,000 (reg: 15,000, dir: 2,000, link: 3,000)`);
-  worker.log(`Total transferred file size: ${data} bytes`);
+  for (const line of describeRsync(data)) worker.log(line);
 }

@@ -34,7 +34,7 @@ export async function convertToBase(call: StorageCall, volume: Volume): Promise<
   const storage = requireActive(call.cluster, volume.storage, call.node);
   return withStorageLock(call, storage, async () => {
     await call.worker.sleep(20);
-    const base: Volume = { ...volume, name: formatBaseName(storage.type, volume.name) };
+    const base: Volume = { ...volume, name: formatBaseName(storage.type, volume.name), isMigrated: false };
     call.cluster.volumes.remove(volume);
     call.cluster.volumes.add(base);
     if (storage.type === 'lvmthin') {
@@ -70,8 +70,9 @@ export function growVolume({ cluster, worker }: StorageCall, { volume, size, run
     const path = describePath(storage, volume.name);
     if (reason !== undefined) {
       worker.log(`qemu-img: Could not open '${path}': Could not open '${path}': ${reason}`);
-      const preallocates = volume.format === 'qcow2' && cluster.behaviour.major >= 9;
-      const command = `/usr/bin/qemu-img resize ${preallocates ? `'--preallocation=metadata' ` : ''}-f ${volume.format} ${path} ${size}`;
+      const preallocation = volume.format === 'qcow2' ? 'metadata' : 'off';
+      const option = cluster.behaviour.major >= 9 ? `'--preallocation=${preallocation}' ` : '';
+      const command = `/usr/bin/qemu-img resize ${option}-f ${volume.format} ${path} ${size}`;
       throw serverError(`command '${command}' failed: exit code 1`);
     }
     worker.log('Image resized.');
@@ -83,12 +84,12 @@ export function growVolume({ cluster, worker }: StorageCall, { volume, size, run
 
 /**
  * Returns the error message for writing to a read-only base volume, or undefined if the volume is writable.
- * Base volumes on network file systems are writable.
+ * Base volumes on network file systems are writable, and so are migrated ones in a directory.
  */
 function explainReadOnly(storage: Storage, volume: Volume): string | undefined {
   if (parseVolumeName(storage.type, volume.name)?.isBase !== true) return undefined;
   if (storage.type === 'btrfs') return 'Read-only file system';
-  return storage.type === 'dir' ? 'Operation not permitted' : undefined;
+  return storage.type === 'dir' && !volume.isMigrated ? 'Operation not permitted' : undefined;
 }
 
 function logExtents(

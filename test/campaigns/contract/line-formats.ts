@@ -49,6 +49,11 @@ const metadataSchema = z.object({
   seconds: z.number().nonnegative(),
 });
 
+/** A request body that was recorded as its fields, before they were form-encoded. */
+const formFieldsSchema = z
+  .record(z.string(), z.union([z.string(), z.number().transform(String)]))
+  .transform((fields) => new URLSearchParams(fields).toString());
+
 /** Line format that includes the request headers. */
 const sentFormSchema = metadataSchema.extend({ request: requestSchema, response: responseSchema });
 
@@ -59,7 +64,9 @@ const sentFormSchema = metadataSchema.extend({ request: requestSchema, response:
 const callerFormSchema = metadataSchema
   .extend({
     auth: z.string().nullable(),
-    request: requestSchema.omit({ headers: true }),
+    request: requestSchema
+      .omit({ headers: true })
+      .extend({ body: requestSchema.shape.body.or(formFieldsSchema) }),
     response: responseSchema.extend({ headers: z.record(z.string(), z.string()) }),
   })
   .transform(({ auth, request, response, ...place }, context): RecordedLine => {

@@ -21,7 +21,7 @@ const SUPPORTED: readonly string[] = [
   'GET|POST|PUT|DELETE /pools',
   'GET|PUT|DELETE /pools/*',
   'GET /storage',
-  'GET /storage/*',
+  'GET|DELETE /storage/*',
   'GET /nodes',
   'GET /nodes/*/status',
   'GET /nodes/*/version',
@@ -51,6 +51,8 @@ const SUPPORTED: readonly string[] = [
   'POST /nodes/*/qemu/*/status/shutdown',
   'PUT /nodes/*/qemu/*/resize',
   'GET /nodes/*/qemu/*/feature',
+  'POST /nodes/*/qemu/*/move_disk',
+  'POST /nodes/*/lxc/*/move_volume',
 ];
 
 const PATTERNS = SUPPORTED.map((entry) => {

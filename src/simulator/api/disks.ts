@@ -1,8 +1,26 @@
 import { type GuestType, isTemplate } from '../engine/guests.ts';
 import { ApiError, parameterError, serverError } from '../errors.ts';
 import { beginMove, moveTaskTypes } from '../guests/disk-move.ts';
+import { resizeDisk } from '../guests/drives.ts';
 import { requirePrivilege } from '../guests/privileges.ts';
-import { type ApiCall, forkWorker, requireCallGuest } from './call.ts';
+import { type ApiCall, createRequestContext, forkWorker, requireCallGuest } from './call.ts';
+
+/** Enlarges a disk. Returns the task's UPID, or null for a VM on Proxmox VE 7, which starts no task. */
+export async function resize(call: ApiCall, type: GuestType): Promise<string | null> {
+  const { cluster, parameters } = call;
+  const guest = requireCallGuest(call, type);
+  const request = {
+    disk: parameters.require('disk'),
+    size: parameters.require('size'),
+    digest: parameters.text('digest'),
+    identity: call.identity,
+  };
+  if (type === 'lxc' || cluster.behaviour.major >= 8) {
+    return forkWorker(call, { type: 'resize', id: guest.vmid }, (work) => resizeDisk(work, guest, request));
+  }
+  await resizeDisk(createRequestContext(call), guest, request);
+  return null;
+}
 
 /** Handles a VM's `move_disk` and a container's `move_volume`. Giving a disk to another guest is not simulated. */
 export async function moveDisk(call: ApiCall, type: GuestType): Promise<string> {
