@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { Role } from '../../../../src/access/caller.ts';
 import { drive } from '../../../support/manual-clock.ts';
 import { disruptions } from '../sources/disruption.ts';
+import { diskMoveActions } from './disk-moves.ts';
 import {
   findBuild,
   isSelected,
@@ -111,9 +112,9 @@ const proxmoxActions = {
   }),
   'lose-disk': choose(listCopies, (session, { id, clusterId, node, config }) => {
     session.model.damaged.add(id);
-    const name = config['scsi0']?.split(/[:,]/)[1] ?? '';
+    const [storage = '', name = ''] = config['scsi0']?.split(/[:,]/) ?? [];
     session.log?.(`  delete the volume ${name} on ${node}`);
-    return session.change(clusterId, { do: 'remove-volume', storage: session.storage, node, name });
+    return session.change(clusterId, { do: 'remove-volume', storage, node, name });
   }),
   /** Restores the backup of a copy under a trusted VMID, with a new UUID as `qmrestore --unique` writes it. */
   'restore-copy': choose(listCopies, async (session, guest) => {
@@ -300,7 +301,13 @@ const hubActions = {
   'deploy-class': choose(listOriginals, (session, { guest }) => deployClass(session, guest)),
 } satisfies Record<string, Action>;
 
-export const actions = { ...proxmoxActions, ...hostileActions, ...hubActions, ...placementActions };
+export const actions = {
+  ...proxmoxActions,
+  ...hostileActions,
+  ...hubActions,
+  ...placementActions,
+  ...diskMoveActions,
+};
 
 async function migrate(session: Session, guest: Guest): Promise<void> {
   const { clusterId: cluster, node, vmid } = guest;

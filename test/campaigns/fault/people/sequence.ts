@@ -47,6 +47,8 @@ const weights: Readonly<Record<string, number>> = {
   workflow: 2,
   accident: 5,
   'share-name': 4,
+  'move-disks': 4,
+  'move-node-disks': 5,
 };
 
 const maxRounds = 4;

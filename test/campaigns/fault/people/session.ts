@@ -164,7 +164,8 @@ export class Session {
       net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0',
       meta: `creation-qemu=9.0.2,ctime=${Math.floor(this.clock.now() / 1000)}`,
       smbios1: `uuid=00000000-0000-4000-8000-${String(this.nextSerial()).padStart(12, '0')}`,
-      ...overrides,
+      // Neither a clone nor a backup has the unused volumes of its source.
+      ...Object.fromEntries(Object.entries(overrides ?? {}).filter(([key]) => !key.startsWith('unused'))),
     };
     const { storage } = this;
     const disks = [{ key: 'scsi0', storage, size: '4M', data: '1M', image }];

@@ -37,7 +37,7 @@ export interface HealthView {
   readonly model: Model;
   /** The name of the channel that has the alias. */
   readonly aliasedChannel: string;
-  /** The storage of all disks. */
+  /** The storage on which people create guests, and which they fill. */
   readonly storage: string;
   readonly offlineNodes: readonly string[];
   readonly fullNodes: readonly string[];
