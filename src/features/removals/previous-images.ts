@@ -326,7 +326,10 @@ export async function checkKeptCopy(
 }
 
 /** Asks Proxmox whether a template still has the disks that the last scan recorded. */
-export async function isStillIntact({ client, signal }: StepContext, kept: TemplateRow): Promise<boolean> {
+export async function isStillIntact(
+  { store, client, signal }: StepContext,
+  kept: TemplateRow,
+): Promise<boolean> {
   // A guest without a `vmgenid` keeps its generation if a backup is restored over it.
   const wasRestored = async (address: GuestAddress) => {
     const since = Math.floor(Number(kept.lastVerifiedAt) / 1000);
