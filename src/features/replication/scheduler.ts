@@ -1,5 +1,6 @@
 import type { ClusterScheduler } from '../../jobs/index.ts';
 import { getDefaultClusterLimit, toPausePolicy } from '../placements/index.ts';
+import { isBesideServer } from './automatic-runs.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
 import { requestReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
@@ -38,8 +39,10 @@ export function createScheduler(
         getDefaultClusterLimit(await engine.store.prisma.node.count({ where: { clusterId } }));
       return { ...limits, perCluster };
     },
-    runTimers: async (cluster, signal) =>
-      Math.min(await runTimers(engine, cluster, signal), await runOtherTimers(cluster.id)),
+    runTimers: async (cluster, signal) => {
+      if (await isBesideServer(engine, cluster.id)) return Infinity;
+      return Math.min(await runTimers(engine, cluster, signal), await runOtherTimers(cluster.id));
+    },
     onPolicyChanged: async ({ cluster, lease, signal }) => {
       await engine.stages.scanAndRefresh({ engine, cluster, lease, signal });
     },

@@ -37,7 +37,7 @@ import type { ManualClock } from '../../../support/manual-clock.ts';
 
 const yoga = createGraphqlYoga({ schema: createSchema(), introspection: true });
 const logger = createSilentLogger();
-const secretKeys = ['the key survives the loss of the database'];
+const secretKeys = ['the-key-survives-the-loss-of-the-database'];
 const responseSchema = z.object({
   data: z.object({ result: z.unknown() }).nullish(),
   errors: z.unknown().optional(),
@@ -101,6 +101,21 @@ export class Installation {
   /** Whether a server has started far enough to answer queries. */
   get hasServer(): boolean {
     return this.#server?.lifetime.killed === false;
+  }
+
+  /** The options with which `runHubInProcess` opens this installation's files, as a command without `--server` does. */
+  get cliOptions() {
+    const { clock, environment } = this.#options;
+    return {
+      folder: this.#folder,
+      clock,
+      environment: {
+        ...environment,
+        DATABASE_URL: `file:${this.#files.database}`,
+        SECRET_KEY: secretKeys.join(),
+      },
+      createClient: this.#connect(this.#lifetime),
+    };
   }
 
   async start(killAt?: KillPoint): Promise<void> {
@@ -258,7 +273,7 @@ export class Installation {
   }
 
   async #createProcess(store: Store, lifetime: ServerLifetime): Promise<Server> {
-    const { proxmox, random, environment, locations, wrapClock } = this.#options;
+    const { random, environment, wrapClock } = this.#options;
     const { features, download, leaseMs, databasePollMs, tracksProblems } = this.#options;
     const clock = lifetime.watchClock(wrapClock?.(this.#options.clock) ?? this.#options.clock);
     const folder = this.#folder;
@@ -282,15 +297,7 @@ export class Installation {
       healthLog: new HealthLog(logger, clock),
       observe: () => undefined,
       onTemplate: () => undefined,
-      createClient: (options) => {
-        const location = locations.find(({ ip }) => ip === options.connection.host);
-        const direct = createSimulatorTransport(proxmox, {
-          cluster: location?.clusterId,
-          node: location?.node,
-        });
-        const transport = this.#options.wrapTransport?.(direct) ?? direct;
-        return createProxmoxClient({ ...options, transport: lifetime.watchTransport(transport) });
-      },
+      createClient: this.#connect(lifetime),
     });
     const services = {
       ...clusters,
@@ -300,6 +307,19 @@ export class Installation {
       lifetime,
       clusters,
       context: { store, services, clock, server: createServerState(dependencies) },
+    };
+  }
+
+  #connect(lifetime: ServerLifetime): typeof createProxmoxClient {
+    const { proxmox, locations, wrapTransport } = this.#options;
+    return (options) => {
+      const location = locations.find(({ ip }) => ip === options.connection.host);
+      const direct = createSimulatorTransport(proxmox, {
+        cluster: location?.clusterId,
+        node: location?.node,
+      });
+      const transport = wrapTransport?.(direct) ?? direct;
+      return createProxmoxClient({ ...options, transport: lifetime.watchTransport(transport) });
     };
   }
 
