@@ -1,6 +1,10 @@
 /** Proxmox does not record what a guest was cloned from. These pure rules infer it from the guest's configuration. */
+import { isDeepStrictEqual } from 'node:util';
 import { findMarkers } from '../inventory/lineage/marker.ts';
 import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
+import type { Disk } from '../proxmox/guests/disks.ts';
+
+type Volume = Pick<Disk, 'storage' | 'volume'>;
 
 /** What a template passes on to its clones. */
 export interface CloneSource {
@@ -45,12 +49,9 @@ export function matchClone<Source extends CloneSource>(
 function usesBaseVolume(guest: Guest) {
   const { disks } = guest.config;
   return ({ vmid, volumes }: CloneSource) =>
-    volumes?.some(({ storage, volume = '', node = guest.node }) => {
-      const base = `${volume.replace(/^.*[:/]/, '')}/`;
-      return (
-        node === guest.node && disks.some((disk) => disk.storage === storage && disk.volume?.includes(base))
-      );
-    }) ?? referencesBase({ disks }, vmid);
+    volumes?.some(
+      ({ node = guest.node, ...base }) => node === guest.node && disks.some((disk) => isBackedBy(disk, base)),
+    ) ?? referencesBase({ disks }, vmid);
 }
 
 /** Only a template's marker has a build. That of a class's VM has the generation of its source. */
@@ -80,8 +81,48 @@ export function isCloneOf(
   return hasCreationTime({ config })(template) || hasMarkedVmid({ config })(template);
 }
 
-/** Returns whether any disk is backed by a base volume of template `vmid`. */
+/** Returns whether any disk is backed by a base volume that is named after `vmid`. */
 export function referencesBase({ disks }: Pick<GuestConfig, 'disks'>, vmid: number): boolean {
-  const parent = new RegExp(`(?:^|[:/])base(?:vol)?-${vmid}-[^/]*/`);
-  return disks.some(({ volume }) => volume !== undefined && parent.test(volume));
+  return disks.some((disk) => findBaseVmid(disk) === vmid);
+}
+
+/** Returns the VMID in the name of the base volume that backs a linked clone's disk. */
+export function findBaseVmid({ volume = '' }: Volume): number | undefined {
+  const [, vmid] = /(?:^|[:/])base(?:vol)?-(\d+)-[^/]*\//.exec(volume) ?? [];
+  return vmid === undefined ? undefined : Number(vmid);
+}
+
+/** A template as Proxmox has it now. */
+export interface LinkedTemplate {
+  readonly vmid: number;
+  readonly config: Guest['config'];
+}
+
+/** Returns whether a linked clone's disk is backed by `base`, provided that both are on one node or shared. */
+export function isBackedBy(disk: Volume, { storage, volume = '' }: Volume): boolean {
+  return disk.storage === storage && (disk.volume?.includes(`${volume.replace(/^.*[:/]/, '')}/`) ?? false);
+}
+
+/**
+ * Returns whether a guest may be linked to a volume that the template had before a move. It is not if it has inherited
+ * the creation time or the marker of another guest with the template's VMID.
+ */
+export function mayUseOldVolume(config: Guest['config'], template: LinkedTemplate): boolean {
+  const { vmid } = template;
+  if (!referencesBase(config, vmid)) return false;
+  const differ = <Value>(a?: Value, b?: Value) => a !== undefined && b !== undefined && a !== b;
+  return (
+    !differ(config.createdAt, template.config.createdAt) &&
+    !differ(findMarkerOf(vmid, config)?.token, findMarkerOf(vmid, template.config)?.token)
+  );
+}
+
+/** Returns whether a guest has the very marker that was written for the template. */
+export function inheritsMarker(config: Guest['config'], template: LinkedTemplate): boolean {
+  const own = findMarkerOf(template.vmid, template.config);
+  return own !== undefined && isDeepStrictEqual(own, findMarkerOf(template.vmid, config));
+}
+
+function findMarkerOf(vmid: number, { description }: Guest['config']) {
+  return findMarkers(description).find((marker) => marker.vmid === vmid);
 }

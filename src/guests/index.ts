@@ -137,7 +137,15 @@ export {
 export { readRemoveOptions, removalCauseSchema, type RetiredOriginal } from './removal/remove-state.ts';
 export { findConfirmationError, maxUnconfirmedRemovals } from './removal/confirmation.ts';
 export { beginDeletion } from './removal/deletion.ts';
-export { matchClone, type CloneSource } from './clone-matcher.ts';
+export {
+  findBaseVmid,
+  inheritsMarker,
+  isBackedBy,
+  matchClone,
+  mayUseOldVolume,
+  type CloneSource,
+  type LinkedTemplate,
+} from './clone-matcher.ts';
 export { findLinkedClones } from './removal/linked-clones.ts';
 export { createRemoveStepHandler, type RemovalHooks } from './removal/remove-step.ts';
 export { withSourceFailover } from './source-failover.ts';

@@ -1,10 +1,15 @@
-/** Reads the configuration of every guest in a cluster, with one request per guest and three others. */
+/**
+ * Reads the configuration of every guest in a cluster, with one request per guest and three others. A template that may
+ * have an old volume takes one more per node.
+ */
+import { findBaseVmid, isBackedBy } from '../../guests/index.ts';
 import { sleepUnlessAborted } from '../../lib/clock.ts';
 import { createLimiter } from '../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, listAcl } from '../../proxmox/endpoints/access.ts';
 import { listClusterResources, type GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { ClusterReading } from './plan/report.ts';
@@ -57,7 +62,26 @@ async function readCluster(client: ProxmoxClient, signal?: AbortSignal): Promise
   const sorted = guests.toSorted((a, b) => a.vmid - b.vmid);
   const read = await Promise.all(sorted.map((guest) => limiter.run(() => readGuest(guest))));
   if (failure) throw failure;
-  return { readAt, guests: read, storages, offlineNodes: [...offline].sort(), seesAllGuests };
+  const online = nodes.filter(({ node }) => !offline.has(node));
+  const histories = new Map<number, TaskStatus[]>();
+  for (const vmid of listTemplatesWithOldVolumes(read)) {
+    const lists = online.map(({ node }) => limiter.run(() => listNodeTasks(client, node, { vmid, signal })));
+    histories.set(vmid, (await ignoreProxmoxError(Promise.all(lists)))?.flat() ?? []);
+  }
+  return { readAt, guests: read, storages, offlineNodes: [...offline].sort(), seesAllGuests, histories };
+}
+
+/** Returns the VMIDs of the templates that lack a base volume which is named after them and backs a linked clone. */
+function listTemplatesWithOldVolumes(guests: ClusterReading['guests']): number[] {
+  const linkedDisks = Map.groupBy(
+    guests.flatMap(({ config }) => config?.disks ?? []),
+    findBaseVmid,
+  );
+  return guests.flatMap(({ vmid, config }) => {
+    if (!config?.template) return [];
+    const linked = linkedDisks.get(vmid) ?? [];
+    return linked.every((disk) => config.disks.some((base) => isBackedBy(disk, base))) ? [] : vmid;
+  });
 }
 
 /** An ACL entry on a guest replaces the privileges from `/vms`, and NoAccess on its pool cancels them. */

@@ -1,7 +1,10 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources, type StorageResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { isCloneOf, referencesBase } from '../clone-matcher.ts';
+import { listGuestDisks } from '../../proxmox/endpoints/storages.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { parseDisk, type Disk } from '../../proxmox/guests/disks.ts';
+import { isBackedBy, isCloneOf, mayUseOldVolume, type LinkedTemplate } from '../clone-matcher.ts';
 import { findGuestConfig, type PresentGuest } from '../inspection.ts';
 
 type CloneConfig = Pick<GuestConfig, 'disks' | 'description' | 'template' | 'createdAt'>;
@@ -39,8 +42,7 @@ function isOpaque(storageType: string | undefined, volume = ''): boolean {
 }
 
 /** A template whose linked clones are searched for. */
-export interface BaseTemplate {
-  readonly vmid: number;
+export interface BaseTemplate extends LinkedTemplate {
   /** The template's storages that may hide a dependency, including those that the account cannot see. */
   readonly opaqueStorages: readonly string[];
   /** The creation time that clones inherit. Set only for an original, which has no marker to inherit. */
@@ -54,7 +56,7 @@ export interface BaseTemplate {
  */
 export async function findLinkedClones(access: ClusterAccess, template: PresentGuest): Promise<number[]> {
   const { opaqueStorages, search } = await prepareSearch(access, template);
-  return search({ vmid: template.address.vmid, opaqueStorages });
+  return search({ vmid: template.address.vmid, config: template.config, opaqueStorages });
 }
 
 /**
@@ -70,20 +72,22 @@ export async function findClonesOfOriginal(
   const { opaqueStorages, search } = await prepareSearch(access, original);
   const { createdAt } = original.config;
   if (opaqueStorages.length > 0 && createdAt === undefined) return undefined;
-  return search({ vmid: original.address.vmid, opaqueStorages, createdAt });
+  return search({ vmid: original.address.vmid, config: original.config, opaqueStorages, createdAt });
 }
 
-/** Selects the guests to read. Other nodes cannot hold a linked clone of a template on local storage. */
-async function prepareSearch({ client, signal }: ClusterAccess, { address, config }: PresentGuest) {
+/** Selects the guests to read. Other nodes cannot hold a linked clone of a volume on local storage. */
+async function prepareSearch({ client, signal }: ClusterAccess, guest: PresentGuest) {
+  const { address, config } = guest;
   const resources = await listClusterResources(client, { signal });
   const find = (name: string): StorageResource | undefined =>
     resources.storages.find(({ storage, node }) => storage === name && node === address.node);
-  const names = listStorages(config);
+  const volumes = [...config.disks, ...(await listOldVolumes({ client, signal }, guest, resources.storages))];
+  const names = listStorages({ disks: volumes });
   const isLocal = names.every((name) => find(name)?.shared === false);
   const guests = resources.guests.filter(
     ({ vmid, node }) => vmid !== address.vmid && (!isLocal || node === address.node),
   );
-  const disks = config.disks.filter(({ storage = '', volume }) => isOpaque(find(storage)?.type, volume));
+  const disks = volumes.filter(({ storage = '', volume }) => isOpaque(find(storage)?.type, volume));
   return {
     opaqueStorages: listStorages({ disks }),
     search: async (template: BaseTemplate) => {
@@ -99,14 +103,38 @@ async function prepareSearch({ client, signal }: ClusterAccess, { address, confi
 }
 
 /**
+ * Lists the base volumes that a move with `--delete` has left behind for their linked clones. Only shared and opaque
+ * storages can widen the search. One that cannot be listed is skipped, so that a broken NAS does not block every
+ * removal: Proxmox keeps such a volume when it destroys the template.
+ */
+async function listOldVolumes(
+  { client, signal }: ClusterAccess,
+  { address: { node, vmid, kind }, config }: PresentGuest,
+  storages: readonly StorageResource[],
+): Promise<Disk[]> {
+  const current = listStorages(config);
+  const content = kind === 'qemu' ? 'images' : 'rootdir';
+  const lists = await Promise.all(
+    storages
+      .filter((other) => other.node === node && other.available && other.content.includes(content))
+      .filter(({ storage, shared, type }) => !current.includes(storage) && (shared || isOpaque(type)))
+      .map((storage) => ignoreProxmoxError(listGuestDisks(client, storage, { vmid, signal }))),
+  );
+  return lists
+    .flatMap((list) => list ?? [])
+    .map(({ volume }) => parseDisk('unused0', volume))
+    .filter(({ base }) => base);
+}
+
+/**
  * Returns whether a guest may depend on a template's disks. On an opaque storage, a linked clone cannot be told
  * from a full one, so every guest that inherited the template's marker or creation time counts.
  */
-export function dependsOnTemplate(
-  config: CloneConfig,
-  { vmid, opaqueStorages, createdAt }: BaseTemplate,
-): boolean {
-  if (referencesBase(config, vmid)) return true;
+export function dependsOnTemplate(config: CloneConfig, template: BaseTemplate): boolean {
+  const { vmid, opaqueStorages, createdAt } = template;
+  const bases = template.config.disks.filter(({ base }) => base);
+  const isLinked = bases.some((base) => config.disks.some((disk) => isBackedBy(disk, base)));
+  if (isLinked || mayUseOldVolume(config, template)) return true;
   if (config.template || !listStorages(config).some((name) => opaqueStorages.includes(name))) return false;
   return isCloneOf(config, { vmid, createdAt });
 }

@@ -6,18 +6,22 @@ import {
   findLinkedClones,
 } from '../../../src/guests/removal/linked-clones.ts';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
+import { cloneGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { cloneLinked, linkedVmid } from '../../features/replication/support/clone-linked.ts';
 import { buildGuestConfig } from '../../features/replication/support/inspections.ts';
 import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
+import { moveDisks } from '../../support/storage-maintenance.ts';
 
-const description = formatMarker({
+const marker = {
   kind: 'replica',
   vmid: 100,
   source: 9000,
   generation: '0123456789abcdef',
   token: 't',
-});
+} as const;
+const description = formatMarker(marker);
+const earlier = formatMarker({ ...marker, token: 'earlier' });
 const meta = 'creation-qemu=9.0.2,ctime=1720000000';
 
 test.each([
@@ -27,6 +31,17 @@ test.each([
     true,
   ],
   ['a linked clone on ZFS', { scsi0: 'tank:base-100-disk-0/vm-300-disk-0' }, true],
+  [
+    'a linked clone with other notes',
+    { scsi0: 'tank:base-100-disk-0/vm-300-disk-0', description: earlier },
+    true,
+  ],
+  ['a clone of the old volume', { scsi0: 'old:base-100-disk-0/vm-300-disk-0', description }, true],
+  [
+    'a clone of an earlier guest',
+    { scsi0: 'old:base-100-disk-0/vm-300-disk-0', description: earlier },
+    false,
+  ],
   ['a clone of another base', { scsi0: 'nas:1000/base-1000-disk-0.qcow2/300/vm-300-disk-0.qcow2' }, false],
   ['a full clone that kept the notes', { scsi0: 'tank:vm-300-disk-0', description, meta }, false],
   ['a guest with the marker on an opaque storage', { scsi0: 'opaque:vm-300-disk-0', description }, true],
@@ -38,7 +53,12 @@ test.each([
     false,
   ],
 ])('dependsOnTemplate judges %s', (_, options, expected) => {
-  const template = { vmid: 100, opaqueStorages: ['opaque'], createdAt: 1_720_000_000 };
+  const template = {
+    vmid: 100,
+    config: buildGuestConfig({ scsi0: 'tank:base-100-disk-0', description }),
+    opaqueStorages: ['opaque'],
+    createdAt: 1_720_000_000,
+  };
   const config = {
     ...buildGuestConfig(options),
     createdAt: 'meta' in options ? template.createdAt : undefined,
@@ -119,3 +139,26 @@ test('a clone keeps a template on btrfs that also has a qcow2 disk', async () =>
   if (!client || guest?.state !== 'present') throw new Error('no template');
   expect(await environment.drive(findClonesOfOriginal({ client }, guest))).toEqual([201]);
 });
+
+test.each([true, false])(
+  'a linked clone on another node keeps a template that has left shared storage (delete: %s)',
+  async (deleteSource) => {
+    const environment = await createTestEnvironment({ world: buildWorld({ storage: 'data' }) });
+    onTestFinished(() => environment.close());
+    const { simulator, drive } = environment;
+    const client = environment.boot().clients.get(clusterId);
+    if (!client) throw new Error('no client');
+    const template = { kind: 'qemu', node: 'pve1', vmid: 9500 } as const;
+    await drive(cloneGuest(client, template, { newid: linkedVmid, full: false, target: 'pve2' }));
+    await drive(simulator.control({ do: 'wait-all-tasks' }));
+    await moveDisks(
+      { simulator, control: (step) => drive(simulator.control(step)) },
+      { vmid: template.vmid, storage: 'data', deleteSource },
+    );
+
+    const guest = await drive(inspectVmid(client, template.vmid));
+    if (guest?.state !== 'present') throw new Error('no template');
+    for (const find of [findLinkedClones, findClonesOfOriginal])
+      expect(await drive(find({ client }, guest))).toEqual([linkedVmid]);
+  },
+);

@@ -9,6 +9,7 @@ import type { GuestResource, StorageResource } from '../../../proxmox/endpoints/
 import type { GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { wasReopened, type Image } from './images.ts';
+import { judgeOldVolume, type HistoryTask } from './old-volumes.ts';
 
 /** `config` is undefined if the guest could not be read. */
 type Guest = Pick<GuestResource, 'kind' | 'vmid' | 'node' | 'status'> & { readonly config?: GuestConfig };
@@ -19,6 +20,8 @@ export interface ClusterReading {
   readonly storages: readonly Pick<StorageResource, 'storage' | 'shared'>[];
   readonly offlineNodes: readonly string[];
   readonly seesAllGuests: boolean;
+  /** The tasks of each template that may have an old volume, by VMID. */
+  readonly histories: ReadonlyMap<number, readonly HistoryTask[]>;
 }
 
 export interface Clone extends Pick<Guest, 'vmid' | 'node' | 'status'> {
@@ -95,7 +98,7 @@ function toSource(
   image: Image,
   row: TemplateRow,
   rows: readonly TemplateRow[],
-  { guests, storages }: ClusterReading,
+  { guests, storages, histories }: ClusterReading,
 ) {
   const guest = guests.find(({ vmid }) => vmid === row.vmid);
   const isLocal = (name?: string) => storages.some(({ storage, shared }) => storage === name && !shared);
@@ -112,6 +115,8 @@ function toSource(
     image,
     vmid: row.vmid,
     volumes: exists || hasChanged ? volumes : [],
+    config: exists || hasChanged ? guest?.config : undefined,
+    history: histories.get(row.vmid) ?? [],
     builds: generation ? [...image.builds, generation] : image.builds,
     baseGeneration: row.isClassTemplate ? generation : undefined,
     markers: exists ? findMarkers(guest?.config?.description) : [],
@@ -127,16 +132,19 @@ function assignGuest(
   { vmid, node, status, config }: Guest,
   candidates: readonly Source[],
 ): (Clone & { image?: Image })[] {
-  const match = config && matchClone({ node, config }, candidates);
-  if (!match || match.evidence === 'MARKED_VMID') return [];
+  if (!config) return [];
+  const match = matchClone({ node, config }, candidates);
   const clone = { vmid, node, status, name: config.name ?? `VM ${vmid}`, isTemplate: config.template };
-  if (match.evidence === 'BASE_VOLUME')
-    return match.sources.map(({ image, hasChanged, vmid: baseVmid }) => ({
-      ...clone,
-      evidence: 'LINKED',
-      baseVmid,
-      image: hasChanged ? undefined : image,
-    }));
+  const links = candidates.flatMap((source) => {
+    const { vmid: baseVmid, config: base, history, image, hasChanged } = source;
+    const link =
+      match?.evidence === 'BASE_VOLUME' && match.sources.includes(source)
+        ? 'PROVEN'
+        : base && judgeOldVolume(config, { vmid: baseVmid, config: base }, history);
+    return link ? { baseVmid, image: link === 'PROVEN' && !hasChanged ? image : undefined } : [];
+  });
+  if (links.length > 0) return links.map((link) => ({ ...clone, ...link, evidence: 'LINKED' }));
+  if (!match || match.evidence === 'MARKED_VMID') return [];
   const image = match.evidence === 'MARKED_BUILD' && findMarkedImage(config, match.sources, candidates);
   return [image ? { ...clone, evidence: 'DESCENDANT', image } : { ...clone, evidence: 'POSSIBLE' }];
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { listImages } from '../../../../src/features/clones/plan/images.ts';
+import { judgeOldVolume } from '../../../../src/features/clones/plan/old-volumes.ts';
 import { reportClones } from '../../../../src/features/clones/plan/report.ts';
 import { formatMarker, type Marker } from '../../../../src/inventory/lineage/marker.ts';
 import type { TemplateRow } from '../../../../src/inventory/template-rows.ts';
@@ -38,7 +39,14 @@ function marked(generation: string, marker: Partial<Marker> = {}) {
 }
 
 function report(recorded: TemplateRow[], ...guests: ReturnType<typeof guest>[]) {
-  const reading = { readAt: new Date(0), guests, storages: [], offlineNodes: [], seesAllGuests: true };
+  const reading = {
+    readAt: new Date(0),
+    guests,
+    storages: [],
+    offlineNodes: [],
+    seesAllGuests: true,
+    histories: new Map(),
+  };
   const { images, possiblyRelated, isComplete } = reportClones(
     listImages(900, recorded, []),
     recorded,
@@ -155,4 +163,31 @@ test("a copy of a base has the base's image, even if it was made after the origi
   const reopened = row(900, { discoveredAt: new Date(0), reopenedAt: new Date(2000) });
   const images = listImages(400, [reopened, baseCopy, base], []);
   expect(images.map((image) => image.rows.map(({ vmid }) => vmid))).toEqual([[900], [401, 400]]);
+});
+
+test('a clone of an old volume is listed under an image only with proof', () => {
+  const guests = [
+    guest(901, { template: true, createdAt: 5, ...marked(now) }),
+    guest(100, { ...linkedTo(901), ...marked(now) }),
+    guest(101, { ...linkedTo(901), ...marked(old, { token: 'earlier' }) }),
+    guest(102, { ...linkedTo(901), createdAt: 5 }),
+    guest(103, { ...linkedTo(901), createdAt: 4 }),
+  ];
+  expect(report(rows, ...guests)).toEqual([
+    'CURRENT 100 LINKED',
+    'PREVIOUS 101 DESCENDANT',
+    'none 102 LINKED',
+  ]);
+});
+
+test.each([
+  ['qmtemplate qmmove', 'PROVEN'],
+  ['vzdestroy vzcreate move_volume', 'PROVEN'],
+  ['qmtemplate', 'UNPROVEN'],
+  ['qmmove qmrestore', 'UNPROVEN'],
+  ['qmmove qmdestroy qmtemplate qmmove', 'UNPROVEN'],
+  ['qmmove qmdestroy qmtemplate', undefined],
+])('after the tasks %s, the link to an old volume is %s', (types, expected) => {
+  const history = types.split(' ').map((type, startTime) => ({ type, startTime, exitStatus: 'OK' }));
+  expect(judgeOldVolume(guest(100, linkedTo(900)).config, guest(900), history)).toBe(expected);
 });
