@@ -111,7 +111,7 @@ describe('the "replicate policy set" command', () => {
     const set = await scenario.hub('replicate', 'policy', 'set', 'lab', ...args);
     expect(set.code).toBe(0);
     for (const pattern of [
-      /^! The policy's nodes\.exclude refers to node "pve3", which does not exist in the cluster; did/m,
+      /^! The policy's nodes\.exclude refers to node "pve3", which does not exist in the cluster;\s+correct/m,
       /^! The policy's storage refers to node "pve22", which does not exist in the cluster; did you/m,
       /^! The policy's storage refers to storage "local-zfs", which does not exist in the cluster/m,
       /^! The policy's templates\.include refers to template "debain-12", .*; did you mean "debian-12"\?/m,

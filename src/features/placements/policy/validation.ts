@@ -56,12 +56,19 @@ export function findUnknownPolicyNames(
   return [
     ...references
       .filter(({ name }) => nodes.length > 0 && !nodes.some((node) => matchesGlob(name, node)))
-      .map(({ key, name }) => formatUnknownName(key, `node "${name}"`, didYouMean(name, nodes))),
+      .map(({ key, name }) => formatUnknownName(key, `node "${name}"`, adviseUnknownNode(name, nodes))),
     ...Object.values(policy.storage)
       .filter((name) => storages.length > 0 && !storages.includes(name))
       .map((name) => formatUnknownName('storage', `storage "${name}"`, didYouMean(name, storages))),
     ...findUnknownTemplates(policy, templates),
   ];
+}
+
+/** Nodes are usually numbered, so a name with another number is more likely a removed node than a typo. */
+function adviseUnknownNode(name: string, nodes: readonly string[]): string {
+  const maskDigits = (text: string) => text.replaceAll(/\d/g, '#');
+  const candidates = nodes.filter((node) => maskDigits(node) !== maskDigits(name));
+  return didYouMean(name, candidates) || '; correct the name, or remove it if the node has left';
 }
 
 /** Matches the templates of every cloud image family, which are named `<family>-YYYYMMDD.N`. */

@@ -21,13 +21,16 @@ const find = (raw: ReplicationPolicyInput, known = cluster) =>
 const warning = (key: string, resource: string) =>
   `The policy's ${key} refers to ${resource}, which does not exist in the cluster`;
 
+const advice = '; correct the name, or remove it if the node has left';
+
 const wrong: [ReplicationPolicyInput, string][] = [
   [
     { nodes: { include: ['pve1', 'pev2'] } },
     warning('nodes.include', 'node "pev2"') + '; did you mean "pve2"?',
   ],
-  [{ nodes: { exclude: ['other*'] } }, warning('nodes.exclude', 'node "other*"')],
-  [{ storage: { elsewhere: 'tank' } }, warning('storage', 'node "elsewhere"')],
+  [{ nodes: { exclude: ['other*'] } }, warning('nodes.exclude', 'node "other*"') + advice],
+  [{ nodes: { exclude: ['pve3'] } }, warning('nodes.exclude', 'node "pve3"') + advice],
+  [{ storage: { elsewhere: 'tank' } }, warning('storage', 'node "elsewhere"') + advice],
   [{ storage: { '*': 'tnak' } }, warning('storage', 'storage "tnak"') + '; did you mean "tank"?'],
   [{ templates: { include: { names: ['windows'] } } }, warning('templates.include', 'template "windows"')],
   [{ templates: { include: { vmids: [100, 900] } } }, warning('templates.include', 'template 900')],
