@@ -1,11 +1,11 @@
 /** The course of `test/portal`, in a form that also runs on a real cluster. */
 import { equal, ok } from 'node:assert/strict';
-import { z } from 'zod';
 import { describeError } from '../../src/lib/hub-error.ts';
 import { listStorageContent } from '../../src/proxmox/endpoints/storages.ts';
 import type { GuestAddress } from '../../src/proxmox/guests/address.ts';
 import type { Administrator } from './support/administrator.ts';
-import { clusterId, vmidsPerWorkflow, type Lab } from './support/lab.ts';
+import { createClass, lookUp, registerBase } from './support/classes.ts';
+import { clusterId, type Lab } from './support/lab.ts';
 import { mutate } from './support/mutations.ts';
 import type { Template } from './support/observer.ts';
 import type { Workflow } from './support/workflow.ts';
@@ -23,18 +23,8 @@ interface Course {
   readonly original: Template;
   readonly baseVmid: number;
   readonly students: readonly GuestAddress[];
-  /** The class's range, from which the copies of the base get their VMIDs. */
-  readonly vmids: { readonly first: number; readonly last: number };
-}
-
-async function createClass(admin: Administrator, { original, students, vmids }: Course) {
-  const input = `
-    clusterId: "${clusterId}", name: "${className}", sourceVmid: ${original.vmid}, students: ${students.length},
-    vmids: { first: ${vmids.first}, last: ${vmids.last} }`;
-  const payload = await mutate(admin, `createClass(input: { ${input} })`, 'class { id databaseId }', {
-    class: z.object({ id: z.string(), databaseId: z.int() }),
-  });
-  return payload.class;
+  /** The start of the class's range, from which the copies of the base get their VMIDs. */
+  readonly firstVmid: number;
 }
 
 /** Makes the base from a replica, registers it once and without a pause, and waits for its copies. */
@@ -48,34 +38,12 @@ async function makeBase(
   await admin.wait(cloneMs);
   await lab.writeLabel(base, label);
   await admin.convert(base);
-  const input = `classId: ${classId}, vmid: ${vmid}, sourceVmid: ${replica.vmid}, replicate: true`;
-  const { run } = await mutate(admin, `registerClassTemplate(input: { ${input} })`, 'run { id }', {
-    run: z.object({ id: z.string() }),
-  });
-  await admin.waitUntil(async () => {
-    const { outcome } = await lab.query(
-      `{ result: replicationRun(id: "${run.id}") { outcome } }`,
-      z.object({ outcome: z.string().nullable() }),
-    );
-    if (outcome === null) return 'The copies of the base have not ended';
-    equal(outcome, 'SUCCEEDED', `The copies of the base have ended with ${outcome}`);
-    return undefined;
-  });
+  await registerBase(admin, { classId, vmid, sourceVmid: replica.vmid });
   return base;
 }
 
-/** Returns the VMID that a node is offered for the base. Throws if the lookups disagree. */
-async function lookUpBase(lab: Lab, { vmid }: GuestAddress, node: string): Promise<number | undefined> {
-  const shape = z.object({ vmid: z.int().nullable() }).nullable();
-  const answers = [];
-  for (const field of [
-    `resolveTemplate(vmid: ${vmid}, node: "${node}")`,
-    `resolveTemplate(name: "${lab.namePrefix}${baseName}", node: "${node}")`,
-    `nearestTemplate(vmid: ${vmid}, node: "${node}")`,
-  ])
-    answers.push((await lab.query(`{ result: ${field} { vmid } }`, shape))?.vmid ?? undefined);
-  equal(new Set(answers).size, 1, `The lookups of the base on ${node} return ${JSON.stringify(answers)}`);
-  return answers[0];
+function lookUpBase(lab: Lab, { vmid }: GuestAddress, node: string): Promise<number | undefined> {
+  return lookUp(lab, { vmid, name: lab.namePrefix + baseName }, node);
 }
 
 async function expectNoBase(lab: Lab, base: GuestAddress): Promise<void> {
@@ -114,9 +82,13 @@ function expectNoStrayVolumes(admin: Administrator): Promise<void> {
 
 async function teach(admin: Administrator, course: Course, term: string): Promise<void> {
   const { lab } = admin;
-  const { students } = course;
+  const { original, students, firstVmid } = course;
   const label = lab.namePrefix + term;
-  const { id, databaseId } = await createClass(admin, course);
+  const { id, databaseId } = await createClass(admin, {
+    name: className,
+    sourceVmid: original.vmid,
+    firstVmid,
+  });
   const base = await makeBase(admin, { vmid: course.baseVmid, classId: databaseId, label });
   for (const student of students) {
     const vmid = await lookUpBase(lab, base, student.node);
@@ -143,15 +115,14 @@ const repeatedCourse: Workflow = {
   title: "give a portal's course in two terms",
   namePattern: '<name>-replica',
   async run(admin) {
-    const { nodes, firstVmid } = admin.lab;
+    const { nodes } = admin.lab;
     const original = await admin.make({ name: originalName });
     await admin.expectServed();
     const course = {
       original,
       baseVmid: admin.takeVmid(),
       students: nodes.map((node) => ({ kind: original.kind, node, vmid: admin.takeVmid() })),
-      // The default range would be outside the VMIDs that a workflow may use on a real cluster.
-      vmids: { first: admin.takeVmid(), last: firstVmid + vmidsPerWorkflow - 1 },
+      firstVmid: admin.takeVmid(),
     };
     for (const term of ['autumn', 'spring']) await teach(admin, course, term);
   },

@@ -15,7 +15,7 @@ import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import { buildPath } from '../../../src/proxmox/http/call.ts';
 import { withRetries, type RetryOptions } from '../../../src/proxmox/http/retry.ts';
 import { retryWhileLocked, runTask, taskLimitMs, taskPollMs, type TaskContext } from '../support/tasks.ts';
-import type { TestCluster } from './cluster.ts';
+import { listTestStorages, type TestCluster } from './cluster.ts';
 import { testName } from './fixtures.ts';
 import { isInRange, splitRange, type VmidRange } from './vmids.ts';
 
@@ -31,7 +31,7 @@ const listingRetries: RetryOptions = {
   repeatable: (error) => isProxmoxError(error) && error.status === 500,
 };
 
-/** Describes each guest in the range on any node, and each disk in the range on the test's storage. */
+/** Describes each guest in the range on any node, and each disk in the range on the test's storages. */
 export async function listContents(cluster: TestCluster, range: VmidRange): Promise<string[]> {
   const guests = await listGuests(cluster, range);
   const contents = guests.map(({ vmid, node, name = 'no name' }) => `guest ${vmid} (${name}) on ${node}`);
@@ -57,14 +57,14 @@ export async function removeContents(
   range: VmidRange,
   tasks: CleanupContext,
 ): Promise<void> {
-  const { client, storage } = cluster;
+  const { client } = cluster;
   await waitForTasks(cluster, range, tasks);
   const failures: unknown[] = [];
   for (const guest of await listOwnGuests(cluster, range))
     await removeGuest(guest, tasks).catch((error: unknown) => failures.push(error));
   const kept = new Set((await listGuests(cluster, range)).map(({ vmid }) => vmid));
   for (const node of cluster.nodes)
-    for (const { volume, vmid = 0 } of await listDisks(cluster, node, range))
+    for (const { storage, volume, vmid = 0 } of await listDisks(cluster, node, range))
       if (!kept.has(vmid)) await runTask(tasks, () => deleteVolume(client, { node, storage, volume }));
   await removeBackups(cluster, range, tasks);
   if (failures.length > 0)
@@ -131,8 +131,14 @@ async function listGuests({ client }: TestCluster, range: VmidRange) {
 }
 
 /** Backups are also named after a VMID, but may be those of an earlier guest. */
-async function listDisks({ client, storage }: TestCluster, node: string, range: VmidRange) {
-  const volumes = await withRetries(listingRetries, () => listStorageContent(client, { node, storage }));
+async function listDisks(cluster: TestCluster, node: string, range: VmidRange) {
+  const volumes = [];
+  for (const storage of listTestStorages(cluster)) {
+    const listed = await withRetries(listingRetries, () =>
+      listStorageContent(cluster.client, { node, storage }),
+    );
+    volumes.push(...listed.map((volume) => ({ ...volume, storage })));
+  }
   return volumes.filter(
     ({ vmid, content = '' }) => isInRange(range, vmid) && ['images', 'rootdir'].includes(content),
   );

@@ -7,6 +7,7 @@ import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
 import { getVersion, listBridges } from '../../../src/proxmox/endpoints/nodes.ts';
 import { requiredTo } from '../../../src/proxmox/privileges.ts';
 import { isFileStorage } from '../../../src/proxmox/storage-types.ts';
+import type { Settings } from './settings.ts';
 
 export interface TestCluster {
   /** An administrator's client. */
@@ -17,6 +18,8 @@ export interface TestCluster {
   /** The IP address of each node, by name. */
   readonly addresses: ReadonlyMap<string, string>;
   readonly storage: string;
+  /** Another storage of those nodes, for the same kinds of guests. */
+  readonly secondStorage: string | undefined;
   readonly bridge: string;
   /** A storage on the first node for container archives. Undefined if the test cannot create containers. */
   readonly archiveStorage: string | undefined;
@@ -25,7 +28,10 @@ export interface TestCluster {
 }
 
 /** @throws {HubError} `UNSUITABLE_CLUSTER`, or a `ProxmoxError`. */
-export async function inspectCluster(client: ProxmoxClient, storage: string): Promise<TestCluster> {
+export async function inspectCluster(
+  client: ProxmoxClient,
+  { storage, secondStorage }: Settings,
+): Promise<TestCluster> {
   const held = await readPrivileges(client, ['/']);
   if (!held.has(requiredTo.assignAnyRole) || !held.has(requiredTo.readGuests))
     throw refuse('The token needs the role Administrator on /. Create one with "--privsep 0".');
@@ -33,8 +39,8 @@ export async function inspectCluster(client: ProxmoxClient, storage: string): Pr
   const { quorate, members } = await getClusterStatus(client);
   if (!quorate) throw refuse('The cluster has no quorum. Start its other nodes.');
   const available = (await listClusterResources(client)).storages.filter((row) => row.available);
-  const allows = (node: string, content: string) =>
-    available.some((row) => row.node === node && row.storage === storage && row.content.includes(content));
+  const allows = (node: string, content: string, id = storage) =>
+    available.some((row) => row.node === node && row.storage === id && row.content.includes(content));
   const suitable = members
     .filter(({ name, online }) => online && allows(name, 'images'))
     .map(({ name }) => name);
@@ -45,6 +51,14 @@ export async function inspectCluster(client: ProxmoxClient, storage: string): Pr
         `but found ${suitable.join(' and ') || 'none'}. Start the other nodes, or correct PROXMOX_TEST_STORAGE.`,
     );
   const nodes = [first, second, third] as const;
+  const contents = ['images', 'rootdir'].filter((content) => allows(first, content));
+  const canMoveTo = (id: string) =>
+    id !== storage && nodes.every((node) => contents.every((content) => allows(node, content, id)));
+  if (secondStorage !== undefined && !canMoveTo(secondStorage))
+    throw refuse(
+      `PROXMOX_TEST_SECOND_STORAGE must name a storage other than "${storage}" that is active on ` +
+        `${nodes.join(', ')} and allows ${contents.join(' and ')}. Correct or unset it.`,
+    );
   const archives = available.find(({ node, content }) => node === first && content.includes('vztmpl'));
   // Sorted, so that a later cleanup chooses the same one.
   const [backupStorage] = available
@@ -59,10 +73,16 @@ export async function inspectCluster(client: ProxmoxClient, storage: string): Pr
     nodes,
     addresses: new Map(members.map(({ name, ip }) => [name, ip ?? name])),
     storage,
+    secondStorage,
     bridge: await findCommonBridge(client, nodes),
     archiveStorage: allows(first, 'rootdir') ? archives?.storage : undefined,
     backupStorage,
   };
+}
+
+/** Lists the storages on which the test creates disks. */
+export function listTestStorages({ storage, secondStorage }: TestCluster): string[] {
+  return secondStorage === undefined ? [storage] : [storage, secondStorage];
 }
 
 /** No guest is started, so any bridge will do. */

@@ -170,6 +170,46 @@ test('repeats a directory listing that fails during the cleanup', async () => {
   expect(cluster.describe()).toEqual(before);
 });
 
+test.each(['local-lvm', 'files'])('refuses %s as the second storage', async (storage) => {
+  const cluster = await openCluster();
+  expect(await cluster.start([], { PROXMOX_TEST_SECOND_STORAGE: storage }).result).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('PROXMOX_TEST_SECOND_STORAGE'),
+  });
+});
+
+test('cleans up the second storage, but does not start if it already has a disk in the range', async () => {
+  const cluster = await openCluster();
+  const second = { PROXMOX_TEST_SECOND_STORAGE: 'spare' };
+  const name = '70005/vm-70005-disk-0.raw';
+  const addDisk = () =>
+    cluster.simulator.control({
+      do: 'add-volume',
+      volume: {
+        storage: 'spare',
+        node: 'pve2',
+        name,
+        vmid: 70005,
+        format: 'raw',
+        content: 'images',
+        size: 1,
+      },
+    });
+  const before = cluster.describe();
+  const run = cluster.start(['--only', 'retire a storage'], second);
+  await cluster.waitForGuest(/^hubtest/);
+  await addDisk();
+  run.child.kill('SIGINT');
+  await run.result;
+  expect(cluster.describe()).toEqual(before);
+
+  await addDisk();
+  expect(await cluster.start([], second).result).toMatchObject({
+    code: 1,
+    output: expect.stringContaining(name),
+  });
+});
+
 test('neither starts nor cleans up in a range that holds other guests', async () => {
   const cluster = await openCluster();
   const before = cluster.describe();

@@ -23,7 +23,7 @@ for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])
 // The cleanup must go on if the terminal is closed, or if Ctrl-C has ended a program that reads the output.
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => interruption.abort());
 
-const { endpoint, token, fingerprint, storage } = settings;
+const { endpoint, token, fingerprint } = settings;
 const client = createProxmoxClient({
   connection: { clusterId, ...endpoint, token, tls: { mode: 'fingerprint', sha256: fingerprint } },
   clock: systemClock,
@@ -32,7 +32,7 @@ const client = createProxmoxClient({
 try {
   // This comes first, because the rest of a cleanup is refused while one of the nodes is off.
   if (options.cleanup) await revokeToken(client, settings.range);
-  const cluster = await inspectCluster(client, storage);
+  const cluster = await inspectCluster(client, settings);
   const run = new TestRun({ settings, cluster, clock: systemClock, signal: interruption.signal, print });
   if (options.cleanup) await run.cleanUp();
   else process.exitCode = (await run.run(options.only)) ? 0 : 1;

@@ -88,6 +88,7 @@ export async function openRealLab(
     client: confineClient(cluster.client, range),
     nodes: cluster.nodes,
     storage: cluster.storage,
+    secondStorage: cluster.secondStorage,
     bridge: cluster.bridge,
     firstVmid: range.first,
     namePrefix,

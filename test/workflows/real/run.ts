@@ -7,7 +7,7 @@ import { sleepUnlessAborted, type Clock } from '../../../src/lib/clock.ts';
 import { describeError, HubError } from '../../../src/lib/hub-error.ts';
 import { runWorkflow } from '../support/workflow.ts';
 import { formatNamePrefix, listContents, removeContents, type CleanupContext } from './cleanup.ts';
-import type { TestCluster } from './cluster.ts';
+import { listTestStorages, type TestCluster } from './cluster.ts';
 import { confineClient } from './confinement.ts';
 import { Fixtures, listUsedRanges, revokeToken, testName } from './fixtures.ts';
 import { chooseLabelMethod } from './labels.ts';
@@ -62,6 +62,7 @@ export class TestRun {
     const { cases, omissions } = selectCases({
       only,
       hasContainers: containerArchive !== undefined,
+      hasSecondStorage: cluster.secondStorage !== undefined,
       hasBackups: cluster.backupStorage !== undefined,
     });
     if (cases.length === 0)
@@ -131,7 +132,7 @@ export class TestRun {
         `up to ${splitRange(settings.range).length} at a time.`,
       'The test creates, and removes again:',
       `  guests named ${testName}-*, with the VMIDs ${formatRange(settings.range)}, which are never started`,
-      `  their disks of 32 MiB on ${cluster.storage}`,
+      `  their disks of 32 MiB on ${listTestStorages(cluster).join(' and ')}`,
       `  pools named ${testName}-*`,
       ...(cluster.backupStorage === undefined
         ? []

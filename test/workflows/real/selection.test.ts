@@ -26,3 +26,16 @@ test.each([
   const { cases } = selectCases({ only, hasContainers: true, hasBackups });
   expect(cases.map(({ variant }) => variant.kind)).toEqual(kinds);
 });
+
+test.each(['retire a storage', 'to another storage'])(
+  '"%s" runs with a second storage, and otherwise says that it is missing',
+  (only) => {
+    const select = (hasSecondStorage: boolean) =>
+      selectCases({ only, hasContainers: true, hasBackups: true, hasSecondStorage });
+    expect(select(true).cases.map(({ variant }) => variant.kind)).toEqual(['qemu', 'lxc']);
+    expect(select(false)).toEqual({
+      cases: [],
+      omissions: [expect.stringContaining('PROXMOX_TEST_SECOND_STORAGE')],
+    });
+  },
+);

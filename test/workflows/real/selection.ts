@@ -7,6 +7,7 @@ import { sharedNames } from '../names.ts';
 import { portal } from '../portal.ts';
 import { recovering } from '../recovering.ts';
 import { cloning, linking, rebuilding, slow, updating } from '../renewing.ts';
+import { storageMaintenance } from '../storage-maintenance.ts';
 import { listVariants, type Variant, type Workflow } from '../support/workflow.ts';
 import { undoWeek } from '../undo-week.ts';
 
@@ -18,6 +19,7 @@ export interface TestCase {
 
 /** The longest come first, so that the run does not end with one of them alone. */
 const workflows = [
+  ...storageMaintenance,
   ...portal,
   ...updating,
   ...recovering,
@@ -42,10 +44,12 @@ export function selectCases({
   only = '',
   hasContainers,
   hasBackups,
+  hasSecondStorage = false,
 }: {
   only?: string;
   hasContainers: boolean;
   hasBackups: boolean;
+  hasSecondStorage?: boolean;
 }) {
   const matching = workflows
     .flatMap((workflow) => listVariants(workflow).map((variant) => ({ workflow, variant })))
@@ -56,6 +60,8 @@ export function selectCases({
     .filter(({ title }) => title.includes(only));
   const explainOmission = ({ workflow, variant }: TestCase) => {
     if (workflow.needsSimulatorFor) return `${workflow.title}: needs ${workflow.needsSimulatorFor}`;
+    if (workflow.hasSecondStorage && !hasSecondStorage)
+      return `${workflow.title}: needs a second storage in PROXMOX_TEST_SECOND_STORAGE`;
     if (workflow.hasBackup && variant.kind === 'qemu') return 'all backups of VMs: need to start QEMU';
     if (workflow.hasBackup && !hasBackups)
       return 'all backups of containers: need "backup" on a file storage';

@@ -11,6 +11,8 @@ export interface Settings {
   /** An administrator's token, as `user@realm!id=secret`. */
   readonly token: string;
   readonly storage: string;
+  /** The storage to which disks are moved. It is never guessed, because the cleanup deletes volumes there. */
+  readonly secondStorage: string | undefined;
   readonly range: VmidRange;
   /** A command that runs a shell line on a node, `none` or `simulator`. Undefined means SSH, if that works. */
   readonly shell: string | undefined;
@@ -32,6 +34,8 @@ Set these environment variables:
   PROXMOX_TEST_TOKEN        an administrator's token: user@realm!id=secret
                             (pveum user token add root@pam test --privsep 0)
   PROXMOX_TEST_STORAGE      a storage for guests that each node has
+  PROXMOX_TEST_SECOND_STORAGE
+                            optional: another one, to test moving disks
   PROXMOX_TEST_VMIDS        an unused range, such as 70000-70199. Each ${vmidsPerLab}
                             VMIDs let one more workflow run at a time.
   PROXMOX_TEST_SHELL        optional: a command that runs its last argument as
@@ -53,6 +57,7 @@ const environmentSchema = z.object({
   PROXMOX_TEST_FINGERPRINT: required.regex(/^(?:[\da-f]{2}:?){32}$/i, 'must be a SHA-256 fingerprint'),
   PROXMOX_TEST_TOKEN: required.refine((text) => parseToken(text), 'must have the form user@realm!id=secret'),
   PROXMOX_TEST_STORAGE: required,
+  PROXMOX_TEST_SECOND_STORAGE: z.string().optional(),
   PROXMOX_TEST_VMIDS: required
     .regex(/^[1-9]\d{2,8}-[1-9]\d{2,8}$/, 'must be a range, such as 70000-70199')
     .transform((text) => ({ first: Number(text.split('-')[0]), last: Number(text.split('-')[1]) }))
@@ -73,6 +78,7 @@ export function readSettings(environment: Readonly<Record<string, string | undef
     fingerprint: data.PROXMOX_TEST_FINGERPRINT,
     token: data.PROXMOX_TEST_TOKEN,
     storage: data.PROXMOX_TEST_STORAGE,
+    secondStorage: data.PROXMOX_TEST_SECOND_STORAGE,
     range: data.PROXMOX_TEST_VMIDS,
     shell: data.PROXMOX_TEST_SHELL,
   };

@@ -11,6 +11,7 @@ clusters:
       - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup] }
       - { id: local-lvm, type: lvmthin, options: { vgname: pve, thinpool: data } }
       - { id: files, type: dir, path: /mnt/files, content: [images] }
+      - { id: spare, type: dir, path: /mnt/spare, content: [images, rootdir] }
     users:
       - { id: root@pam, password: secret }
     tokens:

@@ -54,6 +54,16 @@ export interface NewTemplate extends Hardware {
   readonly pool?: string;
 }
 
+interface DiskMove {
+  /** The option that holds the disk, such as `scsi0`. */
+  readonly drive: string;
+  readonly storage: string;
+  /** Otherwise the old volume stays, as `unusedN`. */
+  readonly deletesSource: boolean;
+  /** What happens each time that the task is found running. */
+  readonly whileMoving?: () => Promise<void>;
+}
+
 interface Habits {
   readonly kind: GuestKind;
   /** What the policy's `namePattern` appends to the name of an original. */
@@ -187,7 +197,7 @@ export class Administrator {
 
   async delete(template: GuestAddress): Promise<void> {
     this.undo.noteRemoval([template.vmid]);
-    await this.#observer.excuse(template, () => this.#run(() => deleteGuest(this.lab.client, template)));
+    await this.#observer.excuse([template], () => this.#run(() => deleteGuest(this.lab.client, template)));
     this.#observer.remove(template);
   }
 
@@ -201,10 +211,33 @@ export class Administrator {
   /** Migrates an original or a replica. */
   async migrate<Moved extends GuestAddress>(guest: Moved, node: string): Promise<Moved> {
     this.#observer.move(guest, node);
-    await this.#observer.excuse(guest, () =>
+    await this.#observer.excuse([guest], () =>
       this.#run(() => migrateGuest(this.lab.client, guest, { target: node })),
     );
     return { ...guest, node };
+  }
+
+  /** Like `qm disk move` or `pct move-volume`. */
+  moveDisk(guest: GuestAddress, { drive, storage, deletesSource, whileMoving }: DiskMove): Promise<void> {
+    const [action, key] =
+      guest.kind === 'lxc' ? (['move_volume', 'volume'] as const) : (['move_disk', 'disk'] as const);
+    const path = buildPath('nodes', guest.node, guest.kind, guest.vmid, action);
+    const parameters = { [key]: drive, storage, delete: deletesSource };
+    const sleep = async (ms: number) => {
+      await whileMoving?.();
+      await this.wait(ms);
+    };
+    this.#observer.noteMovedDisk(guest);
+    this.#headline?.noteEdit();
+    return runTask({ ...this.#tasks, sleep }, () =>
+      this.lab.client.call({ method: 'POST', path, parameters, schema: upidSchema }),
+    );
+  }
+
+  /** Runs a command that removes replicas on purpose. Their nodes may lack the name until new ones arrive. */
+  takeAway(replicas: readonly GuestAddress[], remove: () => Promise<void>): Promise<void> {
+    this.#headline?.noteEdit();
+    return this.#observer.excuse(replicas, remove);
   }
 
   /** Detaches and deletes a VM's disk, and adds one of the same size with a new label, as the guide describes. */

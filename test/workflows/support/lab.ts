@@ -67,6 +67,8 @@ export interface Lab extends Labels {
   /** A storage and a bridge that each of the nodes has. */
   readonly storage: string;
   readonly bridge: string;
+  /** Another storage that each of the nodes has, if the workflow asks for one. */
+  readonly secondStorage?: string;
   /** The first of the `vmidsPerWorkflow` VMIDs that a workflow may use. Those that need simulated days use more. */
   readonly firstVmid: number;
   /** The start of each guest's name, which keeps workflows apart that share a cluster. */
@@ -134,6 +136,8 @@ export interface LabSettings {
   readonly hasTwoNodes?: boolean;
   /** Whether the storage is ZFS, where a template with linked clones cannot be deleted, instead of LVM-thin. */
   readonly hasZfs?: boolean;
+  /** Whether each node needs a second storage for guests. */
+  readonly hasSecondStorage?: boolean;
   /** Whether a link sends the templates to a second cluster with two nodes. */
   readonly hasLink?: boolean;
   /** Whether Template Hub builds a cloud image with the alias `cloud` before the workflow begins. */

@@ -100,12 +100,18 @@ export class Observer {
     );
   }
 
-  /** Runs a task by which a person takes a guest away from its node. */
-  async excuse({ vmid }: GuestAddress, task: () => Promise<void>): Promise<void> {
-    this.#leaving.add(vmid);
+  /** Records that people are giving an original other volumes with the same content, which renews its replicas. */
+  noteMovedDisk(guest: GuestAddress): void {
+    const original = this.#originals.find(({ vmid }) => vmid === guest.vmid);
+    if (original) this.#previous.noteGivenUp(original);
+  }
+
+  /** Runs a task by which a person takes guests away from their nodes. */
+  async excuse(guests: readonly GuestAddress[], task: () => Promise<void>): Promise<void> {
+    for (const { vmid } of guests) this.#leaving.add(vmid);
     await task();
     await this.#look();
-    this.#leaving.delete(vmid);
+    for (const { vmid } of guests) this.#leaving.delete(vmid);
   }
 
   abandon(name: string): void {

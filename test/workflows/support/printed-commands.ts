@@ -10,6 +10,10 @@ import { listRemovedVmids } from './undo-promise.ts';
 
 /** Throws if the command fails, or if the lab does not know it. */
 export async function paste(admin: Administrator, command: string): Promise<void> {
+  if (/^(qm disk move|pct move-volume) /.test(command)) {
+    await moveDisk(admin, command);
+    return;
+  }
   if (/^(qm|pct) /.test(command)) {
     await changeGuest(admin, command);
     return;
@@ -28,6 +32,14 @@ export async function paste(admin: Administrator, command: string): Promise<void
   admin.undo.noteRemoval(listRemovedVmids(command));
   const { code, stdout, stderr } = await admin.lab.runCommand(command);
   equal(code, 0, `"${command}" failed: ${stdout}${stderr}`);
+}
+
+async function moveDisk(admin: Administrator, command: string): Promise<void> {
+  const pattern = /^(qm|pct) \D+ (\d+) (\w+) (\S+)( --delete 1)? # as root on (\S+)$/;
+  const [, program, vmid, drive, storage, deletion, node] = pattern.exec(command) ?? [];
+  ok(drive && storage && node, `The lab cannot run "${command}"`);
+  const guest = { kind: program === 'qm' ? 'qemu' : 'lxc', node, vmid: Number(vmid) } as const;
+  await admin.moveDisk(guest, { drive, storage, deletesSource: deletion !== undefined });
 }
 
 async function changeGuest(admin: Administrator, command: string): Promise<void> {

@@ -13,6 +13,7 @@ import {
   configureCluster,
   listGuests,
   locations,
+  storages,
   token,
   type StorageKind,
 } from '../../campaigns/fault/sweep/world.ts';
@@ -26,6 +27,7 @@ import { createSimulatedLabels } from './simulated-labels.ts';
 import { createSimulation } from './simulation.ts';
 
 const minuteMs = 60_000;
+const secondStorage = 'spare';
 const archive = {
   storage: 'local',
   name: 'vztmpl/empty.tar.gz',
@@ -51,7 +53,7 @@ export interface SimulatedLab extends Lab {
 function buildWorld(
   moreNodes: readonly string[],
   storage: StorageKind,
-  { hasCloudImage, hasLink }: LabSettings,
+  { hasCloudImage, hasLink, hasSecondStorage }: LabSettings,
 ): WorldInput {
   const { nodes, users = [], tokens = [], acl = [], ...cluster } = buildCluster('lab', storage);
   const privileges = [...roles.TemplateHub, ...(hasCloudImage ? roles.TemplateHubBuilds : [])];
@@ -60,6 +62,10 @@ function buildWorld(
     : [];
   const lab = {
     ...cluster,
+    storages: [
+      ...(cluster.storages ?? []),
+      ...(hasSecondStorage ? [{ id: secondStorage, ...storages[storage] }] : []),
+    ],
     nodes: [...nodes, ...moreNodes.map((name) => ({ name }))],
     volumes: ['pve1', 'pve2', ...moreNodes].map((node) => ({ ...archive, node })),
     users: [...users, { id: server.user }],
@@ -86,6 +92,7 @@ export async function openSimulatedLab({
   hasTwoNodes = false,
   hasCloudImage = false,
   hasLink = false,
+  hasSecondStorage = false,
   hasZfs = false,
   storage = hasZfs ? 'zfs' : 'lvmthin',
   onRequest,
@@ -96,7 +103,7 @@ export async function openSimulatedLab({
   const images = mirror ? [await publishCloudImage(mirror, clock.now())] : [];
   const moreNodes = hasTwoNodes ? [] : ['pve3'];
   const simulator = createSimulator({
-    world: buildWorld(moreNodes, storage, { hasCloudImage, hasLink }),
+    world: buildWorld(moreNodes, storage, { hasCloudImage, hasLink, hasSecondStorage }),
     onRequest,
     clock,
     random,
@@ -140,6 +147,7 @@ export async function openSimulatedLab({
         }),
       listAlerts: () => installation.waitFor(commits.listAlerts()),
     },
+    secondStorage: hasSecondStorage ? secondStorage : undefined,
     firstVmid: 9000,
     containerArchive: `${archive.storage}:${archive.name}`,
     isOwnGuest,
