@@ -131,7 +131,7 @@ function adviseClass({ id, name }: Class, alternative: string): Advice {
 
 function describeClassMove({ nodes }: Class): string {
   const edit = nodes === '' ? '' : ", and remove the node from the class's nodes";
-  return `To keep the class, migrate these guests in Proxmox${edit}. Linked clones on ZFS or a directory need their disks moved to another storage first.`;
+  return `To keep the class, migrate these guests in Proxmox${edit}. Linked clones on ZFS or a directory must be detached first: delete their snapshots, and move their disks to another storage with --delete 1.`;
 }
 
 /** Returns the command that removes replicas, even if they are the last copies of their images. */
