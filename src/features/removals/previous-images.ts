@@ -200,12 +200,16 @@ async function choose(
       ? []
       : [[getStorageKey(storage), available - getReserveBytes(total, policy.reservePercent)] as const],
   );
+  const sizes = observation.storages.flatMap(({ total, ...storage }) =>
+    total ? [[getStorageKey(storage), total] as const] : [],
+  );
   const doubtful = await listDoubtfulCopies(input, replicas);
   return choosePreviousImage(
     replicas.map((row) => ({ ...describe({ ...row, ...times }), isDoubtful: doubtful.has(row.vmid) })),
     {
       previous: previous.map(describe),
       free: new Map(free),
+      total: new Map(sizes),
       current: measureDisks(observation, current),
       hasReplacement: replacement !== undefined,
       rebuildBytes: replacement ? sum(measureDisks(observation, [replacement.vmid]).values()) : 0,

@@ -20,6 +20,9 @@ export const maxPreviousImages = 10;
 /** A name keeps more images than this only on a storage with ample room (see `hasAmpleRoom`). */
 const basicPreviousImages = 3;
 
+/** A storage with this share of its size free above the reserve always has ample room. */
+const ampleShare = 1 / 4;
+
 /** An image that was replaced sooner than this was probably a failed attempt. */
 const minCurrentMs = 12 * 3_600_000;
 
@@ -178,6 +181,8 @@ export interface ChoiceFacts {
   readonly previous: readonly ImageCopy[];
   /** The free bytes above the reserve, by storage key. A storage without an entry is unlimited. */
   readonly free: ReadonlyMap<string, number>;
+  /** The size of each storage in bytes, by storage key. */
+  readonly total: ReadonlyMap<string, number>;
   /** The bytes of the current templates of all names, by storage key. */
   readonly current: ReadonlyMap<string, number>;
   /** Whether a rebuild has taken the image's place. */
@@ -250,11 +255,15 @@ function chooseReplica(
   return kept && { kept, dropped };
 }
 
-/** Returns whether all current templates on each storage of a replica would fit there twice more, above the reserve. */
-function hasAmpleRoom({ bytes }: ImageCopy, { free, current }: ChoiceFacts): boolean {
-  return [...bytes.keys()].every(
-    (storage) => (free.get(storage) ?? Infinity) >= 2 * (current.get(storage) ?? 0),
-  );
+/**
+ * Returns whether each storage of a replica has, above the reserve, a quarter of its size free, or room for all its current
+ * templates twice more. The latter alone would ask too much of LVM-thin, where templates count with their nominal sizes.
+ */
+function hasAmpleRoom({ bytes }: ImageCopy, { free, total, current }: ChoiceFacts): boolean {
+  return [...bytes.keys()].every((storage) => {
+    const room = free.get(storage) ?? Infinity;
+    return room >= ampleShare * (total.get(storage) ?? Infinity) || room >= 2 * (current.get(storage) ?? 0);
+  });
 }
 
 /** Sorts the failed attempts first, from the newest, and then the other images, from the oldest. */

@@ -24,6 +24,7 @@ function copy(vmid: number, storage = 'a', change: Partial<ImageCopy> = {}): Ima
 
 const attempt = (vmid: number) => copy(vmid, 'a', { currentSince: vmid * day - 60_000 });
 const room = (a: number, b: number) => ({ free: new Map(Object.entries({ a, b })) });
+const sizes = (a: number, b: number) => ({ total: new Map(Object.entries({ a, b })) });
 const pair = [copy(10), copy(11, 'b')];
 const nights = (count: number) => Array.from({ length: count }, (_, index) => copy(index));
 /** The current templates take 300 bytes on each storage, so they fit twice more on `b` only. */
@@ -59,6 +60,9 @@ test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped:
     { ...ample, previous: nights(3) },
     [10, 0],
   ],
+  ['a quarter of a storage is ample room', pair, { ...sizes(2001, 2000), previous: nights(3) }, [11]],
+  ['less is not', pair, { ...sizes(2001, 2001), previous: nights(3) }, [10, 0]],
+  ['the next rebuild must fit into that quarter', pair, { ...room(99, 99), ...sizes(300, 300) }, undefined],
   ['a deleted image stays with ample room', pair, { ...deleted, ...ample, previous: nights(9) }, [11]],
   ['it needs that room even as the first', [copy(10)], { ...deleted, ...ample }, undefined],
   ['it displaces none for space', pair, { ...deleted, previous: nights(3) }, undefined],
@@ -82,6 +86,7 @@ test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped:
   const choice = choosePreviousImage(replicas, {
     previous: [],
     ...room(500, 500),
+    ...sizes(10_000, 10_000),
     current: new Map(Object.entries({ a: 300, b: 300 })),
     hasReplacement: true,
     rebuildBytes: 100,
