@@ -39,6 +39,11 @@ async function openLab({
     rebuild,
     runAfter,
     listPrevious,
+    fillReplicaNodes: async (data: string) => {
+      const disks = [{ key: 'scsi0', storage: 'local-lvm', size: data, data }];
+      await lab.add(702, 'filler', { node: 'pve2', template: false, disks });
+      await lab.add(703, 'filler', { node: 'pve3', template: false, disks });
+    },
     listKeptBuilds: () =>
       listPrevious()
         .map(({ config }) => Number(config['cpuunits']))
@@ -184,10 +189,11 @@ test('orphans: remove leaves one copy of a deleted original for a week', async (
 });
 
 test('without ample room, orphans: remove leaves only a note', async () => {
-  const lab = await openLab({ size: '175G', policy: { orphans: 'remove' } });
+  const lab = await openLab({ size: '100G', policy: { orphans: 'remove' } });
+  await lab.fillReplicaNodes('240G');
   await lab.delete(500);
   await lab.runAfter(day);
-  expect(lab.guests()).toEqual([]);
+  expect(lab.guests().map(({ name }) => name)).toEqual(['filler', 'filler']);
   expect(await lab.listProblems()).toContainEqual(
     expect.objectContaining({ code: 'PREVIOUS_IMAGE_NOT_KEPT', severity: 'INFO' }),
   );
@@ -324,13 +330,15 @@ test('a name that only a previous image has is looked up like an unknown one', a
   expect(await lookUp('web-1')).toBe(await lookUp('never-built'));
 });
 
-test('one that has lost its disk is no problem, and expires', async () => {
+test('one that has lost its disk is a note, and expires', async () => {
   const lab = await openLab();
   await lab.rebuild();
   const { vmid, node } = lab.listPrevious()[0] ?? {};
   await lab.apply({ do: 'remove-volume', node, storage: 'local-lvm', name: `base-${vmid}-disk-0` });
   await lab.runAfter(day);
-  expect(await lab.listProblems()).toEqual([]);
+  expect(await lab.listProblems()).toMatchObject([
+    { code: 'PREVIOUS_IMAGE_UNRECOVERABLE', severity: 'INFO' },
+  ]);
   await lab.runAfter(7 * day);
   expect(lab.guests()).toHaveLength(3);
 });
@@ -358,16 +366,18 @@ test('a rebuild that its family retires needs no more room than any other', asyn
 });
 
 test('a retired version is no current template, so it needs no room for a rebuild', async () => {
-  const lab = await openLab({ size: '90G', families: [familyOf('web', { keep: { versions: 1 } })] });
+  const lab = await openLab({ size: '40G', families: [familyOf('web', { keep: { versions: 1 } })] });
+  await lab.fillReplicaNodes('260G');
   await lab.delete(500);
-  await lab.add(501, 'web-2', { disks: [{ key: 'scsi0', storage: 'local-lvm', size: '90G', data: '90G' }] });
+  await lab.add(501, 'web-2', { disks: [{ key: 'scsi0', storage: 'local-lvm', size: '40G', data: '40G' }] });
   await lab.runAfter(day);
   await lab.runAfter(hour);
   expect(lab.listKeptBuilds()).toEqual([1]);
 });
 
 test('the note about an image that went during a rebuild outlasts that rebuild', async () => {
-  const lab = await openLab({ size: '175G', policy: { orphans: 'remove' } });
+  const lab = await openLab({ size: '100G', policy: { orphans: 'remove' } });
+  await lab.fillReplicaNodes('240G');
   await lab.delete(500);
   await lab.runAfter(day);
   await lab.add(500, 'web-1');

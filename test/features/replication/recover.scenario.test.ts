@@ -197,13 +197,13 @@ test('if an unrelated template has the VMID, the first remedy recovers under ano
 });
 
 describe('the good image is not pushed out', () => {
-  /** A large template would not fit twice more on any node, so a name keeps only three images. */
+  /** No node has a quarter free, or room for a large template twice more, so a name keeps only three images. */
   async function openCrowdedLab() {
     const lab = await openLab();
     await lab.apply({
       do: 'set-storage',
       cluster: 'lab',
-      storage: { id: 'data', ...storages.lvmthin, total: '30G' },
+      storage: { id: 'data', ...storages.lvmthin, total: '80G', used: '45G' },
     });
     await lab.add(900, 'large', { disks: [{ key: 'scsi0', storage: 'data', size: '10G', data: '10G' }] });
     await lab.run();
