@@ -1,4 +1,5 @@
 /** The sentences with which the CLI, the dashboard and remedies say which copy becomes what. */
+import { endSentence } from './sentence.ts';
 
 interface Guest {
   readonly vmid: number;
@@ -31,6 +32,15 @@ export function describeRecovery(
 
 export function describeAdoption({ vmid, node }: Guest, name?: string): string {
   return `${vmid} on ${node} becomes the original${name ? ` ${name}` : ''}. It keeps its own VMID and node.`;
+}
+
+/** Returns a paragraph for each listed image that cannot be recovered. */
+export function describeUnrecoverableImages(
+  images: readonly { readonly copy: Guest; readonly unrecoverableReason: string | null }[],
+): string[] {
+  return images.flatMap(({ copy, unrecoverableReason: reason }) =>
+    reason === null ? [] : `The image in ${copy.vmid} cannot be recovered. ${endSentence(reason)}`,
+  );
 }
 
 /** Says how to choose between a deleted build and the images before it. Returns undefined if there is no such choice. */

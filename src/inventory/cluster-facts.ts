@@ -218,7 +218,10 @@ export function listBootIsos({ needs: { bootCds = [] }, disks }: GuestRequiremen
 }
 
 /** Returns those of the named storages that certainly do not exist. */
-async function findMissingStorages(request: FactsRequest, names: readonly string[]): Promise<string[]> {
+export async function findMissingStorages(
+  request: Pick<FactsRequest, 'client' | 'signal'>,
+  names: readonly string[],
+): Promise<string[]> {
   const storageNodes = await readStorageNodes(request, names);
   return unique(names).filter((name) => storageNodes.get(name)?.length === 0);
 }

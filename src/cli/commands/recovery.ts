@@ -1,5 +1,9 @@
 import type { Command } from 'commander';
-import { describeDeletedImages, describeRecovery } from '../../domain/recovery.ts';
+import {
+  describeDeletedImages,
+  describeRecovery,
+  describeUnrecoverableImages,
+} from '../../domain/recovery.ts';
 import { endSentence } from '../../domain/sentence.ts';
 import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
@@ -41,6 +45,7 @@ const imageFields = graphql(`
     until
     keptUntil
     isDeletedBuild
+    unrecoverableReason
     copy {
       vmid
       node
@@ -160,7 +165,7 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
     writeBlocks(context, [`To move the family back to ${name}:`, ...describeCommands(rollbacks)]);
 }
 
-/** Formats kept images as a table, and says so if the bad build may be among them. */
+/** Formats kept images as a table, and says which cannot be recovered and whether the bad build may be among them. */
 export function describeKeptImages(images: readonly ImageView[]): Block[] {
   const hasPools = new Set(images.map(({ copy }) => copy.pool)).size > 1;
   const rows = images.map(({ copy, since, until, keptUntil, isDeletedBuild }) => [
@@ -173,8 +178,8 @@ export function describeKeptImages(images: readonly ImageView[]): Block[] {
     keptUntil?.slice(0, 10) ?? null,
   ]);
   const table = createTable(['copy', 'node', 'pool', 'since (UTC)', 'until', 'size', 'last day'], rows);
-  const caution = describeDeletedImages(images);
-  return caution ? [table, createNote(styled('yellow', '!'), caution)] : [table];
+  const cautions = describeUnrecoverableImages(images).concat(describeDeletedImages(images) ?? []);
+  return [table, ...cautions.map((caution) => createNote(styled('yellow', '!'), caution))];
 }
 
 /** Shortens an ISO 8601 time to the form `Jan 31 02:00`. */

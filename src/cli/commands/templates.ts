@@ -145,13 +145,13 @@ function describePreviousImages({
   clusterId,
   keptImages,
 }: Awaited<ReturnType<typeof addKeptImages>>): Block[] {
-  const [first] = keptImages;
-  if (!first) return [];
+  if (keptImages.length === 0) return [];
+  const name = keptImages.find(({ unrecoverableReason }) => unrecoverableReason === null)?.name;
   return [
     '',
     'Previous images',
     ...describeKeptImages(keptImages),
-    `To get one back: template-hub template recover ${first.name} --cluster ${clusterId}`,
+    ...(name ? [`To get one back: template-hub template recover ${name} --cluster ${clusterId}`] : []),
   ];
 }
 

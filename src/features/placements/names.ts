@@ -149,6 +149,7 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
  * |            | An OUTDATED replica that is no carrier    | Its original was rebuilt       | `outdated` |
  * | Displaced  | `mustYield`                               | Its original was a bad build   | `namesake` |
  * | Old orphan | `hasLostName`                             | Its rebuild is a new version   | `outdated` |
+ * | Too late   | `wasReplacedWhileDamaged`                 | Its storage was added again    | `damaged`  |
  * | Current    | The state is not OUTDATED                 | Its original is unchanged      | none       |
  * | In channel | A carrier with `aliases`                  | `stable` points to its version | none       |
  * | Replaced   | A template on its node `replaces` it      | A new `deb-1` has arrived      | `outdated` |
@@ -164,6 +165,7 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   if (refusal) return refusalLabels[refusal]; // Refused
   if (guest.mustYield) return 'namesake'; // Displaced
   if (guest.state === 'ORPHANED' && !hasAliases && hasLostName(guest, onNode)) return 'outdated'; // Old orphan
+  if (!hasAliases && wasReplacedWhileDamaged(guest, onNode)) return 'damaged'; // Too late
   if (guest.state !== 'OUTDATED') return undefined; // Current
   if (isCarrier && hasAliases) return undefined; // In channel
   if (onNode.some((other) => replaces(other, guest))) return 'outdated'; // Replaced
@@ -186,6 +188,25 @@ function hasLostName(orphan: NamedGuest, onNode: readonly NamedGuest[]): boolean
 function isCurrentBearer(other: NamedGuest, { name, kind, pool }: NamedGuest): boolean {
   const isCurrent = other.state === 'PRESENT' && !findCloneRefusal(other);
   return isCurrent && other.policyName === name && other.kind === kind && (other.pool ?? pool) === pool;
+}
+
+/** A replica whose disk returns does not take its name back from its replacement. It is the surplus one. */
+function wasReplacedWhileDamaged(guest: NamedGuest, onNode: readonly NamedGuest[]): boolean {
+  return (
+    hasDamagedName(guest) &&
+    onNode.some((other) => other.assignedName === null && isCurrentBearer(other, guest))
+  );
+}
+
+/** Returns whether a template still has the name that it got when it lost a disk. */
+export function hasDamagedName({
+  vmid,
+  assignedName,
+}: {
+  vmid: number;
+  assignedName?: string | null;
+}): boolean {
+  return assignedName?.startsWith(`${refusalLabels.DISK_MISSING}-${vmid}-`) ?? false;
 }
 
 const refusalLabels: Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string> = {

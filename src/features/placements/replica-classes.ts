@@ -1,7 +1,7 @@
 /** Classifies a node's replicas of one original. The planner and the evaluation share this rule. It is pure. */
 import { isNewer } from '../../inventory/lineage/successors.ts';
 import type { AliasDemand } from './aliases/alias.ts';
-import { isAliasName } from './names.ts';
+import { hasDamagedName, isAliasName } from './names.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { canStandIn, type ProfiledOriginal } from './same-names.ts';
 import type { SnapshotTemplate } from './snapshot.ts';
@@ -94,7 +94,8 @@ export function countNeededReplicas({
 /**
  * Lists the replicas that a node does not need. A replica that has an alias is never surplus, even if the database
  * has lost its family. If the node needs more replicas than those, the ones with the lowest VMIDs are kept, because
- * lookups prefer them.
+ * lookups prefer them. A replica whose disk has returned never displaces its replacement, because its storage may have
+ * been added only so that it can be deleted.
  *
  * @param replicas - The node's intact and current replicas of one original, sorted by VMID.
  */
@@ -102,7 +103,9 @@ function listSurplusReplicas(replicas: readonly Replica[], facts: NodeFacts): Re
   if (facts.demand?.keepsReplicas) return [];
   const hasAlias = ({ vmid, assignedName }: Replica) =>
     facts.aliasHolders?.has(vmid) || (assignedName ? isAliasName(assignedName, vmid) : false);
-  const others = replicas.filter((replica) => !hasAlias(replica));
+  const others = replicas
+    .filter((replica) => !hasAlias(replica))
+    .toSorted((a, b) => Number(hasDamagedName(a)) - Number(hasDamagedName(b)));
   const holders = replicas.length - others.length;
   return others.slice(Math.max(0, countNeededReplicas(facts) - holders));
 }

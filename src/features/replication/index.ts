@@ -20,7 +20,7 @@ export {
 } from './plan/cluster-model.ts';
 export { findImageHolder, type ImageFacts } from './plan/last-copies.ts';
 export { findSourceBlocker, isRequested, postponedReason } from './plan/placement-rules.ts';
-export { findRecoveryBlocker } from './plan/recoverable.ts';
+export { explainRecoveryBlocker, findRecoveryBlocker } from './plan/recoverable.ts';
 export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
 export type {

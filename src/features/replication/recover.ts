@@ -34,7 +34,7 @@ import {
   type RecoveryDraft,
   type RecoveryFacts,
 } from './plan/recover.ts';
-import { findRecoveryBlocker } from './plan/recoverable.ts';
+import { explainRecoveryBlocker, findRecoveryBlocker } from './plan/recoverable.ts';
 import { listRecoveryWarnings } from './plan/recovery-differences.ts';
 import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 import { isReached } from './scan.ts';
@@ -155,12 +155,13 @@ async function checkBuild(engine: ReplicationRuntime, image: KeptImage): Promise
   } = image;
   const obstacle = findRecoveryBlocker(image, await readEvaluation(engine));
   if (obstacle === 'REVOKED')
-    throw refuseRecovery(name, 'Its build is revoked', 'from').suggest('template-hub family unrevoke');
+    throw refuseRecovery(name, explainRecoveryBlocker(obstacle, image), 'from').suggest(
+      'template-hub family unrevoke',
+    );
   if (obstacle === 'NEEDS_ADOPTION')
-    throw refuseRecovery(
-      name,
-      'Its family accepts only the build that was promoted or built, so adopt a copy instead',
-    ).suggest(`template-hub template adopt ${copy.vmid} --cluster ${copy.clusterId} --as-original`);
+    throw refuseRecovery(name, explainRecoveryBlocker(obstacle, image)).suggest(
+      `template-hub template adopt ${copy.vmid} --cluster ${copy.clusterId} --as-original`,
+    );
 }
 
 interface Recovery {

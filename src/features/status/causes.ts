@@ -173,6 +173,23 @@ export function attributeToCauses(problems: readonly Problem[]): Problem[] {
   });
 }
 
+/** The problems of a template that need no report, by the reason why its removal waits. */
+const supersededProblems: Partial<Record<ProblemCode, readonly ProblemCode[]>> = {
+  TEMPLATES_IN_USE: ['OUTDATED'],
+  STORAGE_REMOVED: ['OUTDATED', 'DISK_MISSING'],
+};
+
+/** Omits the drift of templates that only await their removal, because no run repairs them. */
+export function omitSupersededDrift(problems: readonly Problem[]): Problem[] {
+  const identify = ({ clusterId, vmid }: Problem, code: ProblemCode) => `${clusterId} ${vmid} ${code}`;
+  const superseded = new Set(
+    problems.flatMap(
+      (problem) => supersededProblems[problem.code]?.map((code) => identify(problem, code)) ?? [],
+    ),
+  );
+  return problems.filter((problem) => !superseded.has(identify(problem, problem.code)));
+}
+
 /** Withholds the remedies that start a run in a cluster that is paused, unreachable or without quorum. */
 export function omitFutileRuns(problems: readonly Problem[]): Problem[] {
   const halts = problems.filter(

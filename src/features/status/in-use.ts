@@ -27,10 +27,3 @@ export function describeInUse(template: TemplateInUse): Problem {
     remedy: { commands: [`template-hub ${details}`] },
   });
 }
-
-/** Omits the drift of such templates, because they have been replaced and no run repairs them. */
-export function omitDriftInUse(problems: readonly Problem[]): Problem[] {
-  const identify = ({ clusterId, vmid }: Problem) => `${clusterId} ${vmid}`;
-  const inUse = new Set(problems.filter((problem) => problem.code === code).map(identify));
-  return problems.filter((problem) => problem.code !== 'OUTDATED' || !inUse.has(identify(problem)));
-}

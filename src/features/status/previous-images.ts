@@ -1,15 +1,17 @@
-/** Status reports previous images only if one is removed before its date, or if space is short. */
+/** Status reports previous images only if one is removed before its date or cannot be recovered, or if space is short. */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile } from '../../inventory/lineage/profile.ts';
-import { computeKeptUntil } from '../../inventory/previous-images.ts';
+import { computeKeptUntil, hasExpired } from '../../inventory/previous-images.ts';
 import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { loadFamilyLookup } from '../families/index.ts';
 import { readEvaluation, type Evaluation } from '../placements/index.ts';
 import { listCountedImages, maxPreviousImages } from '../removals/index.ts';
+import { explainRecoveryBlocker, findRecoveryBlocker } from '../replication/index.ts';
 import { addSentence, type ProblemSource } from './problem.ts';
+import { readImagesOf } from './recoveries.ts';
 import { createRemoveRemedy } from './template-remedies.ts';
 
 /** Notes each image that was not kept or was displaced, for as long as it would have stayed. */
@@ -77,6 +79,26 @@ function explainLoss(kept: readonly TemplateRow[]): string {
   if (kept.length >= maxPreviousImages) return `a name keeps at most ${maxPreviousImages}. ${reach}`;
   return `no storage would have had enough room for later rebuilds. ${reach}. Free some space, or lower keepPreviousDays in the policy`;
 }
+
+/** Notes each previous image that cannot be recovered, until its date. */
+export const readUnrecoverableImages: ProblemSource = async (store, clusterIds, clock) => {
+  const evaluation = await readEvaluation({ store, clock });
+  const clusters = evaluation.clusters
+    .filter(({ id, previousImages }) => clusterIds.includes(id) && previousImages.length > 0)
+    .map(({ id }) => ({ clusterId: id }));
+  return (await readImagesOf(store.prisma, clusters)).flatMap((image) => {
+    const { copy, original, keptUntil } = image;
+    const blocker = findRecoveryBlocker(image, evaluation);
+    if (!blocker || keptUntil === null || hasExpired(image, clock.now())) return [];
+    const lastDay = keptUntil.toISOString().slice(0, 10);
+    return createProblem(copy, {
+      ...note,
+      code: 'PREVIOUS_IMAGE_UNRECOVERABLE',
+      title: 'Previous image not recoverable',
+      message: `A previous image of ${original.name}, kept on ${copy.node} until ${lastDay}, cannot be recovered. ${explainRecoveryBlocker(blocker, image)}`,
+    });
+  });
+};
 
 const spaceCodes = new Set<Problem['code']>(['NO_SPACE', 'NO_SPACE_ON_SOURCE', 'STORAGE_LOW']);
 

@@ -27,7 +27,9 @@ export function listStorageProblems({ id: clusterId, inactiveStorages }: Cluster
 /** Counts, for each storage, the replicas on it that the policy would put on another. Nothing moves them by itself. */
 export function listReplicasElsewhere(cluster: ClusterEvaluation): Problem[] {
   const { id: clusterId, policy, currentReplicas } = cluster;
-  const misplaced = currentReplicas.flatMap(({ node, storageNames }) => {
+  // A replica without its disk cannot be moved, and is replaced anyway.
+  const movable = currentReplicas.filter(({ integrity }) => integrity !== 'DISK_MISSING');
+  const misplaced = movable.flatMap(({ node, storageNames }) => {
     const target = node && getTargetStorage(policy, node);
     // An unknown storage has its own warning, and the replicas could not be made there.
     if (!node || !target || !cluster.storageNames.includes(target)) return [];

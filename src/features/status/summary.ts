@@ -8,14 +8,13 @@ import type { Store } from '../../store/store.ts';
 import { readEvaluation, type Evaluation } from '../placements/index.ts';
 import { aliasTopic } from './aliases.ts';
 import { buildTopic } from './builds.ts';
-import { attributeToCauses, groupProblems, omitFutileRuns } from './causes.ts';
+import { attributeToCauses, groupProblems, omitFutileRuns, omitSupersededDrift } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
 import { readEditedRuleProblems } from './edited-link-rules.ts';
 import { readExpiryProblems } from './expiry.ts';
 import { addRetries } from './failures.ts';
 import { readForeignHosts } from './hosts.ts';
 import { readHubProblems } from './hub.ts';
-import { omitDriftInUse } from './in-use.ts';
 import { operationTopic } from './operations.ts';
 import { listLinkProblems, placementTopic } from './placements.ts';
 import { offerPreviousImages } from './previous-images.ts';
@@ -136,7 +135,9 @@ async function readProblems(
     ...describeUnconfirmedPromotions(clusters.flatMap(({ unconfirmed }) => unconfirmed)),
     ...recorded.flat(),
   ]);
-  const causes = attributeToCauses(omitFutileRuns(omitDriftInUse(addRetries(all, clusters, clock.now()))));
+  const causes = attributeToCauses(
+    omitFutileRuns(omitSupersededDrift(addRetries(all, clusters, clock.now()))),
+  );
   const named = await addTemplateNames(store, evaluation, await withholdUnseenDeletions(store, causes));
   const grouped = groupProblems(named.sort(compareProblems));
   return addStates(

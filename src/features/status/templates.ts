@@ -23,7 +23,7 @@ import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
 import { readStorageSuggestions } from './lost-storages.ts';
 import { readMergedOriginals } from './merged-originals.ts';
-import { readUnkeptImages } from './previous-images.ts';
+import { readUnkeptImages, readUnrecoverableImages } from './previous-images.ts';
 import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
 import { readImagesOf, suggestReplacement } from './recoveries.ts';
 import { readSharedNames } from './shared-names.ts';
@@ -266,6 +266,7 @@ export const templateTopic: Topic = {
     readLostOriginals,
     readSharedNames,
     readUnkeptImages,
+    readUnrecoverableImages,
     readMergedOriginals,
     readClassBaseReplicas,
     readDeletedClassBases,

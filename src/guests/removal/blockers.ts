@@ -1,5 +1,6 @@
 import type { Reason } from '../../domain/reason.ts';
 import { readRegularName } from '../../inventory/assigned-name.ts';
+import { findMissingStorages } from '../../inventory/cluster-facts.ts';
 import { fingerprintGeneration } from '../../inventory/lineage/generation.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
@@ -35,13 +36,16 @@ export async function checkRemoval(check: RemovalCheck): Promise<Reason<Deletion
 async function readFacts(check: RemovalCheck): Promise<RemovalFacts> {
   const { client, guest, stop, halfMade = false, ignoreClones = false, signal } = check;
   const { address, config } = guest;
-  const [{ status, haManaged }, haResources = [], jobs, clones, isStale] = await Promise.all([
-    getGuestStatus(client, address, { signal }),
-    ignoreUnsupported(listHaResources(client, { signal })),
-    listJobs(check),
-    check.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, guest) : []),
-    hasStaleLock(check, guest),
-  ]);
+  const [{ status, haManaged }, haResources = [], jobs, clones, isStale, removedStorages] = await Promise.all(
+    [
+      getGuestStatus(client, address, { signal }),
+      ignoreUnsupported(listHaResources(client, { signal })),
+      listJobs(check),
+      check.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, guest) : []),
+      hasStaleLock(check, guest),
+      listRemovedStorages(check),
+    ],
+  );
   const running = status === 'running';
   const needed = [requiredTo.createGuests, ...(running && stop ? [requiredTo.startGuests] : [])];
   const unprotect = halfMade && config.protection ? [requiredTo.clearProtection] : [];
@@ -50,6 +54,7 @@ async function readFacts(check: RemovalCheck): Promise<RemovalFacts> {
     isProtected: config.protection && !halfMade,
     haManaged: haManaged || haResources.includes(address.vmid),
     jobs,
+    removedStorages,
     clones,
     running,
     stop,
@@ -70,6 +75,16 @@ async function findMissingPrivileges(
 async function listJobs({ client, guest, signal }: RemovalCheck): Promise<string[]> {
   const jobs = (await ignoreUnsupported(listReplicationJobs(client, { signal }))) ?? [];
   return jobs.map(({ id }) => id).filter((id) => id.startsWith(`${guest.address.vmid}-`));
+}
+
+/**
+ * Proxmox deletes a VM whose storage was removed, but not a container, even if the volume is an unused one. It fails
+ * only after it has deleted the volumes before that one (`destroy_lxc_container` in pve-container).
+ */
+async function listRemovedStorages({ client, guest, signal }: RemovalCheck): Promise<string[]> {
+  if (guest.address.kind !== 'lxc') return [];
+  const names = guest.config.disks.flatMap(({ storage }) => storage ?? []);
+  return (await ignoreUnsupported(findMissingStorages({ client, signal }, names))) ?? [];
 }
 
 /** Awaits a request, and returns undefined if Proxmox denies or does not support it. */
@@ -120,6 +135,7 @@ export type DeletionBlockerCode =
   | 'PROTECTED'
   | 'HA_MANAGED'
   | 'REPLICATION_JOB'
+  | 'STORAGE_REMOVED'
   | 'HAS_LINKED_CLONES'
   | 'RUNNING'
   | 'FORBIDDEN'
@@ -134,6 +150,8 @@ export interface RemovalFacts {
   haManaged: boolean;
   /** IDs of the guest's Proxmox storage replication jobs. */
   jobs: readonly string[];
+  /** The storages that Proxmox needs to delete the guest, and that no longer exist. */
+  removedStorages: readonly string[];
   /** VMIDs of the guest's linked clones. */
   clones: readonly number[];
   running: boolean;
@@ -155,7 +173,13 @@ export interface LockFacts {
  * checked first and never overridden, because they show that an administrator wants to keep the guest.
  */
 export function findDeletionBlocker(facts: RemovalFacts): Reason<DeletionBlockerCode> | undefined {
-  return findProtection(facts) ?? findUse(facts) ?? findPrivilegeBlocker(facts) ?? findLock(facts);
+  return (
+    findProtection(facts) ??
+    findStorageBlocker(facts) ??
+    findUse(facts) ??
+    findPrivilegeBlocker(facts) ??
+    findLock(facts)
+  );
 }
 
 function findProtection({
@@ -178,6 +202,15 @@ function findProtection({
   const commands = jobs.map((job) => `pvesr delete ${job}`).join(' && ');
   const message = `Guest ${vmid} on ${node} has a replication job. To allow its removal, run: ${commands}`;
   return { code: 'REPLICATION_JOB', message };
+}
+
+function findStorageBlocker({
+  address,
+  removedStorages,
+}: RemovalFacts): Reason<DeletionBlockerCode> | undefined {
+  if (removedStorages.length === 0) return undefined;
+  const message = `Proxmox cannot delete container ${address.vmid} while it has a volume on a removed storage. To allow its removal, add storage ${removedStorages.join(' and ')} again.`;
+  return { code: 'STORAGE_REMOVED', message };
 }
 
 function findUse({ address, clones, running, stop }: RemovalFacts): Reason<DeletionBlockerCode> | undefined {

@@ -109,10 +109,14 @@ function checkStorages(
   // A migration writes the target's storages into the configuration before it moves that file.
   if (!details || details.lock === 'migrate' || unlisted.length === 0) return undefined;
   if (!storageNodes) return { ...template, details: { ...details, missingDisks: null } };
-  const missingDisks = unlisted.flatMap(({ drive, storage }) => {
+  const missingDisks = [...Map.groupBy(unlisted, ({ storage }) => storage)].flatMap(([storage, disks]) => {
     const nodes = storageNodes.get(storage);
     if (nodes === undefined || nodes.includes(node)) return [];
-    return `${drive} (storage ${storage} ${nodes.length === 0 ? 'no longer exists' : `is not available on ${node}`})`;
+    const cause =
+      nodes.length === 0
+        ? 'no longer exists; adding it again restores access'
+        : `is not available on ${node}`;
+    return `${disks.map(({ drive }) => drive).join(' and ')} (storage ${storage} ${cause})`;
   });
   return missingDisks.length === 0 ? undefined : { ...template, details: { ...details, missingDisks } };
 }

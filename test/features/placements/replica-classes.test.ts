@@ -13,6 +13,7 @@ const oneAlias = { count: 1, ownNode: 1, everyNode: false };
 
 test.each<[string, Partial<NodeFacts>, { vmid: number; assignedName?: string }[], number[]]>([
   ['a node needs one replica', {}, plain, [2]],
+  ['one that was damaged gives way', {}, [{ vmid: 1, assignedName: 'damaged-1-debian' }, { vmid: 2 }], [1]],
   ['a node with the original needs none', { hasOriginal: true }, plain, [1, 2]],
   ['an alias needs one next to the original', { hasOriginal: true, demand: oneAlias }, plain, [2]],
   ['each alias needs one', { demand: { ...oneAlias, count: 2 } }, plain, []],

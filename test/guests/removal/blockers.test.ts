@@ -8,6 +8,7 @@ function buildFacts(change: Partial<RemovalFacts> = {}): RemovalFacts {
     isProtected: false,
     haManaged: false,
     jobs: [],
+    removedStorages: [],
     clones: [],
     running: false,
     stop: true,
@@ -26,6 +27,7 @@ describe('findDeletionBlocker', () => {
     ['PROTECTED', { isProtected: true }, /qm set 10001 --protection 0$/],
     ['HA_MANAGED', { haManaged: true }, /ha-manager remove vm:10001$/],
     ['REPLICATION_JOB', { jobs: ['10001-0'] }, /pvesr delete 10001-0$/],
+    ['STORAGE_REMOVED', { removedStorages: ['old'], clones: [10002] }, /add storage old again/],
     ['HAS_LINKED_CLONES', { clones: [10002, 10003] }, /10002, 10003/],
     ['RUNNING', { running: true, stop: false }, /is running/],
     [

@@ -1,4 +1,5 @@
 /** Loads and describes kept images, for their list and for the dialog that recovers one. */
+import { describeUnrecoverableImages } from '../../../domain/recovery.ts';
 import { send } from '../../live/client.ts';
 import { graphql, type ResultOf, type VariablesOf } from '../../live/graphql.ts';
 import { useLiveQuery } from '../../live/queries.ts';
@@ -11,6 +12,7 @@ const keptImagesDocument = graphql(`
       until
       keptUntil
       isDeletedBuild
+      unrecoverableReason
       copy {
         vmid
         node
@@ -32,7 +34,24 @@ export function useKeptImages(variables: VariablesOf<typeof keptImagesDocument>)
   return { ...state.value, refetch };
 }
 
+export function isRecoverable({ unrecoverableReason }: KeptImage): boolean {
+  return unrecoverableReason === null;
+}
+
+export function UnrecoverableReasons({ images }: { images: readonly KeptImage[] }) {
+  return (
+    <>
+      {describeUnrecoverableImages(images).map((reason) => (
+        <p key={reason} class="notice warn">
+          {reason}
+        </p>
+      ))}
+    </>
+  );
+}
+
 export function ImageTag({ image }: { image: KeptImage }) {
+  if (!isRecoverable(image)) return <span class="tag warn">Not recoverable</span>;
   return image.isDeletedBuild ? <span class="tag warn">Deleted build</span> : null;
 }
 

@@ -3,7 +3,14 @@ import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Card } from '../../components/page.tsx';
 import { canActAs } from '../../live/session.ts';
 import { formatBytes } from '../../texts/format.ts';
-import { formatCopy, formatMoment, ImageTag, type KeptImage } from './image-parts.tsx';
+import {
+  formatCopy,
+  formatMoment,
+  ImageTag,
+  isRecoverable,
+  UnrecoverableReasons,
+  type KeptImage,
+} from './image-parts.tsx';
 import { RecoverSheet } from './recover-sheet.tsx';
 
 const columns: readonly Column<KeptImage>[] = [
@@ -21,21 +28,23 @@ const columns: readonly Column<KeptImage>[] = [
   { name: 'Kept until', isNumeric: true, render: ({ keptUntil }) => formatMoment(keptUntil) },
 ];
 
-/** Lists the images from which a template can be recovered, if there are any. */
+/** Lists the images that are kept for a template, if there are any. */
 export function KeptImages({ clusterId, images }: { clusterId: string; images: readonly KeptImage[] }) {
   const [chosen, choose] = useState<KeptImage>();
   if (images.length === 0) return null;
   const actions: Column<KeptImage> = {
     name: 'Actions',
     isActions: true,
-    render: (image) => (
-      <button type="button" aria-label={`Recover from ${image.copy.vmid}`} onClick={() => choose(image)}>
-        Recover
-      </button>
-    ),
+    render: (image) =>
+      isRecoverable(image) && (
+        <button type="button" aria-label={`Recover from ${image.copy.vmid}`} onClick={() => choose(image)}>
+          Recover
+        </button>
+      ),
   };
   return (
     <Card title="Previous images">
+      <UnrecoverableReasons images={images} />
       <DataTable
         label="Previous images"
         rows={images}

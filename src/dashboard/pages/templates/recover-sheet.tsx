@@ -7,7 +7,15 @@ import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
-import { formatCopy, formatMoment, ImageTag, useKeptImages, type KeptImage } from './image-parts.tsx';
+import {
+  formatCopy,
+  formatMoment,
+  ImageTag,
+  isRecoverable,
+  UnrecoverableReasons,
+  useKeptImages,
+  type KeptImage,
+} from './image-parts.tsx';
 
 const recoverDocument = graphql(
   mutation(
@@ -16,7 +24,7 @@ const recoverDocument = graphql(
   ),
 );
 
-/** The values with which the dialog opens. Without `from`, the first image is selected. */
+/** The values with which the dialog opens. Without `from`, the first recoverable image is selected. */
 interface Suggestion {
   readonly name: string;
   readonly from?: number | null;
@@ -45,7 +53,7 @@ function RecoverForm({
 }: RecoverSheetProps & { images: readonly KeptImage[] }) {
   const { name } = suggestion;
   const { route } = useLocation();
-  const [from, setFrom] = useState(suggestion.from ?? images[0]?.copy.vmid);
+  const [from, setFrom] = useState(suggestion.from ?? images.find(isRecoverable)?.copy.vmid);
   const [vmid, setVmid] = useState(String(suggestion.vmid ?? ''));
   const [node, setNode] = useState(suggestion.node ?? '');
   const [pool, setPool] = useState('');
@@ -125,6 +133,7 @@ function ImageChoice({ images, value, change }: ImageChoiceProps) {
           <input
             type="radio"
             name="from"
+            disabled={!isRecoverable(image)}
             checked={image.copy.vmid === value}
             onChange={() => change(image.copy.vmid)}
           />
@@ -136,6 +145,7 @@ function ImageChoice({ images, value, change }: ImageChoiceProps) {
           </span>
         </label>
       ))}
+      <UnrecoverableReasons images={images} />
     </div>
   );
 }

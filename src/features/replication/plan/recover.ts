@@ -26,6 +26,7 @@ import { requiredTo } from '../../../proxmox/privileges.ts';
 import { isOwnTag, type ReplicationPolicy } from '../../placements/index.ts';
 import type { RecoveryChoice, RecoveryTarget } from '../types.ts';
 import type { ObservedPlanTemplate } from './cluster-model.ts';
+import { explainChangedCopy } from './recoverable.ts';
 import { chooseRecoveryRoute, listCopyOmissions } from './recovery-differences.ts';
 import { toRouteOptions, type CopyRoute } from './routes.ts';
 
@@ -151,11 +152,7 @@ export function draftRecovery(
       `${template} cannot be read. Check that node ${source.node} is online`,
     );
   const { kind, vmid, node, details } = observed;
-  if (!isUnchangedCopy(source))
-    return blockedBy(
-      'SOURCE_CHANGED',
-      `${template} is not an unchanged copy. ${source.integrityDetail ?? 'It was edited in Proxmox'}`,
-    );
+  if (!isUnchangedCopy(source)) return blockedBy('SOURCE_CHANGED', explainChangedCopy(source));
   const storages = createStorageMap(observation.storages);
   const layout = resolveCopySource({ kind, node, disks: details.disks }, storages);
   if ('reason' in layout) return layout;

@@ -1,5 +1,8 @@
 /** Decides whether a kept image can be recovered. The list of images, the command and the remedies share this rule. */
+import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import { isUnchangedCopy, type KeptImage } from '../../../inventory/kept-images.ts';
+import { isIntactCopy } from '../../../inventory/previous-images.ts';
+import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { latestChannel, type Evaluation } from '../../placements/index.ts';
 
 /**
@@ -21,6 +24,21 @@ export function findRecoveryBlocker(image: Image, facts: FamilyFacts): RecoveryB
   if (image.hasRevocation) return 'REVOKED';
   if (needsAdoption(image, facts)) return 'NEEDS_ADOPTION';
   return image.copies.some(isUnchangedCopy) ? undefined : 'CHANGED';
+}
+
+/** Says why an image cannot be recovered, without a final period. */
+export function explainRecoveryBlocker(blocker: RecoveryBlocker, { copies }: Image): string {
+  if (blocker === 'REVOKED') return 'Its build is revoked';
+  if (blocker === 'NEEDS_ADOPTION')
+    return 'Its family accepts only the build that was promoted or built, so adopt a copy instead';
+  return copies.map(explainChangedCopy).join('. ');
+}
+
+/** Says why a copy fails `isUnchangedCopy`, without a final period. */
+export function explainChangedCopy(copy: TemplateRow): string {
+  const finding = copy.integrity === 'DISK_MISSING' ? 'cannot be cloned' : 'is not an unchanged copy';
+  const detail = isIntactCopy(copy) ? null : copy.integrityDetail;
+  return `${formatTemplate(copy)} ${finding}. ${detail ?? 'It was edited in Proxmox'}`;
 }
 
 function needsAdoption({ copies, damagedOriginal }: Image, { built, families }: FamilyFacts): boolean {

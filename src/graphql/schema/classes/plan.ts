@@ -37,6 +37,7 @@ const ClassKeepReason = defineEnum('ClassKeepReason', {
     PROTECTED: 'The guest has protection enabled.',
     HA_MANAGED: 'The guest is managed by Proxmox HA.',
     REPLICATION_JOB: 'The guest has a Proxmox storage replication job.',
+    STORAGE_REMOVED: 'The container has a volume on a storage that was removed.',
     HAS_LINKED_CLONES: 'Linked clones depend on this guest.',
     RUNNING: 'The guest is running.',
     FORBIDDEN: 'The Proxmox account does not have a privilege that is required to remove the guest.',

@@ -1,5 +1,6 @@
 import { readEvaluation } from '../../../features/placements/index.ts';
 import {
+  explainRecoveryBlocker,
   findRecoveryBlocker,
   type RecoveryPlan,
   type RecoveryResult,
@@ -15,7 +16,11 @@ import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { TemplateRef } from './types.ts';
 
-const KeptImageRef = builder.objectRef<KeptImage>('KeptImage').implement({
+interface ListedImage extends KeptImage {
+  readonly unrecoverableReason?: string;
+}
+
+const KeptImageRef = builder.objectRef<ListedImage>('KeptImage').implement({
   description: 'An image that only copies still hold: a previous image, or that of a deleted original.',
   fields: (t) => ({
     name: t.string({ description: 'Name of its original.', resolve: ({ original }) => original.name }),
@@ -41,6 +46,10 @@ const KeptImageRef = builder.objectRef<KeptImage>('KeptImage').implement({
       nullable: true,
       description: 'When a previous image expires. Null for the image of a deleted original.',
     }),
+    unrecoverableReason: t.exposeString('unrecoverableReason', {
+      nullable: true,
+      description: 'Why a previous image cannot be recovered. Null if the last scan found no obstacle.',
+    }),
   }),
 });
 
@@ -56,13 +65,18 @@ builder.queryField('keptImages', (t) =>
       }),
     },
     description:
-      'Lists the images from which `recoverTemplate` can make an original again, the newest first. Deleted builds come last.',
+      'Lists the images from which `recoverTemplate` can make an original again, the newest first. Deleted builds come last. A previous image that cannot be recovered is listed with its `unrecoverableReason`.',
     resolve: async (_parent, { clusterId, name, vmid }, context) => {
       const { prisma } = context;
       await requireCluster(prisma, { clusterId });
       const evaluation = await readEvaluation(context);
       const images = (await readKeptImages(prisma, clusterId))
-        .filter((image) => !findRecoveryBlocker(image, evaluation))
+        .flatMap((image): ListedImage | [] => {
+          const blocker = findRecoveryBlocker(image, evaluation);
+          if (!blocker) return image;
+          if (image.keptUntil === null) return [];
+          return { ...image, unrecoverableReason: explainRecoveryBlocker(blocker, image) };
+        })
         .filter(({ original }) => !isDefined(name) || original.name === name);
       if (!isDefined(vmid)) return images;
       const rows = await prisma.template.findMany({ where: { clusterId, vmid } });
