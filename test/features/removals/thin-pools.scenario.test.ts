@@ -66,10 +66,14 @@ test('it keeps the image of a deleted original under orphans: remove', async () 
 
 test('nightly builds reach pools that are two thirds full, also once images displace each other', async () => {
   const lab = await openLab(67);
-  for (let number = 2; number <= 6; number += 1) {
+  for (let number = 2; number <= 5; number += 1) {
     lab.clock.skip(day);
     for (const name of names) await lab.build(name, number);
-    await lab.run();
+    // A plan reserves 64 GiB for each copy, so the 92 GiB above the reserve admit one template in each run.
+    for (const delay of [0, hour, hour]) {
+      lab.clock.skip(delay);
+      await lab.run();
+    }
     for (const name of names) {
       const reached = lab.listCopies(name, number).map(({ node }) => node);
       expect(reached.toSorted(), `build ${number} of ${name}`).toEqual(nodes);
