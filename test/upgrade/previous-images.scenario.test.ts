@@ -1,7 +1,9 @@
-/** Continues from the three previous images that 0.9.0 has kept in `record-previous-images.ts`. */
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { querySql } from '../store/support/release-databases.ts';
+/** Continues from the three previous images that 0.9.0 has kept in `record-previous-images.ts`. */
+import { driveUntil } from '../support/environment/drive-until.ts';
+import { moveDisks } from '../support/storage-maintenance.ts';
 import { loadRelease } from './support/load-release.ts';
 import { upgradeSite } from './support/upgrade-site.ts';
 
@@ -30,5 +32,26 @@ test('previous images keep their dates, and a fourth displaces none', async () =
 
   await site.settle(4 * 24);
   expect(listKept()).toEqual(new Set(['night-2', 'night-3', 'night-4']));
+  expect(await site.listWarnings()).toEqual([]);
+});
+
+test('copies that were moved during the upgrade stay intact', async () => {
+  const { site, recordedGuests } = await upgradeSite(release, async (simulator, clock) => {
+    const control = (step: Parameters<typeof simulator.control>[0]) =>
+      driveUntil(clock, [], { promise: simulator.control(step) });
+    await control({ do: 'set-storage', storage: { id: 'new', type: 'lvmthin', content: ['images'] } });
+    const copies = simulator
+      .state()
+      .clusters.flatMap(({ guests }) => guests)
+      .filter(({ vmid }) => vmid !== 500);
+    for (const { vmid } of copies)
+      for (const storage of ['new', 'data']) await moveDisks({ simulator, control }, { vmid, storage });
+  });
+  await site.settle(1);
+
+  const query = '{ result: keptImages(clusterId: "lab") { copy { integrity state } } }';
+  const intact = { copy: { integrity: 'VERIFIED', state: 'PREVIOUS' } };
+  expect(await site.hub.query(query, {}, z.unknown())).toEqual([intact, intact, intact]);
+  expect(site.listGuests()).toHaveLength(recordedGuests.length);
   expect(await site.listWarnings()).toEqual([]);
 });

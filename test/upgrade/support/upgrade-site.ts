@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { worldSchema } from '../../../src/simulator/world/schema.ts';
-import { openNamesakeSite } from '../../features/placements/support/namesake-site.ts';
+import { openNamesakeSite, type SiteOptions } from '../../features/placements/support/namesake-site.ts';
 import { readReleaseFile } from '../../store/support/release-databases.ts';
 import { openTestStore } from '../../support/database.ts';
 import { loadRelease } from './load-release.ts';
@@ -10,14 +10,14 @@ import { loadRelease } from './load-release.ts';
 const stateSchema = z.object({ now: z.number(), world: worldSchema });
 
 /** Starts a server on the database and the cluster that a release has left in a namesake site. */
-export async function upgradeSite(release: string) {
+export async function upgradeSite(release: string, beforeStart?: SiteOptions['beforeStart']) {
   const { url, file } = await loadRelease(release);
   const store = await openTestStore({ url, upgrade: true });
   await store.prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
   await store.close();
   const state = stateSchema.parse(JSON.parse(readReleaseFile(release, 'sqlite.json')));
   const files = { database: readFileSync(file), backup: Buffer.alloc(0) };
-  const site = await openNamesakeSite({ recorded: { ...state, files } });
+  const site = await openNamesakeSite({ recorded: { ...state, files }, beforeStart });
   onTestFinished(() => site.hub.close());
   return { site, recordedGuests: state.world.clusters.flatMap(({ guests }) => guests) };
 }

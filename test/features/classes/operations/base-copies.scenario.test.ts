@@ -3,6 +3,7 @@ import { defaultVmidRange } from '../../../../src/domain/defaults.ts';
 import type { BaseCopyResult } from '../../../../src/features/classes/index.ts';
 import { createClassService } from '../../../../src/features/classes/service.ts';
 import { createTestEnvironment, silentLogger } from '../../../support/environment/environment.ts';
+import { moveDisks } from '../../../support/storage-maintenance.ts';
 import { buildClassWorld, clusterId, createGuestInput, original } from '../support/class-world.ts';
 
 const base = 9100;
@@ -134,6 +135,25 @@ test('replaces the copies of a rebuilt base', async () => {
   expect(await finish(await register())).toBe('SUCCEEDED');
   expect(describeCopies()).toEqual(everywhere);
   expect(listCopies().filter(({ vmid }) => old.includes(vmid))).toEqual([]);
+});
+
+test.each([true, false])('a moved base keeps its plan and its copies (marker: %s)', async (writeMarker) => {
+  const { lab, server, drive, register, finish, listCopies, describeCopies, classes, created } = await open();
+  const { simulator } = lab;
+  const control = (step: Parameters<typeof simulator.control>[0]) => drive(simulator.control(step));
+  const renumber = async (vmid: number) => {
+    for (const storage of ['thin', 'data']) await moveDisks({ simulator, control }, { vmid, storage });
+  };
+  const planned = await register({ writeMarker });
+  await renumber(base);
+  expect(await finish(planned)).toBe('SUCCEEDED');
+
+  for (const { vmid } of [{ vmid: base }, ...listCopies()]) await renumber(vmid);
+  await drive(server.replicator.scan(clusterId));
+  expect((await register({ writeMarker })).plan).toMatchObject({ create: [], remove: [] });
+  expect(describeCopies()).toEqual(everywhere);
+  await finish(await drive(classes.deleteClass({ classId: created.id, trigger: 'MUTATION' })));
+  expect(describeCopies()).toEqual([]);
 });
 
 test('copies nothing if the base is rebuilt after planning', async () => {

@@ -1,6 +1,6 @@
 /** A server with default settings, beside clusters in which people give several templates the same name. */
 import { z } from 'zod';
-import { createSimulator } from '../../../../src/simulator/simulator.ts';
+import { createSimulator, type Simulator } from '../../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { Installation, type DatabaseFiles } from '../../../campaigns/fault/support/installation.ts';
 import { slowPolls } from '../../../campaigns/fault/support/slow-polls.ts';
@@ -25,6 +25,8 @@ export interface SiteOptions {
   readonly moreEdgeNodes?: readonly string[];
   /** Continues where a release has stopped. `now` is in epoch milliseconds. */
   readonly recorded?: { world: WorldInput; now: number; files: DatabaseFiles };
+  /** Changes the clusters while no server is running. */
+  readonly beforeStart?: (simulator: Simulator, clock: ManualClock) => Promise<void>;
 }
 
 export type NamesakeSite = Awaited<ReturnType<typeof openNamesakeSite>>;
@@ -44,6 +46,7 @@ export async function openNamesakeSite(options: SiteOptions = {}) {
   const random = createRandom(recorded ? 2 : 1);
   const world = recorded?.world ?? buildWorld(options);
   const simulator = createSimulator({ world, clock, random });
+  await options.beforeStart?.(simulator, clock);
   const link = { from: 'lab', to: 'edge', token, templates: { include: { names: ['*'] } } };
   const hub = new Installation({
     ...slowPolls,
