@@ -82,27 +82,26 @@ test('an ambiguous or unknown name is an error that gives the choices', async ()
   });
 });
 
-test('a name shows a deleted original, but selects its last copies only at a prompt', async () => {
+test('a name shows a deleted original, and selects all but its last copy', async () => {
   const lab = await openLab();
   await lab.run('--vmid', '9100');
   await lab.delete(9100);
-  for (const flags of ['--yes', '--yes --exclude-sources'])
-    expect(await lab.fail(`replicate remove ${flags} --source noble`)).toMatchObject({
-      error: { code: 'TEMPLATE_NOT_FOUND' },
-    });
   expect(await lab.json('replicate remove --dry-run --source noble')).toMatchObject({
-    remove: [{ node: 'pve2' }, { node: 'pve3' }],
+    remove: [{ node: 'pve3' }],
+    remaining: [{ code: 'LAST_COPY', guests: [{ node: 'pve2' }] }],
   });
   expect(await lab.json('template show noble')).toMatchObject([{ vmid: 9100, state: 'MISSING' }]);
   await lab.add(9100, 'firewall');
   await lab.json('replicate remove --yes --source firewall');
   expect(lab.listReplicas()).toEqual(['noble-replica pve2', 'noble-replica pve3']);
   await lab.run('--vmid', '9100');
-  expect(await lab.fail('replicate remove --yes --source noble')).toMatchObject({
-    error: { code: 'TEMPLATE_NOT_FOUND' },
-  });
   await lab.drive(confirmInProcess(['replicate', 'remove', '--source', 'noble'], 'lab', lab));
-  expect(lab.listReplicas()).toEqual(['firewall-replica pve2', 'firewall-replica pve3']);
+  await lab.json('replicate remove --yes --source noble');
+  expect(lab.listReplicas()).toEqual([
+    'firewall-replica pve2',
+    'firewall-replica pve3',
+    'noble-replica pve2',
+  ]);
 });
 
 test('the name of deleted originals in different pools selects nothing', async () => {
@@ -164,7 +163,7 @@ test('two clusters: the copies of a deleted original select its cluster', async 
   expect(await lab.json('template recover jammy --node edge1 --dry-run')).toMatchObject({ vmid: 9200 });
   expect(await lab.json('replicate remove --source 9200 --dry-run')).toMatchObject({
     clusterId: 'edge',
-    remove: [{ node: 'edge2' }],
+    remaining: [{ code: 'LAST_COPY', guests: [{ node: 'edge2' }] }],
   });
   await lab.add(9300, 'jammy');
   expect(await lab.fail('template recover jammy --yes')).toMatchObject({ error: { code: 'NAME_AMBIGUOUS' } });

@@ -80,6 +80,16 @@ test('the replicas of a deleted original stay in the matrix until the problem re
   await expect
     .poll(() => overview.locator('button.danger:not(.primary)', { hasText: 'Remove replicas' }).count())
     .toBe(2);
+  const protect = async (protection: string | null) => {
+    for (const { vmid } of await dashboard
+      .hub()
+      .store.prisma.template.findMany({ where: { state: 'ORPHANED' } }))
+      await dashboard.simulator.control({ do: 'set-guest', vmid, config: { protection } });
+  };
+  await protect('1');
+  await overview.getByRole('dialog').getByRole('button', { name: 'Remove replicas' }).click();
+  await overview.getByRole('dialog').getByRole('alert').filter({ hasText: 'is protected' }).waitFor();
+  await protect(null);
   await overview.getByRole('dialog').getByRole('button', { name: 'Remove replicas' }).click();
   await expect.poll(() => orphans.count()).toBe(0);
 });

@@ -81,13 +81,15 @@ test('a container clone that fails to start names both of its locks at once', as
   ]);
 });
 
-test('a removal waits for a backup', async () => {
+test('a removal waits for a backup that starts after its request', async () => {
   const lab = await open();
+  const first = lab.boot();
+  await lab.settle(first);
+  await lab.drive(first.jobs.stop());
   const server = lab.boot();
-  await lab.settle(server);
-  await lab.simulator.control({ ...backup, node: 'pve2' });
   await lab.drive(server.replicator.removeReplicas({ clusterId, vmids: [100], trigger: 'COMMAND' }));
-  await lab.drive(server.jobs.settled());
+  await lab.simulator.control({ ...backup, node: 'pve2' });
+  await lab.settle(server);
   expect((await readSteps(lab))[1]).toMatchObject({ kind: 'REMOVE', phase: 'DONE' });
 });
 

@@ -1,12 +1,13 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { compareStrings } from '../../lib/compare.ts';
+import { didYouMean } from '../../lib/suggestions.ts';
 import { collectPages, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf, type VariablesOf } from '../api/graphql.ts';
 import { parseTemplateArgument, parseVmidArgument, type TemplateReference } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
-import { CommandFailed } from '../errors.ts';
+import { CommandFailed, UsageError } from '../errors.ts';
 import { formatExamples } from '../help.ts';
 import {
   formatBytes,
@@ -84,11 +85,34 @@ async function printList(options: ListOptions, context: CliContext): Promise<voi
   else writeBlocks(context, describeTemplates(templates));
 }
 
-/** Fetches the matching templates. Throws if the filter refers to an unknown cluster or node. */
+/** Fetches the matching templates. Throws if the filter refers to an unknown cluster, node or storage. */
 async function findTemplates(api: ApiClient, options: ListOptions): Promise<TemplateView[]> {
   const templates = await listTemplates(api, buildFilter(options));
-  if (templates.length === 0) await assertClusterAndNodeExist(api, options);
-  return templates;
+  if (templates.length > 0) return templates;
+  await assertClusterAndNodeExist(api, options);
+  await assertStorageExists(api, options);
+  return [];
+}
+
+const storagesDocument = graphql(`
+  query {
+    clusters {
+      clusterId
+      storages {
+        name
+      }
+    }
+  }
+`);
+
+/** A misspelled storage must not look empty. */
+async function assertStorageExists(api: ApiClient, { cluster, storage }: ListOptions): Promise<void> {
+  if (storage === undefined) return;
+  const names = (await api.request(storagesDocument, {})).clusters
+    .filter(({ clusterId }) => cluster === undefined || clusterId === cluster)
+    .flatMap(({ storages }) => storages.map(({ name }) => name));
+  if (!names.includes(storage))
+    throw new UsageError(`Unknown storage "${storage}"${didYouMean(storage, names)}`);
 }
 
 function buildFilter(options: ListOptions): TemplateFilter {

@@ -46,7 +46,8 @@ interface ActionSheetProps<Plan> extends ConfirmationProps {
   nameToConfirm?(plan: Plan): string | undefined;
   /** Returns whether the plan contains any changes. */
   hasWork?(plan: Plan): boolean;
-  submit(request: ActionRequest): Promise<ActionResult<Plan>>;
+  /** @param confirmed - The plan that the user saw. Undefined for a dry run. */
+  submit(request: ActionRequest, confirmed?: Plan): Promise<ActionResult<Plan>>;
   describe(plan: Plan): ComponentChildren;
 }
 
@@ -67,7 +68,10 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
     setFailure(undefined);
     const idempotencyKey = key.current;
     try {
-      const response = await submit({ dryRun, idempotencyKey, confirm: typed || undefined });
+      const response = await submit(
+        { dryRun, idempotencyKey, confirm: typed || undefined },
+        dryRun ? undefined : result?.plan,
+      );
       // Discard the preview of inputs that have changed since.
       if (dryRun && idempotencyKey !== key.current) return;
       if (dryRun || response.userErrors.length > 0) {

@@ -114,7 +114,10 @@ export async function removeReplicas(
       ];
   const preview = { ...describeRemovals({ remove, keep: [...keep, ...unverified] }), remaining, warnings };
   if (dryRun) return preview;
-  const unconfirmed = findConfirmationError({ count: remove.length, name: clusterId, confirm });
+  // A replica that is already gone still gets a step, which deletes its record.
+  const kept = new Set([...toVmids(keep), ...lastCopies]);
+  const queued = targets.filter(({ vmid }) => !kept.has(vmid));
+  const unconfirmed = findConfirmationError({ count: queued.length, name: clusterId, confirm });
   if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);
   const run = await submitRun(engine, {
     kind: 'REMOVAL',
@@ -122,7 +125,7 @@ export async function removeReplicas(
     trigger,
     idempotencyKey,
     request: { ...selection, ...(excludeSources && { excludeSources }) },
-    steps: remove.map((replica) =>
+    steps: queued.map((replica) =>
       toNewStep(toRemoveStepSpec(replica, createToken(engine.random), { keepsLastCopy })),
     ),
   });

@@ -121,7 +121,7 @@ test('the --all option removes only unprotected replicas', async () => {
   await scenario.admin('POST', `/nodes/${node}/qemu/9500/template`);
   await scenario.set(vmid, { protection: '1' });
   await scenario.hub('replicate', 'pause');
-  expect(await scenario.remove('--all')).toMatchObject({ code: 1 });
+  expect(await scenario.remove('--all')).toMatchObject({ code: 0 });
   expect(new Set(scenario.guests().map((guest) => guest.vmid))).toEqual(new Set([vmid, 9000, 9001, 9500]));
 });
 

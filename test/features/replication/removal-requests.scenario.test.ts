@@ -38,6 +38,7 @@ test('a request queues only the replicas that it selects and confirms', async ()
   for (const [request, code] of refusals) await expect(remove(request)).rejects.toMatchObject({ code });
   await remove({ all: true, confirm: clusterId, dryRun: true });
   await remove({ excluded: true });
+  await remove({ all: true, previewedVmids: [] });
   await remove({ sourceVmids: [9001] });
   expect(await listQueued()).toMatchObject([{ sourceVmid: 9001 }]);
 });

@@ -1,7 +1,6 @@
 /** Follows the guide "Retire a template or a node", and the next steps that each removal prints. */
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { confirmInProcess } from '../../cli/terminal.ts';
 import { labToEdge, openScenario } from '../../support/environment/scenario.ts';
 
 const guests = z.array(z.object({ vmid: z.int() }));
@@ -34,9 +33,6 @@ async function openLab(...args: Parameters<typeof openScenario>) {
     listOn: (node: string) => lab.guests().flatMap((guest) => (guest.node === node ? guest.vmid : [])),
     preview: async (flags: string) =>
       previewSchema.parse(JSON.parse(await type(`replicate remove --cluster lab ${flags} --dry-run --json`))),
-    /** Runs a removal without `--yes`, as the name of a deleted original requires. */
-    confirm: (flags: string) =>
-      lab.drive(confirmInProcess(`replicate remove --cluster lab ${flags}`.split(' '), 'lab', lab)),
     /** Runs a removal, and then every command that it printed. */
     follow: async (flags: string) => {
       let node = '';
@@ -105,7 +101,6 @@ test('a template with a linked clone, a class and a previous image is retired', 
 test('a name retires what several deleted originals have left', async () => {
   const lab = await openBusyLab('local-lvm');
   await lab.delete(9101);
-  expect(await lab.confirm('--source noble --exclude-sources')).toBe(0);
   await lab.follow('--source noble --exclude-sources');
   expect(
     lab
@@ -159,7 +154,6 @@ test('the printed steps remove what a link has sent', async () => {
   await lab.run();
   expect(await lab.preview('--source noble')).toMatchObject({ remaining: [{ code: 'LINK_COPY' }] });
   await lab.delete(9100);
-  expect(await lab.confirm('--source noble --exclude-sources')).toBe(0);
   await lab.follow('--source noble --exclude-sources');
   await lab.run();
   expect([...lab.guests(), ...lab.guests('edge')].filter(({ name }) => name.includes('noble'))).toEqual([]);

@@ -140,10 +140,8 @@ test('a removal request deletes only replicas that have no linked clones', async
   await cloneLinked(environment, server, vmid);
   const removal = { clusterId, vmids: [vmid], trigger: 'MUTATION' } as const;
   const rejected = await environment.drive(replicator.removeReplicas(removal));
-  expect(await environment.drive(jobs.finished(rejected?.run?.id ?? 0))).toMatchObject({
-    outcome: 'FAILED',
-    errorCode: 'HAS_LINKED_CLONES',
-  });
+  expect(rejected).toMatchObject({ keep: [{ reasonCode: 'HAS_LINKED_CLONES' }], run: { stepsTotal: 0 } });
+  await environment.drive(jobs.finished(rejected?.run?.id ?? 0));
   expect(guests().some((guest) => guest.vmid === vmid)).toBe(true);
 
   await environment.simulator.control({ do: 'remove-guest', cluster: clusterId, vmid: 300 });
@@ -170,8 +168,8 @@ test('a protected replica is not removed', async () => {
   const removed = await environment.drive(replicator.removeReplicas(removal));
   expect(removed).toMatchObject(retained);
   expect(await environment.drive(jobs.finished(removed?.run?.id ?? 0))).toMatchObject({
-    outcome: 'FAILED',
-    errorCode: 'PROTECTED',
+    outcome: 'SUCCEEDED',
+    stepsTotal: 0,
   });
   expect(guests()).toContainEqual(expect.objectContaining({ vmid, template: true }));
   expect(guests().find((guest) => guest.vmid === vmid)?.config['protection']).toBe('1');

@@ -269,9 +269,12 @@ function RemedySheet({ problem, action, onClose }: RemedySheetProps) {
 
 /** Runs a mutation by name and reloads the page's data. Every input type is named after its mutation. */
 async function execute(name: string, input: object) {
-  const { userErrors } = await mutate<unknown, unknown>(parse(mutation(name, '__typename')), input);
+  // A removal skips blocked replicas without failing, so their reasons must be shown here.
+  const fields = name === 'removeReplicas' ? 'keep { reason }' : '__typename';
+  const document = parse(mutation(name, fields));
+  const { userErrors, keep = [] } = await mutate<{ keep?: { reason: string }[] }, unknown>(document, input);
   refetchAll();
-  return userErrors;
+  return [...userErrors, ...keep.map(({ reason }) => ({ message: reason, field: null }))];
 }
 
 function isBlockedCopy({ kind, action }: Problem): boolean {

@@ -111,14 +111,14 @@ type RemovalPreview = ResultOf<typeof removeDocument>['payload'];
 const policyNotice = 'This saves a replication policy, which overrides the policy in the clusters file.';
 
 function createRemoval({ clusterId, selection }: Omit<RemoveSheetProps, 'onClose'>, excludeSources: boolean) {
-  return async ({
-    dryRun,
-    idempotencyKey,
-    confirm,
-  }: ActionRequest): Promise<ActionResult<RemovalPreview>> => {
+  return async (
+    { dryRun, idempotencyKey, confirm }: ActionRequest,
+    confirmed?: RemovalPreview,
+  ): Promise<ActionResult<RemovalPreview>> => {
     const input = {
       clusterId,
       ...selection,
+      previewedVmids: confirmed?.remove.map(({ vmid }) => vmid),
       excludeSources,
       dryRun,
       confirm,

@@ -37,7 +37,8 @@ export interface StoredGuest extends Pick<Template, 'vmid' | 'name' | 'kind'> {
 
 /** Why each kind of guest stays, in the order in which to move them. */
 const reasons = {
-  ORIGINAL: 'An original, which Template Hub never moves. Its replicas are copied again after a move.',
+  ORIGINAL:
+    'An original, which Template Hub never moves. Its replicas are copied again after a move, and a promoted version must be promoted again.',
   BUILT: "Built by a family. Also change the family's source.storage if it names this storage.",
   LINK_COPY: "Sent over a link. Also change the link's storage if it names this one.",
   CLASS: "Part of a class. Also change the class's storage if it names this one.",
