@@ -276,9 +276,9 @@ function toObservedTemplate(
 ): ObservedTemplate[] {
   const { vmid, kind, node, pool, lock } = row;
   if (read?.details) {
-    return [
-      { vmid, kind, node, name: read.name, tags: read.tags, pool, lock, isRead: true, details: read.details },
-    ];
+    const { name, tags, details } = read;
+    // The configuration is read after the list, whose lock may have been released in between.
+    return [{ vmid, kind, node, name, tags, pool, lock: details.lock, isRead: true, details }];
   }
   const isTemplate = row.template === true || (row.template === undefined && known.has(vmid));
   if (!failure || !isTemplate) return [];

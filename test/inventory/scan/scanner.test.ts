@@ -197,6 +197,14 @@ describe('observeCluster', () => {
     expect(seen.guests.find(({ vmid }) => vmid === 104)?.template).toBe(false);
     expect(seen.complete).toBe(true);
   });
+
+  it("takes a template's lock from its configuration, which is newer than the list", async () => {
+    cluster.guests = [
+      fakeTemplate(100, 'pve1', { stale: { lock: 'create' } }),
+      fakeTemplate(101, 'pve1', { config: { lock: 'backup' } }),
+    ];
+    expect((await observe()).templates.map(({ lock }) => lock)).toEqual([undefined, 'backup']);
+  });
 });
 
 describe('an incomplete scan', () => {
