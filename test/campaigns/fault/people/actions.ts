@@ -353,11 +353,11 @@ export async function promote(session: Session, build: Build): Promise<void> {
     await session.oracle.checkLookups();
 }
 
-/** Repeats the promotion of a restored original, as the status advises. Its UUID alone is not proof of its content. */
+/** Repeats the promotion of a restored or moved original, as the status advises. Its UUID does not prove its content. */
 export async function confirmRestoredStable(session: Session): Promise<void> {
   const { model } = session;
   const build = listMembers(session).find((member) => member.build.image === model.stable)?.build;
-  if (!build || build.revoked || build.vmids.length === 1) return;
+  if (!build || build.revoked || (build.vmids.length === 1 && !build.hasMovedDisks)) return;
   // The promotion must not accept another build that claims the version.
   const namesakes = listNamesakes(model, build);
   for (const member of listMembers(session))

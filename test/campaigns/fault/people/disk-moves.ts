@@ -17,7 +17,10 @@ export const diskMoveActions = {
   ),
   'move-original-disks': choose(
     (session) => withAndWithoutDeletion(listOriginals(session)),
-    (session, { target, deleteSource }) => move(session, target.guest, deleteSource),
+    (session, { target, deleteSource }) => {
+      target.build.hasMovedDisks = true;
+      return move(session, target.guest, deleteSource);
+    },
   ),
   /** Moves every copy on a node. Each lookup that worked before must then still give the same guest. */
   'move-node-disks': choose(

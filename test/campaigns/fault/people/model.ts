@@ -22,6 +22,8 @@ export interface Build {
   originalId: string;
   /** Every VMID that the original has had. */
   readonly vmids: number[];
+  /** Whether people have moved the original's disks, after which it may count as other content. */
+  hasMovedDisks?: boolean;
   /** The original's cloud-init user, which stands for all settings that clones inherit. */
   user: string;
   /** The earliest time at which a grace period can have started, in epoch milliseconds. */

@@ -270,12 +270,27 @@ export class Oracle {
     };
     const names = model.builds.flatMap((build) => build.names).flatMap((name) => [name, `${name}-replica`]);
     const defects = [
-      ...checkFinished(copies, [model.policy.alias, ...names], model.damaged),
+      ...checkFinished(copies, [model.policy.alias, ...names], this.#listDiskless(guests)),
       ...model.builds.flatMap((build) =>
         checkTags(view, listTags(build.image), findTaggedId(model, build, guests)),
       ),
     ];
     for (const defect of defects) this.report('selector_wrong', `${defect} in ${clusterId}`);
+  }
+
+  /**
+   * Returns the IDs of the guests whose missing disk does not make them unfinished copies: people removed it, or
+   * Proxmox is destroying the guest, and frees its unused volumes after its disks.
+   */
+  #listDiskless(guests: readonly Guest[]): Set<string> {
+    const isBeingDestroyed = (guest: Guest) =>
+      this.#simulator
+        .state()
+        .clusters.flatMap(({ tasks }) => tasks)
+        .filter(({ type, status }) => type === 'qmdestroy' && status === 'running')
+        .some(({ id, node }) => id === String(guest.vmid) && node === guest.node);
+    const leaving = guests.filter(({ template, image }) => template && !image).filter(isBeingDestroyed);
+    return new Set([...this.#model.damaged, ...leaving.map(({ id }) => id)]);
   }
 
   /** Checks that the resource list leads tools to a guest that has the alias on the holder's node. */

@@ -50,7 +50,7 @@ export interface ClusterView {
   readonly guests: readonly Guest[];
 }
 
-/** Lists the unfinished copies that one of the names selects. `damaged` has the IDs of guests whose disk people removed. */
+/** Lists the unfinished copies that one of the names selects. `damaged` has the IDs of guests whose disk was removed. */
 export function checkFinished(
   { resources, guests }: ClusterView,
   names: readonly string[],
