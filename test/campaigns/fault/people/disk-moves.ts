@@ -55,7 +55,7 @@ async function move(session: Session, guest: Guest, deleteSource: boolean): Prom
   const { simulator } = session;
   const { clusterId: cluster, vmid, config, lock } = guest;
   if (lock !== undefined) return;
-  await addSecondStorage(session, cluster);
+  await addSecondStorage(session);
   const storage = config['scsi0']?.startsWith(`${secondStorage}:`) ? session.storage : secondStorage;
   session.log?.(
     `  move ${describeGuest(guest)} to ${storage}${deleteSource ? ' and delete the source' : ''}`,
@@ -71,9 +71,11 @@ async function move(session: Session, guest: Guest, deleteSource: boolean): Prom
 }
 
 /** The storage has the type of the stock one, because Proxmox cannot migrate between ZFS and LVM-thin. */
-async function addSecondStorage(session: Session, cluster: string): Promise<void> {
+async function addSecondStorage(session: Session): Promise<void> {
   const type = session.storage === 'local-zfs' ? 'zfspool' : 'lvmthin';
   const options: Record<string, string> =
     type === 'zfspool' ? { pool: 'tank', sparse: '1' } : { vgname: 'tank', thinpool: 'data' };
-  await session.change(cluster, { do: 'set-storage', storage: { id: secondStorage, type, options } });
+  // The link sends a disk to the storage of the same name.
+  for (const cluster of ['lab', 'edge'])
+    await session.change(cluster, { do: 'set-storage', storage: { id: secondStorage, type, options } });
 }

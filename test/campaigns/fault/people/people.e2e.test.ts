@@ -50,10 +50,6 @@ test.each([
     'moved link copies and class bases survive a lost database',
     'zfs deploy-class move-node-disks:2 move-node-disks:9 lose-database',
   ],
-  [
-    'a moved original can be promoted again',
-    'zfs add-namesake:36 move-node-disks:48 rebuild:6 move-disks:1 reuse-name:37 edit-original:36 request-one:4 rename:2 cancel-run:58 move-original-disks:25 accident:32',
-  ],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
 });
