@@ -75,3 +75,24 @@ test('the note about a deleted bad build leads to the good image, and then to th
   await page.getByRole('row', { name: '9001' }).getByText('Recovered', { exact: true }).waitFor();
   expect(dashboard.violations).toEqual([]);
 });
+
+test('a previous image that cannot be recovered is listed with the reason, and cannot be chosen', async () => {
+  const { dashboard, good, bad } = await openAfterDeletedBuild();
+  await dashboard.simulator.control({
+    do: 'set-guest',
+    cluster: 'lab',
+    vmid: good,
+    config: { memory: '777' },
+  });
+  // Only a requested scan reads the cached configuration again at once.
+  await fetch(`${dashboard.url}/graphql`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ query: 'mutation { scanCluster(input: { clusterId: "lab" }) { __typename } }' }),
+  });
+  const page = await dashboard.open(`/templates/lab/${bad}`);
+  await page.getByText(`The image in ${good} cannot be recovered`).waitFor();
+  expect(await page.getByRole('button', { name: `Recover from ${good}` }).count()).toBe(0);
+  await page.getByRole('button', { name: `Recover from ${bad}` }).click();
+  await page.getByRole('radio', { name: String(good), disabled: true }).waitFor();
+});
