@@ -1,5 +1,7 @@
 /** LVM-thin reports only the size of a template: here 64 GiB, for 12 GiB of data. Each pool has 400 GiB. */
 import { expect, test } from 'vitest';
+import { minute, openFollowedCluster } from '../../app/support/followed-cluster.ts';
+import { buildTemplate, storages } from '../../campaigns/fault/sweep/world.ts';
 import { openScenario } from '../../support/environment/scenario.ts';
 
 const hour = 3_600_000;
@@ -79,4 +81,28 @@ test('nightly builds reach pools that are two thirds full, also once images disp
       expect(reached.toSorted(), `build ${number} of ${name}`).toEqual(nodes);
     }
   }
+});
+
+test('a server with default settings starts those further runs by itself', async () => {
+  const cluster = await openFollowedCluster();
+  const storage = { id: 'local-lvm', ...storages.lvmthin, total: '400G', bandwidth: '1000G' };
+  await cluster.change({ do: 'set-storage', storage });
+  for (const [index, node] of nodes.entries()) {
+    const guest = { vmid: 700 + index, name: `database-${index}`, node, disks: thinDisks('300G', '232G') };
+    await cluster.change({ do: 'add-guest', guest });
+  }
+  for (const number of [1, 2]) {
+    for (const name of names) {
+      const vmid = vmids[name];
+      if (number > 1) await cluster.change({ do: 'remove-guest', vmid, task: true });
+      const disks = thinDisks('64G', '12G').map((disk) => ({ ...disk, image: `build-${number}` }));
+      await cluster.change({ do: 'add-guest', guest: { ...buildTemplate({ vmid, name }), disks } });
+    }
+    await cluster.wait(15 * minute);
+    for (const name of names)
+      expect(cluster.listTemplates(name)).toMatchObject(
+        nodes.map((node) => ({ node, image: `build-${number}` })),
+      );
+  }
+  expect(await cluster.readWarnings()).toEqual([]);
 });
