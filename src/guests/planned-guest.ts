@@ -1,8 +1,8 @@
-import { fingerprintGeneration, fingerprintIdentity } from '../inventory/lineage/generation.ts';
 /**
  * Checks whether the guest at a VMID is still the guest that a step was planned for. A plan may be hours old, and in
  * the meantime people can delete, rebuild or replace a guest under the same VMID.
  */
+import { fingerprintGeneration, fingerprintIdentity } from '../inventory/lineage/generation.ts';
 import { hasGeneration, type LiveGuest, type MoveContext } from '../inventory/moves/evidence.ts';
 import { StepFailure } from '../jobs/index.ts';
 import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';

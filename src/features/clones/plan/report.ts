@@ -1,8 +1,8 @@
+/** Assigns a cluster's guests to the images of one name, and says what the result may lack. */
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { matchClone } from '../../../guests/index.ts';
 import { fingerprintGeneration, fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
 import { findMarkers, parseMarker } from '../../../inventory/lineage/marker.ts';
-/** Assigns a cluster's guests to the images of one name, and says what the result may lack. */
 import { matchesRow } from '../../../inventory/moves/evidence.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import type { GuestResource, StorageResource } from '../../../proxmox/endpoints/cluster-resources.ts';
