@@ -225,11 +225,12 @@ export function compareCopy(
   const drift =
     checkVolumes(copy, row) ??
     (expected ? compareSettings(toComparedCopy(copy), row, expected) : checkBaseline(copy, row));
-  if (drift?.integrity === 'DISK_MISSING' || row?.editDecision === 'ACCEPTING') return drift;
+  if (row?.editDecision === 'ACCEPTING') return drift;
+  const isMissing = drift?.integrity === 'DISK_MISSING';
   // This includes a guest without a machine ID, because a move would hide its plain disk (see `hasPlainDisk`).
   if (row?.integrityCode === 'DISK_REPLACED' && (row.machineId ?? undefined) === copy.machineId)
-    return replacedDisk;
-  if (!isSameMachine(copy, row)) return drift;
+    return isMissing ? { ...drift, integrityCode: 'DISK_REPLACED' } : replacedDisk;
+  if (isMissing || !isSameMachine(copy, row)) return drift;
   // Adding a disk changes both the settings and the generation. Report that as an ordinary edit, which can be undone,
   // rather than as a replaced disk.
   if (drift?.integrity === 'MODIFIED' && row.generation !== copy.generation) return drift;
@@ -238,7 +239,8 @@ export function compareCopy(
 
 /**
  * The drift result for a replaced disk. Only the first scan after the replacement can detect it, so the
- * result is kept until the copy is adopted or removed.
+ * result is kept until the copy is adopted or removed. Its code also stays while a disk is missing, because that disk
+ * returns if its storage is added again.
  */
 const replacedDisk: Drift = {
   integrity: 'MODIFIED',

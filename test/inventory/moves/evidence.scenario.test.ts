@@ -17,7 +17,9 @@ async function open(options?: Parameters<typeof openAfterBadBuild>[0], target: S
 
 test.each([
   ['qemu', 'lvmthin', 'directory'],
+  ['qemu', 'directory', 'zfs'],
   ['lxc', 'directory', 'lvmthin'],
+  ['lxc', 'lvmthin', 'zfs'],
 ] as const)('%s copies stay in service on their way from %s to %s and back', async (type, from, to) => {
   const lab = await open({ type, storage: from }, to);
   // The first move leaves its source behind, so the second one gives the volumes other numbers.
@@ -31,6 +33,46 @@ test.each([
   await lab.destroy();
   await lab.recover(...lab.from);
   await lab.expectSettled('good');
+});
+
+test('a replica stays in service while its second disk is being moved', async () => {
+  const lab = await open();
+  const { replica: vmid } = lab;
+  const before = lab.guests().map((guest) => guest.vmid);
+  const expectInService = async (storage: string) => {
+    expect(await lab.run()).toMatchObject({ code: 0 });
+    expect(await lab.resolve('noble', 'pve2')).toBe(vmid);
+    expect(await lab.listProblems()).toEqual([]);
+    expect(lab.guests().map((guest) => guest.vmid)).toEqual(before);
+    expect(await lab.hubJson('template', 'list', '--storage', storage, `--vmid=${vmid}`)).toHaveLength(1);
+  };
+  await lab.apply({ do: 'set-storage', storage: { id: 'slow', ...storages.zfs, bandwidth: 100_000 } });
+  await moveDisks(lab, { vmid, storage: 'new', disks: ['scsi1'], deleteSource: true });
+  const move = { vmid, disk: 'scsi0', storage: 'slow', deleteSource: true };
+  const { upid = '' } = await lab.control({ do: 'start-disk-move', ...move });
+  await expectInService('data');
+  expect(await lab.hubJson('template', 'list', '--storage', 'new')).toEqual([]);
+
+  await lab.apply({ do: 'wait-task', upid });
+  await expectInService('slow');
+});
+
+test('a move without evidence counts as a replaced disk, and status offers to adopt the copy', async () => {
+  const lab = await open();
+  const { replica: vmid } = lab;
+  await moveDisks(lab, { vmid, storage: 'new', deleteSource: true });
+  const time = Math.floor(lab.clock.now() / 1000);
+  const task = { node: 'pve2', type: 'qmconfig', id: String(vmid), startTime: time, endTime: time };
+  await lab.apply({ do: 'add-task', task: { ...task, exitStatus: 'OK' } });
+  await lab.hub('scan');
+  expect(await lab.resolve('noble', 'pve2')).toBeNull();
+  const adopt = `template adopt ${vmid} --cluster lab`;
+  expect((await lab.listProblems()).map(({ message }) => message).join()).toContain(adopt);
+
+  expect(await lab.hub(...adopt.split(' '), '--yes')).toMatchObject({ code: 0, stderr: '' });
+  await lab.run();
+  expect(await lab.resolve('noble', 'pve2')).toBe(vmid);
+  expect(await lab.listProblems()).toEqual([]);
 });
 
 /** Opens a server with one replica on `thin`. */
@@ -68,7 +110,7 @@ async function openServer() {
   };
 }
 
-test.each([0, 24])('an exchange %i hours after a move is detected, and no move clears it', async (hours) => {
+test.each([0, 24])('an exchange %i hours after a move is detected, and nothing clears it', async (hours) => {
   const { vmid, move, scan, skip, control, simulator } = await openServer();
   await move('data');
   expect(await scan()).toMatchObject({ integrity: 'VERIFIED', storageNames: 'data' });
@@ -82,6 +124,13 @@ test.each([0, 24])('an exchange %i hours after a move is detected, and no move c
   expect(await scan()).toMatchObject({ integrityCode: 'DISK_REPLACED' });
   await move('data');
   expect(await scan()).toMatchObject({ integrityCode: 'DISK_REPLACED', storageNames: 'data' });
+
+  const addAgain = await removeStorage({ simulator, control }, { storage: 'data' });
+  await control({ do: 'broadcast' });
+  expect(await scan()).toMatchObject({ integrity: 'DISK_MISSING' });
+  await addAgain();
+  await control({ do: 'broadcast' });
+  expect(await scan()).toMatchObject({ integrity: 'MODIFIED', integrityCode: 'DISK_REPLACED' });
 });
 
 test('a move is judged once its history can be read', async () => {
