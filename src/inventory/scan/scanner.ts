@@ -277,8 +277,8 @@ function toObservedTemplate(
   const { vmid, kind, node, pool, lock } = row;
   if (read?.details) {
     const { name, tags, details } = read;
-    // The configuration is read after the list, whose lock may have been released in between.
-    return [{ vmid, kind, node, name, tags, pool, lock: details.lock, isRead: true, details }];
+    // A lock counts only if both show it, because the list lags and the configuration may come from the cache.
+    return [{ vmid, kind, node, name, tags, pool, lock: lock && details.lock, isRead: true, details }];
   }
   const isTemplate = row.template === true || (row.template === undefined && known.has(vmid));
   if (!failure || !isTemplate) return [];

@@ -198,12 +198,13 @@ describe('observeCluster', () => {
     expect(seen.complete).toBe(true);
   });
 
-  it("takes a template's lock from its configuration, which is newer than the list", async () => {
+  it("reports a template's lock only if the list and the configuration both show it", async () => {
     cluster.guests = [
       fakeTemplate(100, 'pve1', { stale: { lock: 'create' } }),
-      fakeTemplate(101, 'pve1', { config: { lock: 'backup' } }),
+      fakeTemplate(101, 'pve1', { config: { lock: 'backup' }, stale: { lock: 'backup' } }),
+      fakeTemplate(102, 'pve1', { config: { lock: 'backup' }, stale: { lock: undefined } }),
     ];
-    expect((await observe()).templates.map(({ lock }) => lock)).toEqual([undefined, 'backup']);
+    expect((await observe()).templates.map(({ lock }) => lock)).toEqual([undefined, 'backup', undefined]);
   });
 });
 
