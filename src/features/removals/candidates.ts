@@ -4,6 +4,7 @@ import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { findStandInObstacle, supersedes } from '../../inventory/lineage/successors.ts';
+import { findLinkedSuccessor, readLinkedOriginals, toLinkCopy } from '../../inventory/link-originals.ts';
 import { hasExpired } from '../../inventory/previous-images.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -80,6 +81,7 @@ async function readFacts({ store, clock, inputs }: RemovalContext, clusterId: st
     built,
     families,
     findFamily: await inputs.loadFamilyLookup(prisma, clusterId),
+    linkedOriginals: await readLinkedOriginals(prisma, clusterId),
     operatorBuilds: await inputs.listOperatorBuilds(prisma),
     versions: new Map(versions.map((version) => [version.id, version])),
     templates: new Map(rows.map((row) => [row.vmid, row])),
@@ -131,6 +133,8 @@ function describeCandidate(
   const successors = version ? listSuccessors(row, { version, node }, facts) : [];
   const isLast = isLastCopy(build, source, facts);
   const endsBuild = cause === 'RETIRED_ORIGINAL' || (cause !== 'REPLACED' && isLast);
+  // Until a link has delivered a rebuild, the old copies are all that a node has of the rebuild's channels.
+  const awaitedBuild = findAwaitedBuild(source ?? row, facts);
   const buildTags = [...tags, ...copies.flatMap((copy) => splitNames(copy.tags))];
   return {
     vmid,
@@ -149,12 +153,21 @@ function describeCandidate(
     lacksPreviousImage: lacksPreviousImage(row, source, facts),
     isLastCopy: isLast,
     isGivenUp: !facts.existingBuilds.has(build) && !version?.family.removesOriginals,
-    ...listChannels(build, version, facts),
+    ...listChannels(awaitedBuild && cause !== 'REPLACED' ? [build, awaitedBuild] : [build], version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
     isDiscarded: facts.abandoned?.get(vmid)?.isDiscarded,
     isRecovered: facts.databaseLoss.includes(build),
     previous: findPreviousDecision(facts.pending.get(vmid), fingerprint),
   };
+}
+
+/** Returns the build that will replace an outdated link copy. Undefined for any other template. */
+function findAwaitedBuild(row: TemplateRow, { linkedOriginals, findFamily }: Facts): string | undefined {
+  const { sourceClusterId: clusterId, sourceVmid: vmid, sourceGeneration } = row;
+  if (row.state !== 'OUTDATED' || clusterId === null || vmid === null) return undefined;
+  const origin = { clusterId, vmid, generation: sourceGeneration ?? undefined };
+  const copy = { ...toLinkCopy(origin, {}, row), original: readProfile(row) };
+  return findLinkedSuccessor(copy, linkedOriginals, findFamily)?.buildId ?? undefined;
 }
 
 /** A kept copy on a node that is off cannot be checked, so the other replicas wait for that node. */
@@ -290,11 +303,12 @@ function findGracePeriod({ graceEndsAt }: Version, now: number): CandidateVersio
 }
 
 /**
- * Lists the channels that protect a build from removal. A channel is included if it points to `version`. A
- * channel other than `latest` is also included if its version contains `build`, or may have before a database loss.
+ * Lists the channels that protect a template from removal. A channel is included if it points to `version`. A
+ * channel other than `latest` is also included if its version contains one of `builds`, or may have before a database
+ * loss.
  */
 function listChannels(
-  build: string,
+  builds: readonly string[],
   version: Version | undefined,
   { families, versions, unconfirmed }: Facts,
 ): Pick<RemovalCandidate, 'channels' | 'formerChannels'> {
@@ -304,12 +318,13 @@ function listChannels(
       .flatMap((family) =>
         family.channels.flatMap(({ name, versionId }) => {
           const isPromoted =
-            name !== latestChannel && versions.get(versionId ?? 0)?.acceptedBuilds.includes(build);
+            name !== latestChannel &&
+            versions.get(versionId ?? 0)?.acceptedBuilds.some((build) => builds.includes(build));
           return isPromoted || versionId === version?.id ? `${family.name}@${name}` : [];
         }),
       );
   const claimed = unconfirmed.flatMap(({ family, channel, claims }) =>
-    claims.some((claim) => claim.build === build) ? `${family.name}@${channel}` : [],
+    claims.some((claim) => builds.includes(claim.build)) ? `${family.name}@${channel}` : [],
   );
   return { channels: [...new Set([...list(false), ...claimed])], formerChannels: list(true) };
 }

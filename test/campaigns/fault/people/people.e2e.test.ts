@@ -43,6 +43,10 @@ test.each([
   ['a rebuild leaves a previous image', 'rebuild:3 run wait run'],
   ["the rebuild of a family's version leaves a previous image", 'rebuild:2 run wait run'],
   [
+    'a node behind a link keeps its copy until a promoted rebuild has arrived',
+    'zfs forge-marker:38 rename:33 add-namesake:33 restore-original:40 crash:41',
+  ],
+  [
     'moved copies stay in service, also when they move back',
     'move-node-disks:5 move-node-disks:4 rebuild:3 run',
   ],
