@@ -52,7 +52,7 @@ test('the replicas on a storage are made again where the policy says, which ends
   const lab = await openLab();
   await lab.run();
   expect((await lab.preview()).warnings).toEqual([
-    expect.stringContaining('pve1, pve2 will lack'),
+    expect.stringContaining('pve1 and pve2 will lack'),
     expect.stringContaining('same storage'),
   ]);
   await lab.type('replicate policy set lab storage.*=new');

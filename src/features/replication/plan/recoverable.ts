@@ -36,9 +36,12 @@ export function explainRecoveryBlocker(blocker: RecoveryBlocker, { copies }: Ima
 
 /** Says why a copy fails `isUnchangedCopy`, without a final period. */
 export function explainChangedCopy(copy: TemplateRow): string {
-  const finding = copy.integrity === 'DISK_MISSING' ? 'cannot be cloned' : 'is not an unchanged copy';
+  const finding =
+    copy.integrity === 'DISK_MISSING'
+      ? `Copy ${copy.vmid} is damaged`
+      : `${formatTemplate(copy)} is not an unchanged copy`;
   const detail = isIntactCopy(copy) ? null : copy.integrityDetail;
-  return `${formatTemplate(copy)} ${finding}. ${detail ?? 'It was edited in Proxmox'}`;
+  return `${finding}. ${detail ?? 'It was edited in Proxmox'}`;
 }
 
 function needsAdoption({ copies, damagedOriginal }: Image, { built, families }: FamilyFacts): boolean {

@@ -44,7 +44,7 @@ const reasons = {
   CLASS: "Part of a class. Also change the class's storage if it names this one.",
   OTHER_REPLICA: 'A replica that cannot be removed now, but can be moved.',
   LAST_COPY: 'The last copy of an image that has no intact original online.',
-  PREVIOUS_IMAGE: 'A previous image. Move these last, because moving an original can leave another.',
+  PREVIOUS_IMAGE: 'A previous image. Move it after the originals, whose moves can add more previous images.',
 } as const;
 
 /** Returns whether a template has an attached volume on a storage. A cloud-init drive counts, but an ISO image does not. */
@@ -72,12 +72,13 @@ export function listStorageWarnings(retirement: StorageRetirement): string[] {
       (state === 'PRESENT' || state === 'OUTDATED'),
   );
   if (replicas.length === 0) return [];
-  const nodes = [...new Set(replicas.map(({ node }) => node ?? ''))].sort().join(', ');
+  const list = new Intl.ListFormat('en-GB');
+  const nodes = list.format([...new Set(replicas.map(({ node }) => node ?? ''))].sort());
   const byProblem = Map.groupBy(replicas, (replica) => findReplacementProblem(replica, retirement));
   return [
     `Until the next run has made the replicas again, ${nodes} will lack these templates.`,
     ...[...byProblem].flatMap(([problem, rows]) =>
-      problem ? `${rows.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ')} ${problem}` : [],
+      problem ? `${list.format(rows.map(({ vmid, node }) => `${vmid} on ${node}`))} ${problem}` : [],
     ),
   ];
 }
@@ -178,7 +179,9 @@ function adviseMove(guest: StoredGuest, reason: string, retirement: StorageRetir
   if (!target) return postpone(`Add another storage for its disks to ${node}`);
   const sentences = [
     reason,
-    ...(attached.some(({ base }) => base) ? ['Move any linked clones first, or the old volume stays.'] : []),
+    ...(attached.some(({ base }) => base)
+      ? ['If it has linked clones, move them before it, or the old volume stays.']
+      : []),
     ...(unused.length > 0 ? [unusedAdvice] : []),
   ];
   const moves = attached.map(({ drive }) => formatMoveDiskCommand(guest, drive, target));
