@@ -23,6 +23,7 @@ import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { isMigration, preservesContent } from '../proxmox/tasks/task-types.ts';
+import { withoutUnusedDiskRemovals } from '../proxmox/tasks/unused-disks.ts';
 import { getSourceLookup } from './expected-address.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from './inspection.ts';
 import { isPlannedTemplate } from './planned-guest.ts';
@@ -241,7 +242,7 @@ async function isUnmodified(
 }
 
 /**
- * Applies `includesForeignChange` to the tasks of a copy. Only a recovery accepts a migration, because it has no
+ * Returns whether another user's task may have changed a copy. Only a recovery accepts a migration, because it has no
  * original to copy instead.
  *
  * @throws {ProxmoxError} If the tasks cannot be read.
@@ -255,17 +256,18 @@ export async function hasForeignTask(
   const row = await store.prisma.template.findFirst({
     where: { clusterId, vmid, state: { not: 'MISSING' } },
   });
-  return includesForeignChange(kind === 'RECOVER' ? withoutMigrations(tasks) : tasks, {
+  const foreign = listForeignChanges(kind === 'RECOVER' ? withoutMigrations(tasks) : tasks, {
     account: client.account ?? '',
     recordedAt: row?.createdAt.getTime() ?? 0,
   });
+  return (await withoutUnusedDiskRemovals(client, foreign, { signal })).length > 0;
 }
 
 /**
  * Returns what other users have done to a copy on any of `nodes`. A task stays in the history of the node that ran it,
  * so the copy's own node knows nothing of the time that it spent elsewhere.
  *
- * @throws {ProxmoxError} If the tasks of the copy's own node cannot be read.
+ * @throws {ProxmoxError} If the tasks of the copy's own node, or a task's log, cannot be read.
  */
 export async function readCopyHistory(
   client: StepContext['client'],
@@ -285,8 +287,9 @@ export async function readCopyHistory(
     ...elsewhere.flat().filter(({ startTime }) => startTime * 1000 > (copiedAt ?? createdAt).getTime()),
   ];
   const copy = { account: client.account ?? '', recordedAt: createdAt.getTime() };
-  if (includesForeignChange(withoutMigrations(tasks), copy)) return 'CHANGED';
-  return includesForeignChange(tasks, copy) ? 'MIGRATED' : 'UNTOUCHED';
+  const changes = await withoutUnusedDiskRemovals(client, listForeignChanges(tasks, copy));
+  if (withoutMigrations(changes).length > 0) return 'CHANGED';
+  return changes.length > 0 ? 'MIGRATED' : 'UNTOUCHED';
 }
 
 function withoutMigrations<Task extends Pick<TaskStatus, 'type'>>(tasks: readonly Task[]): Task[] {
@@ -297,16 +300,16 @@ function withoutMigrations<Task extends Pick<TaskStatus, 'type'>>(tasks: readonl
 const clockToleranceMs = 60_000;
 
 /**
- * Returns whether another user has run a task that can change a copy since the copy was converted. On ZFS, nothing else
+ * Lists other users' tasks since a copy was converted, if their type can change the copy. On ZFS, nothing else
  * reveals an imported disk that has the name and size of the one that it replaced (see `hasNewDisk`).
  *
  * @param copy.recordedAt - When the copy was first recorded, in epoch milliseconds. If `account` did not convert the
  *   copy, as with a legacy replica, the last conversion before that time is taken as the copy's conversion.
  */
-export function includesForeignChange(
-  tasks: readonly Pick<TaskStatus, 'type' | 'user' | 'startTime'>[],
+export function listForeignChanges<Task extends Pick<TaskStatus, 'type' | 'user' | 'startTime'>>(
+  tasks: readonly Task[],
   { account, recordedAt }: { account: string; recordedAt: number },
-): boolean {
+): Task[] {
   const isOwn = ({ user }: Pick<TaskStatus, 'user'>) => getAccountUser(user) === getAccountUser(account);
   const conversions = tasks.filter(({ type }) => type.endsWith('template'));
   const own = conversions.filter(isOwn);
@@ -314,7 +317,7 @@ export function includesForeignChange(
   const trusted = own.length > 0 ? own : earlier;
   // Tasks before the conversion created the copy, or belong to an earlier guest with this VMID.
   const since = Math.max(0, ...trusted.map(({ startTime }) => startTime));
-  return tasks.some((task) => {
+  return tasks.filter((task) => {
     if (isOwn(task) || preservesContent(task.type)) return false;
     // Start times have whole seconds (`starttime` in `GET /nodes/{node}/tasks`), so a task that helped to create the
     // copy can have the same start time as the conversion. Such a task belongs to another user if `account` did not

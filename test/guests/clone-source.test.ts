@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { includesForeignChange } from '../../src/guests/clone-source.ts';
+import { listForeignChanges } from '../../src/guests/clone-source.ts';
 
 const own = (type: string, startTime: number) => ({ type, startTime, user: 'hub@pve' });
 const other = (type: string, startTime: number) => ({ type, startTime, user: 'root@pam' });
@@ -15,6 +15,8 @@ it.each([
   ['a legacy replica', [other('qmconfig', 100), other('qmtemplate', 100)], false],
   ['a changed legacy replica', [other('qmtemplate', 100), other('qmconfig', 200)], true],
   ['a conversion after the copy was recorded', [other('qmtemplate', 100), other('qmtemplate', 2000)], true],
-])('includesForeignChange judges %s', (_title, tasks, expected) => {
-  expect(includesForeignChange(tasks, { account: 'hub@pve!token', recordedAt: 1_000_000 })).toBe(expected);
+])('listForeignChanges judges %s', (_title, tasks, expected) => {
+  expect(listForeignChanges(tasks, { account: 'hub@pve!token', recordedAt: 1_000_000 })).toHaveLength(
+    expected ? 1 : 0,
+  );
 });

@@ -4,6 +4,7 @@ import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { withoutUnusedDiskRemovals } from '../../proxmox/tasks/unused-disks.ts';
 import type { Store } from '../../store/store.ts';
 import { fingerprintGeneration } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
@@ -11,6 +12,7 @@ import { toTemplateDetails } from '../scan/guests.ts';
 import {
   findDiskChange,
   hasRecordedVolumes,
+  isSinceLastRead,
   judgeDiskChange,
   moveColumns,
   type FoundTemplate,
@@ -69,13 +71,17 @@ async function readVerdict(
 ): Promise<MoveVerdict | undefined> {
   const change = findDiskChange(found, row);
   if (!change) return undefined;
-  const listTasks = async (node: string) =>
-    client && ignoreProxmoxError(listNodeTasks(client, node, { source: 'all', vmid: row.vmid, signal }));
+  if (!client) return { state: 'PENDING' };
+  const listTasks = (node: string) =>
+    ignoreProxmoxError(listNodeTasks(client, node, { source: 'all', vmid: row.vmid, signal }));
   const tasks = await listTasks(found.node);
   // Tasks stay behind when a guest migrates. Its former node may be gone for good, so nothing waits for that node.
   const earlier = row.node === null || row.node === found.node ? [] : await listTasks(row.node);
+  const recent = tasks?.concat(earlier ?? []).filter((task) => isSinceLastRead(task, change));
+  const evidence =
+    recent && (await ignoreProxmoxError(withoutUnusedDiskRemovals(client, recent, { signal })));
   signal?.throwIfAborted();
-  return judgeDiskChange(change, tasks && [...tasks, ...(earlier ?? [])]);
+  return judgeDiskChange(change, evidence);
 }
 
 /** A guest that was read outside a scan. */

@@ -85,7 +85,7 @@ export function findDiskChange(found: FoundTemplate, row: MoveRow): DiskChange |
  * Accepts a change if enough moves have succeeded since the old volumes were last read, and no task since then could
  * have written to a disk.
  *
- * @param tasks - The tasks of the copy's VMID, or undefined if they could not be read.
+ * @param tasks - The tasks of the copy's VMID except removals of unused disks, or undefined if they could not be read.
  */
 export function judgeDiskChange(
   { moveCount, since, usedMoves }: DiskChange,
@@ -104,6 +104,11 @@ export function judgeDiskChange(
   if (mayBeWritten || moves.length < moveCount) return { state: 'UNEXPLAINED' };
   // Any further move may have ended after the configuration was read, and then explains the next change.
   return { state: 'MOVED', moves: moves.slice(0, moveCount).map(({ upid }) => upid) };
+}
+
+/** Returns whether a task is recent enough to matter to `judgeDiskChange`. */
+export function isSinceLastRead({ endTime = Infinity }: TaskStatus, { since }: DiskChange): boolean {
+  return endTime >= Math.floor(since / 1000);
 }
 
 function isSameGuest({ identity, machineId }: TemplateDetails, row: MoveRow): boolean {

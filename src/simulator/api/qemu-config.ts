@@ -46,7 +46,7 @@ export async function updateAsync(call: ApiCall, options: Options): Promise<stri
 async function forkUpdate(call: ApiCall, guest: Guest, change: ConfigChange): Promise<string> {
   const task = { type: 'qmconfig', id: guest.vmid };
   const apply = async (inner: StorageCall): Promise<void> => {
-    for (const line of describeChange(guest, change)) inner.worker.log(line);
+    for (const line of describeChange(guest, call.parameters.entries())) inner.worker.log(line);
     await applyChange(inner, guest, change);
   };
   if (call.cluster.behaviour.configLockInTask) {

@@ -38,15 +38,17 @@ export function readChange(
   return { set, remove, revert, digest: all.get('digest'), skipLock: all.get('skiplock') === '1', identity };
 }
 
-/** Returns the task log lines for a configuration change, with passwords hidden. */
+const unlogged = new Set(['node', 'vmid', 'digest', 'background_delay', 'import-working-storage']);
+
+/** Returns the task log lines for the parameters of a configuration change, with passwords hidden. */
 export function describeChange(
   { vmid, config }: Guest,
-  { set, remove }: Pick<ConfigChange, 'set' | 'remove'>,
+  parameters: Iterable<readonly [string, string]>,
 ): string[] {
-  const options = new Map(remove.length > 0 ? [...set, ['delete', remove.join(',')] as const] : set);
+  const options = new Map([...parameters].filter(([key]) => !unlogged.has(key)));
   if (options.has('cipassword')) options.set('cipassword', '<hidden>');
   const sorted = [...options].toSorted(([left], [right]) => (left < right ? -1 : 1));
-  const missing = remove.filter((key) => !config.has(key));
+  const missing = splitList(options.get('delete') ?? '').filter((key) => !config.has(key));
   return [
     `update VM ${vmid}: ${sorted.map(([key, value]) => `-${key} ${value}`).join(' ')}`,
     ...missing.map((key) => `cannot delete '${key}' - not set in current configuration!`),

@@ -29,7 +29,7 @@ export function importConfig(call: StorageCall, tunnel: Tunnel, config: Readonly
   if (unknown !== undefined)
     throw serverError(`vm ${vmid} - unable to parse value of '${unknown}' - unknown setting '${unknown}'`);
   checkPrivileges(call, tunnel, { config, keys: [...set.keys()] });
-  if (type === 'qemu') for (const line of describeChange(guest, { set, remove: [] })) call.worker.log(line);
+  if (type === 'qemu') for (const line of describeChange(guest, set)) call.worker.log(line);
   checkValues(cluster, guest, {
     ...tunnel.guest,
     set,

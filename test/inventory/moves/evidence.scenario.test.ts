@@ -75,6 +75,46 @@ test('a move without evidence counts as a replaced disk, and status offers to ad
   expect(await lab.listProblems()).toEqual([]);
 });
 
+/** Moves the replica and the previous image, and then edits both with a task, as the web interface does. */
+async function openAfterEdit(change: Record<string, string>) {
+  const lab = await open();
+  const copies = [lab.replica, lab.kept];
+  for (const { vmid, node } of lab.guests().filter((guest) => copies.includes(guest.vmid))) {
+    await moveDisks(lab, { vmid, storage: 'new' });
+    await lab.admin('POST', `/nodes/${node}/qemu/${vmid}/config`, { ...change, background_delay: '5' });
+  }
+  return lab;
+}
+
+test('removing the unused disk after a move loses neither a replica nor the undo', async () => {
+  const lab = await openAfterEdit({ delete: 'unused0' });
+  await lab.apply({ do: 'fault-on', fault: { kind: 'refuse', status: 403, reason: 'Denied', path: '/log' } });
+  await lab.hub('scan');
+  expect(await lab.hubJson('template', 'list', '--storage', 'new')).toEqual([]);
+  await lab.apply({ do: 'fault-off' });
+  await lab.run();
+  expect(await lab.resolve('noble', 'pve2')).toBe(lab.replica);
+  expect(await lab.listProblems()).toEqual([]);
+  await lab.destroy();
+  await lab.recover(...lab.from);
+  await lab.expectSettled('good');
+});
+
+test('a task that does more than remove an unused disk voids the evidence of a move', async () => {
+  const lab = await openAfterEdit({ delete: 'unused0', revert: 'cores' });
+  await lab.hub('scan');
+  expect(await lab.resolve('noble', 'pve2')).toBeNull();
+});
+
+test('any other configuration task prevents the recovery of a moved image', async () => {
+  const lab = await openAfterEdit({ delete: 'unused0' });
+  await lab.run();
+  const { node } = lab.guests().find(({ vmid }) => vmid === lab.kept) ?? {};
+  await lab.admin('POST', `/nodes/${node}/qemu/${lab.kept}/config`, { delete: 'unused1,scsi9' });
+  const result = await lab.hub('template', 'recover', 'noble', '--vmid=777', '--yes', ...lab.from);
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining('task') });
+});
+
 /** Opens a server with one replica on `thin`. */
 async function openServer() {
   const lab = await createTestEnvironment({
