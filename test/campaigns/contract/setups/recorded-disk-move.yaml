@@ -3,6 +3,7 @@ description: >-
   2027-01-02.
 pve: 9.2.11
 addresses: { pve1: pve1, pve2: pve2 }
+base: [two-storages, recorded-2/hub]
 
 parts:
   - &volume { storage: old, node: pve1, format: qcow2 }
