@@ -68,6 +68,8 @@ export interface ClusterServices {
   reconcileFamilies(): Promise<void>;
   /** Scans all clusters and waits until the template versions reflect the result. */
   refreshFamilies(): Promise<void>;
+  /** Scans the clusters that have rejected their credentials, which may since have been extended in Proxmox. */
+  retryCredentials(): Promise<void>;
   readonly links: LinkService | undefined;
   readonly builds: BuildService | undefined;
   readonly listings: ListingService | undefined;
@@ -109,6 +111,10 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     refreshFamilies: async () => {
       await replicator?.scan();
       await stages.settled();
+    },
+    retryCredentials: async () => {
+      const rejected = [...clients.values()].filter((client) => client.retryCredentials());
+      await Promise.all(rejected.map(async ({ clusterId }) => replicator?.scan(clusterId)));
     },
     reconcileFamilies: stages.afterChange,
     links,

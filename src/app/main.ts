@@ -247,6 +247,7 @@ function createReloadableServices(
     if (changes.length === 0) {
       await record();
       await services.reconcileFamilies();
+      await services.retryCredentials();
       return changes;
     }
     await stopServices();

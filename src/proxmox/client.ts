@@ -57,6 +57,8 @@ export interface ProxmoxClient {
    * recent connection. Returns undefined before the first connection.
    */
   certificateEnd(): number | undefined;
+  /** Lets the next request try rejected credentials again, at most once a minute. Returns whether they were rejected. */
+  retryCredentials(): boolean;
   /** Closes the client's connections. */
   close(): void;
 }
@@ -109,6 +111,7 @@ export function createProxmoxClient(options: ProxmoxClientOptions): ProxmoxClien
     clock,
     random,
     close,
+    retryCredentials: () => authBackoff.requestRetry(),
     certificateEnd: () => certificateEnd,
     call: async (call) => {
       const { signal, retryOn = [] } = call;

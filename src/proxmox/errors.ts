@@ -134,5 +134,5 @@ export function getConnectionHint(code: string, clusterId: string): string | und
 
 /** Suggests a fix for rejected credentials. */
 export function getCredentialsHint(clusterId: string): string {
-  return `Correct the token or password of cluster ${clusterId} in the clusters file or its secret variable, or run "template-hub init" with a new token in PVE_TOKEN. ${reloadHint}`;
+  return `If the token or its user has expired, extend it in Proxmox. Otherwise, correct the token or password of cluster ${clusterId} in the clusters file or its secret variable, or run "template-hub init" with a new token in PVE_TOKEN. ${reloadHint}`;
 }

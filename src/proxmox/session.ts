@@ -152,6 +152,7 @@ function secondFactorError({ clusterId, user }: TicketSessionOptions): ProxmoxEr
 }
 
 const authBackoff: Backoff = { firstMs: 5 * 60_000, maxMs: 60 * 60_000 };
+const requestedRetryIntervalMs = 60_000;
 
 /**
  * Suspends requests after Proxmox rejects the credentials, to avoid repeated failed logins. The delay starts
@@ -165,6 +166,8 @@ export class AuthBackoff {
   #until = 0;
   #failures = 0;
   #reason = '';
+  #isRetryRequested = false;
+  #earliestRetryAt = 0;
 
   constructor(clock: Clock, clusterId: string) {
     this.#clock = clock;
@@ -182,11 +185,24 @@ export class AuthBackoff {
     this.#until = this.#since + computeBackoff(this.#failures + 1, authBackoff);
     this.#failures += 1;
     this.#reason = reason;
+    this.#earliestRetryAt = this.#isRetryRequested ? this.#since + requestedRetryIntervalMs : 0;
+    this.#isRetryRequested = false;
+  }
+
+  /**
+   * Ends the delay, but no sooner than a minute after the last requested retry has failed. Returns whether there is a
+   * rejection to retry.
+   */
+  requestRetry(): boolean {
+    this.#until = Math.min(this.#until, this.#earliestRetryAt);
+    this.#isRetryRequested = this.#failures > 0;
+    return this.#isRetryRequested;
   }
 
   reset(): void {
     this.#failures = 0;
     this.#until = 0;
+    this.#isRetryRequested = false;
   }
 
   /** Throws `UNAUTHENTICATED` while requests are suspended after an authentication failure. */
@@ -199,7 +215,8 @@ export class AuthBackoff {
       path,
       serverMessage: this.#reason,
       advice:
-        `The credentials were rejected at ${iso(this.#since)} and will not be retried before ${iso(this.#until)}. ` +
+        `The credentials were rejected at ${iso(this.#since)} and will not be retried before ${iso(this.#until)}, ` +
+        'except by a reload or a manual scan, at most once a minute. ' +
         getCredentialsHint(this.#clusterId),
     });
   }

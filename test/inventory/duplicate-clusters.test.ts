@@ -59,6 +59,7 @@ function connect(clusterId: string): ProxmoxClient {
       const failure = { code: response.code, retryable: 'never' } as const;
       throw new ProxmoxError({ failure, clusterId, method, path, serverMessage: 'no' });
     },
+    retryCredentials: () => false,
     certificateEnd: () => undefined,
     close: () => undefined,
   };

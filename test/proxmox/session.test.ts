@@ -37,3 +37,20 @@ it('AuthBackoff counts concurrent authentication failures as one failure', () =>
     /first\. The credentials were rejected at 1970-01-01T00:00:00.000Z and will not be retried before 1970-01-01T00:05/,
   );
 });
+
+it('AuthBackoff grants a requested retry at once, and the next one a minute after it failed', () => {
+  const clock = { at: 0 };
+  const backoff = new AuthBackoff({ now: () => clock.at, sleep: () => Promise.resolve() }, 'lab');
+  const check = () => backoff.check('GET', '/version');
+  expect(backoff.requestRetry()).toBe(false);
+  backoff.recordFailure('no');
+  expect(backoff.requestRetry()).toBe(true);
+  expect(check).not.toThrow();
+  backoff.recordFailure('no');
+  clock.at = minute - 1;
+  backoff.requestRetry();
+  expect(check).toThrow(/expired/);
+  clock.at = minute;
+  expect(check).not.toThrow();
+  expect(measure(backoff, clock)).toBe(20);
+});

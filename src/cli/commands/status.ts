@@ -166,9 +166,11 @@ export function describeProblems(problems: readonly ProblemView[], offersAcknowl
   return problems.flatMap((problem) => {
     const { key, severity, message, commands, alternative, warnsAt, acknowledged } = problem;
     const needsDecision = severity !== 'INFO' || Boolean(warnsAt);
+    // This message has a line per host. In any other, a line break would come from outside text.
+    const lines = problem.code === 'TLS_UNTRUSTED' ? message.split('\n') : [message];
     return [
       createNote(marks[acknowledged ? 'INFO' : severity], formatTitle(problem)),
-      createNote(' ', message),
+      ...lines.map((line) => createNote(' ', line)),
       ...describeCommands(commands),
       ...(alternative ? describeAlternative(alternative.commands) : []),
       ...(offersAcknowledgement && needsDecision ? [describeAcknowledgement(key, acknowledged)] : []),

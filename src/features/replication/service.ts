@@ -44,6 +44,7 @@ function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<C
   return Promise.all(
     clusters.map(async (cluster) => {
       expireCache(cluster.cache);
+      cluster.client.retryCredentials();
       const observation = await engine.stages.scanAndRefresh({ engine, cluster });
       return {
         clusterId: cluster.id,

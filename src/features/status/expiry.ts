@@ -1,16 +1,27 @@
-import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
+import type { ApiToken, Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { reloadHint } from '../../domain/reload.ts';
 import type { ProblemSource } from './problem.ts';
 
-const warningMs = 14 * 86_400_000;
+const dayMs = 86_400_000;
+const warningMs = 14 * dayMs;
+const recentUseMs = 30 * dayMs;
+/** Shorter-lived tokens are meant to expire. The five minutes allow for a client that counts 30 days on its own clock. */
+const minLifetimeMs = 30 * dayMs - 5 * 60_000;
 
 export const readExpiryProblems: ProblemSource = async ({ prisma }, clusterIds, clock) => {
   const clusters = await prisma.cluster.findMany({
     where: { id: { in: clusterIds } },
     select: { id: true, pinExpiresAt: true, tokenExpiresAt: true },
   });
-  return clusters.flatMap((cluster) => describeExpiry(cluster, clock.now()));
+  // The store's access scope returns tokens only to callers who may list them.
+  const tokens = await prisma.apiToken.findMany({
+    where: { expiresAt: { lte: new Date(clock.now() + warningMs) } },
+  });
+  return [
+    ...clusters.flatMap((cluster) => describeExpiry(cluster, clock.now())),
+    ...tokens.flatMap((token) => describeHubTokenExpiry(token, clock.now())),
+  ];
 };
 
 /** Warns from two weeks before a pinned certificate or the API token expires. `now` is in epoch milliseconds. */
@@ -41,4 +52,31 @@ export function describeExpiry(
     const message = `${name} of cluster ${clusterId} ${verb} on ${end.toISOString().slice(0, 10)}. ${advice}`;
     return createProblem({ clusterId }, { ...details, kind: 'DEGRADED', subject: 'cluster', message });
   });
+}
+
+/** Warns from two weeks before one of Template Hub's own tokens expires, if it is long-lived and was used recently. */
+export function describeHubTokenExpiry(
+  token: Pick<ApiToken, 'id' | 'name' | 'createdAt' | 'expiresAt' | 'lastUsedAt' | 'revokedAt'>,
+  now: number,
+): Problem[] {
+  const { id, name, createdAt, expiresAt, lastUsedAt, revokedAt } = token;
+  const end = expiresAt.getTime();
+  const isInUse = revokedAt === null && lastUsedAt !== null && now - lastUsedAt.getTime() <= recentUseMs;
+  if (!isInUse || end - now > warningMs || end - createdAt.getTime() < minLifetimeMs) return [];
+  const day = expiresAt.toLocaleDateString('en-US', { dateStyle: 'long', timeZone: 'UTC' });
+  const text = `was used recently, and ${end > now ? 'expires' : 'expired'} on ${day}. Renew it on the command line and give its client the new secret, because the old one stops working at once.`;
+  const problem = createProblem(
+    {},
+    {
+      kind: 'DEGRADED',
+      code: 'HUB_TOKEN_EXPIRING',
+      subject: 'tokens',
+      discriminator: id,
+      title: 'Template Hub token expiring',
+      message: `Token ${id} (${name}) ${text}`,
+      remedy: { commands: [`template-hub token rotate ${id} --expires 90d`] },
+    },
+  );
+  const shortName = name.split(/\s+/, 8).join(' ');
+  return [{ ...problem, summary: `Token ${id} (${shortName}) ${text}` }];
 }

@@ -18,6 +18,7 @@ import { describeInUse } from './in-use.ts';
 import { listCopyProblems } from './placements.ts';
 import { addSentence, formatGuest, type ProblemSource, type Topic } from './problem.ts';
 import { readRecoveryLeftovers } from './recoveries.ts';
+import { explainRefusal } from './refusals.ts';
 
 /** Reports unavailable clusters and nodes. */
 const readClusterProblems: ProblemSource = async (store, clusterIds, clock) => {
@@ -98,8 +99,8 @@ function describeAvailability(
       ...scanError,
       title: nameRefusal(lastErrorCode) ?? 'Cluster unreachable',
       severity: 'ERROR',
-      // These errors name their own command, and the doctor would only repeat them.
-      ...((isDown || lastErrorCode === 'TLS_UNTRUSTED') && { remedy: { commands: [], action } }),
+      // This error names its own command, and the doctor would only repeat it.
+      ...(isDown && { remedy: { commands: [], action } }),
       message: addSentence(
         scanError.message,
         isDown &&
@@ -107,7 +108,7 @@ function describeAvailability(
           'For failover, "host" in the clusters file can list several nodes',
       ),
     });
-    return [{ ...problem, code: lastErrorCode ?? status }];
+    return [explainRefusal({ ...problem, code: lastErrorCode ?? status }, clusterId)];
   }
 
   const online = cluster.nodes.filter(({ state }) => state === 'ONLINE').length;

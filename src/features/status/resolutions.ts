@@ -106,6 +106,7 @@ function describeRecovery(ended: EndedProblem, state: PresentState): string {
     STORAGE_INACTIVE: `The ${subject} is active again on ${nodes}`,
     CERTIFICATE_EXPIRING: 'No pinned certificate is about to expire',
     TOKEN_EXPIRING: 'The API token in use is not about to expire',
+    HUB_TOKEN_EXPIRING: 'The token has been renewed, or is no longer in use',
     PRIVILEGE_MISSING: 'The Proxmox account no longer lacks a privilege for this work',
     ALIAS_BEHIND: `The alias of ${subject} is no longer on a previous version`,
     ALIAS_MISSING: `The alias of ${subject} is no longer missing`,

@@ -109,7 +109,10 @@ async function readProblems(
     await prisma.cluster.findMany({ where: { configured: true }, select: { id: true } })
   ).map(({ id }) => id);
   const clusterIds = configured.filter((id) => id === (clusterId ?? id));
-  if (clusterIds.length === 0) return addStates(store, await readHubProblems(store, [], clock), clock.now());
+  if (clusterIds.length === 0) {
+    const own = await Promise.all([readHubProblems(store, [], clock), readExpiryProblems(store, [], clock)]);
+    return addStates(store, own.flat(), clock.now());
+  }
   const [scanFindings, moves, ...recorded] = await Promise.all([
     readScanFindings(store, configured, clock),
     prisma.channelMove.findMany({

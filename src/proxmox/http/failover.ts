@@ -61,13 +61,14 @@ export function createFailover(listNodes: () => readonly [FailoverNode, ...Failo
 /**
  * Picks two nodes to try when all nodes are unreachable: the first node and the least recently checked node.
  * Trying every node could exceed the request timeout. The second choice rotates, so a recovered node is
- * eventually found.
+ * eventually found. Nodes with an unpinned certificate fail at once, and are added so that the error names them all.
  */
 function pickUnreachable([first, ...others]: readonly [
   FailoverNode,
   ...FailoverNode[],
 ]): readonly FailoverNode[] {
-  return [first, ...others.toSorted((a, b) => a.checkedAt - b.checkedAt).slice(0, 1)];
+  const [oldest] = others.toSorted((a, b) => a.checkedAt - b.checkedAt);
+  return [first, ...others.filter((node) => node === oldest || node.isUnpinned)];
 }
 
 /**
@@ -138,6 +139,7 @@ export class FailoverNode {
   readonly #clock: Clock;
   #health: NodeHealth = 'HEALTHY';
   #checkedAt = 0;
+  #lastErrorCode: string | undefined;
   #quorumCheckedAt: number | undefined;
   #pendingCheck: Promise<TransportResponse | TransportError> | undefined;
 
@@ -158,6 +160,11 @@ export class FailoverNode {
 
   get isUnreachable(): boolean {
     return this.#health === 'UNREACHABLE';
+  }
+
+  /** Whether the last failure was a certificate that matches no pin. */
+  get isUnpinned(): boolean {
+    return this.#lastErrorCode === 'FINGERPRINT_MISMATCH';
   }
 
   /** Time of the last health check, in epoch milliseconds. */
@@ -201,6 +208,7 @@ export class FailoverNode {
       if (!(error instanceof TransportError) || error.code === 'RESPONSE_TOO_LARGE') throw error;
       this.#setHealth('UNREACHABLE');
       const { phase, code, message } = error;
+      this.#lastErrorCode = code;
       return new TransportError({ phase, code, message: `${endpoint}: ${message}` });
     }
   }

@@ -90,6 +90,9 @@ export interface ServerCertificate {
   isVerified: boolean;
 }
 
+/** A certificate, and the host and port that presented it, such as `pve1:8006`. */
+export type HostCertificate = ServerCertificate & { endpoint: string };
+
 interface CertificateOptions {
   timeoutMs?: number;
   signal?: AbortSignal;
@@ -101,13 +104,15 @@ interface CertificateOptions {
 export async function fetchServerCertificates(
   endpoints: readonly NodeEndpoint[],
   options: CertificateOptions,
-): Promise<{ certificates: ServerCertificate[]; failures: string[] }> {
+): Promise<{ certificates: HostCertificate[]; failures: string[] }> {
   const results = await Promise.all(
     endpoints.map((endpoint) =>
-      fetchServerCertificate({ ...endpoint, ...options }).catch((error: unknown) => {
-        if (!(error instanceof TransportError)) throw error;
-        return `${formatEndpoint(endpoint)}: ${error.message}`;
-      }),
+      fetchServerCertificate({ ...endpoint, ...options })
+        .then((certificate) => ({ ...certificate, endpoint: formatEndpoint(endpoint) }))
+        .catch((error: unknown) => {
+          if (!(error instanceof TransportError)) throw error;
+          return `${formatEndpoint(endpoint)}: ${error.message}`;
+        }),
     ),
   );
   return {
@@ -202,7 +207,7 @@ export function checkFingerprint(certificate: PeerCertificate, pinned: string | 
   throw new TransportError({
     phase: 'connect',
     code: 'FINGERPRINT_MISMATCH',
-    message: `the server certificate has SHA-256 fingerprint ${actual}, but the pinned fingerprint is ${expected.join(' or ')}`,
+    message: `the certificate has the unpinned SHA-256 fingerprint ${actual}`,
   });
 }
 

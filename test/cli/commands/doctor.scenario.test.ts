@@ -149,7 +149,7 @@ describe('template-hub cluster pin', () => {
     expect(changed.stderr).toMatch(
       /If the certificate was renewed, run: template-hub cluster pin lab --replace/,
     );
-    expect((await hub('cluster', 'pin', 'lab', '--replace')).code).toBe(0);
+    expect((await hub('cluster', 'pin', 'lab', '--replace', '--yes')).code).toBe(0);
   });
 });
 

@@ -54,3 +54,12 @@ test('a restricted caller learns only about the delays of its own clusters', asy
   expect(await list('lab0')).toEqual([]);
   expect(await list('lab1')).toMatchObject([{ ...behind, message: expect.not.stringContaining('lab2') }]);
 });
+
+test.each([[[1]], [[]]])('only those who may list tokens see that one expires (scans: %j)', async (ages) => {
+  const store = await openScanned({ ages });
+  const times = { createdAt: ago(90 * 24 * 60), expiresAt: ago(-60), lastUsedAt: ago(1) };
+  await store.prisma.apiToken.create({ data: { name: 'portal', role: 'VIEWER', hash: '', ...times } });
+  const list = (hub: boolean) => listProblems(createScopedStore(store, { clusters: null, hub }), clock);
+  expect(await list(true)).toMatchObject([{ code: 'HUB_TOKEN_EXPIRING', severity: 'WARNING' }]);
+  expect(await list(false)).toEqual([]);
+});

@@ -57,6 +57,7 @@ export class FakeCluster {
       clock: this.clock,
       random: () => 0.5,
       call: async (call) => this.#respond(call),
+      retryCredentials: () => false,
       certificateEnd: () => this.certificateEnd,
       close: () => undefined,
     };

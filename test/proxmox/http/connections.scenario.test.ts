@@ -141,7 +141,7 @@ test('renewing the pin of a certificate that verifies removes the pin', async ()
   const { pve1, write, read, hub, scan } = await openLab();
   trust(pve1.ca);
   write({ fingerprint: 'ab'.repeat(32), verify_ssl: false });
-  expect((await hub(['cluster', 'pin', 'lab', '--replace'])).stdout).toContain('SIGHUP');
+  expect((await hub(['cluster', 'pin', 'lab', '--replace', '--yes'])).stdout).toContain('SIGHUP');
   expect(Object.keys(read())).toEqual(['id', 'host', 'token']);
   expect(await scan()).toBe(0);
 });
@@ -150,7 +150,7 @@ test('a pin is renewed while one host is off, which keeps its pin', async () => 
   const { pve1, pve2, first, second, write, read, hub, scan } = await openLab();
   write({ fingerprint: ['ab'.repeat(32), pve2.fingerprint] });
   second.target = undefined;
-  const { code, stdout } = await hub(['cluster', 'pin', 'lab', '--replace']);
+  const { code, stdout } = await hub(['cluster', 'pin', 'lab', '--replace', '--yes']);
   expect(code).toBe(0);
   expect(stdout).toContain(second.address);
   expect(stdout).toContain('SIGHUP');
@@ -195,7 +195,7 @@ test('status warns before the token and the pinned certificate expire, without a
   expect(await listWarnings(717)).toEqual(['CERTIFICATE_EXPIRING', 'TOKEN_EXPIRING']);
   trust(pve1.ca);
   write({ token: newToken });
-  await hub(['cluster', 'pin', 'lab', '--replace']);
+  await hub(['cluster', 'pin', 'lab', '--replace', '--yes']);
   await scan();
   expect(await listWarnings(717)).toEqual([]);
 });
@@ -309,4 +309,26 @@ test('the setup does not move an entry to a pinned host that has left the cluste
   expect(await init(flags)).toMatchObject({ code: 2 });
   expect(await init([...flags, '--id=office'])).toMatchObject({ code: 0 });
   expect(read().host).toBe(first.address);
+});
+
+test('renewed certificates get a line per host, and are pinned only when confirmed', async () => {
+  const { pve1, pve2, first, second, write, read, hub, scan } = await openLab();
+  const hosts = [first, second, await openHost(pve1), await openHost(pve2)];
+  const old = 'ab'.repeat(32);
+  write({ host: hosts.map(({ address }) => address), fingerprint: old });
+  await scan();
+  const status = (await hub(['status'])).stdout.split('\n');
+  const pin = ['cluster', 'pin', 'lab', '--replace'];
+  expect(status.map((line) => line.trim())).toContain(`template-hub ${pin.join(' ')}`);
+  const refused = await hub(pin);
+  for (const { address, target } of hosts) {
+    const line = status.find((text) => text.trim().startsWith(address));
+    expect(line?.match(/(?:\w\w:){31}\w\w/g)).toEqual([target?.fingerprint]);
+    expect(refused.stderr).toContain(`${address} (new)\n${target?.fingerprint}`);
+  }
+  expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining('ca_file') });
+  expect(JSON.parse((await hub([...pin, '--json'])).stderr)).toHaveProperty('error');
+  expect(read().fingerprint).toBe(old);
+  expect((await hub([...pin, `--expect=${pve1.fingerprint},${pve2.fingerprint}`])).code).toBe(0);
+  expect(await scan()).toBe(0);
 });

@@ -8,10 +8,18 @@ import {
 import { drive, ManualClock } from '../../support/manual-clock.ts';
 
 /**
- * Simulated failures: connection refused, connection reset, no response, lost quorum, no route to other
- * nodes, a stopped cluster file system, or a reverse proxy that receives no response.
+ * Simulated failures: an unpinned certificate, connection refused, connection reset, no response, lost quorum, no route
+ * to other nodes, a stopped cluster file system, or a reverse proxy that receives no response.
  */
-type NodeFailure = 'refuses' | 'breaks' | 'hangs' | 'partitioned' | 'cut off' | 'no pmxcfs' | 'gateway';
+type NodeFailure =
+  | 'renewed'
+  | 'refuses'
+  | 'breaks'
+  | 'hangs'
+  | 'partitioned'
+  | 'cut off'
+  | 'no pmxcfs'
+  | 'gateway';
 
 const initFailure = {
   status: 500,
@@ -56,6 +64,7 @@ async function respond(
 ): Promise<TransportResponse> {
   const fail = (phase: 'connect' | 'exchange', code: string) =>
     new TransportError({ phase, code, message: failure ?? '' });
+  if (failure === 'renewed') throw fail('connect', 'FINGERPRINT_MISMATCH');
   if (failure === 'refuses') throw fail('connect', 'ECONNREFUSED');
   if (failure === 'breaks') throw fail('exchange', 'ECONNRESET');
   if (failure === 'hangs') return new Promise(() => undefined);
@@ -233,4 +242,10 @@ test('a file system error relayed from another node does not trigger a failover'
 test('only read requests fail over after a gateway error', async () => {
   expect((await createNodes({ pve1: 'gateway' }).send(get)).body).toBe('pve2');
   expect((await createNodes({ pve1: 'gateway' }).send(post)).status).toBe(524);
+});
+
+test('a repeated request still names every node whose certificate was renewed', async () => {
+  const { send } = createNodes({ pve1: 'renewed', pve2: 'renewed', pve3: 'renewed' });
+  await expect(send(status)).rejects.toThrow(/pve1.*pve2.*pve3/);
+  await expect(send(status)).rejects.toThrow(/pve1.*pve2.*pve3/);
 });

@@ -23,8 +23,7 @@ describe('checkFingerprint', () => {
     (pinned, isAccepted) => {
       const check = () => checkFingerprint(createCertificate(String(actual)), pinned.map(String));
       if (isAccepted) expect(check).not.toThrow();
-      else
-        expect(check).toThrow(`fingerprint ${actual}, but the pinned fingerprint is ${pinned.join(' or ')}`);
+      else expect(check).toThrow(`unpinned SHA-256 fingerprint ${actual}`);
     },
   );
 

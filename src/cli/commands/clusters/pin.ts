@@ -5,7 +5,12 @@ import { writeFingerprint } from '../../../config/file-editor.ts';
 import { reloadHint } from '../../../domain/reload.ts';
 import { listEndpoints, type TlsTrust } from '../../../lib/endpoint.ts';
 import { parseFingerprint } from '../../../lib/fingerprint.ts';
-import { fetchServerCertificates, type ServerCertificate } from '../../../proxmox/http/tls.ts';
+import {
+  fetchServerCertificates,
+  type HostCertificate,
+  type ServerCertificate,
+} from '../../../proxmox/http/tls.ts';
+import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { createNote, styled } from '../../output/text.ts';
@@ -21,6 +26,7 @@ import {
 interface PinOptions extends SettingOptions {
   readonly expect?: string;
   readonly replace?: boolean;
+  readonly yes?: boolean;
 }
 
 const pinHelp = `\nAfter pinning, only this certificate is accepted. Verify the fingerprint with\n"pvenode cert info" on a node, or pass it with --expect. A certificate that\na trusted authority signed for the host is not pinned.\n`;
@@ -31,7 +37,8 @@ export function registerPin(group: Command, context: CliContext): void {
     .description("save a cluster's certificate fingerprint in the clusters file")
     .argument('<cluster>', 'cluster ID')
     .option('--expect <sha256>', 'fail unless the certificate has this fingerprint')
-    .option('--replace', 'replace an existing pinned fingerprint')
+    .option('--replace', 'replace the pinned fingerprints, after confirmation')
+    .option('--yes', 'skip confirmation, as --expect does')
     .option('--json', 'print JSON')
     .addHelpText('after', pinHelp);
   addStoreOptions(command).action((id: string, options: PinOptions) => pin(id, options, context));
@@ -47,6 +54,7 @@ async function pin(id: string, options: PinOptions, context: CliContext): Promis
   });
   if (certificates.length === 0) throw createUnreachableError(failures);
   assertExpectedFingerprints(listFingerprints(certificates), { cluster, options });
+  if (options.replace) await confirmReplacement(certificates, { cluster, options }, context);
   const pins = choosePins(tls, { certificates, isComplete: failures.length === 0, replace: options.replace });
   const { file } = chooseClustersFile(overrideEnvironment(context.environment, options), context.folder);
   const isChanged = pins.length > 0 || tls.mode === 'fingerprint' || tls.mode === 'insecure';
@@ -71,6 +79,30 @@ async function pin(id: string, options: PinOptions, context: CliContext): Promis
   }
   const next = isChanged ? [isWritten ? reloadHint : 'Then restart the server.'] : [];
   writeBlocks({ ...context, stdout: options.json ? stderr : stdout }, [...warnings, ...next]);
+}
+
+/** Shows each host's fingerprint, and asks whether to trust them unless `--expect` or `--yes` has answered that. */
+async function confirmReplacement(
+  certificates: readonly HostCertificate[],
+  { cluster: { id, tls }, options }: { cluster: ClusterConfig; options: PinOptions },
+  context: CliContext,
+): Promise<void> {
+  const pinned = tls.mode === 'fingerprint' ? [tls.sha256].flat() : [];
+  if (!options.json)
+    writeBlocks({ ...context, stdout: context.stderr }, [
+      ...certificates.flatMap(({ endpoint, sha256 }) => [
+        `${endpoint} (${areAllExpected([sha256], pinned) ? 'unchanged' : 'new'})`,
+        sha256,
+      ]),
+      '',
+      'Compare each fingerprint with "pvenode cert info" on its node.',
+      'Unlike a pin, ca_file (a copy of /etc/pve/pve-root-ca.pem) survives renewals.',
+    ]);
+  if (options.expect !== undefined) return;
+  await confirmByName(
+    { options, action: `trust the current certificates of cluster ${id}`, names: [id] },
+    context,
+  );
 }
 
 /**

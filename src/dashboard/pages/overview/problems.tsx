@@ -192,7 +192,7 @@ function ProblemDetails({ problem }: { problem: Problem }) {
   return (
     <details open={!action && summary === null && (commands.length > 1 || alternative !== null)}>
       <summary>{summary === null ? 'Commands' : 'Details and other options'}</summary>
-      {summary !== null && <p>{message}</p>}
+      {summary !== null && message.split('\n').map((line) => <p key={line}>{line}</p>)}
       <Commands commands={commands} label={title} />
       {alternative && (
         <>
@@ -251,6 +251,8 @@ interface RemedySheetProps {
 }
 
 function RemedySheet({ problem, action, onClose }: RemedySheetProps) {
+  // A scan changes nothing, so its dialog needs no details.
+  const explanation = (action.mutation === 'scanCluster' && problem.summary) || problem.message;
   const { href, label } = locateProblem(problem);
   return (
     <FormSheet
@@ -261,7 +263,7 @@ function RemedySheet({ problem, action, onClose }: RemedySheetProps) {
       action={() => execute(action.mutation, action.input)}
       onClose={onClose}
     >
-      <p>{omitFlags(action.confirmation ?? problem.message)}</p>
+      <p>{omitFlags(action.confirmation ?? explanation)}</p>
       <a href={href}>{label}</a>
     </FormSheet>
   );
@@ -291,6 +293,7 @@ function locateProblem(problem: Problem): { href: string; label: string } {
   if (subject === 'families') return { href: '/families', label: 'View families' };
   if (subject.startsWith('family '))
     return { href: `/families/${encodeURIComponent(subject.split(' ')[1] ?? '')}`, label: 'View family' };
+  if (subject === 'tokens') return { href: '/settings?view=tokens', label: 'View tokens' };
   if (subject === 'webhooks') return { href: '/settings?view=webhooks', label: 'View webhooks' };
   if (clusterId === null) return { href: '/settings', label: 'View server' };
   const cluster = encodeURIComponent(clusterId);

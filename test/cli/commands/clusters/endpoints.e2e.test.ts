@@ -99,8 +99,8 @@ describe('the connection error message', () => {
     configure({ host: `[::1]:${port}`, fingerprint: 'ab'.repeat(32) });
     const { stderr } = await hub('scan');
     expect(stderr).toContain('template-hub cluster pin lab --replace');
-    expect(stderr).toContain(`certificate has SHA-256 fingerprint ${fingerprint}`);
-    expect(stderr).toContain(`pinned fingerprint is ${Array(32).fill('AB').join(':')}`);
+    expect(stderr).toContain(`unpinned SHA-256 fingerprint ${fingerprint}`);
+    expect(stderr).not.toContain(Array(32).fill('AB').join(':'));
   });
 
   it('suggests `template-hub cluster probe` if the host is unreachable', async () => {
