@@ -3,9 +3,10 @@ import { toSingleLine } from '../telemetry/printable.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, UsageError } from './errors.ts';
 import { writeLine } from './output/writer.ts';
+import { formatServer, type ServerOptions } from './server-flags.ts';
 
 export interface Confirmation {
-  readonly options: { readonly yes?: boolean; readonly json?: boolean };
+  readonly options: ServerOptions & { readonly yes?: boolean; readonly json?: boolean };
   /** The action to confirm, as a verb phrase such as `remove 4 replicas from cluster lab`. */
   readonly action: string;
   /** Names that the user can type to confirm. The prompt shows the first name. */
@@ -24,7 +25,8 @@ export async function confirmByName(
 ): Promise<void> {
   const { options } = confirmation;
   if (options.yes) return;
-  const action = toSingleLine(confirmation.action);
+  const where = options.server === undefined ? '' : ` (server: ${formatServer(options.server)})`;
+  const action = toSingleLine(confirmation.action + where);
   const names = confirmation.names.map(toSingleLine);
   const [name = ''] = names;
   if (options.json || !stdin?.isTTY || !stderr.isTTY)

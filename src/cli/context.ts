@@ -5,6 +5,7 @@ import type { Environment } from '../config/environment.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { workAsOwnerOf } from '../lib/data-owner.ts';
 import { InterruptedError } from './errors.ts';
+import type { ServerOptions } from './server-flags.ts';
 
 /** An output stream that may be a terminal. */
 export interface TextOutput extends Writable {
@@ -31,6 +32,8 @@ export interface CliContext extends Pick<TemplateHubOptions, 'createClient' | 'c
   readonly random: Random;
   /** An abort signal that fires with an `InterruptedError` when the process is asked to shut down. */
   readonly signal: AbortSignal;
+  /** Returns the server that the running command uses, for the commands that it prints. */
+  getServerOptions?(): ServerOptions;
   /** Sets the SIGHUP handler. Without a handler, SIGHUP shuts the process down. */
   onHangUp?(listener: () => void): void;
   /** Changes the user of the process, if the command has the process to itself. */

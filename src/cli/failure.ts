@@ -5,7 +5,7 @@ import { toSingleLine } from '../telemetry/printable.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError } from './errors.ts';
 import { describeCommands } from './output/text.ts';
-import { writeError, writeJson, writeLine } from './output/writer.ts';
+import { writeBlocks, writeError, writeJson } from './output/writer.ts';
 
 interface Invocation {
   readonly asJson: boolean;
@@ -80,7 +80,10 @@ function printError(error: HubError, { asJson, couldUseServer }: Invocation, con
   const owner = isDenied ? describeDataOwner() : undefined;
   if (owner) advice.push(owner);
   if (couldUseServer && (code === 'DATABASE_MISSING' || code === 'NO_CLUSTERS'))
-    advice.push('To use a running server or demo, add: --server http://127.0.0.1:8080');
+    advice.push(
+      'To use a running server or demo, add: --server http://127.0.0.1:8080',
+      'To use it for every command, set TEMPLATE_HUB_URL.',
+    );
   const message = [cause, ...advice].join('\n');
   const remedy = fix.length > 0 ? { commands: fix } : undefined;
   if (asJson) {
@@ -88,5 +91,5 @@ function printError(error: HubError, { asJson, couldUseServer }: Invocation, con
     return;
   }
   writeError(context, message);
-  for (const line of describeCommands(fix, '')) writeLine(stderr, line);
+  writeBlocks({ ...context, stdout: stderr }, describeCommands(fix, ''));
 }

@@ -5,16 +5,20 @@ import type { CliContext } from './context.ts';
 import { exitCodes } from './errors.ts';
 import { groupItems, listVisibleCommands } from './help.ts';
 import { defaultWidth, flush } from './output/streams.ts';
+import type { ServerOptions } from './server-flags.ts';
 import type { SettingOptions } from './settings.ts';
 
 /** Runs a command and returns its exit code. Errors are printed to stderr, as JSON if `--json` is set. */
-export async function runCli(args: readonly string[], context: CliContext): Promise<number> {
+export async function runCli(args: readonly string[], baseContext: CliContext): Promise<number> {
+  let options: ServerOptions = {};
+  const context = { ...baseContext, getServerOptions: () => options };
   let couldUseServer = false;
   try {
     // The completion script lists the options of every command.
     const program = await createProgram(context, args.includes('completion') ? undefined : args);
     program.hook('preAction', (_program, command) => {
-      couldUseServer = hasOption(command, '--server') && command.getOptionValue('server') === undefined;
+      options = command.opts();
+      couldUseServer = hasOption(command, '--server') && options.server === undefined;
     });
     await program.parseAsync(args, { from: 'user' });
     return exitCodes.done;
@@ -33,6 +37,19 @@ export async function runCli(args: readonly string[], context: CliContext): Prom
 
 function hasOption(command: Command, flag: string): boolean {
   return command.options.some(({ long }) => long === flag);
+}
+
+/**
+ * Makes `TEMPLATE_HUB_URL` the default of `--server`, unless an option names local data. A command that can only use
+ * local data says so, because its result could be mistaken for the server's.
+ */
+function applyDefaultServer(command: Command, { environment, stderr }: CliContext): void {
+  const url = environment['TEMPLATE_HUB_URL']?.trim();
+  const { server, database, clusters, json } = command.opts<SettingOptions & ServerOptions>();
+  if (!url || (server ?? database ?? clusters) !== undefined) return;
+  if (hasOption(command, '--server')) command.setOptionValue('server', url);
+  else if (hasOption(command, '--database') && command.name() !== 'serve' && !json)
+    stderr.write("This command ignores TEMPLATE_HUB_URL and uses this host's configuration.\n");
 }
 
 /** Suggests the full command if a subcommand was typed without its parent. */
@@ -67,8 +84,9 @@ export async function createProgram(context: CliContext, args?: readonly string[
     .configureHelp({ minWidthToWrap: 30, groupItems })
     .showHelpAfterError('(run with --help for usage)')
     .exitOverride()
+    .hook('preAction', (_program, command) => applyDefaultServer(command, context))
     .hook('preAction', async (_program, command) => {
-      const options = command.opts<SettingOptions & { server?: string }>();
+      const options = command.opts<SettingOptions & ServerOptions>();
       const usesDatabase = command.name() === 'init' || hasOption(command, '--database');
       if (!usesDatabase || options.server !== undefined) return;
       // Loaded first, because it must be able to report that the directory's owner cannot read the program.

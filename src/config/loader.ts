@@ -63,7 +63,7 @@ export function loadConfig(options: LoadOptions): Config {
   const issues: ConfigIssue[] = [];
   const openFiles: string[] = [];
   const environment = withSecrets({ environment: options.environment, folder, issues, openFiles });
-  const others = [...singleClusterVariables, ...listSecretSettings(options.environment)];
+  const others = ['TEMPLATE_HUB_URL', ...singleClusterVariables, ...listSecretSettings(options.environment)];
   const warnings = findUnknownSettings(options.environment, others);
   const context: LoadContext = { ...options, environment, folder, issues, openFiles, warnings };
   const settings = readSettings(environment, issues);

@@ -48,15 +48,21 @@ export function inCluster(clusterId: string, command: string): string {
 /**
  * Groups consecutive commands under a heading that says where they run: where their mark says, on any node if they
  * are Proxmox tools, and otherwise on Template Hub's host.
+ *
+ * @param runsHere - Whether a command reaches Template Hub from the reader's machine.
  */
-export function groupByHost(commands: readonly string[]): { heading: string; lines: string[] }[] {
+export function groupByHost(
+  commands: readonly string[],
+  runsHere?: (command: string) => boolean,
+): { heading: string; lines: string[] }[] {
   const groups: ReturnType<typeof groupByHost> = [];
   for (const command of commands) {
     const [, line = command, node, nodes] =
       /^(.*) # as root on (?:([\w.-]+)|([\w. -]+))$/.exec(command) ?? [];
     const unmarked = command.startsWith('pve') ? 'any Proxmox node of the cluster' : undefined;
     const host = node ? `Proxmox node ${node}` : (nodes ?? unmarked);
-    const heading = host ? `Run as root on ${host}:` : 'Run on the Template Hub host:';
+    const hubHeading = runsHere?.(command) ? 'Run here:' : 'Run on the Template Hub host:';
+    const heading = host ? `Run as root on ${host}:` : hubHeading;
     const last = groups.at(-1);
     if (last?.heading === heading) last.lines.push(line);
     else groups.push({ heading, lines: [line] });

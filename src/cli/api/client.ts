@@ -32,7 +32,8 @@ const resultSchema = z.object({
     .optional(),
 });
 
-const limitAdvice = '\nTo avoid this limit, run the command on the server itself, without --server.';
+const limitAdvice =
+  '\nTo avoid this limit, run the command on the server itself, without --server or TEMPLATE_HUB_URL.';
 
 /**
  * Returns the data of a GraphQL response.

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import type { TemplateHub } from '../../app/main.ts';
 import { loadStoreConfig } from '../../config/loader.ts';
@@ -5,17 +6,20 @@ import { requireSecrets } from '../../config/secret-sources.ts';
 import { Secret } from '../../config/secret.ts';
 import { createAddressRule } from '../../lib/address-rule.ts';
 import type { CliContext } from '../context.ts';
+import { noClustersError } from '../errors.ts';
 import { createConnectionOption } from '../help.ts';
-import { addStoreOptions, loadSettings, overrideEnvironment, type SettingOptions } from '../settings.ts';
+import type { ServerOptions } from '../server-flags.ts';
+import {
+  addStoreOptions,
+  findDatabase,
+  loadSettings,
+  overrideEnvironment,
+  type SettingOptions,
+} from '../settings.ts';
 import type { ApiClient } from './client.ts';
 import { connectRemoteApi } from './remote.ts';
 
-export interface ApiOptions extends SettingOptions {
-  /** URL of a running server. Without a URL, the command opens the database directly. */
-  readonly server?: string;
-  /** Whether the API token may be sent over unencrypted HTTP. */
-  readonly plainHttp?: boolean;
-}
+export interface ApiOptions extends SettingOptions, ServerOptions {}
 
 export interface ClusterOptions extends ApiOptions {
   readonly cluster?: string;
@@ -27,7 +31,7 @@ export function addApiOptions(command: Command): Command {
     .addOption(
       createConnectionOption(
         '--server <url>',
-        'send the command to a running server instead of opening the database (authenticates with API_TOKEN)',
+        'send the command to a running server instead of opening the database (default: TEMPLATE_HUB_URL; authenticates with API_TOKEN)',
       ),
     )
     .addOption(
@@ -116,6 +120,13 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   return createLocalApi({ store, services, clock, offline, close: () => store.close() });
 }
 
+/** Returns whether a database is configured, or exists in the default location. */
+function hasDatabase(options: SettingOptions, context: CliContext): boolean {
+  if (options.database || requireSecrets(context)['DATABASE_URL']) return true;
+  const location = findDatabase(context, options);
+  return location.provider !== 'sqlite' || existsSync(location.file);
+}
+
 /**
  * Opens the application in this process, without an HTTP server or scheduled work. The application logs
  * warnings and errors to stderr, and executes queued jobs only if `runsJobs` is set.
@@ -125,6 +136,9 @@ export async function openApplication(
   context: CliContext & ApiRequirements,
 ): Promise<TemplateHub> {
   const settings = loadSettings(context, options);
+  // An empty database would make later commands report that all is well.
+  if (settings.clusters.length === 0 && !context.upgrade && !hasDatabase(options, context))
+    throw noClustersError();
   const config = {
     ...settings,
     replicateAtStart: false,

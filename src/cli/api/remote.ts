@@ -42,12 +42,13 @@ export function connectRemoteApi(options: RemoteApiOptions): ApiClient {
   };
 }
 
-const passwordInUrlMessage = `--server must not contain credentials, because they are visible in the process list.\nSet API_TOKEN or API_TOKEN_FILE instead.`;
+const passwordInUrlMessage = `--server and TEMPLATE_HUB_URL must not contain credentials, because other users could see them.\nSet API_TOKEN or API_TOKEN_FILE instead.`;
 
 function resolveEndpoint(url: string): string {
   const address = parseEndpoint(url);
   const absoluteUrl = url.includes('://') ? url : `http://${address ? formatEndpoint(address) : url}`;
-  if (!URL.canParse(absoluteUrl)) throw new CommandFailed('SERVER_URL', `--server ${url} is not a valid URL`);
+  if (!URL.canParse(absoluteUrl))
+    throw new CommandFailed('SERVER_URL', 'The value of --server or TEMPLATE_HUB_URL is not a valid URL');
   const endpoint = new URL(absoluteUrl);
   if (endpoint.password || endpoint.username) throw new CommandFailed('SERVER_URL', passwordInUrlMessage);
   endpoint.pathname = endpoint.pathname.replace(/(?:\/graphql)?\/?$/, '/graphql');

@@ -4,6 +4,7 @@ import wrapAnsi from 'wrap-ansi';
 import { groupByHost } from '../../domain/host-commands.ts';
 import { toPrintable, toSingleLine } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../context.ts';
+import { addServerFlags, type ServerOptions } from '../server-flags.ts';
 
 type Style = 'bold' | 'dim' | 'red' | 'green' | 'yellow' | 'cyan';
 
@@ -22,14 +23,25 @@ export function styled(style: Style, text: string): Styled {
   return { style, text };
 }
 
+export interface CommandList {
+  readonly commands: readonly string[];
+  readonly indent: string;
+}
+
+/** Returns the blocks that show commands to paste. */
+export function describeCommands(commands: readonly string[], indent = '  '): CommandList[] {
+  return commands.length > 0 ? [{ commands, indent }] : [];
+}
+
 /**
  * Formats commands to paste, under headings that say where they run. They are not wrapped. Messages cannot imitate
  * them, because messages lose their escape sequences, line breaks and padding.
  */
-export function describeCommands(commands: readonly string[], indent = '  '): Line[] {
-  return groupByHost(commands).flatMap(({ heading, lines }) => [
+export function formatCommands({ commands, indent }: CommandList, server?: ServerOptions): Line[] {
+  const runsHere = (command: string) => addServerFlags(command, server) !== command;
+  return groupByHost(commands, runsHere).flatMap(({ heading, lines }) => [
     indent + heading,
-    ...lines.map((line) => [`${indent}  `, styled('cyan', line)]),
+    ...lines.map((line) => [`${indent}  `, styled('cyan', addServerFlags(line, server))]),
   ]);
 }
 

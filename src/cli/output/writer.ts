@@ -1,19 +1,33 @@
 import type { CliContext, TextOutput } from '../context.ts';
+import { addServerFlagsToText, type ServerOptions } from '../server-flags.ts';
 import { defaultWidth } from './streams.ts';
 import { renderTable, type RenderOptions, type Table } from './table.ts';
-import { renderLine, renderNote, wrap, type Line, type Note } from './text.ts';
+import {
+  formatCommands,
+  mapText,
+  renderLine,
+  renderNote,
+  wrap,
+  type CommandList,
+  type Line,
+  type Note,
+} from './text.ts';
 
 /** A unit of human-readable output. */
-export type Block = Line | Table | Note;
+export type Block = Line | Table | Note | CommandList;
 
 export function writeLine(output: TextOutput, line: Line = ''): void {
   output.write(`${fitLine(line, output, output.columns).join('\n')}\n`);
 }
 
 /** Writes multiline text to stderr, sanitizing and wrapping each line. */
-export function writeError({ stderr, environment }: CliContext, text: string): void {
+export function writeError(context: CliContext, text: string): void {
+  const { stderr, environment } = context;
   const width = findWidth(stderr, environment);
-  const lines = text.split('\n').flatMap((line) => wrap(renderLine(line, stderr), width));
+  const lines = text
+    .split('\n')
+    .map((line) => addServerFlagsToText(line, context.getServerOptions?.()))
+    .flatMap((line) => wrap(renderLine(line, stderr), width));
   stderr.write(`${lines.join('\n')}\n`);
 }
 
@@ -23,19 +37,23 @@ function fitLine(line: Line, output: TextOutput, width: number | undefined): str
   return text.startsWith(' ') ? [text] : wrap(text, width);
 }
 
-/** Writes blocks to stdout, wrapped to the terminal width. */
+/** Writes blocks to stdout, wrapped to the terminal width. Commands outside tables get the user's `--server`. */
 export function writeBlocks(context: CliContext, blocks: readonly Block[]): void {
   const { stdout, clock } = context;
   const options = { output: stdout, width: findWidth(stdout, context.environment), now: clock.now() };
   for (const block of blocks) {
-    for (const line of renderBlock(block, options)) stdout.write(`${line}\n`);
+    for (const line of renderBlock(block, options, context.getServerOptions?.())) stdout.write(`${line}\n`);
   }
 }
 
-function renderBlock(block: Block, options: RenderOptions): string[] {
-  if (typeof block === 'object' && 'headings' in block) return renderTable(block, options);
-  if (typeof block === 'object' && 'mark' in block) return renderNote(block, options);
-  return fitLine(block, options.output, options.width);
+function renderBlock(block: Block, options: RenderOptions, server?: ServerOptions): string[] {
+  const addFlags = (text: string) => addServerFlagsToText(text, server);
+  const fit = (line: Line) => fitLine(line, options.output, options.width);
+  if (typeof block === 'string') return fit(addFlags(block));
+  if ('headings' in block) return renderTable(block, options);
+  if ('mark' in block) return renderNote({ ...block, message: addFlags(block.message) }, options);
+  if ('commands' in block) return formatCommands(block, server).flatMap(fit);
+  return fit(block.map((text) => mapText(text, addFlags)));
 }
 
 /** Returns the output width from the terminal or the COLUMNS variable, or undefined for no limit. */

@@ -46,8 +46,8 @@ describe('template-hub class', () => {
     });
     const { stdout } = await hub('class', 'show', '1');
     expect(stdout.match(/template-hub class deploy.*/g)).toEqual([
-      'template-hub class deploy 1',
-      'template-hub class deploy 1 --teacher-only',
+      `template-hub class deploy 1 --server ${url}`,
+      `template-hub class deploy 1 --teacher-only --server ${url}`,
     ]);
   });
 
@@ -85,7 +85,7 @@ describe('template-hub class', () => {
     ]) {
       const { code, stdout, stderr } = await hub('class', ...args);
       expect([code, stdout]).toEqual([2, '']);
-      expect(stderr).toMatch(/^This would .* class Rust\. Cannot prompt .* Pass --yes/);
+      expect(stderr).toMatch(/^This would .* class Rust \(server: http:\S+\)\. Cannot prompt .* Pass --yes/);
     }
     expect((await hub('class', 'delete', '1', '--dry-run')).code).toBe(0);
     expect(await readStudents()).toHaveLength(3);
@@ -132,7 +132,7 @@ describe('template-hub class', () => {
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'CLASS_NOT_FOUND' } });
     expect((await hub('class', 'show', '99')).stderr).toBe(
-      'Class 99 not found. See: template-hub class list\n',
+      `Class 99 not found. See: template-hub class list --server ${url}\n`,
     );
   });
 });

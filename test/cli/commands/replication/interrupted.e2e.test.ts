@@ -32,7 +32,7 @@ describe('template-hub replicate run', () => {
       watching.kill(signal);
       const { code, stderr } = await watching.ended;
       expect(stderr).toMatch(
-        /^Stopped watching run (\d+)\.\nThe server will continue the remaining steps\. See: template-hub replicate status \1\n$/,
+        /^Stopped watching run (\d+)\.\nThe server will continue the remaining steps\. See: template-hub replicate status \1 --server http:\S+\n$/,
       );
       expect(code).toBe(expected);
     },
