@@ -19,6 +19,16 @@ export function formatDestroyCommand({ node, kind, vmid }: Guest): string {
   return onNode(node ?? '', `${guestTools[kind]} destroy ${vmid}`);
 }
 
+/** Returns the path of a guest's configuration file, which every node of the cluster can reach. */
+export function formatConfigPath({ node, kind, vmid }: Guest): string {
+  return `/etc/pve/nodes/${node}/${kind === 'LXC' ? 'lxc' : 'qemu-server'}/${vmid}.conf`;
+}
+
+/** Returns the command, to be run on the node `host`, that makes Proxmox forget a guest. It touches no disk. */
+export function formatSetAsideCommand(guest: Guest, host: string): string {
+  return onNode(host, `mv ${quoteShell(formatConfigPath(guest))} /root/`);
+}
+
 /** Returns the command that moves a stopped guest to the node `target`. */
 export function formatMigrateCommand({ node, kind, vmid }: Guest, target: string): string {
   return onNode(node ?? '', `${guestTools[kind]} migrate ${vmid} ${quoteShell(target)}`);

@@ -43,7 +43,10 @@ export interface Remedy {
   /** Set if the commands recover an original. Unlike `action`, it may leave the choice of the image to a person. */
   readonly recovery?: SuggestedRecovery;
   /** What to do instead, if the right answer depends on what the administrator intended. */
-  readonly alternative?: Omit<Remedy, 'alternative'>;
+  readonly alternative?: Omit<Remedy, 'alternative'> & {
+    /** When it is safe, such as `Only if the node will never return`. It is shown above the commands. */
+    readonly condition?: string;
+  };
 }
 
 /** A difference between the actual and the desired state. The message may contain outside text. */

@@ -22,6 +22,8 @@ export interface EngineCluster {
   deferredRuns: Map<number, Date>;
   /** Whether the cluster's replication policy has changed since a run was last planned. */
   hasNewPolicy: boolean;
+  /** True while this process's worker holds the cluster's lease. */
+  isExecutingRun?: boolean;
   /** Returns whether the cluster is assigned to this server. Always true for a single server. */
   isAssigned(): boolean;
 }

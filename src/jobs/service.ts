@@ -20,6 +20,8 @@ export interface JobService {
   start(options?: { shares?: boolean }): Promise<void>;
   /** Stops the service and releases its leases. Running Proxmox tasks are not interrupted. */
   stop(): Promise<void>;
+  /** Returns whether this process, rather than another, is executing a run. */
+  isExecutingRun(): boolean;
   /** Queues a run whose steps the caller has planned. @throws {JobError} `INVALID_RUN_REQUEST` */
   submit(spec: RunSpec): Promise<RunRow>;
   /**
@@ -53,6 +55,7 @@ export function createJobService(engine: Engine): JobService {
   return {
     events: engine.events,
     ...createLifecycle(engine),
+    isExecutingRun: () => [...engine.clusters.values()].some((cluster) => cluster.isExecutingRun),
     submit: (spec) => submitRun(engine, spec),
     cancel: (runId) => cancelRun(engine, runId),
     retry: (runId, trigger) => retryRun(engine, runId, trigger),

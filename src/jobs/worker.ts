@@ -72,6 +72,7 @@ async function processNextRun(engine: Engine, cluster: EngineCluster, signal: Ab
   const name = clusterLeaseName(cluster.id);
   const lease = await acquireLease({ store, clock, name, owner, leaseMs: intervals.leaseMs });
   if (lease === undefined) return false;
+  cluster.isExecutingRun = true;
   try {
     if (cluster.hasNewPolicy) {
       cluster.hasNewPolicy = false;
@@ -85,6 +86,7 @@ async function processNextRun(engine: Engine, cluster: EngineCluster, signal: Ab
       );
     return run !== undefined;
   } finally {
+    cluster.isExecutingRun = false;
     await lease.release();
   }
 }

@@ -96,3 +96,37 @@ test('a previous image that cannot be recovered is listed with the reason, and c
   await page.getByRole('button', { name: `Recover from ${bad}` }).click();
   await page.getByRole('radio', { name: String(good), disabled: true }).waitFor();
 });
+
+test('a dead node shows its intact replicas, and folds away the step that gives it up', async () => {
+  const world = buildWorld({ storage: 'data', nodes: 3, shared: 0 });
+  const dashboard = await openDashboard({
+    world: worldSchema.parse(world),
+    speed: 200,
+    config: { scanInterval: 1000, replicationInterval: 3_600_000 },
+  });
+  onTestFinished(() => dashboard.close());
+  const { jobs, store } = dashboard.hub();
+  await jobs?.settled();
+  const guest = buildTemplate(9100, 'pve3', { storage: 'data', bytes: 2 ** 20 });
+  await dashboard.simulator.control({ do: 'add-guest', cluster: 'lab', guest });
+  await fetch(`${dashboard.url}/graphql`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ query: 'mutation { replicate(input: { clusterId: "lab" }) { __typename } }' }),
+  });
+  await expect.poll(() => store.prisma.template.count({ where: { sourceVmid: 9100 } })).toBe(2);
+  await jobs?.settled();
+  await dashboard.simulator.control({
+    do: 'fault-on',
+    cluster: 'lab',
+    fault: { kind: 'node-off', node: 'pve3' },
+  });
+
+  const page = await dashboard.open('/');
+  const problem = page.locator('.problems li', { hasText: '(9100) has 2 intact replicas' });
+  await problem.waitFor();
+  const step = problem.getByText('mv /etc/pve/nodes/pve3/qemu-server/9100.conf');
+  expect(await step.isVisible()).toBe(false);
+  await problem.getByText('Only if the node will never return').click();
+  await step.waitFor();
+});

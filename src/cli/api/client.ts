@@ -15,6 +15,8 @@ export interface ApiClient {
     document: TadaDocumentNode<Data, Input>,
     variables: NoInfer<Input>,
   ): Promise<Data>;
+  /** Returns whether this process is executing a run, which `close` would interrupt. */
+  isExecutingRun?(): boolean;
   close(): Promise<void>;
 }
 

@@ -11,14 +11,9 @@ import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { clusterOption, locateCluster } from './clusters/locate.ts';
 import { resolveOriginal } from './originals.ts';
+import { followOwnTemplate } from './replication/own-template.ts';
 import { runFields } from './replication/run-view.ts';
-import {
-  addWatchOptions,
-  assertRunsSucceeded,
-  followReplication,
-  printRuns,
-  type WatchOptions,
-} from './replication/run-watcher.ts';
+import { addWatchOptions, type WatchOptions } from './replication/run-watcher.ts';
 
 interface AdoptOptions extends ClusterOptions {
   readonly asOriginal?: boolean;
@@ -56,6 +51,15 @@ const problemsDocument = graphql(`
   }
 `);
 
+const copyDocument = graphql(`
+  query ($clusterId: String!, $vmid: Int!) {
+    template(clusterId: $clusterId, vmid: $vmid) {
+      isReplica
+      sourceVmid
+    }
+  }
+`);
+
 const discardEditsDocument = graphql(mutation('discardTemplateEdits', 'run { ...RunFields }'), [runFields]);
 
 /** Registers `template-hub template discard-edits`, and its former name `restore` for existing scripts. */
@@ -73,10 +77,10 @@ function defineDiscardEdits(command: Command, context: CliContext): void {
   addApiOptions(addWatchOptions(command)).action((vmid: number, options: AdoptOptions & WatchOptions) =>
     withApi(options, { ...context, runsJobs: true }, async (api) => {
       const clusterId = await locateCluster(api, [vmid], { cluster: options.cluster, scan: true });
+      const { template: copy } = await api.request(copyDocument, { clusterId, vmid });
+      const own = { clusterId, vmid: copy?.isReplica ? (copy.sourceVmid ?? vmid) : vmid };
       const { run } = await mutate(api, discardEditsDocument, { clusterId, vmid });
-      const runs = await followReplication(api, run ? [run] : [], { options, context });
-      printRuns(runs, { options, context });
-      assertRunsSucceeded(runs);
+      if (run) await followOwnTemplate(api, run, own, { options, context });
     }),
   );
 }

@@ -161,7 +161,10 @@ export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliCon
 }
 
 function toProblem({ commands, alternative, ...view }: ProblemView): Problem {
-  const remedy = { commands, ...(alternative && { alternative }) };
+  const remedy = {
+    commands,
+    ...(alternative && { alternative: { ...alternative, condition: alternative.condition ?? undefined } }),
+  };
   return {
     ...view,
     code: parseProblemCode(view.code),

@@ -19,15 +19,9 @@ import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 import { clusterOption, hasTemplateOrCopies, locateCluster } from './clusters/locate.ts';
 import { listRollbackCommands } from './families/rollback-hint.ts';
-import { isOnlyOtherWorkLeft } from './replication/own-template.ts';
+import { followOwnTemplate } from './replication/own-template.ts';
 import { runFields } from './replication/run-view.ts';
-import {
-  addWatchOptions,
-  assertRunsSucceeded,
-  followReplication,
-  printRuns,
-  type WatchOptions,
-} from './replication/run-watcher.ts';
+import { addWatchOptions, type WatchOptions } from './replication/run-watcher.ts';
 
 interface RecoverOptions extends ClusterOptions, WatchOptions {
   readonly from?: number;
@@ -154,11 +148,7 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
   if (options.dryRun) return;
   await confirmByName({ options, action: `give the nodes this image as ${name}`, names: [name] }, context);
   const { run } = await mutate(api, recoverDocument, { ...input, from: plan.source.vmid });
-  const runs = await followReplication(api, run ? [run] : [], invocation, (related) =>
-    isOnlyOtherWorkLeft(api, { clusterId, vmid: plan.vmid }, related),
-  );
-  printRuns(runs, invocation);
-  assertRunsSucceeded(runs);
+  if (run) await followOwnTemplate(api, run, { clusterId, vmid: plan.vmid }, invocation);
   if (options.json) return;
   const rollbacks = await listRollbackCommands(api, { clusterId, vmid: plan.vmid });
   if (rollbacks.length > 0)

@@ -98,6 +98,7 @@ const statusDocument = graphql(`
       message
       commands
       alternative {
+        condition
         commands
       }
       since
@@ -172,7 +173,7 @@ export function describeProblems(problems: readonly ProblemView[], offersAcknowl
       createNote(marks[acknowledged ? 'INFO' : severity], formatTitle(problem)),
       ...lines.map((line) => createNote(' ', line)),
       ...describeCommands(commands),
-      ...(alternative ? describeAlternative(alternative.commands) : []),
+      ...(alternative ? describeAlternative(alternative) : []),
       ...(offersAcknowledgement && needsDecision ? [describeAcknowledgement(key, acknowledged)] : []),
     ];
   });
@@ -192,6 +193,7 @@ function describeAcknowledgement(key: string, isAcknowledged: boolean): Block {
   return createNote(' ', `${purpose}: template-hub problem ${command} ${quoteShell(key)}`);
 }
 
-function describeAlternative(commands: readonly string[]): Block[] {
+function describeAlternative({ condition, commands }: NonNullable<ProblemView['alternative']>): Block[] {
+  if (condition) return [`  ${condition}:`, ...describeCommands(commands, '    ')];
   return ['  Or run instead:', ...commands.map((command) => ['    ', styled('cyan', command)])];
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert';
 /** Checks a request to recover an original against the cluster, and queues its run. */
 import { z } from 'zod';
-import { whereRole } from '../../domain/template-role.ts';
+import { getTemplateRole, whereRole } from '../../domain/template-role.ts';
 import { createSpaceLedger, isVmidFree, readCopyHistory, toNewStep } from '../../guests/index.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
@@ -25,6 +25,7 @@ import type { Database } from '../../store/database.ts';
 import { readEvaluation } from '../placements/index.ts';
 import { followOwnDelivery } from './deliveries.ts';
 import { readPolicy } from './effective-policy.ts';
+import { adviseOnOfflineOriginal, lostNodeCondition } from './plan/offline-originals.ts';
 import {
   chooseImage,
   chooseTarget,
@@ -103,6 +104,7 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
   await checkNotRunning(prisma, { clusterId: cluster.id, name: choice.name });
   const scanned = await scanCluster(options);
   const images = await readKeptImages(prisma, cluster.id);
+  await checkOriginalOnline(options, choice, images, scanned);
   const image = chooseImage(images, choice);
   await checkBuild(engine, image);
   const observation = await readSizes(cluster.client, scanned, {
@@ -145,6 +147,43 @@ async function scanCluster(options: ScanOptions): Promise<ClusterObservation> {
   if (isReached(observation) && observation.quorate !== false) return observation;
   const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'it has no quorum';
   throw new JobError('CLUSTER_UNREACHABLE', `Cannot use cluster "${options.cluster.id}": ${cause}`);
+}
+
+/** Refuses to recover an original that Proxmox still lists on an offline node. Its replicas are not kept images yet. */
+async function checkOriginalOnline(
+  { engine, cluster }: ScanOptions,
+  { name, from, vmid }: RecoveryChoice,
+  images: readonly KeptImage[],
+  observation: ClusterObservation,
+): Promise<void> {
+  const templates = await engine.store.prisma.template.findMany({
+    where: { clusterId: cluster.id, state: 'PRESENT' },
+    orderBy: { vmid: 'asc' },
+  });
+  const offline = new Set(observation.nodes.flatMap((node) => (node.state === 'OFFLINE' ? node.name : [])));
+  const original = templates.find(
+    (row) => row.name === name && getTemplateRole(row) === 'original' && offline.has(row.node ?? ''),
+  );
+  if (!original) return;
+  // Another image can be recovered beside it. A previous image is older than its replicas, so it must be asked for.
+  const requested = images.filter(({ copies, keptUntil }) =>
+    from === undefined ? keptUntil === null : copies.some((copy) => copy.vmid === from),
+  );
+  if (
+    requested.some((image) => image.original.name === name && (vmid ?? image.original.vmid) !== original.vmid)
+  )
+    return;
+  const { finding, commands } = adviseOnOfflineOriginal(original, {
+    templates,
+    onlineNodes: listOnlineNodes(observation),
+    policy: await readPolicy(engine, cluster.id),
+  });
+  const otherwise =
+    commands.length > 0
+      ? `${lostNodeCondition}, move the original's configuration file`
+      : 'See docs/guides/recover-a-template.md';
+  const reason = `Its node ${original.node} is offline. ${finding}. Bring the node back if you can.\n${otherwise}`;
+  throw Object.assign(refuseRecovery(name, reason), { commands });
 }
 
 /** Changed copies are left to `chooseDraft`, which gives the reason for each. */

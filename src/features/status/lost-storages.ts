@@ -1,8 +1,7 @@
 /** Advises on an original whose node lacks its storage, as after its configuration was moved off a dead node. */
-import { onNode } from '../../domain/host-commands.ts';
+import { formatSetAsideCommand } from '../../domain/host-commands.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { quoteShell } from '../../lib/shell.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import { findServable } from '../lookups/index.ts';
@@ -49,7 +48,8 @@ export async function readStorageSuggestions(
     });
     const replica = replicas.find((row) => row.node === node) ?? replicas[0];
     if (replica === undefined) continue;
-    const setAside = formatSetAside({ ...guest, node });
+    // `qm destroy` may fail, because it first asks the storage for linked clones (`destroy_vm` in qemu-server).
+    const setAside = formatSetAsideCommand({ ...guest, node }, node);
     const recovery = suggestReplacement(guest, images, evaluation, () => setAside);
     const wayBack = recovery ? 'recover the original from a replica' : 'adopt a replica as the original';
     suggestions.set(id, {
@@ -58,13 +58,4 @@ export async function readStorageSuggestions(
     });
   }
   return suggestions;
-}
-
-/**
- * Moving the file touches no disk, and can be undone. `qm destroy` may fail, because it first asks the storage for the
- * template's linked clones (`destroy_vm` in qemu-server).
- */
-function formatSetAside({ node, kind, vmid }: Guest & { node: string }): string {
-  const file = `/etc/pve/nodes/${node}/${kind === 'LXC' ? 'lxc' : 'qemu-server'}/${vmid}.conf`;
-  return onNode(node, `mv ${quoteShell(file)} /root/`);
 }

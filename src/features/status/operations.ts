@@ -7,9 +7,10 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import { nameRefusal } from '../../domain/state-names.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
-import { formatTemplate } from '../../inventory/assigned-name.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
+import { adviseOnOfflineOriginal, lostNodeCondition } from '../replication/index.ts';
 import { readPendingApprovals } from './approvals.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
@@ -31,10 +32,16 @@ const readClusterProblems: ProblemSource = async (store, clusterIds, clock) => {
   });
   const unscanned = clusters.filter(({ status }) => status === 'NEVER_SCANNED');
   const firstScans = await readFirstScans(store, unscanned, clock.now());
+  const affected = clusters.filter(({ nodes }) => nodes.some(({ state }) => state === 'OFFLINE'));
+  const templates = new Map<string, TemplateRow[]>();
+  for (const { id: clusterId } of affected) {
+    const where = { clusterId, state: 'PRESENT' } as const;
+    templates.set(clusterId, await store.prisma.template.findMany({ where, orderBy: { vmid: 'asc' } }));
+  }
   return clusters.flatMap((cluster) =>
     firstScans.has(cluster.id)
       ? describeFirstScan(cluster.id)
-      : describeAvailability(cluster, evaluations.get(cluster.id)),
+      : describeAvailability(cluster, evaluations.get(cluster.id), templates.get(cluster.id)),
   );
 };
 
@@ -54,21 +61,32 @@ function describeFirstScan(clusterId: string): Problem {
 
 const maxNamedOriginals = 10;
 
-/** Says that a node is offline, and names the originals that would be lost with it. */
-function describeOfflineNode(node: string, count: string, originals: ClusterEvaluation['originals']): string {
+/** Says that a node is offline, and what is left of its originals. Giving the node up is never the first remedy. */
+function describeOfflineNode(
+  node: string,
+  count: string,
+  facts: Parameters<typeof adviseOnOfflineOriginal>[1],
+): Pick<Problem, 'message' | 'remedy'> {
   const outage = `Node ${node} is offline (${count}). Start it, unless it is off on purpose`;
-  const names = originals
-    .filter((row) => row.node === node && getTemplateRole(row) === 'original')
-    .map(formatTemplate);
-  if (names.length === 0) return outage;
-  const more = names.length > maxNamedOriginals ? ` and ${names.length - maxNamedOriginals} more` : '';
-  const list = `${names.length === 1 ? 'original' : 'originals'} ${names.slice(0, maxNamedOriginals).join(', ')}${more}`;
-  return `${outage}. It holds the ${list}. If the node is gone for good, see docs/guides/recover-a-template.md`;
+  const originals = facts.templates.filter((row) => row.node === node && getTemplateRole(row) === 'original');
+  if (originals.length === 0) return { message: outage, remedy: null };
+  const advice = originals.slice(0, maxNamedOriginals).map((row) => adviseOnOfflineOriginal(row, facts));
+  const more = originals.length > advice.length ? `. It holds ${originals.length - advice.length} more` : '';
+  const commands = advice.flatMap((item) => item.commands);
+  const guide = advice.some((item) => item.commands.length === 0)
+    ? '. See docs/guides/recover-a-template.md'
+    : '';
+  return {
+    message: `${outage}. Of its originals, ${advice.map(({ finding }) => finding).join('; ')}${more}${guide}`,
+    remedy:
+      commands.length > 0 ? { commands: [], alternative: { condition: lostNodeCondition, commands } } : null,
+  };
 }
 
 function describeAvailability(
   cluster: Cluster & { nodes: Node[] },
-  { policy, originals = [] }: Partial<ClusterEvaluation> = {},
+  { policy }: Partial<ClusterEvaluation> = {},
+  templates: readonly TemplateRow[] = [],
 ): Problem[] {
   const { id: clusterId, status, lastErrorMessage } = cluster;
   const lastErrorCode = cluster.lastErrorCode === null ? null : parseProblemCode(cluster.lastErrorCode);
@@ -111,8 +129,8 @@ function describeAvailability(
     return [explainRefusal({ ...problem, code: lastErrorCode ?? status }, clusterId)];
   }
 
-  const online = cluster.nodes.filter(({ state }) => state === 'ONLINE').length;
-  const count = `${online} of ${cluster.nodes.length} nodes online`;
+  const onlineNodes = cluster.nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name);
+  const count = `${onlineNodes.length} of ${cluster.nodes.length} nodes online`;
   const problems = cluster.nodes
     .filter(({ state }) => state !== 'ONLINE')
     .map(({ name, state }): Problem => ({
@@ -120,13 +138,10 @@ function describeAvailability(
       ...report('NODE_OFFLINE', {
         severity: policy && findNodeExclusion(policy, name) ? 'INFO' : 'WARNING',
         title: state === 'OFFLINE' ? 'Node offline' : 'Node state unknown',
-        message:
-          state === 'OFFLINE'
-            ? describeOfflineNode(name, count, originals)
-            : `Node ${name} does not report its state (${count}). Check its network and services`,
         nodes: [name],
-        remedy:
-          state === 'OFFLINE' ? null : { commands: [onNode(name, 'systemctl status pvestatd pveproxy')] },
+        message: `Node ${name} does not report its state (${count}). Check its network and services`,
+        remedy: { commands: [onNode(name, 'systemctl status pvestatd pveproxy')] },
+        ...(state === 'OFFLINE' && describeOfflineNode(name, count, { templates, onlineNodes, policy })),
       }),
       code: state === 'OFFLINE' ? 'NODE_OFFLINE' : 'NODE_UNKNOWN',
     }));

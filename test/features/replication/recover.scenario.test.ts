@@ -425,7 +425,46 @@ test('a new template that cannot be read does not prevent a recovery on its node
   await lab.apply({ do: 'add-guest', guest: { vmid: 600, node: 'pve1', name: 'other', template: true } });
   const reason = "Configuration file 'nodes/pve1/qemu-server/600.conf' does not exist";
   await lab.apply({ do: 'fault-on', fault: { kind: 'refuse', status: 500, reason, path: '/600/config' } });
-  // The replication run that follows still reports that template.
-  await lab.request('noble', ...lab.from);
+  expect(await lab.request('noble', ...lab.from)).toMatchObject({ code: 0 });
+  await lab.expectServed('good');
+});
+
+test.each([
+  ['qemu', 'qemu-server', ['good']],
+  ['lxc', 'lxc', ['earlier', 'good']],
+] as const)('a dead node with a %s original gets advice that works', async (type, folder, images) => {
+  const lab = await openLab({ type });
+  for (const image of images) await lab.build(image, { node: 'pve3' });
+  await lab.set((await lab.resolve('noble', 'pve1')) ?? 0, { memory: '64' });
+  await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
+  await lab.advance(60_000);
+
+  const { code, message, commands } = await lab.refuse('noble', '--node=pve1');
+  expect(code).toBe('RECOVERY_NOT_POSSIBLE');
+  expect(message).toMatch(/1 intact replica .*Bring.*Only if the node will never return/s);
+  expect(commands[0]).toBe(`mv /etc/pve/nodes/pve3/${folder}/500.conf /root/ # as root on pve1`);
+  const problem = (await lab.listProblems()).find((item) => item.code === 'NODE_OFFLINE');
+  expect(problem).toMatchObject({ commands: [], message: expect.stringContaining('1 intact replica ') });
+  expect((await lab.hub('status')).stdout).toMatch(/Only if the node will never return:\n.*\n +mv /);
+
+  await lab.delete(500);
+  await lab.hub(...(problem?.alternative?.commands[1] ?? '').split(' ').slice(1), '--yes');
+  expect(lab.readImage(500)).toBe('good');
+});
+
+test('a dead node gets no step after which a run could remove the last copies', async () => {
+  const lab = await openLab({ policy: { orphans: 'remove' } });
+  await lab.build('good', { node: 'pve3' });
+  await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
+  await lab.advance(60_000);
+  expect(await lab.refuse('noble')).toMatchObject({ code: 'RECOVERY_NOT_POSSIBLE', commands: [] });
+});
+
+test("another template's modified copy does not fail a recovery", async () => {
+  const lab = await openAfterBadBuild();
+  await lab.build('other', { name: 'jammy', vmid: 501 });
+  await lab.set((await lab.resolve('jammy', 'pve2')) ?? 0, { memory: '64' });
+  await lab.destroy();
+  await lab.recover(...lab.from);
   await lab.expectServed('good');
 });

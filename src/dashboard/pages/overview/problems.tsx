@@ -46,6 +46,7 @@ export const problemFields = graphql(`
       node
     }
     alternative {
+      condition
       commands
       recovery {
         name
@@ -188,7 +189,15 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
 /** Collapses a remedy's commands and, if the problem has a summary, its full message and alternative button. */
 function ProblemDetails({ problem }: { problem: Problem }) {
   const { title, message, summary, commands, action, alternative } = problem;
-  if (commands.length === 0 && summary === null) return null;
+  if (commands.length === 0 && summary === null)
+    return (
+      alternative && (
+        <details>
+          <summary>{alternative.condition ?? 'Commands'}</summary>
+          <Commands commands={alternative.commands} label={title} />
+        </details>
+      )
+    );
   return (
     <details open={!action && summary === null && (commands.length > 1 || alternative !== null)}>
       <summary>{summary === null ? 'Commands' : 'Details and other options'}</summary>
@@ -197,7 +206,9 @@ function ProblemDetails({ problem }: { problem: Problem }) {
       {alternative && (
         <>
           <p>
-            {alternative.action ? `Or ${alternative.action.label.toLowerCase()} instead:` : 'Or instead:'}
+            {alternative.condition ??
+              (alternative.action ? `Or ${alternative.action.label.toLowerCase()} instead` : 'Or instead')}
+            :
           </p>
           <Commands commands={alternative.commands} label={`${title}, alternative`} />
           {summary !== null && <RemedyButton problem={problem} remedy={alternative} />}

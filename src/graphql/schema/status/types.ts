@@ -66,23 +66,29 @@ const ProblemRecovery = builder.objectRef<SuggestedRecovery>('ProblemRecovery').
   }),
 });
 
-const ProblemAlternative = builder.objectRef<Remedy>('ProblemAlternative').implement({
-  description: 'Another way to resolve a problem.',
-  fields: (t) => ({
-    commands: t.exposeStringList('commands', { description: 'Commands to run on the Template Hub host.' }),
-    action: t.field({
-      type: ProblemAction,
-      nullable: true,
-      description: 'The mutation that does the same. Null if there is none.',
-      resolve: ({ action }) => action,
+const ProblemAlternative = builder
+  .objectRef<NonNullable<Remedy['alternative']>>('ProblemAlternative')
+  .implement({
+    description: 'Another way to resolve a problem.',
+    fields: (t) => ({
+      condition: t.exposeString('condition', {
+        nullable: true,
+        description: 'When it is safe. Show this with `commands`. Null if there is no such condition.',
+      }),
+      commands: t.exposeStringList('commands', { description: 'Commands to run on the Template Hub host.' }),
+      action: t.field({
+        type: ProblemAction,
+        nullable: true,
+        description: 'The mutation that does the same. Null if there is none.',
+        resolve: ({ action }) => action,
+      }),
+      recovery: t.expose('recovery', {
+        type: ProblemRecovery,
+        nullable: true,
+        description: 'The recovery that `commands` make. Null if they make none.',
+      }),
     }),
-    recovery: t.expose('recovery', {
-      type: ProblemRecovery,
-      nullable: true,
-      description: 'The recovery that `commands` make. Null if they make none.',
-    }),
-  }),
-});
+  });
 
 export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
   description: 'A difference between the actual and the desired state.',

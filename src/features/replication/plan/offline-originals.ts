@@ -1,0 +1,56 @@
+/** What `template recover` and the problem "Node offline" say about an original whose node is offline. */
+import { formatConfigPath, formatSetAsideCommand, onNode } from '../../../domain/host-commands.ts';
+import { getTemplateRole } from '../../../domain/template-role.ts';
+import { formatTemplate } from '../../../inventory/assigned-name.ts';
+import { isUnchangedCopy } from '../../../inventory/kept-images.ts';
+import type { TemplateRow } from '../../../inventory/template-rows.ts';
+import { quoteShell } from '../../../lib/shell.ts';
+import type { ReplicationPolicy } from '../../placements/index.ts';
+
+/** Must be shown with the commands of `adviseOnOfflineOriginal`. */
+export const lostNodeCondition = 'Only if the node will never return';
+
+interface OutageFacts {
+  /** The cluster's present templates. */
+  readonly templates: readonly TemplateRow[];
+  readonly onlineNodes: readonly string[];
+  readonly policy?: Pick<ReplicationPolicy, 'orphans'>;
+}
+
+/**
+ * Returns what is left of an original, without a final period, and the commands that give up its node and bring it
+ * back on another. There are no commands if they could lose the image.
+ */
+export function adviseOnOfflineOriginal(
+  original: TemplateRow,
+  { templates, onlineNodes, policy }: OutageFacts,
+): { finding: string; commands: string[] } {
+  const replicas = templates.filter(
+    (row) =>
+      getTemplateRole(row) === 'replica' &&
+      row.sourceVmid === original.vmid &&
+      onlineNodes.includes(row.node ?? '') &&
+      isUnchangedCopy(row),
+  );
+  const count = `${replicas.length || 'no'} intact ${replicas.length === 1 ? 'replica' : 'replicas'}`;
+  const finding = `${formatTemplate(original)} has ${count} on online nodes`;
+  const [node] = onlineNodes.toSorted();
+  if (node === undefined) return { finding, commands: [] };
+  if (original.onSharedStorage) {
+    const paths = [original, { ...original, node }].map((guest) => quoteShell(formatConfigPath(guest)));
+    return {
+      finding: `${finding}, and its disks are on shared storage`,
+      commands: [onNode(node, `mv ${paths.join(' ')}`)],
+    };
+  }
+  // Nothing proves the content of a legacy replica, so it cannot be recovered.
+  const copy = replicas.find(({ sourceGeneration }) => sourceGeneration !== null);
+  if (!copy) return { finding, commands: [] };
+  if (policy?.orphans === 'remove')
+    return {
+      finding: `${finding}, which "orphans: remove" would delete if you gave up the node`,
+      commands: [],
+    };
+  const recovery = `template-hub template recover ${quoteShell(original.name)} --cluster ${original.clusterId} --from ${copy.vmid} --node ${quoteShell(copy.node ?? node)}`;
+  return { finding, commands: [formatSetAsideCommand(original, node), recovery] };
+}
