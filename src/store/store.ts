@@ -171,6 +171,6 @@ function selectKeySource(location: DatabaseLocation, keys: readonly string[] = [
 
 function requireFile(location: DatabaseLocation): void {
   if (location.provider !== 'sqlite' || existsSync(location.file)) return;
-  const message = `The database ${location.file} does not exist.\nCheck DATABASE_URL or --database.\nStarting the server creates it.\nTo set up a new installation, run: template-hub init`;
+  const message = `The database ${location.file} does not exist.\nCheck DATABASE_URL or --database.\nStarting the server creates it, as does "template-hub scan" once a cluster is configured.\nTo set up a new installation, run: template-hub init`;
   throw new DatabaseError('DATABASE_MISSING', message);
 }
