@@ -12,7 +12,8 @@ interface Guest {
   vmid: number;
 }
 
-const guestTools = { QEMU: 'qm', LXC: 'pct' };
+/** The Proxmox program that manages each kind of guest. */
+export const guestTools = { QEMU: 'qm', LXC: 'pct' };
 
 /** Returns the command that deletes a guest. */
 export function formatDestroyCommand({ node, kind, vmid }: Guest): string {

@@ -1,5 +1,6 @@
 /** The one description of something that is wrong, and the rules for combining such descriptions. */
 import type { Reason } from './reason.ts';
+import type { Remedy } from './remedy.ts';
 
 /** The default severity of each kind of problem. */
 const defaultSeverities = {
@@ -18,37 +19,6 @@ const defaultSeverities = {
   PENDING: 'INFO',
 } as const;
 
-/** Inputs of `recoverTemplate`. `vmid` and `node` are set only if the former ones cannot be used. */
-export interface SuggestedRecovery {
-  readonly name: string;
-  readonly from?: number;
-  readonly vmid?: number;
-  readonly node?: string | null;
-}
-
-/** What resolves a problem or shows its details. */
-export interface Remedy {
-  /** Shell commands, to be run in order where `groupByHost` says. Built from codes and fields, never from the text of a message. */
-  readonly commands: readonly string[];
-  /** A GraphQL mutation that can be executed as `mutation(input: …)`. */
-  readonly action?: {
-    readonly label: string;
-    readonly mutation: string;
-    readonly input: Record<string, unknown>;
-    /** Says what exactly it does, if the problem's message does not. */
-    readonly confirmation?: string;
-    /** Whether it deletes a guest, or discards edits or work in progress. Default: false. */
-    readonly isDestructive?: boolean;
-  };
-  /** Set if the commands recover an original. Unlike `action`, it may leave the choice of the image to a person. */
-  readonly recovery?: SuggestedRecovery;
-  /** What to do instead, if the right answer depends on what the administrator intended. */
-  readonly alternative?: Omit<Remedy, 'alternative'> & {
-    /** When it is safe, such as `Only if the node will never return`. It is shown above the commands. */
-    readonly condition?: string;
-  };
-}
-
 /** A difference between the actual and the desired state. The message may contain outside text. */
 export interface Problem extends Reason {
   /** Identifies the cause for as long as it lasts, such as `lab/templates/OUTDATED/9000`. */
@@ -59,8 +29,11 @@ export interface Problem extends Reason {
   readonly subject: string;
   /** A few words that make sense without the message, because they can become the headline of the status. */
   readonly title: string;
-  /** Two sentences that can stand in for a long message. */
-  readonly summary?: string;
+  /**
+   * What is wrong, in at most 40 words. It is built from codes and fields, so it has no stored reason, command, request
+   * path, fingerprint or timestamp. Those are details, which belong in the message.
+   */
+  readonly summary: string;
   /** Null if the problem is not specific to a cluster. */
   readonly clusterId: string | null;
   readonly nodes: readonly string[];
@@ -69,7 +42,8 @@ export interface Problem extends Reason {
   readonly templateName?: string;
   /** Set on the note about replicas in their waiting period. It becomes a warning at `until`, in epoch milliseconds. */
   readonly waiting?: { readonly until: number; readonly replicaCount: number };
-  readonly remedy: Remedy | null;
+  /** The ways to resolve it, best first. */
+  readonly remedies: readonly Remedy[];
   /** The obstacles that the problem only waits for, each with the node on which it is. */
   readonly waitsFor?: readonly (Omit<Reason, 'message'> & { readonly node: string })[];
   /** The template that this problem keeps from being copied, such as `debian-12 (9000)`. Grouping lists these in the message. */
@@ -89,23 +63,24 @@ export interface Problem extends Reason {
  * Creates a problem at the cluster, nodes and VMID of `location`, which is usually a database row.
  *
  * @param details - `discriminator` tells apart the causes that share a cluster, subject and code, and defaults to
- * the VMID. It must not change while the cause lasts.
+ * the VMID. It must not change while the cause lasts. `message` defaults to the summary.
  */
 export function createProblem(
   location: Partial<Pick<Problem, 'clusterId' | 'nodes' | 'vmid'>> & { readonly node?: string | null },
-  details: Pick<Problem, 'kind' | 'code' | 'subject' | 'title' | 'message'> &
-    Partial<Pick<Problem, 'severity' | 'remedy' | 'cause' | 'waitsFor'>> & {
+  details: Pick<Problem, 'kind' | 'code' | 'subject' | 'title' | 'summary'> &
+    Partial<Pick<Problem, 'severity' | 'message' | 'remedies' | 'cause' | 'waitsFor'>> & {
       readonly discriminator?: string | number | null;
     },
 ): Problem {
   const { clusterId = null, node, nodes = node ? [node] : [], vmid = null } = location;
-  const { kind, code, subject, message, cause, waitsFor, remedy = null, discriminator = vmid } = details;
-  const { severity = defaultSeverities[kind], title } = details;
+  const { kind, code, subject, cause, waitsFor, remedies = [], discriminator = vmid } = details;
+  const { severity = defaultSeverities[kind], title, summary, message = summary } = details;
   const parts = [clusterId, subject, code, discriminator].filter((part) => part !== null);
   // A key is typed as a command argument.
   const key = parts.join('/').replaceAll(/\s+/g, '-');
   const state = { since: null, acknowledged: false, ...(cause && { cause }), ...(waitsFor && { waitsFor }) };
-  return { key, kind, code, severity, subject, title, message, clusterId, nodes, vmid, remedy, ...state };
+  const texts = { subject, title, summary, message };
+  return { key, kind, code, severity, ...texts, clusterId, nodes, vmid, remedies, ...state };
 }
 
 /** Returns the discriminator with which a problem was created, or an empty string if it has none. */

@@ -92,3 +92,36 @@ export function isDestructive(step: RemedyStep): boolean {
   if (step.isDestructive || step.kind === 'DESTROY') return true;
   return step.kind === 'MUTATION' && destructiveMutations.has(step.mutation);
 }
+
+/** Creates a remedy. Without steps, `label` is the advice itself, as a sentence without its final period. */
+export function createRemedy(label: string, ...steps: RemedyStep[]): Remedy {
+  return { label, steps };
+}
+
+/** Creates a step that the CLI and the dashboard can both execute. */
+export function mutationStep<Name extends keyof RemedyInputs>(mutation: Name, input: RemedyInputs[Name]) {
+  return { kind: 'MUTATION', mutation, input } as const;
+}
+
+/** Creates a `template-hub` command that works wherever the CLI reaches the API. */
+export function cliStep(...args: (string | number)[]): RemedyStep {
+  return { kind: 'CLI', args };
+}
+
+/** Creates a `template-hub` command that works only on the server's host. */
+export function localStep(...args: (string | number)[]): RemedyStep {
+  return { kind: 'CLI', args, isLocal: true };
+}
+
+/** Creates a command for root on `node`, or on any node if that is null. The caller quotes its arguments. */
+export function shellStep(node: string | null, command: string): ShellStep {
+  return { kind: 'SHELL', command, node };
+}
+
+/** Returns whether a step executes the given mutation. */
+export function isMutation<Name extends keyof RemedyInputs>(
+  step: RemedyStep,
+  mutation: Name,
+): step is Extract<RemedyStep, { mutation: Name }> {
+  return step.kind === 'MUTATION' && step.mutation === mutation;
+}

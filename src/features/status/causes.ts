@@ -1,6 +1,7 @@
 /** Turns what the sources report into one problem for each cause. */
 import type { ProblemCode } from '../../domain/problem-codes.ts';
-import type { Problem, Remedy } from '../../domain/problem.ts';
+import type { Problem } from '../../domain/problem.ts';
+import { createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
 import { addSentence } from './problem.ts';
 
 /** Causes that affect every template alike, either on one node or in the whole cluster. */
@@ -40,22 +41,14 @@ export function listGrantCommands(code: ProblemCode, clusterId: string | null): 
     : [];
 }
 
-type ActionRemedy = Required<Pick<Remedy, 'commands' | 'action'>>;
-
-/** Creates a remedy that is available both as a command and as a mutation. */
-export function createRemedy(command: string, action: NonNullable<Remedy['action']>): ActionRemedy {
-  return { commands: [command], action };
-}
-
-function formatRunCommand({ clusterId, retry }: Record<string, unknown>, vmids: readonly number[]): string {
-  const options = [...(retry ? ['--retry'] : []), ...(vmids.length > 0 ? ['--vmid', ...vmids] : [])];
-  return ['template-hub replicate run --cluster', String(clusterId), ...options].join(' ');
-}
-
 /** Creates the remedy for a problem that the next replication run resolves. */
-export function createRunRemedy(clusterId: string | null, label: string, vmid?: number | null): ActionRemedy {
-  const action = { label, mutation: 'replicate', input: { clusterId, ...(vmid && { vmids: [vmid] }) } };
-  return createRemedy(formatRunCommand(action.input, vmid ? [vmid] : []), action);
+export function createRunRemedy(clusterId: string, label: string, vmid?: number | null): Remedy {
+  return createRemedy(label, mutationStep('replicate', { clusterId, ...(vmid && { vmids: [vmid] }) }));
+}
+
+/** Creates the remedy that reads a cluster again. */
+export function createScanRemedy(clusterId: string): Remedy {
+  return createRemedy('Scan now', mutationStep('scanCluster', { clusterId }));
 }
 
 /** Makes the run of a remedy skip the wait after a failure. */
@@ -202,3 +195,4 @@ export function omitFutileRuns(problems: readonly Problem[]): Problem[] {
     return isFutile ? { ...problem, remedy: null } : problem;
   });
 }
+export { createRemedy };

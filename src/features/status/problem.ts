@@ -35,4 +35,4 @@ export function addSentence(message: string, sentence: string | false | undefine
 }
 
 /** Turns the problem of an outdated copy into a note, because the server is about to repair it. */
-export const onItsWay = { severity: 'INFO', title: 'Copy being updated', remedy: null } as const;
+export const onItsWay = { severity: 'INFO', title: 'Copy being updated', remedies: [] } as const;

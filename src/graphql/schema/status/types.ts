@@ -1,4 +1,6 @@
-import type { Problem, Remedy, SuggestedRecovery } from '../../../domain/problem.ts';
+import type { Problem } from '../../../domain/problem.ts';
+import { formatStep, listCommands, locateStep } from '../../../domain/remedy-commands.ts';
+import { isDestructive, type Remedy, type RemedyStep } from '../../../domain/remedy.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
@@ -33,62 +35,87 @@ const ProblemSeverity = defineEnum('ProblemSeverity', {
   },
 });
 
-const ProblemAction = builder.objectRef<NonNullable<Remedy['action']>>('ProblemAction').implement({
-  description: 'A mutation that resolves a problem.',
+const RemedyStepKind = defineEnum('RemedyStepKind', {
+  description: 'Type of a step of a remedy.',
+  values: {
+    MUTATION: 'A mutation of this API. The command does the same.',
+    CLI: 'A command of the CLI that no single mutation replaces.',
+    DESTROY: 'Deletes a guest in Proxmox, unless its configuration has changed since the last scan.',
+    SHELL: 'Any other command for a Proxmox node.',
+  },
+});
+
+const RemedyHost = defineEnum('RemedyHost', {
+  description: 'Where a command must be run.',
+  values: {
+    CLIENT: 'On any machine from which the CLI reaches this API.',
+    SERVER: 'On the Template Hub host.',
+    PROXMOX: 'As root on a Proxmox node.',
+  },
+});
+
+const RemedyStepRef = builder.objectRef<RemedyStep>('RemedyStep').implement({
+  description: 'One step of a remedy.',
   fields: (t) => ({
-    label: t.exposeString('label', { description: 'Text for a button, such as `Retry`.' }),
-    mutation: t.exposeString('mutation', { description: 'Name of the mutation.' }),
-    input: t.expose('input', { type: 'JSON', description: "Value of the mutation's `input` argument." }),
-    confirmation: t.exposeString('confirmation', {
+    kind: t.expose('kind', { type: RemedyStepKind, description: 'Type of the step.' }),
+    command: t.string({ description: 'Shell command that performs the step.', resolve: formatStep }),
+    host: t.field({
+      type: RemedyHost,
+      description: 'Where the command must be run.',
+      resolve: (step) => locateStep(step).host,
+    }),
+    node: t.string({
       nullable: true,
-      description: "What exactly the mutation does. Null if the problem's message says that.",
+      description: 'Name of the Proxmox node to run it on. Null if any node will do, and for other hosts.',
+      resolve: (step) => locateStep(step).node,
+    }),
+    clusterId: t.string({
+      nullable: true,
+      description: "ID of that node's cluster. Null unless it differs from the problem's.",
+      resolve: (step) => locateStep(step).clusterId,
     }),
     isDestructive: t.boolean({
-      description: 'Whether the mutation deletes a guest, or discards edits or work in progress.',
-      resolve: ({ isDestructive = false }) => isDestructive,
+      description: 'Whether the step deletes a guest or a volume, or discards edits or work in progress.',
+      resolve: isDestructive,
+    }),
+    mutation: t.string({
+      nullable: true,
+      description: 'Name of the mutation. Null for other kinds of step.',
+      resolve: (step) => (step.kind === 'MUTATION' ? step.mutation : null),
+    }),
+    input: t.field({
+      type: 'JSON',
+      nullable: true,
+      description: "Value of the mutation's `input` argument. Null for other kinds of step.",
+      resolve: (step) => (step.kind === 'MUTATION' ? step.input : null),
     }),
   }),
 });
 
-const ProblemRecovery = builder.objectRef<SuggestedRecovery>('ProblemRecovery').implement({
-  description: 'Suggested inputs of `recoverTemplate`.',
+const RemedyRef = builder.objectRef<Remedy>('Remedy').implement({
+  description: 'One way to resolve a problem.',
   fields: (t) => ({
-    name: t.exposeString('name', { description: 'Name of the original.' }),
-    from: t.exposeInt('from', {
-      nullable: true,
-      description: 'VMID of a kept copy. Null if a person must choose among the `keptImages`.',
+    label: t.exposeString('label', {
+      description: 'Text of a button or heading, such as `Retry`. Without steps, it is the advice itself.',
     }),
-    vmid: t.exposeInt('vmid', { nullable: true, description: 'Another VMID, if the former one is taken.' }),
-    node: t.exposeString('node', {
+    caution: t.exposeString('caution', {
       nullable: true,
-      description: 'Another node, if the former one is offline.',
+      description: 'What to know before applying the remedy. Always show it. Null if there is nothing.',
+    }),
+    isDestructive: t.boolean({
+      description: 'Whether any step is destructive.',
+      resolve: ({ steps }) => steps.some(isDestructive),
+    }),
+    deletesLastCopies: t.boolean({
+      description: 'Whether an image would have no intact copy afterwards. Never true of the first remedy.',
+      resolve: ({ deletesLastCopies = false }) => deletesLastCopies,
+    }),
+    steps: t.expose('steps', {
+      type: [RemedyStepRef],
+      description: 'Steps to apply in order. Empty if the remedy is only advice.',
     }),
   }),
 });
-
-const ProblemAlternative = builder
-  .objectRef<NonNullable<Remedy['alternative']>>('ProblemAlternative')
-  .implement({
-    description: 'Another way to resolve a problem.',
-    fields: (t) => ({
-      condition: t.exposeString('condition', {
-        nullable: true,
-        description: 'When it is safe. Show this with `commands`. Null if there is no such condition.',
-      }),
-      commands: t.exposeStringList('commands', { description: 'Commands to run on the Template Hub host.' }),
-      action: t.field({
-        type: ProblemAction,
-        nullable: true,
-        description: 'The mutation that does the same. Null if there is none.',
-        resolve: ({ action }) => action,
-      }),
-      recovery: t.expose('recovery', {
-        type: ProblemRecovery,
-        nullable: true,
-        description: 'The recovery that `commands` make. Null if they make none.',
-      }),
-    }),
-  });
 
 export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
   description: 'A difference between the actual and the desired state.',
@@ -123,33 +150,13 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
         'When the note about the replicas of a deleted original becomes a warning. Null for other problems.',
       resolve: ({ waiting }) => (waiting ? new Date(waiting.until) : null),
     }),
-    message: t.exposeString('message', { description: 'Human-readable explanation.' }),
-    summary: t.exposeString('summary', {
-      nullable: true,
-      description: 'Two sentences that can stand in for a long `message`. Null for most problems.',
-    }),
+    message: t.exposeString('message', { description: 'Full explanation, which may quote Proxmox.' }),
+    summary: t.exposeString('summary', { description: 'What is wrong, in at most 40 words.' }),
+    remedies: t.expose('remedies', { type: [RemedyRef], description: 'Ways to resolve it, best first.' }),
     commands: t.stringList({
       description:
-        'Commands that resolve the problem or show its details, to be run in order. One that ends with `# as root on <node>` runs there, other Proxmox tools run on any node of the cluster, and the rest on the Template Hub host.',
-      resolve: ({ remedy }) => remedy?.commands ?? [],
-    }),
-    action: t.field({
-      type: ProblemAction,
-      nullable: true,
-      description: 'The mutation that resolves the problem. Null if there is none.',
-      resolve: ({ remedy }) => remedy?.action,
-    }),
-    alternative: t.field({
-      type: ProblemAlternative,
-      nullable: true,
-      description: 'What to do instead of `commands` or `action`. Null if the problem has only one answer.',
-      resolve: ({ remedy }) => remedy?.alternative,
-    }),
-    recovery: t.field({
-      type: ProblemRecovery,
-      nullable: true,
-      description: 'The recovery that `commands` make. Null if they make none.',
-      resolve: ({ remedy }) => remedy?.recovery,
+        'Commands of the first remedy, to be run in order. One that ends with `# as root on <node>` runs there, other Proxmox tools run on any node of the cluster, and the rest on the Template Hub host.',
+      resolve: listCommands,
     }),
     since: t.expose('since', {
       type: 'DateTime',
