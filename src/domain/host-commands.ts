@@ -56,27 +56,45 @@ export function inCluster(clusterId: string, command: string): string {
   return `${command} # as root on any node of cluster ${clusterId}`;
 }
 
+/** A command and where it runs. The fields are those of the GraphQL type `RemedyStep`. */
+export interface HostCommand {
+  readonly command: string;
+  readonly host: 'CLIENT' | 'SERVER' | 'PROXMOX';
+  readonly node?: string | null;
+  readonly clusterId?: string | null;
+}
+
+/** Locates a command that is only text: where its mark says, on any node if it is a Proxmox tool, or on the server. */
+export function parseHostMark(text: string): HostCommand {
+  const [mark, command = text, clusterId, node] =
+    /^(.*) # as root on (?:any node of cluster ([\w.-]+)|([\w.-]+))$/.exec(text) ?? [];
+  return { command, host: mark || text.startsWith('pve') ? 'PROXMOX' : 'SERVER', node, clusterId };
+}
+
+function formatHeading({ host, node, clusterId }: HostCommand, isRemote: boolean): string {
+  if (host !== 'PROXMOX')
+    return host === 'CLIENT' && isRemote ? 'Run here:' : 'Run on the Template Hub host:';
+  if (node) return `Run as root on Proxmox node ${node}${clusterId ? ` of cluster ${clusterId}` : ''}:`;
+  return `Run as root on any ${clusterId ? `node of cluster ${clusterId}` : 'Proxmox node of the cluster'}:`;
+}
+
 /**
- * Groups consecutive commands under a heading that says where they run: where their mark says, on any node if they
- * are Proxmox tools, and otherwise on Template Hub's host.
+ * Groups consecutive commands under a heading that says where they run.
  *
- * @param runsHere - Whether a command reaches Template Hub from the reader's machine.
+ * @param isRemote - Whether the reader's CLI reaches Template Hub through `--server`.
  */
-export function groupByHost(
-  commands: readonly string[],
-  runsHere?: (command: string) => boolean,
-): { heading: string; lines: string[] }[] {
-  const groups: ReturnType<typeof groupByHost> = [];
-  for (const command of commands) {
-    const [, line = command, node, nodes] =
-      /^(.*) # as root on (?:([\w.-]+)|([\w. -]+))$/.exec(command) ?? [];
-    const unmarked = command.startsWith('pve') ? 'any Proxmox node of the cluster' : undefined;
-    const host = node ? `Proxmox node ${node}` : (nodes ?? unmarked);
-    const hubHeading = runsHere?.(command) ? 'Run here:' : 'Run on the Template Hub host:';
-    const heading = host ? `Run as root on ${host}:` : hubHeading;
+export function groupCommands(commands: readonly HostCommand[], isRemote = false) {
+  const groups: { heading: string; lines: string[] }[] = [];
+  for (const item of commands) {
+    const heading = formatHeading(item, isRemote);
     const last = groups.at(-1);
-    if (last?.heading === heading) last.lines.push(line);
-    else groups.push({ heading, lines: [line] });
+    if (last?.heading === heading) last.lines.push(item.command);
+    else groups.push({ heading, lines: [item.command] });
   }
   return groups;
+}
+
+/** Applies `groupCommands` to commands that are only text, such as those of a webhook. */
+export function groupByHost(commands: readonly string[]) {
+  return groupCommands(commands.map(parseHostMark));
 }

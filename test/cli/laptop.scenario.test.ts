@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { withServer } from '../campaigns/fault/support/printed-commands.ts';
+import { openDefaultStore } from '../support/database.ts';
 import { createTempFolder, runHubInProcess } from './support.ts';
 
 let temp: ReturnType<typeof createTempFolder>;
@@ -18,6 +19,24 @@ function withResponse(data: unknown, use: (url: string) => Promise<void>) {
   return withServer({ request: () => Promise.resolve(JSON.stringify({ data })) }, use);
 }
 
+function createRemedy(label: string, caution: string | null, steps: object[]) {
+  const defaults = {
+    kind: 'CLI',
+    node: null,
+    clusterId: null,
+    isDestructive: false,
+    mutation: null,
+    input: null,
+  };
+  return {
+    label,
+    caution,
+    isDestructive: false,
+    deletesLastCopies: false,
+    steps: steps.map((step) => ({ ...defaults, ...step })),
+  };
+}
+
 const problem = {
   key: 'paused:lab',
   kind: 'DEGRADED',
@@ -32,9 +51,17 @@ const problem = {
   warnsAt: null,
   acknowledged: false,
   title: 'Paused',
-  message: 'Replication is paused.',
-  commands: ['template-hub replicate resume lab', 'template-hub doctor', 'qm unlock 100 # as root on pve1'],
-  alternative: { condition: null, commands: ['template-hub scan'] },
+  summary: 'Replication is paused.',
+  message: 'Ada paused it.',
+  commands: [],
+  remedies: [
+    createRemedy('Resume', null, [
+      { command: 'template-hub replicate resume lab', host: 'CLIENT' },
+      { command: 'template-hub migrate', host: 'SERVER' },
+      { command: 'qm unlock 100', host: 'PROXMOX', node: 'pve1' },
+    ]),
+    createRemedy('Scan', 'It takes long.', [{ command: 'template-hub scan', host: 'CLIENT' }]),
+  ],
 };
 const status = {
   headline: { text: 'Paused', percent: null, estimatedEndAt: null, startsAt: null },
@@ -48,19 +75,43 @@ it.each(['flag', 'variable'])('prints remedies for the server of the %s', (sourc
       ? hub(`status ${flags}`, unreachable)
       : hub('status --plain-http', { TEMPLATE_HUB_URL: url }));
     expect(stdout.split('\n').slice(5, -1)).toEqual([
-      '  Run here:',
-      `    template-hub replicate resume lab ${flags}`,
-      '  Run on the Template Hub host:',
-      '    template-hub doctor',
-      '  Run as root on Proxmox node pve1:',
-      '    qm unlock 100',
-      '  Or run instead:',
-      `    template-hub scan ${flags}`,
+      '  → Resume',
+      '    Run here:',
+      `      template-hub replicate resume lab ${flags}`,
+      '    Run on the Template Hub host:',
+      '      template-hub migrate',
+      '    Run as root on Proxmox node pve1:',
+      '      qm unlock 100',
+      '  → Or: Scan',
+      '    Caution: It takes long.',
+      '    Run here:',
+      `      template-hub scan ${flags}`,
       '  To leave it as it is:',
       `  template-hub problem acknowledge paused:lab ${flags}`,
+      'For details:',
+      `template-hub status --verbose ${flags}`,
     ]);
   }),
 );
+
+it('prints the details only on request', () =>
+  withResponse(status, async (url) => {
+    const print = async (command: string) => (await hub(command, { TEMPLATE_HUB_URL: url })).stdout;
+    expect(await print('status')).not.toContain(problem.message);
+    expect(await print('status --verbose')).toContain(problem.message);
+    expect(JSON.parse(await print('status --json'))).toEqual([problem]);
+  }));
+
+it('prints remedies for the database of the flag, although the variable names a server', async () => {
+  const store = await openDefaultStore(temp.folder);
+  await store.prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'lab', status: 'UNREACHABLE' } });
+  await store.close();
+  const flag = '--database file:./data/template-hub.db';
+  const { stdout } = await hub(`status ${flag}`, unreachable);
+  expect(stdout).toContain(`template-hub scan ${flag}\n`);
+  const [acknowledge = ''] = /problem acknowledge .*/.exec(stdout) ?? [];
+  expect(await hub(acknowledge, unreachable)).toMatchObject({ code: 0 });
+});
 
 it('names the server in a confirmation', () =>
   withResponse({ payload: { records: [], userErrors: [] } }, async (url) => {

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { expect, it } from 'vitest';
 import { createProcessContext } from '../../src/cli/context.ts';
 import { createProgram } from '../../src/cli/program.ts';
-import { addServerFlags, addServerFlagsToText } from '../../src/cli/server-flags.ts';
+import { addServerFlagsToText, formatServerFlags, usesApi } from '../../src/cli/server-flags.ts';
 
 const program = await createProgram(createProcessContext());
 
@@ -14,7 +14,7 @@ function listCommands(command: Command, line: string): { line: string; hasFlag: 
 
 it('adds --server to exactly the commands that accept it', () => {
   const commands = listCommands(program, 'template-hub');
-  const changed = commands.filter(({ line }) => addServerFlags(line, { server: 'hub' }) !== line);
+  const changed = commands.filter(({ line }) => usesApi(line));
   expect(changed).toEqual(commands.filter(({ hasFlag }) => hasFlag));
 });
 
@@ -24,7 +24,15 @@ it.each([
   ['https://me:secret@hub/path?token=secret@other#secret', 'https://hub/path'],
   ['me:secret@hub:8080', 'hub:8080'],
 ])('prints the server %s as %s', (server, printed) => {
-  expect(addServerFlags('template-hub scan', { server })).toBe(`template-hub scan --server ${printed}`);
+  expect(formatServerFlags({ server })).toBe(` --server ${printed}`);
+});
+
+it.each([
+  [{ database: 'file:a.db', clusters: 'my lab.yaml' }, " --database file:a.db --clusters 'my lab.yaml'"],
+  [{ database: 'file:a.db', server: 'hub' }, ' --server hub'],
+  [{ database: 'postgresql://me:secret@localhost/hub' }, ''],
+])('repeats the options %j as %j', (options, flags) => {
+  expect(formatServerFlags(options)).toBe(flags);
 });
 
 it.each([

@@ -38,7 +38,6 @@ describe('the dashboard', () => {
     await page.locator('.page-header').getByText('Cancelled').waitFor();
     dashboard.speedUp(200);
     await press('Retry');
-    await sheet().getByRole('button', { name: 'Retry run' }).click();
     await page.locator('.toast', { hasText: 'Retry started.' }).getByRole('link').click();
     await waitForText('Started by');
     await dashboard.hub().jobs?.settled();

@@ -74,7 +74,6 @@ test('the replicas of a deleted original stay in the matrix until the problem re
 
   const overview = await dashboard.open('/');
   await overview.locator('.can-wait > summary').click();
-  await overview.locator('.problems summary').click();
   await overview.getByRole('button', { name: 'Remove replicas' }).click();
   // Neither the problem's button nor the one that confirms it is primary.
   await expect

@@ -29,10 +29,9 @@ describe('overview', () => {
     await other.close();
   });
 
-  test('resolves a problem with its button after a confirmation', async () => {
+  test('resumes replication without a confirmation', async () => {
     await dashboard.hub().replicator?.pause('alpha');
     await problem('paused').getByRole('button', { name: 'Resume' }).click();
-    await confirm();
     await problem('paused').waitFor({ state: 'detached' });
   });
 

@@ -49,9 +49,10 @@ test('the note about a deleted bad build leads to the good image, and then to th
 
   await page.getByRole('link', { name: 'Overview' }).click();
   await page.locator('.can-wait > summary').click();
-  const note = page.locator('.problems li', { hasText: 'Original deleted' });
-  expect((await note.locator('.problem > div').innerText()).split('. ')).toHaveLength(2);
-  expect(await note.getByRole('button').allInnerTexts()).toEqual(['Recover', 'Acknowledge']);
+  const note = page.locator('.problems > li', { hasText: 'Original deleted' });
+  expect(await note.locator('button.primary').allInnerTexts()).toEqual(['Recover']);
+  const removal = note.locator('.remedies > li', { has: page.locator('button.danger') });
+  expect(await removal.locator('.caution').innerText()).toMatch(/last cop/);
   await note.getByRole('button', { name: 'Recover' }).click();
 
   const dialog = page.getByRole('dialog');
@@ -123,10 +124,10 @@ test('a dead node shows its intact replicas, and folds away the step that gives 
   });
 
   const page = await dashboard.open('/');
-  const problem = page.locator('.problems li', { hasText: '(9100) has 2 intact replicas' });
+  const problem = page.locator('.problems > li', { hasText: '(9100) has 2 intact replicas' });
   await problem.waitFor();
-  const step = problem.getByText('mv /etc/pve/nodes/pve3/qemu-server/9100.conf');
+  const step = problem.getByText('mv /etc/pve/nodes/pve3/qemu-server/9100.conf').first();
   expect(await step.isVisible()).toBe(false);
-  await problem.getByText('Only if the node will never return').click();
+  await problem.getByText('Only if the node will never return').first().click();
   await step.waitFor();
 });

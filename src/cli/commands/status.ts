@@ -6,14 +6,15 @@ import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { formatExamples } from '../help.ts';
 import { formatRelative, formatSeconds, getStateLabel, pluralize } from '../output/format.ts';
-import { createNote, describeCommands, styled } from '../output/text.ts';
+import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 export function registerStatus(command: Command, context: CliContext): void {
   command
     .option('--cluster <id>', 'filter by cluster')
+    .option('--verbose', 'show the details of each problem')
     .addHelpText('after', formatExamples('status', 'status --server http://127.0.0.1:8080'));
-  addApiOptions(command).action(async (options: ClusterOptions) => {
+  addApiOptions(command).action(async (options: ClusterOptions & { verbose?: boolean }) => {
     const { headline, problems } = await withApi(options, context, (api) =>
       api.request(statusDocument, { clusterId: options.cluster }),
     );
@@ -21,7 +22,9 @@ export function registerStatus(command: Command, context: CliContext): void {
     else
       writeBlocks(context, [
         ...describeHeadline(headline, context.clock.now()),
-        ...(problems.length > 0 ? ['', ...describeStatus(problems, true)] : []),
+        ...(problems.length > 0
+          ? ['', ...describeStatus(problems, { verbose: options.verbose, offersAcknowledgement: true })]
+          : []),
       ]);
     if (!options.json && options.server === undefined)
       writeBlocks(context, await describeDataAge(options, context));
@@ -95,11 +98,24 @@ const statusDocument = graphql(`
       vmid
       templateName
       title
+      summary
       message
       commands
-      alternative {
-        condition
-        commands
+      remedies {
+        label
+        caution
+        isDestructive
+        deletesLastCopies
+        steps {
+          kind
+          command
+          host
+          node
+          clusterId
+          isDestructive
+          mutation
+          input
+        }
       }
       since
       warnsAt
@@ -126,14 +142,31 @@ export function selectProblems(problems: readonly ProblemView[], id: string): Pr
   return problems.filter(({ clusterId }) => clusterId === null || clusterId === id);
 }
 
+interface ProblemFormat {
+  /** Whether to show the details. */
+  readonly verbose?: boolean;
+  readonly offersAcknowledgement?: boolean;
+}
+
 /** Formats problems with one heading for each cluster or family. */
-export function describeStatus(problems: readonly ProblemView[], offersAcknowledgement = false): Block[] {
-  return [...Map.groupBy(problems, ({ clusterId, subject }) => clusterId ?? subject)].flatMap(
+export function describeStatus(problems: readonly ProblemView[], format: ProblemFormat = {}): Block[] {
+  const groups = [...Map.groupBy(problems, ({ clusterId, subject }) => clusterId ?? subject)].flatMap(
     ([name, group]) => [
       [styled('bold', name), `: ${summarizeProblems(group)}`],
-      ...describeProblems(group, offersAcknowledgement),
+      ...group.flatMap((problem) => describeProblem(problem, format)),
     ],
   );
+  return format.verbose ? groups : [...groups, ...mentionDetails(problems)];
+}
+
+/** Formats problems without headings or details. */
+export function describeProblems(problems: readonly ProblemView[]): Block[] {
+  return [...problems.flatMap((problem) => describeProblem(problem)), ...mentionDetails(problems)];
+}
+
+function mentionDetails(problems: readonly ProblemView[]): Block[] {
+  const hasDetails = problems.some(({ message, summary }) => message !== summary);
+  return hasDetails ? ['For details: template-hub status --verbose'] : [];
 }
 
 /** The categories that are counted with a noun, which needs a plural. */
@@ -162,21 +195,27 @@ function categorize({ kind, severity }: ProblemView): ProblemView['kind'] | 'not
 
 const marks = { ERROR: styled('red', '✗'), WARNING: styled('yellow', '!'), INFO: styled('yellow', '–') };
 
-/** Formats each problem as a title, a message and its commands. Commands are not wrapped, so they can be copied. */
-export function describeProblems(problems: readonly ProblemView[], offersAcknowledgement = false): Block[] {
-  return problems.flatMap((problem) => {
-    const { key, severity, message, commands, alternative, warnsAt, acknowledged } = problem;
-    const needsDecision = severity !== 'INFO' || Boolean(warnsAt);
-    // This message has a line per host. In any other, a line break would come from outside text.
-    const lines = problem.code === 'TLS_UNTRUSTED' ? message.split('\n') : [message];
-    return [
-      createNote(marks[acknowledged ? 'INFO' : severity], formatTitle(problem)),
-      ...lines.map((line) => createNote(' ', line)),
-      ...describeCommands(commands),
-      ...(alternative ? describeAlternative(alternative) : []),
-      ...(offersAcknowledgement && needsDecision ? [describeAcknowledgement(key, acknowledged)] : []),
-    ];
-  });
+/** Formats a problem as a title, a summary and its remedies, best first. */
+function describeProblem(
+  problem: ProblemView,
+  { verbose, offersAcknowledgement }: ProblemFormat = {},
+): Block[] {
+  const { key, severity, summary, message, remedies, warnsAt, acknowledged } = problem;
+  const needsDecision = severity !== 'INFO' || Boolean(warnsAt);
+  const details = `Details: ${message}`;
+  // This message has a line per host. In any other, a line break would come from outside text.
+  const lines = problem.code === 'TLS_UNTRUSTED' ? details.split('\n') : [details];
+  return [
+    createNote(marks[acknowledged ? 'INFO' : severity], formatTitle(problem)),
+    createNote(' ', summary),
+    ...(verbose && message !== summary ? lines.map((line) => createNote(' ', line)) : []),
+    ...remedies.flatMap(({ label, caution, steps }, index) => [
+      createNote('  →', index === 0 ? label : `Or: ${label}`),
+      ...(caution === null ? [] : [createNote('   ', `Caution: ${caution}`)]),
+      { commands: steps, indent: '    ' },
+    ]),
+    ...(offersAcknowledgement && needsDecision ? [describeAcknowledgement(key, acknowledged)] : []),
+  ];
 }
 
 function formatTitle({ kind, title, templateName, nodes, acknowledged }: ProblemView): string {
@@ -191,9 +230,4 @@ function describeAcknowledgement(key: string, isAcknowledged: boolean): Block {
     ? ['To reopen it', 'unacknowledge']
     : ['To leave it as it is', 'acknowledge'];
   return createNote(' ', `${purpose}: template-hub problem ${command} ${quoteShell(key)}`);
-}
-
-function describeAlternative({ condition, commands }: NonNullable<ProblemView['alternative']>): Block[] {
-  if (condition) return [`  ${condition}:`, ...describeCommands(commands, '    ')];
-  return ['  Or run instead:', ...commands.map((command) => ['    ', styled('cyan', command)])];
 }

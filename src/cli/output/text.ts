@@ -1,10 +1,10 @@
 import { styleText } from 'node:util';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { groupByHost } from '../../domain/host-commands.ts';
+import { groupCommands, parseHostMark, type HostCommand } from '../../domain/host-commands.ts';
 import { toPrintable, toSingleLine } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../context.ts';
-import { addServerFlags, type ServerOptions } from '../server-flags.ts';
+import { formatServerFlags, usesApi, type ServerOptions } from '../server-flags.ts';
 
 type Style = 'bold' | 'dim' | 'red' | 'green' | 'yellow' | 'cyan';
 
@@ -24,12 +24,15 @@ export function styled(style: Style, text: string): Styled {
 }
 
 export interface CommandList {
-  readonly commands: readonly string[];
+  readonly commands: readonly HostCommand[];
   readonly indent: string;
 }
 
-/** Returns the blocks that show commands to paste. */
-export function describeCommands(commands: readonly string[], indent = '  '): CommandList[] {
+/** Returns the blocks that show the commands of an error or a preview, which are only text. */
+export function describeCommands(texts: readonly string[], indent = '  '): CommandList[] {
+  const commands = texts.map((command): HostCommand =>
+    usesApi(command) ? { command, host: 'CLIENT' } : parseHostMark(command),
+  );
   return commands.length > 0 ? [{ commands, indent }] : [];
 }
 
@@ -37,11 +40,13 @@ export function describeCommands(commands: readonly string[], indent = '  '): Co
  * Formats commands to paste, under headings that say where they run. They are not wrapped. Messages cannot imitate
  * them, because messages lose their escape sequences, line breaks and padding.
  */
-export function formatCommands({ commands, indent }: CommandList, server?: ServerOptions): Line[] {
-  const runsHere = (command: string) => addServerFlags(command, server) !== command;
-  return groupByHost(commands, runsHere).flatMap(({ heading, lines }) => [
+export function formatCommands({ commands, indent }: CommandList, options?: ServerOptions): Line[] {
+  const complete = commands.map((item) =>
+    item.host === 'CLIENT' ? { ...item, command: item.command + formatServerFlags(options) } : item,
+  );
+  return groupCommands(complete, options?.server !== undefined).flatMap(({ heading, lines }) => [
     indent + heading,
-    ...lines.map((line) => [`${indent}  `, styled('cyan', addServerFlags(line, server))]),
+    ...lines.map((line) => [`${indent}  `, styled('cyan', line)]),
   ]);
 }
 

@@ -1,5 +1,6 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { groupByHost } from '../../domain/host-commands.ts';
+import { groupCommands, parseHostMark, type HostCommand } from '../../domain/host-commands.ts';
 
 /** Renders preformatted text with a Copy button. */
 export function Snippet({ text, label }: { text: string; label?: string }) {
@@ -19,9 +20,14 @@ export function Snippet({ text, label }: { text: string; label?: string }) {
   );
 }
 
-/** Renders commands under headings that say where they run. */
+/** Renders the commands of an error or a preview, which carry their host in a comment. */
 export function Commands({ commands, label }: { commands: readonly string[]; label: string }) {
-  return groupByHost(commands).map(({ heading, lines }) => (
+  return <HostCommands commands={commands.map(parseHostMark)} label={label} />;
+}
+
+/** Renders commands under headings that say where they run. */
+export function HostCommands({ commands, label }: { commands: readonly HostCommand[]; label: string }) {
+  return groupCommands(commands).map(({ heading, lines }) => (
     <div key={`${heading} ${lines[0]}`}>
       <small>{heading}</small>
       <Snippet text={lines.join('\n')} label={label} />
@@ -50,6 +56,18 @@ export function Advice({ message }: { message: string }) {
         <p key={line}>{line}</p>
       ))}
     </>
+  );
+}
+
+/** Folds away a long or technical server message. */
+export function Details({ message, children }: { message: string | null; children?: ComponentChildren }) {
+  if (message === null && !children) return null;
+  return (
+    <details class="details">
+      <summary>Details</summary>
+      {message !== null && <Advice message={message} />}
+      {children}
+    </details>
   );
 }
 

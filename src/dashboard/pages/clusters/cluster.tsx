@@ -6,6 +6,7 @@ import { usePageTitle, useTabs } from '../../components/hooks.ts';
 import { Card, PageHeader } from '../../components/page.tsx';
 import { ProgressBar } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
+import { Details } from '../../components/snippet.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { Age, createAgeColumn, Duration } from '../../components/time.tsx';
 import { now } from '../../live/connection.ts';
@@ -75,7 +76,12 @@ function ClusterState({ cluster }: { cluster: ClusterView }) {
           This cluster is no longer in the clusters file. Showing its last known state.
         </p>
       )}
-      {status !== 'ONLINE' && lastErrorMessage !== null && <p class="notice bad">{lastErrorMessage}</p>}
+      {status !== 'ONLINE' && lastErrorMessage !== null && (
+        <div class="notice bad">
+          {nameClusterStatus(cluster)}. The <a href="/">overview</a> says what to do.
+          <Details message={lastErrorMessage} />
+        </div>
+      )}
       {paused && (
         <p class="notice warn">
           Replication was paused <Age at={pausedAt} />

@@ -3,6 +3,7 @@ import { DataTable } from '../../components/data-table.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
 import { PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
+import { Details } from '../../components/snippet.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
 import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
@@ -54,7 +55,7 @@ export function ClustersPage() {
                   render: (cluster) => (
                     <div>
                       <ClusterTags cluster={cluster} />
-                      {cluster.status !== 'ONLINE' && <small>{cluster.lastErrorMessage}</small>}
+                      {cluster.status !== 'ONLINE' && <Details message={cluster.lastErrorMessage} />}
                     </div>
                   ),
                 },

@@ -1,69 +1,39 @@
-import { parse } from '@0no-co/graphql.web';
 import { useState } from 'preact/hooks';
 import { getDiscriminator, needsAction } from '../../../domain/problem.ts';
 import { ActionButton } from '../../actions/action.tsx';
-import { getButtonClass } from '../../actions/button-class.ts';
 import { TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { useClusterLabel } from '../../components/change-line.tsx';
-import { Commands } from '../../components/snippet.tsx';
-import { mutate } from '../../live/client.ts';
-import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
-import { refetchAll } from '../../live/queries.ts';
+import { Details, HostCommands } from '../../components/snippet.tsx';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { canActAs } from '../../live/session.ts';
-import { omitFlags } from '../../texts/flags.ts';
 import { formatDateTime, formatNumber, pluralize } from '../../texts/format.ts';
-import { RecoverSheet } from '../templates/recover-sheet.tsx';
 import { appearances } from './headline.tsx';
+import { Caution, execute, hasButton, remedyFields, RemedyItem } from './remedies.tsx';
 
-export const problemFields = graphql(`
-  fragment ProblemRow on Problem {
-    key
-    kind
-    code
-    severity
-    subject
-    title
-    message
-    summary
-    clusterId
-    vmid
-    warnsAt
-    acknowledged
-    acknowledgedUntil
-    commands
-    action {
-      label
-      mutation
-      input
-      confirmation
-      isDestructive
-    }
-    recovery {
-      name
-      from
+export const problemFields = graphql(
+  `
+    fragment ProblemRow on Problem {
+      key
+      kind
+      code
+      severity
+      subject
+      title
+      message
+      summary
+      clusterId
       vmid
-      node
-    }
-    alternative {
-      condition
-      commands
-      recovery {
-        name
-        from
-        vmid
-        node
-      }
-      action {
-        label
-        mutation
-        input
-        confirmation
-        isDestructive
+      warnsAt
+      acknowledged
+      acknowledgedUntil
+      remedies {
+        ...RemedyRow
       }
     }
-  }
-`);
+  `,
+  [remedyFields],
+);
 
 export type Problem = ResultOf<typeof problemFields>;
 
@@ -125,15 +95,14 @@ interface ProblemItemProps {
 }
 
 function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
-  const { key, severity, title, message, summary, acknowledged, acknowledgedUntil } = problem;
-  const { alternative, warnsAt } = problem;
+  const { key, severity, title, summary, remedies, warnsAt, acknowledged, acknowledgedUntil } = problem;
   const { color, Icon } = appearances[acknowledged ? 'INFO' : severity];
   const [isAcknowledging, setAcknowledging] = useState(false);
   const [day, setDay] = useState('');
   const { href, label } = locateProblem(problem);
   const canAct = canActAs('OPERATOR');
   // Repeating a blocked copy helps only once someone has removed the obstacle.
-  const isRemedy = canApply(problem) && !isBlockedCopy(problem);
+  const preferred = isBlockedCopy(problem) ? undefined : remedies[0];
   // Without a time, the date would be read as UTC.
   const acknowledge = () =>
     execute('acknowledgeProblem', { key, until: day ? new Date(`${day}T00:00`) : null });
@@ -145,23 +114,34 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
             <Icon /> {title} {cluster && <small>· {cluster}</small>}
           </h2>
         )}
-        <div>{summary ?? message}</div>
+        <div>{summary}</div>
         {warnsAt !== null && !acknowledged && (
           <small>Becomes a warning on {formatDateTime(Date.parse(warnsAt))}</small>
         )}
         {acknowledgedUntil !== null && (
           <small>Acknowledged until {formatDateTime(Date.parse(acknowledgedUntil))}</small>
         )}
+        {remedies.length > 0 && (
+          <ol class="remedies" aria-label="Remedies">
+            {remedies.map((remedy, index) => (
+              <li key={JSON.stringify([remedy.label, remedy.steps])}>
+                {index > 0 && <small>Or</small>}
+                <RemedyItem
+                  problem={problem}
+                  remedy={remedy}
+                  isAlternative={index > 0}
+                  isPreferred={remedy === preferred}
+                />
+              </li>
+            ))}
+          </ol>
+        )}
         <ProblemDetails problem={problem} />
       </div>
       <div class="actions">
-        {!isRemedy && (
-          <a class="button" href={href}>
-            {label}
-          </a>
-        )}
-        <RemedyButton problem={problem} remedy={problem} isPreferred={isRemedy} />
-        {alternative && summary === null && <RemedyButton problem={problem} remedy={alternative} />}
+        <a class="button" href={href}>
+          {label}
+        </a>
         {canAct && acknowledged && (
           <ActionButton action={() => execute('unacknowledgeProblem', { key })}>Reopen</ActionButton>
         )}
@@ -186,118 +166,32 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
   );
 }
 
-/** Collapses a remedy's commands and, if the problem has a summary, its full message and alternative button. */
-function ProblemDetails({ problem }: { problem: Problem }) {
-  const { title, message, summary, commands, action, alternative } = problem;
-  if (commands.length === 0 && summary === null)
-    return (
-      alternative && (
-        <details>
-          <summary>{alternative.condition ?? 'Commands'}</summary>
-          <Commands commands={alternative.commands} label={title} />
-        </details>
-      )
-    );
+/** Folds away the full message, and the commands that buttons replace. */
+function ProblemDetails({ problem: { message, summary, remedies } }: { problem: Problem }) {
+  const withButtons = remedies.filter(({ steps }) => steps.some(hasButton));
+  if (message === summary && withButtons.length === 0) return null;
   return (
-    <details open={!action && summary === null && (commands.length > 1 || alternative !== null)}>
-      <summary>{summary === null ? 'Commands' : 'Details and other options'}</summary>
-      {summary !== null && message.split('\n').map((line) => <p key={line}>{line}</p>)}
-      <Commands commands={commands} label={title} />
-      {alternative && (
-        <>
-          <p>
-            {alternative.condition ??
-              (alternative.action ? `Or ${alternative.action.label.toLowerCase()} instead` : 'Or instead')}
-            :
-          </p>
-          <Commands commands={alternative.commands} label={`${title}, alternative`} />
-          {summary !== null && <RemedyButton problem={problem} remedy={alternative} />}
-        </>
-      )}
-    </details>
+    <Details message={message === summary ? null : message}>
+      {withButtons.map((remedy) => (
+        <div key={remedy.label}>
+          {remedy.label}
+          <Caution remedy={remedy} />
+          <HostCommands commands={remedy.steps} label={remedy.label} />
+        </div>
+      ))}
+    </Details>
   );
 }
 
-type Remedy = Pick<Problem, 'action' | 'recovery'>;
-
-function canApply({ action, recovery }: Remedy): boolean {
-  return recovery ? canActAs('ADMIN') : action !== null && canActAs('OPERATOR');
-}
-
-interface RemedyButtonProps {
-  readonly problem: Problem;
-  readonly remedy: Remedy;
-  readonly isPreferred?: boolean;
-}
-
-/** Renders a remedy's button and its dialog, if the user may apply it. */
-function RemedyButton({ problem, remedy, isPreferred = false }: RemedyButtonProps) {
-  const [isOpen, setOpen] = useState(false);
-  if (!canApply(remedy)) return null;
-  const { action, recovery } = remedy;
-  const close = () => setOpen(false);
-  const sheet = recovery ? (
-    <RecoverSheet clusterId={problem.clusterId ?? ''} suggestion={recovery} onClose={close} />
-  ) : (
-    action && <RemedySheet problem={problem} action={action} onClose={close} />
-  );
-  return (
-    <>
-      <button
-        type="button"
-        class={getButtonClass({ isDestructive: action?.isDestructive ?? false, isPreferred })}
-        onClick={() => setOpen(true)}
-      >
-        {recovery ? 'Recover' : action?.label}
-      </button>
-      {isOpen && sheet}
-    </>
-  );
-}
-
-interface RemedySheetProps {
-  readonly problem: Problem;
-  readonly action: NonNullable<Problem['action']>;
-  onClose(): void;
-}
-
-function RemedySheet({ problem, action, onClose }: RemedySheetProps) {
-  // A scan changes nothing, so its dialog needs no details.
-  const explanation = (action.mutation === 'scanCluster' && problem.summary) || problem.message;
-  const { href, label } = locateProblem(problem);
-  return (
-    <FormSheet
-      title={problem.title}
-      start={action.label}
-      isDestructive={action.isDestructive}
-      success={`Requested: ${action.label}.`}
-      action={() => execute(action.mutation, action.input)}
-      onClose={onClose}
-    >
-      <p>{omitFlags(action.confirmation ?? explanation)}</p>
-      <a href={href}>{label}</a>
-    </FormSheet>
-  );
-}
-
-/** Runs a mutation by name and reloads the page's data. Every input type is named after its mutation. */
-async function execute(name: string, input: object) {
-  // A removal skips blocked replicas without failing, so their reasons must be shown here.
-  const fields = name === 'removeReplicas' ? 'keep { reason }' : '__typename';
-  const document = parse(mutation(name, fields));
-  const { userErrors, keep = [] } = await mutate<{ keep?: { reason: string }[] }, unknown>(document, input);
-  refetchAll();
-  return [...userErrors, ...keep.map(({ reason }) => ({ message: reason, field: null }))];
-}
-
-function isBlockedCopy({ kind, action }: Problem): boolean {
-  return kind === 'BLOCKED' && action?.mutation === 'replicate';
+function isBlockedCopy({ kind, remedies }: Problem): boolean {
+  return kind === 'BLOCKED' && remedies.some(({ steps }) => steps[0]?.mutation === 'replicate');
 }
 
 /** Returns a link to the page on which a problem can be resolved. */
 function locateProblem(problem: Problem): { href: string; label: string } {
-  const { subject, clusterId, vmid, action } = problem;
-  if (subject === 'runs') return { href: `/runs/${String(action?.input['id'])}`, label: 'View run' };
+  const { subject, clusterId, vmid, remedies } = problem;
+  const runId = remedies.flatMap(({ steps }) => steps).find(({ input }) => input?.['id'])?.input?.['id'];
+  if (subject === 'runs') return { href: `/runs/${String(runId)}`, label: 'View run' };
   if (subject === 'classes') return { href: `/classes/${getDiscriminator(problem)}`, label: 'View class' };
   if (subject === 'import') return { href: '/templates', label: 'View templates' };
   if (subject === 'link') return { href: '/links', label: 'View links' };

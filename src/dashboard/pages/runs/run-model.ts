@@ -67,6 +67,16 @@ export function canRetry(
   return isRetryable && hasRole(getControlRole(run));
 }
 
+/** Returns whether retrying a run can delete guests. */
+export function isRetryDestructive(
+  run: Pick<RunRow, 'kind'> & { readonly steps: readonly Pick<StepRow, 'kind' | 'phase'>[] },
+): boolean {
+  // A reset deletes the old VM once its replacement exists.
+  return (
+    run.kind === 'CLASS_RESET' || countRetryableSteps(run.steps.filter(({ kind }) => kind === 'REMOVE')) > 0
+  );
+}
+
 export type RoutedStep = Pick<
   StepRow,
   'kind' | 'startedAt' | 'sourceNode' | 'cloneSourceNode' | 'targetNode' | 'remoteNode' | 'remoteClusterId'

@@ -1,5 +1,6 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
+import { ActionButton } from '../../actions/action.tsx';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { Fact } from '../../components/fact.tsx';
@@ -22,6 +23,7 @@ import {
   canRetry,
   countRetryableSteps,
   getControlRole,
+  isRetryDestructive,
   patchRun,
   runDocument,
   type RunView,
@@ -222,11 +224,14 @@ function RunActions({ run }: { run: RunView }) {
           Cancel run
         </button>
       )}
-      {canRetry(run, canActAs) && (
-        <button type="button" onClick={() => setDialog('retry')}>
-          Retry
-        </button>
-      )}
+      {canRetry(run, canActAs) &&
+        (isRetryDestructive(run) ? (
+          <button type="button" class="danger" onClick={() => setDialog('retry')}>
+            Retry
+          </button>
+        ) : (
+          <ActionButton action={retry}>Retry</ActionButton>
+        ))}
       {dialog === 'cancel' && (
         <FormSheet
           title="Cancel this run"
@@ -238,7 +243,13 @@ function RunActions({ run }: { run: RunView }) {
         />
       )}
       {dialog === 'retry' && (
-        <FormSheet title="Retry this run" start="Retry run" action={retry} onClose={close}>
+        <FormSheet
+          title="Retry this run"
+          start="Retry run"
+          warning="This run deletes guests."
+          action={retry}
+          onClose={close}
+        >
           <p>A new run will retry {pluralize(countRetryableSteps(run.steps), 'failed or cancelled step')}.</p>
         </FormSheet>
       )}

@@ -29,16 +29,6 @@ interface OpenDialog {
   readonly token: ApiToken;
 }
 
-const actionTitles = { rotate: 'Rotate token', revoke: 'Revoke token' };
-
-const warnings = {
-  rotate: (name: string) => `${name} will get a new secret. The current secret stops working immediately.`,
-  revoke: (name: string) =>
-    `${name} will stop working and its subscriptions will be closed. This cannot be undone.`,
-};
-
-const successMessages = { rotate: 'Token rotated.', revoke: 'Token revoked.' };
-
 /** Lists API tokens and lets administrators create, rotate and revoke them. */
 export function Tokens({ isCreating, setCreating }: CreationProps) {
   const pagination = usePagination('tokens');
@@ -53,12 +43,6 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
   const show = async (token: string) => {
     await ensureSession(token);
     setSecret(token);
-  };
-  const change = async ({ kind, token: { id } }: OpenDialog) => {
-    if (kind === 'revoke') return (await mutate(revokeTokenDocument, { id })).userErrors;
-    const { token, userErrors } = await mutate(rotateTokenDocument, { id });
-    if (token !== null) await show(token);
-    return userErrors;
   };
   return (
     <QueryResult result={result}>
@@ -86,13 +70,14 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
             </>
           )}
           {isCreating && <NewToken onCreated={show} onClose={close} />}
-          {opened && (
+          {opened?.kind === 'rotate' && <RotateToken token={opened.token} onCreated={show} onClose={close} />}
+          {opened?.kind === 'revoke' && (
             <FormSheet
-              title={actionTitles[opened.kind]}
-              start={actionTitles[opened.kind]}
-              warning={warnings[opened.kind](opened.token.name)}
-              success={successMessages[opened.kind]}
-              action={() => change(opened)}
+              title="Revoke token"
+              start="Revoke token"
+              warning={`${opened.token.name} will stop working and its subscriptions will be closed. This cannot be undone.`}
+              success="Token revoked."
+              action={async () => (await mutate(revokeTokenDocument, { id: opened.token.id })).userErrors}
               onClose={close}
             />
           )}
@@ -173,6 +158,33 @@ interface NewTokenProps {
   /** Called with the new token's secret, which the server returns only once. */
   onCreated(token: string): Promise<void>;
   onClose(): void;
+}
+
+/** Replaces a token's secret. It suggests the lifetime of a new token, unless the token already lasts longer. */
+function RotateToken({
+  token: { id, name, expiresAt },
+  onCreated,
+  onClose,
+}: NewTokenProps & { token: ApiToken }) {
+  const suggested = new Date(Math.max(Date.parse(expiresAt), Date.now() + defaultLifetimeMs));
+  const [day, setDay] = useState(suggested.toISOString().slice(0, 10));
+  const rotate = async () => {
+    const { token, userErrors } = await mutate(rotateTokenDocument, { id, expiresAt: `${day}T23:59:59Z` });
+    if (token !== null) await onCreated(token);
+    return userErrors;
+  };
+  return (
+    <FormSheet
+      title="Rotate token"
+      start="Rotate token"
+      warning={`${name} will get a new secret. The current secret stops working immediately.`}
+      success="Token rotated."
+      action={rotate}
+      onClose={onClose}
+    >
+      <TextField name="expiresAt" type="date" label="New expiry" value={day} change={setDay} isRequired />
+    </FormSheet>
+  );
 }
 
 const fieldTexts = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { canRetry } from '../../../../src/dashboard/pages/runs/run-model.ts';
+import { canRetry, isRetryDestructive } from '../../../../src/dashboard/pages/runs/run-model.ts';
 import { matchesRun, readRunFilter } from '../../../../src/dashboard/pages/runs/runs.tsx';
 import { createRun, createStep } from '../../support/rows.ts';
 
@@ -13,6 +13,16 @@ test('canRetry allows an authorized user to retry a finished run with failed ste
   expect(
     canRetry({ ...finished, kind: 'REPLICATION', steps: [createStep({ phase: 'DONE' })] }, isOperator),
   ).toBe(false);
+});
+
+test.each([
+  ['REPLICATION', 'REPLICA', 'FAILED', false],
+  ['REPLICATION', 'REMOVE', 'DONE', false],
+  ['REPLICATION', 'REMOVE', 'CANCELLED', true],
+  ['REMOVAL', 'REMOVE', 'FAILED', true],
+  ['CLASS_RESET', 'CLASS_STUDENT', 'FAILED', true],
+] as const)('retrying a %s run whose %s step is %s deletes guests: %s', (kind, step, phase, expected) => {
+  expect(isRetryDestructive({ kind, steps: [{ kind: step, phase }] })).toBe(expected);
 });
 
 test('the run list reads its filter from URL parameters and ignores unknown values', () => {

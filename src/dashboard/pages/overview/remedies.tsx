@@ -1,0 +1,170 @@
+import { parse } from '@0no-co/graphql.web';
+import { TriangleAlert } from 'lucide-preact';
+import { useState } from 'preact/hooks';
+import { ActionButton } from '../../actions/action.tsx';
+import { getButtonClass } from '../../actions/button-class.ts';
+import { FormSheet } from '../../actions/sheets.tsx';
+import { HostCommands } from '../../components/snippet.tsx';
+import { mutate } from '../../live/client.ts';
+import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
+import { refetchAll } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { RecoverSheet } from '../templates/recover-sheet.tsx';
+import { findButton } from './remedy-buttons.ts';
+
+export const remedyFields = graphql(`
+  fragment RemedyRow on Remedy {
+    label
+    caution
+    deletesLastCopies
+    steps {
+      command
+      host
+      node
+      clusterId
+      isDestructive
+      mutation
+      input
+    }
+  }
+`);
+
+type Remedy = ResultOf<typeof remedyFields>;
+type Step = Remedy['steps'][number];
+
+interface RemedyProps {
+  readonly problem: { readonly title: string; readonly summary: string };
+  readonly remedy: Remedy;
+  readonly isPreferred: boolean;
+}
+
+/** Returns whether the user gets a button for a step, instead of its command. */
+export function hasButton(step: Step): boolean {
+  const button = findButton(step);
+  return button !== undefined && canActAs(button.role);
+}
+
+/**
+ * Shows a remedy with its caution: as one button if that is all it takes, and otherwise step by step.
+ * The steps of an alternative are folded away.
+ */
+export function RemedyItem({ isAlternative, ...props }: RemedyProps & { isAlternative: boolean }) {
+  const { label, steps } = props.remedy;
+  const [first] = steps;
+  if (first && steps.length === 1 && hasButton(first))
+    return (
+      <div class="actions">
+        <StepButton {...props} step={first} label={label} />
+        <Caution remedy={props.remedy} />
+      </div>
+    );
+  if (first && isAlternative)
+    return (
+      <details>
+        <summary>
+          {label}
+          <Caution remedy={props.remedy} />
+        </summary>
+        <Steps {...props} steps={steps} />
+      </details>
+    );
+  return (
+    <div>
+      {label}
+      <Caution remedy={props.remedy} />
+      <Steps {...props} steps={steps} />
+    </div>
+  );
+}
+
+export function Caution({ remedy: { caution, deletesLastCopies } }: { remedy: Remedy }) {
+  if (caution === null) return null;
+  return (
+    <div class={deletesLastCopies ? 'caution bad' : 'caution'}>
+      <TriangleAlert /> {caution}
+    </div>
+  );
+}
+
+/** Shows the commands up to the next button, that button, and then the remaining steps. */
+function Steps({ steps, ...props }: RemedyProps & { steps: readonly Step[] }) {
+  const index = steps.findIndex(hasButton);
+  const step = steps[index];
+  if (!step) return <HostCommands commands={steps} label={props.remedy.label} />;
+  const isFirst = step === props.remedy.steps[0];
+  return (
+    <>
+      <HostCommands commands={steps.slice(0, index)} label={props.remedy.label} />
+      <div class="actions">
+        {!isFirst && <small>Then:</small>}
+        <StepButton {...props} step={step} isPreferred={props.isPreferred && isFirst} />
+      </div>
+      <Steps {...props} steps={steps.slice(index + 1)} />
+    </>
+  );
+}
+
+function StepButton({
+  problem,
+  remedy,
+  isPreferred,
+  step,
+  label,
+}: RemedyProps & { step: Step; label?: string }) {
+  const [isOpen, setOpen] = useState(false);
+  const button = findButton(step);
+  const { mutation: name, input, isDestructive } = step;
+  if (!button || name === null || input === null) return null;
+  const text = label ?? button.label;
+  const request = { action: () => execute(name, input), success: `Requested: ${text}.` };
+  if (!button.needsConfirmation)
+    return (
+      <ActionButton {...request} isPrimary={isPreferred}>
+        {text}
+      </ActionButton>
+    );
+  const close = () => setOpen(false);
+  const sheet =
+    name === 'recoverTemplate' ? (
+      <RecoverSheet
+        clusterId={String(input['clusterId'])}
+        suggestion={{ ...input, name: String(input['name']) }}
+        onClose={close}
+      />
+    ) : (
+      <FormSheet
+        {...request}
+        title={problem.title}
+        start={text}
+        isDestructive={isDestructive}
+        onClose={close}
+      >
+        <p>{problem.summary}</p>
+        {remedy.caution !== null && (
+          <p class={isDestructive ? 'notice bad' : 'notice warn'}>{remedy.caution}</p>
+        )}
+      </FormSheet>
+    );
+  return (
+    <>
+      <button
+        type="button"
+        class={getButtonClass({ isDestructive, isPreferred })}
+        onClick={() => setOpen(true)}
+      >
+        {text}
+      </button>
+      {isOpen && sheet}
+    </>
+  );
+}
+
+/** Runs a mutation by name and reloads the page's data. Every input type is named after its mutation. */
+export async function execute(name: string, input: object) {
+  // A removal skips blocked replicas without failing, so their reasons must be shown here.
+  const fields = name === 'removeReplicas' ? 'keep { reason }' : '__typename';
+  const document = parse(mutation(name, fields));
+  const { userErrors, keep = [] } = await mutate<{ keep?: { reason: string }[] }, unknown>(document, input);
+  refetchAll();
+  return [...userErrors, ...keep.map(({ reason }) => ({ message: reason, field: null }))];
+}
