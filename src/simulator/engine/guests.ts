@@ -111,10 +111,10 @@ export function requireUnprotected(guest: Guest, prefix: string): void {
   if (guest.config.get('protection') === '1') throw serverError(`${prefix} - protection mode enabled`);
 }
 
-/** Returns the SHA-1 digest of the guest's configuration file. */
-export function digestGuest({ config, pending }: Guest): string {
-  const pendingSection = pending.size > 0 ? `\n[PENDING]\n${JSON.stringify([...pending])}` : '';
-  return hash('sha1', renderConfig(config) + pendingSection);
+/** Returns the SHA-1 digest of the guest's configuration file, which also holds its pending changes and snapshots. */
+export function digestGuest({ config, pending, snapshots }: Guest): string {
+  const sections = [...pending, ...snapshots.keys()].map((section) => JSON.stringify(section));
+  return hash('sha1', renderConfig(config) + sections.join('\n'));
 }
 
 /** Returns the path of the configuration file relative to /etc/pve. */
@@ -139,6 +139,6 @@ function renderComments(description: string): string {
   return `${description.toWellFormed().trimEnd()}\n`
     .split('\n')
     .slice(0, -1)
-    .map((line) => `#${line.replaceAll(/[^ -$&-~]+/g, encodeURIComponent)}\n`)
+    .map((line) => `#${line.replaceAll(/[^ -$&-9;-~]+/g, encodeURIComponent)}\n`)
     .join('');
 }
