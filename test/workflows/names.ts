@@ -206,18 +206,20 @@ const slowRebuild: Workflow = {
   },
 };
 
-/** Expects that the good image has its name again, and that the first remedy in each cluster removes the bad one. */
+/** Expects that the good image has its name again, and chooses the remedy in each cluster that removes the bad one. */
 async function expectUndone(admin: Administrator, good: Template, bad: Template): Promise<void> {
   const { lab } = admin;
   await expectName(admin, good);
   await expectMeaning(admin, good);
   for (const { id } of listClusters(lab)) {
     const warning = (await listWarnings(lab)).find((problem) => problem.clusterId === id);
-    if (warning) await applyRemedy(admin, { ...warning, alternative: null }, 'remove');
+    if (id === clusterId)
+      deepEqual(warning?.commands ?? [], [], 'Only a person can choose between the images');
+    if (warning) await applyRemedy(admin, warning, 'remove');
     await admin.wait(minute);
   }
   await expectCalm(admin, good);
-  await expectRemoved(lab, bad, 'The first remedy must remove the bad copies');
+  await expectRemoved(lab, bad, 'The remedy must remove the bad copies');
 }
 
 const deleteBadBuild: Workflow = {

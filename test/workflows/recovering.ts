@@ -113,7 +113,7 @@ const deletedByMistake: Workflow = {
     await admin.wait(minute);
     await passHours(admin, 2);
     const warning = await expectProblem(admin, 'WARNING', good.name);
-    await applyRemedy(admin, { ...warning, alternative: null }, 'recover');
+    await applyRemedy(admin, { ...warning, remedies: warning.remedies.slice(0, 1) }, 'recover');
     await expectRecovered(admin, good);
   },
 };

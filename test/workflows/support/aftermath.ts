@@ -1,7 +1,8 @@
-/** Checks what users have after an accident. It knows which image people meant to keep, and none of Template Hub's rules. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
 import { HubError } from '../../../src/lib/hub-error.ts';
+/** Checks what users have after an accident. It knows which image people meant to keep, and none of Template Hub's rules. */
+import { findRemedy, listRemedyCommands } from '../../support/remedies.ts';
 import type { Administrator } from './administrator.ts';
 import { findDisagreement } from './agreement.ts';
 import { listOwnGuests, listProblems, type Guest, type Problem } from './diagnosis.ts';
@@ -184,13 +185,13 @@ export async function listWarnings(lab: Lab): Promise<Problem[]> {
 /** What the administrator wants, if a warning offers a choice about the copies of a lost original. `adopt` includes recovery. */
 export type Decision = 'adopt' | 'remove';
 
-function chooseCommands({ commands, alternative }: Problem, decision: Decision): string[] {
+function chooseCommands(problem: Problem, decision: Decision): string[] {
+  const removal =
+    decision === 'remove' ? problem.remedies.find((remedy) => remedy.deletesLastCopies) : undefined;
   // In an accident, another pool's template is a stranger's. Nobody moves it in, or makes way for it while ours is wanted.
-  if (commands.some((command) => command.startsWith('pveum pool ')))
-    return decision === 'remove' ? (alternative?.commands ?? []) : [];
-  const isWanted =
-    alternative?.commands.some((command) => / (adopt|recover) /.test(command)) === (decision === 'adopt');
-  return alternative && isWanted ? alternative.commands : commands;
+  if (findRemedy(problem, 'pool')) return listRemedyCommands(removal);
+  const wanted = decision === 'adopt' ? findRemedy(problem, 'adopt', 'recover') : removal;
+  return wanted ? listRemedyCommands(wanted) : problem.commands;
 }
 
 /** Runs the commands of one warning after another. Throws unless that ends all warnings. */

@@ -1,9 +1,11 @@
-/** Reads what a lab looks like, for the assertions and for the report of a failed workflow. */
 import { z } from 'zod';
 import { describeError } from '../../../src/lib/hub-error.ts';
 import { listGuests } from '../../../src/proxmox/endpoints/guests.ts';
 import { getTaskLog, listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
+import { adviceFields, adviceSchema, listRemedyCommands } from '../../support/remedies.ts';
+/** Reads what a lab looks like, for the assertions and for the report of a failed workflow. */
+import { listAdviceDefects } from './advice.ts';
 import type { Lab } from './lab.ts';
 
 export interface Guest extends GuestAddress {
@@ -15,15 +17,7 @@ const shownTasks = 12;
 const shownLogLines = 6;
 
 const problemsShape = z.array(
-  z.object({
-    code: z.string(),
-    severity: z.string(),
-    message: z.string(),
-    clusterId: z.string().nullable(),
-    vmid: z.int().nullable(),
-    commands: z.array(z.string()),
-    alternative: z.object({ commands: z.array(z.string()) }).nullable(),
-  }),
+  adviceSchema.extend({ severity: z.string(), message: z.string(), vmid: z.int().nullable() }),
 );
 
 export type Problem = z.infer<typeof problemsShape>[number];
@@ -41,12 +35,18 @@ export async function listOwnGuests(
   return guests;
 }
 
-/** Lists all problems, including those about other people's guests. */
-export function listProblems(lab: Pick<Lab, 'query'>) {
-  return lab.query(
-    '{ result: problems { code severity message clusterId vmid commands alternative { commands } } }',
-    problemsShape,
+/** Lists all problems, including those about other people's guests. Throws if the advice of one is too long or unsafe. */
+export async function listProblems(lab: Pick<Lab, 'query' | 'simulation'>): Promise<Problem[]> {
+  const problems = await queryProblems(lab);
+  const defects = problems.flatMap((problem) =>
+    listAdviceDefects(problem, lab.simulation?.listImageCopies()),
   );
+  if (defects.length > 0) throw new Error(defects.join('\n'));
+  return problems;
+}
+
+function queryProblems(lab: Pick<Lab, 'query'>): Promise<Problem[]> {
+  return lab.query(`{ result: problems { severity message vmid ${adviceFields} } }`, problemsShape);
 }
 
 /** Describes an error, followed by the guests, the problems and the last tasks. */
@@ -69,11 +69,12 @@ async function describeGuests(lab: Lab): Promise<string[]> {
 
 /** A problem without a VMID may concern the whole cluster, and explain the failure. */
 async function describeProblems(lab: Lab): Promise<string[]> {
-  return (await listProblems(lab))
+  return (await queryProblems(lab))
     .filter((problem) => lab.isOwnProblem(problem) || problem.vmid === null)
-    .map(({ severity, code, message, commands }) =>
-      [`${severity} ${code}: ${message}`, ...commands].join(' $ '),
-    );
+    .flatMap(({ severity, code, message, remedies }) => [
+      `${severity} ${code}: ${message}`,
+      ...remedies.map((remedy) => [`  ${remedy.label}`, ...listRemedyCommands(remedy)].join(' $ ')),
+    ]);
 }
 
 /** A failed task comes with the end of its log, because a migration gives its reason only there. */

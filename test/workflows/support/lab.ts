@@ -31,10 +31,21 @@ export interface TemplateDisk {
   readonly label: string;
 }
 
+/** A template that has all its disks. */
+export interface ImageCopy {
+  readonly clusterId: string;
+  readonly vmid: number;
+  /** Stands for the content of its disks. */
+  readonly label: string;
+  readonly isOriginal: boolean;
+}
+
 /** What a test must not do to a real cluster. */
 export interface Simulation {
   /** Lists the labeled templates of the first cluster, including those on a node that is off. */
   listTemplateDisks(): TemplateDisk[];
+  /** Lists those of all clusters. */
+  listImageCopies(): ImageCopy[];
   /** Destroys a template's volumes, and leaves its configuration as it is. */
   loseDisks(template: GuestAddress): Promise<void>;
   backUp(template: GuestAddress): Backup;

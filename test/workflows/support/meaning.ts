@@ -1,6 +1,7 @@
-/** Checks what a name gives. It knows which image people last meant, and none of Template Hub's rules. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
+/** Checks what a name gives. It knows which image people last meant, and none of Template Hub's rules. */
+import { findRemedy, listRemedyCommands } from '../../support/remedies.ts';
 import type { Administrator } from './administrator.ts';
 import { expectAgreement, listTemplates, listWarnings, lookUp } from './aftermath.ts';
 import { listProblems, type Problem } from './diagnosis.ts';
@@ -132,16 +133,10 @@ export async function expectProblem(
 }
 
 /** Runs the one of a problem's remedies that contains a word, such as `destroy`. */
-export async function applyRemedy(
-  admin: Administrator,
-  { code, commands, alternative }: Problem,
-  word: string,
-): Promise<void> {
-  const remedy = [commands, alternative?.commands ?? []].find((lines) =>
-    lines.some((line) => line.split(' ').includes(word)),
-  );
-  ok(remedy, `${code} offers no command with "${word}"`);
-  for (const command of remedy) await paste(admin, command);
+export async function applyRemedy(admin: Administrator, problem: Problem, word: string): Promise<void> {
+  const remedy = findRemedy(problem, word);
+  ok(remedy, `${problem.code} offers no command with "${word}"`);
+  for (const command of listRemedyCommands(remedy)) await paste(admin, command);
 }
 
 /** Checks that the legacy routes list an original, and give only its own image for its VMID, on at least `nodes`. */

@@ -1,15 +1,24 @@
-/** Runs the commands that a problem prints. Those for a node's shell become requests to Proxmox's API. */
 import { equal, ok } from 'node:assert/strict';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
+/** Runs the commands that a problem prints. Those for a node's shell become requests to Proxmox's API. */
+import { getGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
 import { deleteGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { buildPath } from '../../../src/proxmox/http/call.ts';
+import { splitGuard, type Guard } from '../../support/remedies.ts';
 import type { Administrator } from './administrator.ts';
 import { runTask } from './tasks.ts';
 import { listRemovedVmids } from './undo-promise.ts';
 
 /** Throws if the command fails, or if the lab does not know it. */
 export async function paste(admin: Administrator, command: string): Promise<void> {
+  const { guard, rest } = splitGuard(command);
+  if (guard) {
+    await checkGuard(admin, guard);
+    const [chain = '', node] = rest.split(' # as root on ');
+    for (const part of chain.split(' && ')) await paste(admin, `${part} # as root on ${node}`);
+    return;
+  }
   if (/^(qm disk move|pct move-volume) /.test(command)) {
     await moveDisk(admin, command);
     return;
@@ -32,6 +41,13 @@ export async function paste(admin: Administrator, command: string): Promise<void
   admin.undo.noteRemoval(listRemovedVmids(command));
   const { code, stdout, stderr } = await admin.lab.runCommand(command);
   equal(code, 0, `"${command}" failed: ${stdout}${stderr}`);
+}
+
+/** The API's digest is the SHA-1 of the configuration file, so it gives the same answer as `sha1sum -c`. */
+async function checkGuard({ lab }: Administrator, { digest, ...guest }: Guard): Promise<void> {
+  const { client } = lab.linkTarget?.nodes.includes(guest.node) ? lab.linkTarget : lab;
+  const config = await getGuestConfig(client, guest);
+  equal(digest, config.digest, `sha1sum rejects the configuration of ${guest.vmid}`);
 }
 
 async function moveDisk(admin: Administrator, command: string): Promise<void> {

@@ -1,7 +1,8 @@
-/** Disks, backups and dead nodes, through the simulator's control interface. */
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import type { Simulator } from '../../../src/simulator/simulator.ts';
 import { findGuest, listDisks, listGuests } from '../../campaigns/fault/sweep/world.ts';
+/** Disks, backups and dead nodes, through the simulator's control interface. */
+import { listImageCopies } from './advice.ts';
 import { clusterId, type Backup, type Simulation } from './lab.ts';
 
 const localStorage = 'tank';
@@ -23,6 +24,7 @@ export function createSimulation(simulator: Simulator, storage: string): Simulat
           return label === undefined ? [] : { vmid: guest.vmid, label };
         });
     },
+    listImageCopies: () => listImageCopies(simulator.state()),
     loseDisks: async ({ vmid, node }) => {
       for (const { volid } of simulator.state().clusters[0]?.volumes ?? []) {
         const [id = '', name = ''] = volid.split(':');

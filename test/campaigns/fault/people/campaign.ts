@@ -79,6 +79,7 @@ function summarize(reports: readonly SequenceReport[]): string {
     'selector_wrong',
     'silent',
     'stale_problems',
+    'bad_advice',
   ].map(
     (name) =>
       `${name}=${reports.filter(({ violations }) => violations.some(({ kind }) => kind === name)).length}`,

@@ -16,7 +16,11 @@ function guest(vmid: number, overrides: Partial<Guest> = {}): Guest {
 
 function problem(overrides: Partial<Problem>): Problem {
   const cause = { kind: 'BLOCKED', code: 'NO_SPACE', severity: 'WARNING', subject: 'replicas' };
-  return { ...cause, clusterId: 'lab', nodes: ['pve2'], vmid: 9000, message: '', commands: [], ...overrides };
+  const { commands = [] } = overrides;
+  const steps = commands.map((command) => ({ command, node: null, clusterId: null }));
+  const remedy = { label: '', caution: null, isDestructive: false, deletesLastCopies: false, steps };
+  const advice = { summary: '', message: '', commands, remedies: [remedy] };
+  return { ...cause, ...advice, clusterId: 'lab', nodes: ['pve2'], vmid: 9000, ...overrides };
 }
 
 const failed: Lookup = {

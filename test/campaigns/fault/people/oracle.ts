@@ -1,7 +1,9 @@
 import { z } from 'zod';
 import { broadcastInterval } from '../../../../src/simulator/engine/statistics.ts';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
+import { adviceFields } from '../../../support/remedies.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
+import { listAdviceDefects, listImageCopies } from '../../../workflows/support/advice.ts';
 import { isPreviousImage } from '../../../workflows/support/previous-images.ts';
 import { tampered } from '../sources/disruption.ts';
 import { listAliasDefects, listAliasEvents, listHolders } from './aliases.ts';
@@ -46,6 +48,7 @@ export interface Violation {
     | 'selector_wrong'
     | 'silent'
     | 'stale_problems'
+    | 'bad_advice'
     | 'not_converged';
   readonly message: string;
 }
@@ -56,8 +59,7 @@ const resolveQuery = `query ($family: String!, $channel: String!, $clusterId: St
 const nearestQuery = `query ($clusterId: String, $vmid: Int!, $node: String!) {
   result: nearestTemplate(clusterId: $clusterId, vmid: $vmid, node: $node) { vmid }
 }`;
-const problemsQuery =
-  '{ result: problems { kind code severity subject clusterId nodes vmid message commands alternative { commands } } }';
+const problemsQuery = `{ result: problems { kind severity subject nodes vmid message ${adviceFields} } }`;
 const versionsQuery =
   'query ($family: String!) { result: family(name: $family) { versions { name state } } }';
 
@@ -220,7 +222,7 @@ export class Oracle {
 
   async #readView(isAfterRun: boolean): Promise<HealthView> {
     const lookups = await this.checkLookups();
-    const problems = await this.listProblems();
+    const problems = await this.listProblems({ isScanned: true });
     const { clusters } = this.#simulator.state();
     return {
       guests: listGuests(this.#simulator),
@@ -315,8 +317,13 @@ export class Oracle {
     return (await this.#hub.query(versionsQuery, { family }, versionsSchema)).versions;
   }
 
-  listProblems() {
-    return this.#hub.query(problemsQuery, {}, problemsSchema);
+  /** Lists the problems, and checks their advice. It must fit the disks only if a scan has seen the last change. */
+  async listProblems({ isScanned = false } = {}) {
+    const problems = await this.#hub.query(problemsQuery, {}, problemsSchema);
+    const copies = isScanned ? listImageCopies(this.#simulator.state()) : undefined;
+    for (const problem of problems)
+      for (const defect of listAdviceDefects(problem, copies)) this.report('bad_advice', defect);
+    return problems;
   }
 
   /** Returns the build that `latest` must point to, unless people have made that ambiguous. */

@@ -1,5 +1,6 @@
-/** Plays an administrator who pastes every `template-hub` command that the status prints, and confirms every prompt. */
 import { exitCodes } from '../../../../src/cli/errors.ts';
+/** Plays an administrator who pastes every `template-hub` command that the status prints, and confirms every prompt. */
+import { findRemedy, listRemedyCommands } from '../../../support/remedies.ts';
 import { listRemovedVmids } from '../../../workflows/support/undo-promise.ts';
 import { confirmCommand, withServer } from '../support/printed-commands.ts';
 import { findBuild, recordApproval, recordRollback, recordStable } from './model.ts';
@@ -18,11 +19,13 @@ export function listRootCommands(commands: readonly string[]): { command: string
   });
 }
 
-/** The campaign deletes originals by accident, so its administrator recovers them or, where the status asks, adopts a replica. */
-function chooseAnswer({ commands, alternative }: Problem): string[] {
-  return alternative?.commands.some((command) => / (adopt|recover) /.test(command))
-    ? alternative.commands
-    : commands;
+/**
+ * The campaign deletes originals by accident, so its administrator recovers them or, where the status asks, adopts a
+ * replica. Otherwise, they choose the best remedy that has commands, even if it deletes last copies.
+ */
+function chooseAnswer(problem: Problem): string[] {
+  const wayBack = findRemedy(problem, 'adopt', 'recover');
+  return listRemedyCommands(wayBack ?? problem.remedies.find(({ steps }) => steps.length > 0));
 }
 
 /** A remedy can cause a problem with a remedy of its own. */

@@ -1,20 +1,17 @@
-/** What the health checks see: the simulator's state, the public lookups and the `problems` list. */
 import { z } from 'zod';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
+/** What the health checks see: the simulator's state, the public lookups and the `problems` list. */
+import { adviceSchema, listRemedyCommands } from '../../../support/remedies.ts';
 import type { Model } from './model.ts';
 import type { Guest, Location } from './world.ts';
 
-export const problemSchema = z.object({
+export const problemSchema = adviceSchema.extend({
   kind: z.string(),
-  code: z.string(),
   severity: z.string(),
   subject: z.string(),
-  clusterId: z.string().nullable(),
   nodes: z.array(z.string()),
   vmid: z.int().nullable(),
   message: z.string(),
-  commands: z.array(z.string()),
-  alternative: z.object({ commands: z.array(z.string()) }).nullish(),
 });
 
 export type Problem = z.infer<typeof problemSchema>;
@@ -52,11 +49,12 @@ export interface HealthView {
 }
 
 /** Lists the guests that a problem names. Copies that fail for one cause are one problem, whose remedy names all. */
-export function listVmids({ subject, vmid, commands }: Problem): (number | null)[] {
-  const remedied = ['replicas', 'link'].includes(subject)
-    ? /--vmid ([\d ]+)$/.exec(commands.at(-1) ?? '')
-    : null;
-  return [vmid, ...(remedied?.[1]?.split(' ').map(Number) ?? [])];
+export function listVmids({ subject, vmid, remedies }: Problem): (number | null)[] {
+  const commands = ['replicas', 'link'].includes(subject) ? remedies.flatMap(listRemedyCommands) : [];
+  const remedied = commands.flatMap(
+    (command) => / run .*--vmid ([\d ]+)$/.exec(command)?.[1]?.split(' ') ?? [],
+  );
+  return [vmid, ...remedied.map(Number)];
 }
 
 /** A copy without a disk has no image, so its source tells which build it stood for. */

@@ -1,7 +1,10 @@
+import { hash } from 'node:crypto';
 import { readLeftoverVolumes } from '../../../../src/guests/index.ts';
 import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
+import { renderConfig } from '../../../../src/simulator/engine/guests.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
+import { splitGuard, type Guard } from '../../../support/remedies.ts';
 
 /** Captures the command and node of a cleanup instruction in an error message. */
 export const cleanupCommandPattern = /run "([^"]+)" (?:as root )?on (?:node )?([\w-]+)/gi;
@@ -42,7 +45,7 @@ function isAbout(command: string, vmid: number | null): boolean {
 }
 
 /**
- * Simulates the checks for a lock and a free VMID, `qm unlock`, `qm destroy`, their `pct` equivalents and `pvesm free`. Commands may be joined by
+ * Simulates the checks for a digest, a lock and a free VMID, `qm unlock`, `qm destroy`, their `pct` equivalents and `pvesm free`. Commands may be joined by
  * `&&`.
  */
 export async function runCommand(
@@ -50,7 +53,9 @@ export async function runCommand(
   command: string,
   node: string,
 ): Promise<void> {
-  for (const part of command.split(' && ')) {
+  const { guard, rest } = splitGuard(command);
+  if (guard && !passesGuard(administration, guard)) return;
+  for (const part of rest.split(' && ')) {
     const [tool, verb, target = ''] = part.split(' ');
     if (tool === 'pvesm' && verb === 'free') await freeVolume(administration, target, node);
     else if (part.startsWith('pvesh get /cluster/nextid --vmid ')) {
@@ -65,6 +70,13 @@ export async function runCommand(
       else await changeGuest(administration, Number(target), { unlock: false });
     } else throw new Error(`Unsupported cleanup command: ${part}`);
   }
+}
+
+/** Does what `sha1sum -c` does. The state omits snapshots and pending changes, so a guest that has any is rejected. */
+export function passesGuard(access: ClusterAccess, { digest, kind, node, vmid }: Guard): boolean {
+  const guest = findGuest(access, vmid);
+  if (guest?.type !== kind || guest.node !== node) return false;
+  return hash('sha1', renderConfig(new Map(Object.entries(guest.config)))) === digest;
 }
 
 function findGuest({ cluster, state }: ClusterAccess, vmid: number) {

@@ -1,12 +1,13 @@
-/** An administrator who reads the status, pastes the commands of its remedies and confirms their prompts. */
 import { z } from 'zod';
 import { listShellCommands } from '../../../../src/lib/shell-commands.ts';
 import { pasteCommands } from '../../../support/pveum.ts';
+/** An administrator who reads the status, pastes the commands of its remedies and confirms their prompts. */
+import { splitGuard } from '../../../support/remedies.ts';
 import { listRootCommands } from '../people/remedies.ts';
 import { findError } from '../shapes/recipe.ts';
 import { readJson } from '../shapes/run.ts';
 import type { Log, Site } from '../shapes/site.ts';
-import { runCommand } from '../support/administrator.ts';
+import { passesGuard, runCommand } from '../support/administrator.ts';
 import { clusterId } from './lab.ts';
 import { describeProblem, problemSchema, type Problem } from './oracle.ts';
 import { environment } from './server.ts';
@@ -27,16 +28,18 @@ export async function paste(site: Site, command: string, log: Log): Promise<void
     return;
   }
   log(`# ${command}`);
+  const { simulator } = site;
+  const access = { cluster: clusterId, control: simulator.control, state: () => simulator.state() };
   const [repair] = listRootCommands([command]).filter((item) => /qm unlock |pvesm free /.test(item.command));
   if (repair) {
     // Only root on the node can remove what a killed task has left.
-    const { simulator } = site;
-    const access = { cluster: clusterId, control: simulator.control, state: () => simulator.state() };
     await runCommand(access, repair.command, repair.node);
     return;
   }
+  const { guard, rest } = splitGuard(command);
+  if (guard && !passesGuard(access, guard)) return;
   const send = await site.logIn(clusterId);
-  const [, vmid, node] = /^qm destroy (\d+).* # as root on (\S+)$/.exec(command) ?? [];
+  const [, vmid, node] = /^qm destroy (\d+).* # as root on (\S+)$/.exec(rest) ?? [];
   if (vmid !== undefined)
     log((await findError(site, send, await send('DELETE', `/nodes/${node}/qemu/${vmid}`, {}))) ?? 'OK');
   else if ((await pasteCommands(command, send)).length === 0)

@@ -1,0 +1,133 @@
+import { isDeepStrictEqual } from 'node:util';
+import { parseMarker } from '../../../src/inventory/lineage/marker.ts';
+import type { SimulatorState } from '../../../src/simulator/state.ts';
+import { listDisks, listGuests } from '../../campaigns/fault/sweep/world.ts';
+import { splitGuard, type Advice, type Remedy } from '../../support/remedies.ts';
+/**
+ * The assertion that the workflows and the people campaign apply to every problem that they read: its advice is short
+ * and safe. It reads the printed commands, and judges what they would delete by the simulator's disks.
+ */
+import type { ImageCopy } from './lab.ts';
+
+const maxSummaryWords = 40;
+
+const bannedFromSummaries = {
+  'a command': /\b(?:template-hub|qm|pct|pvesm|pvesh|pveum|pvecm|systemctl) [a-z]|\s--[a-z]/,
+  'a request path': /\b(?:GET|POST|PUT|DELETE) \/|\/api2\/|\/(?:nodes|cluster)\/\w/,
+  'a fingerprint': /(?:[\da-f]{2}:){7}|[\da-f]{40}/i,
+  'an ISO timestamp': /\d{4}-\d\d-\d\dT\d\d/,
+};
+
+/** The problems of a copy that does not fit on a storage. */
+const shortageCodes = new Set(['NO_SPACE', 'NO_SPACE_ON_SOURCE']);
+
+export function listImageCopies(state: SimulatorState): ImageCopy[] {
+  return listGuests(state).flatMap((guest) => {
+    const { clusterId, vmid, template, config } = guest;
+    const volumes = listDisks(state, guest).map(({ volume }) => volume);
+    const label = volumes[0]?.image;
+    if (!template || label === undefined || volumes.includes(undefined)) return [];
+    const kind = parseMarker(config['description'], vmid)?.kind;
+    return { clusterId, vmid, label, isOriginal: kind !== 'replica' && kind !== 'link-copy' };
+  });
+}
+
+/**
+ * Describes everything that is wrong with a problem's advice.
+ *
+ * @param copies - Those of all clusters. Without them, a remedy is believed about whether it deletes last copies.
+ */
+export function listAdviceDefects(problem: Advice, copies: readonly ImageCopy[] = []): string[] {
+  return [
+    ...listSummaryDefects(problem).map((defect) => `the summary ${defect}: ${problem.summary}`),
+    ...problem.remedies.flatMap((remedy) =>
+      listRemedyDefects(problem, remedy, copies).map((defect) => `the remedy "${remedy.label}" ${defect}`),
+    ),
+    ...listOrderDefects(problem, copies),
+  ].map((defect) => `${problem.code}: ${defect}`);
+}
+
+function listSummaryDefects({ code, summary }: Advice): string[] {
+  const defects = [];
+  const words = summary.match(/\S+/g)?.length ?? 0;
+  if (words === 0 || words > maxSummaryWords) defects.push(`has ${words} words`);
+  for (const [name, pattern] of Object.entries(bannedFromSummaries))
+    if (pattern.test(summary)) defects.push(`has ${name}`);
+  if (shortageCodes.has(code) && !/\d [KMGT]iB/.test(summary))
+    defects.push('does not say how much is missing');
+  return defects;
+}
+
+function listRemedyDefects(problem: Advice, remedy: Remedy, copies: readonly ImageCopy[]): string[] {
+  const defects = [];
+  for (const { command, node } of remedy.steps) {
+    if (!isGuarded(command, node)) defects.push(`may hit another guest with the same VMID: ${command}`);
+    const isDeletion = listDeletedVmids(command).length > 0 || command.includes('pvesm free ');
+    if (isDeletion && !remedy.isDestructive) defects.push('is not marked as destructive');
+  }
+  const deleted = selectCopies(problem, remedy, copies, listDeletedVmids);
+  const left = copies.filter((copy) => !deleted.includes(copy));
+  const lost = deleted.find(({ label }) => !left.some((copy) => copy.label === label));
+  if (lost && !remedy.deletesLastCopies)
+    defects.push(`is not marked, but deletes the last copy of ${lost.label} (${lost.vmid})`);
+  if (remedy.deletesLastCopies && !/\b(?:last|only) (?:\w+ )?cop(?:y|ies)\b/.test(remedy.caution ?? ''))
+    defects.push('has no caution about the last copies');
+  return defects;
+}
+
+function listOrderDefects(problem: Advice, copies: readonly ImageCopy[]): string[] {
+  const defects = [];
+  const [first, ...others] = problem.remedies;
+  const printed = problem.commands.map((command) => command.replace(/ # as root on .*/, ''));
+  if (!isDeepStrictEqual(printed, first?.steps.map(({ command }) => command) ?? []))
+    defects.push('its commands are not those of the first remedy');
+  if (first?.deletesLastCopies) defects.push('the first remedy deletes last copies');
+  if (first && others.some((remedy) => remedy.deletesLastCopies)) {
+    const original = [listDeletedVmids, listRenamedVmids]
+      .flatMap((listVmids) => selectCopies(problem, first, copies, listVmids))
+      .find(({ isOriginal }) => isOriginal);
+    if (original) defects.push(`the first remedy decides against the intact original ${original.vmid}`);
+  }
+  return defects;
+}
+
+/** Returns whether a command deletes or unprotects a guest only after a check of that guest's digest or lock has passed. */
+function isGuarded(command: string, node: string | null): boolean {
+  if (!/\b(?:qm|pct) destroy |--protection 0|--delete protection/.test(command)) return true;
+  const { guard, rest } = splitGuard(command);
+  if (guard) return guard.node === node && actsOnlyOn(rest, guard.kind === 'lxc' ? 'pct' : 'qm', guard.vmid);
+  const [, tool, vmid, whileLocked = ''] =
+    /^(qm|pct) config (\d+) \| grep -qx 'lock: [\w-]+' && (.+)$/.exec(command) ?? [];
+  return tool !== undefined && actsOnlyOn(whileLocked, tool, Number(vmid));
+}
+
+/** Only `&&` may join the commands, because the shell goes on after any other operator. */
+function actsOnlyOn(commands: string, tool: string, vmid: number): boolean {
+  const pattern = new RegExp(`^${tool} \\w+ ${vmid}(?: [\\w-]+)*$`);
+  return commands.split(' && ').every((command) => pattern.test(command));
+}
+
+function listDeletedVmids(command: string): number[] {
+  const destroyed = command.match(/(?<=\b(?:qm|pct) destroy )\d+/g) ?? [];
+  const removed =
+    /^template-hub (?:replicate remove|removal approve) ([\d ]*\d)/.exec(command)?.[1]?.split(' ') ?? [];
+  return [...destroyed, ...removed].map(Number);
+}
+
+function listRenamedVmids(command: string): number[] {
+  return command.match(/(?<=\b(?:qm|pct) set )\d+(?= --(?:host)?name )/g)?.map(Number) ?? [];
+}
+
+/** Selects the copies whose VMIDs `listVmids` finds in the commands of a remedy. */
+function selectCopies(
+  problem: Advice,
+  { steps }: Remedy,
+  copies: readonly ImageCopy[],
+  listVmids: (command: string) => number[],
+): ImageCopy[] {
+  return steps.flatMap(({ command, clusterId }) => {
+    const cluster = /--cluster (\S+)/.exec(command)?.[1] ?? clusterId ?? problem.clusterId;
+    const vmids = listVmids(command);
+    return copies.filter((copy) => copy.clusterId === cluster && vmids.includes(copy.vmid));
+  });
+}
