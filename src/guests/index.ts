@@ -41,7 +41,7 @@ export {
   type LeftoverIdentity,
   type PendingGuestRemoval,
 } from './leftovers/records.ts';
-export { formatLockRemedy, tunnelTaskTypes, updateLeftoverReports } from './leftovers/reports.ts';
+export { createLockRemedy, tunnelTaskTypes, updateLeftoverReports } from './leftovers/reports.ts';
 export {
   awaitUnlock,
   checkRepurposed,

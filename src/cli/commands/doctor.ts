@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
 import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
-import type { Problem } from '../../domain/problem.ts';
 import {
   applyAcknowledgements,
   checkHosts,
@@ -15,6 +14,7 @@ import {
   withDiagnosticClient,
   withDuplicateClusterGuard,
   type CheckResult,
+  type Finding,
 } from '../../features/doctor/index.ts';
 import { familySchema } from '../../features/families/index.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../../features/placements/index.ts';
@@ -79,7 +79,7 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
           ? hosts
           : [...(await withDiagnosticClient(cluster, { ...context, guard }, diagnose)), ...hosts];
         const linkChecks = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === cluster.id));
-        const problems = selectProblems(database.views, cluster.id).map(toProblem);
+        const problems = selectProblems(database.views, cluster.id).map(toFinding);
         const recorded = [...checkProblems(problems), ...database.checks];
         return {
           clusterId: cluster.id,
@@ -143,15 +143,15 @@ async function diagnoseBuilds(
 function toJson({ clusterId, checks }: Diagnosis) {
   return {
     clusterId,
-    checks: checks.map(({ severity, subject, message, remedy }) => {
-      return { level: levels[severity], subject, message, commands: remedy?.commands };
+    checks: checks.map(({ severity, subject, message, commands }) => {
+      return { level: levels[severity], subject, message, ...(commands.length > 0 && { commands }) };
     }),
   };
 }
 
 /** Prints a cluster's checks and the commands that fix them. */
 export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliContext): void {
-  const commands = [...new Set(checks.flatMap((check) => check.remedy?.commands ?? []))];
+  const commands = [...new Set(checks.flatMap((check) => check.commands))];
   const rows = checks.map(({ severity, subject, message }) => [marks[levels[severity]], subject, message]);
   writeBlocks(context, [
     [styled('bold', clusterId)],
@@ -160,18 +160,8 @@ export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliCon
   ]);
 }
 
-function toProblem({ commands, alternative, ...view }: ProblemView): Problem {
-  const remedy = {
-    commands,
-    ...(alternative && { alternative: { ...alternative, condition: alternative.condition ?? undefined } }),
-  };
-  return {
-    ...view,
-    code: parseProblemCode(view.code),
-    templateName: view.templateName ?? undefined,
-    since: null,
-    remedy: commands.length > 0 ? remedy : null,
-  };
+function toFinding(view: ProblemView): Finding {
+  return { ...view, code: parseProblemCode(view.code) };
 }
 
 /** Reads the recorded problems. A missing SQLite database is not a failure, because the first scan creates it. */

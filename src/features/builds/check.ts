@@ -1,9 +1,8 @@
 /** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
-import type { Problem } from '../../domain/problem.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { listProvenance } from '../../inventory/proof/provenance.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
-import { reportOn } from '../doctor/index.ts';
+import { reportOn, type Finding } from '../doctor/index.ts';
 import {
   findFatalSettings,
   listSourceWarnings,
@@ -122,7 +121,7 @@ async function chooseRelease(
 }
 
 /** A family from the clusters file or from an earlier release can have settings that the API refuses. */
-function checkRecipe(source: ImageSource): Problem[] {
+function checkRecipe(source: ImageSource): Finding[] {
   const { warn, fail } = reportOn('builds');
   return [
     ...findFatalSettings(source).map(({ path, message }) =>
@@ -137,7 +136,7 @@ export function checkAliases(
   { name, aliases }: FamilySpec,
   scan: ClusterObservation,
   families: readonly FamilySpec[],
-): Problem[] {
+): Finding[] {
   const findConflict = (alias: string) => findAliasConflict(alias, { name, scan, families });
   return Object.entries(aliases).flatMap(([channel, alias]) => {
     const conflict = findConflict(alias);

@@ -1,6 +1,5 @@
 /** Checks whether a cluster can build a family's image, without changing anything. */
 import { onNode } from '../../domain/host-commands.ts';
-import type { Problem } from '../../domain/problem.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
@@ -12,7 +11,7 @@ import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import { getUrlSize } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { newGuestPath, requiredTo } from '../../proxmox/privileges.ts';
-import { readGrant, reportOn, type PrivilegeRequirement } from '../doctor/index.ts';
+import { readGrant, reportOn, type PrivilegeRequirement, type Finding } from '../doctor/index.ts';
 import type { ImageSource } from '../families/index.ts';
 import type { ReplicationPolicy } from '../placements/index.ts';
 import { listStagingFiles } from './handlers/staging.ts';
@@ -43,7 +42,7 @@ export interface PreflightInput extends Pick<PlacementInput, 'imageBytes'> {
 
 export interface Preflight {
   /** The problems that were found. An error prevents the build. */
-  readonly checks: readonly Problem[];
+  readonly checks: readonly Finding[];
   /** Where the build would run. Undefined if any check failed. */
   readonly placement?: BuildPlacement;
 }
@@ -116,7 +115,7 @@ async function readImageSize({
 async function checkPrivileges(
   { client, source, signal }: PreflightInput,
   placement: Partial<BuildPlacement>,
-): Promise<Problem[]> {
+): Promise<Finding[]> {
   const missing: PrivilegeRequirement[] = [];
   for (const requirement of listBuildRequirements(source, placement)) {
     const held = await readHeld(client, requirement.path, signal);
@@ -149,7 +148,7 @@ function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Pr
 async function checkPool(
   { client, signal }: PreflightInput,
   { pool }: Partial<BuildPlacement>,
-): Promise<Problem[]> {
+): Promise<Finding[]> {
   // Without Pool.Audit, the list omits existing pools.
   if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has(requiredTo.readPools))
     return [];
@@ -160,7 +159,7 @@ async function checkPool(
 async function checkStagingFiles(
   input: PreflightInput,
   { node, imports, seeds }: BuildPlacement,
-): Promise<Problem[]> {
+): Promise<Finding[]> {
   const { family } = input;
   const files = await listStagingFiles(input, {
     family,
@@ -175,7 +174,7 @@ async function checkStagingFiles(
 }
 
 /** A build that was in progress when the database was lost leaves guests that no step tracks. A name is no reason to delete them. */
-function checkUnfinishedGuests({ family, observation }: PreflightInput): Problem[] {
+function checkUnfinishedGuests({ family, observation }: PreflightInput): Finding[] {
   return observation.guests
     .filter(
       ({ template, name = '', vmid }) =>

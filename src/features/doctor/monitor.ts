@@ -78,9 +78,9 @@ async function checkPrivileges(
       title: 'Privilege missing',
       message: `For ${feature}, the Proxmox account needs ${list}${explanation}`,
       // Only the doctor knows which storages, nodes and guests a restricted account needs.
-      commands: paths.every((path) => path === '/')
-        ? commands
-        : [`template-hub doctor --cluster ${client.clusterId}`],
+      shellSteps: paths.every((path) => path === '/')
+        ? commands.map((command) => ({ node: null, command }))
+        : [],
     };
     return { kind: 'BLOCKED', code: 'PRIVILEGE_MISSING', ...details } as const;
   });

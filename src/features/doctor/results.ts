@@ -1,9 +1,17 @@
 import type { ProblemCode } from '../../domain/problem-codes.ts';
-import { createProblem, type Problem } from '../../domain/problem.ts';
+import type { Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 
-/** A problem that a check found, or a line that says what was checked. */
-export type CheckResult = Problem | { severity: 'OK'; subject: string; message: string; remedy: null };
+/** What a check found to be wrong, or a problem of the status. `commands` are only printed, as `groupByHost` says. */
+export type Finding = Pick<
+  Problem,
+  'kind' | 'code' | 'cause' | 'severity' | 'subject' | 'message' | 'nodes' | 'vmid' | 'acknowledged'
+> & { readonly commands: readonly string[] };
+
+/** A finding, or a line that says what was checked. */
+export type CheckResult =
+  | Finding
+  | { severity: 'OK'; subject: string; message: string; commands: readonly string[] };
 
 /**
  * Returns the functions that report the results of the checks in one area, such as `storages`. `fail` means that an
@@ -12,12 +20,19 @@ export type CheckResult = Problem | { severity: 'OK'; subject: string; message: 
 export function reportOn(subject: string) {
   const report =
     (kind: Problem['kind'], severity: Problem['severity']) =>
-    (code: ProblemCode, message: string, commands: readonly string[] = []): Problem => {
-      const remedy = commands.length > 0 ? { commands } : null;
-      return createProblem({}, { kind, severity, code, subject, title: subject, message, remedy });
-    };
+    (code: ProblemCode, message: string, commands: readonly string[] = []): Finding => ({
+      kind,
+      severity,
+      code,
+      subject,
+      message,
+      commands,
+      nodes: [],
+      vmid: null,
+      acknowledged: false,
+    });
   return {
-    pass: (message: string): CheckResult => ({ severity: 'OK', subject, message, remedy: null }),
+    pass: (message: string): CheckResult => ({ severity: 'OK', subject, message, commands: [] }),
     note: report('DEGRADED', 'INFO'),
     warn: report('DEGRADED', 'WARNING'),
     fail: report('BLOCKED', 'ERROR'),
@@ -41,7 +56,7 @@ export const accessTitles: ReadonlyMap<ProblemCode, string> = new Map([
 ]);
 
 /** Selects the recorded problems that need action. Omits hosts, availability, privileges and blocked copies, which are checked in Proxmox. */
-export function checkProblems(problems: readonly Problem[]): Problem[] {
+export function checkProblems(problems: readonly Finding[]): Finding[] {
   return (
     problems
       .filter(
@@ -57,7 +72,7 @@ export function checkProblems(problems: readonly Problem[]): Problem[] {
 /** Turns the warnings that repeat an acknowledged problem, or an excluded node that is off, into notes. Failed checks stay failed. */
 export function applyAcknowledgements(
   checks: readonly CheckResult[],
-  problems: readonly Problem[],
+  problems: readonly Finding[],
 ): CheckResult[] {
   const known = problems.filter(
     ({ acknowledged, kind, severity }) => acknowledged || (kind === 'UNAVAILABLE' && severity === 'INFO'),

@@ -14,7 +14,8 @@ const findingSchema = z.object({
   title: z.string().optional(),
   severity: z.enum(['ERROR', 'WARNING']).optional(),
   nodes: z.array(z.string()).optional(),
-  commands: z.array(z.string()).optional(),
+  /** Commands for root on a node. A finding of an earlier version has none until the next scan replaces it. */
+  shellSteps: z.array(z.object({ node: z.string().nullable(), command: z.string() })).optional(),
 });
 
 export type ScanFinding = z.output<typeof findingSchema>;

@@ -1,5 +1,6 @@
 import type { ClusterConfig } from '../../config/config.ts';
 import type { Problem } from '../../domain/problem.ts';
+import { listCommands } from '../../domain/remedy-commands.ts';
 import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { DuplicateClusterGuard } from '../../inventory/duplicate-clusters.ts';
 import { JobError } from '../../jobs/index.ts';
@@ -50,7 +51,8 @@ export function createDoctor(options: DoctorOptions): Doctor {
       const visibleLinks = links.filter(
         ({ toClusterId }) => store.scope?.clusters?.includes(toClusterId) ?? true,
       );
-      const problems = await options.listProblems(store, clusterId);
+      const listed = await options.listProblems(store, clusterId);
+      const problems = listed.map((problem) => ({ ...problem, commands: listCommands(problem) }));
       return [
         ...applyAcknowledgements(checks, problems),
         ...checkLinks(visibleLinks),

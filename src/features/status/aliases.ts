@@ -1,8 +1,9 @@
 /** Problems with the names that tools clone. */
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { cliStep, createRemedy } from '../../domain/remedy.ts';
 import { explainAliasDelay, type AliasPlacement, type ClusterEvaluation } from '../placements/index.ts';
-import type { Topic } from './problem.ts';
+import { advise, type Topic } from './problem.ts';
 
 /** Reports each guest that a tool could select in place of a channel's version. */
 export function listConflictingGuestProblems({ id: clusterId, aliases }: ClusterEvaluation): Problem[] {
@@ -19,7 +20,10 @@ export function listConflictingGuestProblems({ id: clusterId, aliases }: Cluster
           severity: 'ERROR',
           subject: `family ${family.name}`,
           title: `The name ${name} is taken`,
-          message: `Guest ${vmid} on ${node} is named ${name}, which is the alias of ${family.name}@${channel}, so ${effect}. Rename the guest in Proxmox, or give the channel another alias`,
+          ...advise(
+            `Guest ${vmid} on ${node} is named ${name}, which is the alias of ${family.name}@${channel}, so ${effect}`,
+            'Rename the guest in Proxmox, or give the channel another alias',
+          ),
         },
       );
     }),
@@ -38,7 +42,10 @@ export function listRivalProblems({ id: clusterId, aliases }: ClusterEvaluation)
           subject: `family ${family.name}`,
           discriminator: `@${channel}`,
           title: `Two families have the alias ${pattern}`,
-          message: `In this cluster, ${pattern} belongs to family ${owner.name}, so the templates of ${family.name}@${channel} do not get that name. Give one of the families another alias, or keep ${family.name} out of this cluster`,
+          ...advise(
+            `In this cluster, ${pattern} belongs to family ${owner.name}, so the templates of ${family.name}@${channel} do not get that name`,
+            `Give one of the families another alias, or keep ${family.name} out of this cluster`,
+          ),
         },
       ),
     ),
@@ -69,7 +76,7 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
     if (!first) return [];
-    const { family, channel, wanted, holder } = first;
+    const { family, channel, name, wanted, holder } = first;
     const waitsFor = group.flatMap(({ node, obstacle }) =>
       obstacle && !temporaryCodes.has(obstacle.code) ? { ...obstacle, node } : [],
     );
@@ -85,7 +92,12 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
         title: holder ? 'Previous version still in use' : 'Name to clone missing',
         message: `${family}@${channel} ${wanted ? `is version ${wanted}` : 'does not exist'}. ${describeAliases(group).join('. ')}`,
         waitsFor,
-        remedy: isBlocked ? { commands: [`template-hub family show ${family}`] } : null,
+        summary: holder
+          ? `On some nodes, the name ${name} still belongs to a template that ${family}@${channel} no longer points to`
+          : `On some nodes, no template of ${family}@${channel} is named ${name}, so tools cannot clone that name`,
+        remedies: isBlocked
+          ? [createRemedy('See what each node waits for', cliStep('family', 'show', family))]
+          : [],
       },
     );
   });

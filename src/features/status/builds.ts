@@ -1,6 +1,7 @@
 /** Detects problems of the families that Template Hub builds from cloud images. */
 import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { cliStep, createRemedy, localStep, mutationStep } from '../../domain/remedy.ts';
 import type { RunRow } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
@@ -13,8 +14,9 @@ import {
 } from '../builds/index.ts';
 import { readSpecsWithSource } from '../families/index.ts';
 import { expandAlias, type ClusterEvaluation } from '../placements/index.ts';
-import { createRemedy } from './causes.ts';
-import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
+import { markDestructive } from './causes.ts';
+import { addCause, requireFix, suggestFix } from './explanations.ts';
+import { advise, formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
 export interface SourceHealth {
   readonly family: string;
@@ -78,9 +80,15 @@ function describeHold({ family, clusterId, unconfirmedVersion }: SourceHealth): 
       subject: `family ${family}`,
       title: 'Cloud image definition may be outdated',
       message: describeUnconfirmed(family, unconfirmedVersion),
-      remedy: {
-        commands: [`template-hub family show ${family} --definition`, `template-hub family build ${family}`],
-      },
+      summary: `Builds of family ${family} are on hold, because version ${unconfirmedVersion} has other settings and was not built by this database`,
+      remedies: [
+        {
+          label: 'Check the definition, then confirm it by building',
+          caution:
+            'First stop any second installation. After a restore, the SSH keys, users and packages may be outdated',
+          steps: [cliStep('family', 'show', family, '--definition'), cliStep('family', 'build', family)],
+        },
+      ],
     },
   );
   return [problem];
@@ -115,6 +123,12 @@ function describeFailure(source: SourceHealth): Problem[] {
   const force = stepsTotal > 0 || isCode(errorCode, 'PREVIOUSLY_FAILED');
   const isFailing = isBuildFailing(source);
   const outcome = isCode(errorCode, 'IMAGE_REVOKED') ? 'built nothing' : 'failed';
+  const statement = `Build run ${id} of family ${family} ${outcome}`;
+  const why = {
+    code: failedRuns.findLast((run) => !isCode(run.errorCode, 'PREVIOUSLY_FAILED'))?.errorCode ?? null,
+  };
+  // `template-hub family check` records no run, so it would not clear the problem.
+  const build = createRemedy('Build again', mutationStep('buildFamily', { family, force }));
   const problem = createProblem(
     { clusterId },
     {
@@ -122,15 +136,11 @@ function describeFailure(source: SourceHealth): Problem[] {
       code: 'BUILD_FAILED',
       subject: `family ${family}`,
       title: isFailing ? 'Build failed' : 'Build will be retried',
-      message: `Build run ${id} of family ${family} ${outcome}${errorMessage === null ? '' : `: ${errorMessage}`}`,
-      // `template-hub family check` records no run, so it would not clear the problem.
-      remedy: lastingFailures.has(errorCode)
-        ? null
-        : createRemedy(`template-hub family build ${family}${force ? ' --force' : ''}`, {
-            label: 'Build again',
-            mutation: 'buildFamily',
-            input: { family, force },
-          }),
+      summary: addCause(statement, why),
+      message: errorMessage === null ? statement : `${statement}: ${errorMessage}`,
+      remedies: [
+        lastingFailures.has(errorCode) ? suggestFix(why, clusterId) : requireFix(build, why, clusterId),
+      ],
     },
   );
   // The key omits the run's code, which the next check changes to PREVIOUSLY_FAILED.
@@ -150,8 +160,11 @@ function describeStaleness({ family, clusterId, image }: SourceHealth): Problem[
         code: 'IMAGE_STALE',
         subject: `family ${family}`,
         title: 'Image is stale',
-        message: `The image of ${family}@latest is ${days} ${days === 1 ? 'day' : 'days'} old and may lack security updates; check whether the source still gets new images, or raise source.staleAfterDays`,
-        remedy: { commands: [`template-hub family check ${family}`] },
+        ...advise(
+          `The image of ${family}@latest is ${days} ${days === 1 ? 'day' : 'days'} old and may lack security updates`,
+          'Check whether the source still gets new images, or raise source.staleAfterDays',
+          cliStep('family', 'check', family),
+        ),
       },
     ),
   ];
@@ -165,6 +178,8 @@ const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
   });
   return steps.flatMap(({ runId, clusterId, name, vmid, targetNode: node, errorMessage }) => {
     if (vmid === null) return [];
+    const summary = `A failed build could not remove ${formatGuest({ name, vmid, node })} or its test clone`;
+    const retry = createRemedy('Retry removal', mutationStep('retryReplicationRun', { id: String(runId) }));
     return createProblem(
       { clusterId, node, vmid },
       {
@@ -172,13 +187,9 @@ const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
         code: 'LEFTOVER_GUEST',
         subject: 'leftovers',
         title: 'Guest left behind',
-        message: `A failed build could not remove ${formatGuest({ name, vmid, node })} or its test clone${errorMessage === null ? '' : `: ${errorMessage}`}`,
-        remedy: createRemedy(`template-hub replicate retry ${runId}`, {
-          label: 'Retry removal',
-          mutation: 'retryReplicationRun',
-          input: { id: String(runId) },
-          isDestructive: true,
-        }),
+        summary,
+        message: errorMessage === null ? summary : `${summary}: ${errorMessage}`,
+        remedies: [markDestructive(retry, `This deletes guest ${vmid} and its test clone`)],
       },
     );
   });
@@ -205,7 +216,8 @@ const readStagingFiles: ProblemSource = async ({ prisma }, clusterIds) => {
         subject: `family ${family}`,
         title: 'Staging files left',
         message: errorMessage ?? '',
-        remedy: { commands: [`template-hub family check ${family}`] },
+        summary: `The last build of family ${family} could not delete its temporary files. Each check for a new image tries again`,
+        remedies: [createRemedy('Check what the builds need', cliStep('family', 'check', family))],
       },
     ),
   );
@@ -225,6 +237,7 @@ function listLostFamilies({ id: clusterId, nodes, names, aliases }: ClusterEvalu
         !aliases.some(({ pattern }) => nodes.some(({ name }) => expandAlias(pattern, name) === alias)),
     );
   if (lost.length === 0) return [];
+  const advice = 'Restore a backup of the database, or add the cloud image again with its login and packages';
   const problem = createProblem(
     { clusterId },
     {
@@ -232,8 +245,9 @@ function listLostFamilies({ id: clusterId, nodes, names, aliases }: ClusterEvalu
       code: 'FAMILY_MISSING',
       subject: 'families',
       title: 'Cloud image no longer updated',
-      message: `The database has no family for the templates named ${[...new Set(lost)].sort().join(', ')}. They are kept, but get no updates. Restore a backup of the database, or add the cloud image again with its login and packages`,
-      remedy: { commands: ['template-hub init'] },
+      message: `The database has no family for the templates named ${[...new Set(lost)].sort().join(', ')}. They are kept, but get no updates. ${advice}`,
+      summary: `Built templates such as ${lost[0]} get no updates, because the database no longer has their family`,
+      remedies: [createRemedy(advice, localStep('init'))],
     },
   );
   return [problem];

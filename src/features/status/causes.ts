@@ -1,7 +1,7 @@
 /** Turns what the sources report into one problem for each cause. */
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Problem } from '../../domain/problem.ts';
-import { createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
+import { createRemedy, isMutation, mutationStep, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
 import { addSentence } from './problem.ts';
 
 /** Causes that affect every template alike, either on one node or in the whole cluster. */
@@ -34,13 +34,6 @@ export function identifyCause(
   return { title, discriminator: scope === 'node' ? node : null };
 }
 
-/** Returns the command that shows how to grant a privilege, if the lack of one is the cause. */
-export function listGrantCommands(code: ProblemCode, clusterId: string | null): string[] {
-  return code === 'FORBIDDEN' || code === 'PRIVILEGE_MISSING'
-    ? [`template-hub doctor --cluster ${clusterId}`]
-    : [];
-}
-
 /** Creates the remedy for a problem that the next replication run resolves. */
 export function createRunRemedy(clusterId: string, label: string, vmid?: number | null): Remedy {
   return createRemedy(label, mutationStep('replicate', { clusterId, ...(vmid && { vmids: [vmid] }) }));
@@ -51,18 +44,43 @@ export function createScanRemedy(clusterId: string): Remedy {
   return createRemedy('Scan now', mutationStep('scanCluster', { clusterId }));
 }
 
-/** Makes the run of a remedy skip the wait after a failure. */
-export function skipWait({ commands, action }: Remedy): Remedy {
-  if (!action) return { commands };
-  const input: Record<string, unknown> = { ...action.input, retry: true };
-  const run = formatRunCommand(input, [input['vmids'] ?? []].flat().map(Number));
-  return { commands: [...commands.slice(0, -1), run], action: { ...action, input } };
+/** Marks the mutations of a remedy that tries a deletion again. `caution` says what they delete. */
+export function markDestructive(remedy: Remedy, caution: string): Remedy {
+  const steps = remedy.steps.map((step) =>
+    step.kind === 'MUTATION' ? { ...step, isDestructive: true } : step,
+  );
+  return { ...remedy, caution, steps };
 }
 
-/** Lists a remedy's commands for all of `vmids`. The last command of a run's remedy is the run itself. */
-function widenCommands({ commands, action }: Remedy, vmids: readonly number[]): string[] {
-  if (action?.mutation !== 'replicate' || action.input['vmids'] === undefined) return [...commands];
-  return [...commands.slice(0, -1), formatRunCommand(action.input, vmids)];
+/** Returns the VMIDs to which a mutation is limited. */
+function listVmids(step: RemedyStep): readonly number[] {
+  return (step.kind === 'MUTATION' && 'vmids' in step.input && step.input.vmids) || [];
+}
+
+/** Omits repeated steps, and combines the mutations that differ only in their VMIDs. */
+export function mergeSteps(steps: readonly RemedyStep[]): RemedyStep[] {
+  const withVmids = <Step extends RemedyStep>(step: Step, vmids: readonly (number | 'any')[]): Step =>
+    step.kind === 'MUTATION' && listVmids(step).length > 0
+      ? { ...step, input: { ...step.input, vmids } }
+      : step;
+  const groups = Map.groupBy(steps, (step) => JSON.stringify(withVmids(step, ['any'])));
+  return [...groups.values()].flatMap((group) =>
+    group[0] ? withVmids(group[0], [...new Set(group.flatMap(listVmids))]) : [],
+  );
+}
+
+/** Combines the remedies that have the same label, and keeps every warning that one of them has. */
+function mergeRemedies(remedies: readonly Remedy[]): Remedy[] {
+  return [...Map.groupBy(remedies, ({ label }) => label)].map(([label, group]) => {
+    const cautions = [...new Set(group.flatMap(({ caution }) => caution ?? []))];
+    return {
+      label,
+      ...(cautions.length > 0 && { caution: cautions.reduce((text, next) => addSentence(text, next)) }),
+      ...(group.some(({ deletesLastCopies }) => deletesLastCopies) && { deletesLastCopies: true }),
+      ...(group.some(({ displacesOriginal }) => displacesOriginal) && { displacesOriginal: true }),
+      steps: mergeSteps(group.flatMap(({ steps }) => steps)),
+    };
+  });
 }
 
 /** More names would crowd the advice out of a notification. */
@@ -80,13 +98,19 @@ function describeGroup({ message, namedTemplate }: Problem, group: readonly Prob
     const list = new Intl.ListFormat('en-GB').format(names);
     return addSentence(message, `Meanwhile, ${list} ${templates.length === 1 ? 'is' : 'are'} not copied`);
   }
-  const others = new Set(group.map((problem) => problem.message)).size - 1;
-  return addSentence(message, others > 0 && `There ${others === 1 ? 'is' : 'are'} ${others} more like this`);
+  return countOthers(group.map((problem) => problem.message));
+}
+
+/** Returns the first text, followed by the number of different ones. */
+function countOthers(texts: readonly string[]): string {
+  const [first = '', ...others] = new Set(texts);
+  const count = others.length;
+  return addSentence(first, count > 0 && `There ${count === 1 ? 'is' : 'are'} ${count} more like this`);
 }
 
 /**
- * Merges the problems that share a key. The first of each group supplies the severity, VMID and message,
- * and the remedy covers the VMIDs of all.
+ * Merges the problems that share a key. The first of each group supplies the severity, VMID and texts,
+ * and the remedies cover the VMIDs of all.
  */
 export function groupProblems(problems: readonly Problem[]): Problem[] {
   return [...Map.groupBy(problems, ({ key }) => key).values()].flatMap((group) => {
@@ -96,19 +120,13 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
     const message = describeGroup(group[0], group);
     if (group.length === 1) return { ...first, message };
     const collect = <Value>(read: (problem: Problem) => Value | Value[]) => [...new Set(group.flatMap(read))];
-    const vmids = collect(({ remedy }) => remedy?.action?.input['vmids'] ?? []).map(Number);
-    const commands = collect(({ remedy }) => (remedy ? widenCommands(remedy, vmids) : []));
-    const action = first.remedy?.action;
-    const input = action?.input['vmids'] === undefined ? { ...action?.input } : { ...action.input, vmids };
     return {
       ...first,
       message,
       templateName: collect(({ templateName }) => templateName).length === 1 ? first.templateName : undefined,
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
-      remedy:
-        commands.length === 0
-          ? null
-          : { ...first.remedy, commands, ...(action && { action: { ...action, input } }) },
+      summary: countOthers(group.map(({ summary }) => summary)),
+      remedies: mergeRemedies(group.flatMap(({ remedies }) => remedies)),
     };
   });
 }
@@ -188,11 +206,10 @@ export function omitFutileRuns(problems: readonly Problem[]): Problem[] {
   const halts = problems.filter(
     ({ subject, code, severity }) => subject === 'cluster' && (code === 'PAUSED' || severity === 'ERROR'),
   );
-  return problems.map((problem) => {
-    const { mutation, input } = problem.remedy?.action ?? {};
-    const isFutile =
-      mutation === 'replicate' && halts.some(({ clusterId }) => clusterId === input?.['clusterId']);
-    return isFutile ? { ...problem, remedy: null } : problem;
-  });
+  const isFutile = (step: RemedyStep) =>
+    isMutation(step, 'replicate') && halts.some(({ clusterId }) => clusterId === step.input.clusterId);
+  return problems.map((problem) => ({
+    ...problem,
+    remedies: problem.remedies.filter(({ steps }) => !steps.some(isFutile)),
+  }));
 }
-export { createRemedy };

@@ -2,6 +2,7 @@
 import type { ChannelMove } from '../../../prisma/generated/sqlite/client.ts';
 import { findPreviousVersion } from '../../domain/channel-history.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { cliStep, createRemedy, mutationStep } from '../../domain/remedy.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { latestChannel } from '../families/index.ts';
 import {
@@ -64,7 +65,7 @@ export function addChannelProblems(facts: ChannelFacts, problems: readonly Probl
           history.length > 0 &&
           (version !== undefined || !family.versions.some(({ isRevoked }) => isRevoked));
         const canBuild = isLost && channel === latestChannel && family.buildCluster !== undefined;
-        return canBuild ? { ...problem, remedy: createBuildRemedy(family.name) } : problem;
+        return canBuild ? { ...problem, remedies: [createBuildRemedy(family.name)] } : problem;
       });
     }),
   );
@@ -94,7 +95,11 @@ function describeStranded(family: Family): Problem {
       subject: `family ${family.name}`,
       title: 'Family has no cluster',
       message: `Family ${family.name} gets its templates from ${listSourceClusters(family).join(', ')}, which the clusters file no longer has. Remove the family, or put the entry back`,
-      remedy: { commands: [`template-hub family remove ${family.name}`] },
+      summary: `Family ${family.name} gets its templates only from clusters that the clusters file no longer has`,
+      remedies: [
+        createRemedy('Remove the family', cliStep('family', 'remove', family.name)),
+        createRemedy("Put the cluster's entry back"),
+      ],
     },
   );
 }
@@ -231,7 +236,6 @@ function describeOutage(
     canRollBack,
   }: { family: string; channel: string; version?: Version; canRollBack: boolean },
 ): Problem {
-  const action = { label: 'Roll back', mutation: 'rollbackChannel', input: { family, channel } };
   const reason = version ? `version ${version.name} ${reasons[cause]}` : 'no version is ready';
   const where = cause === 'UNAVAILABLE' ? ` on ${location.nodes.join(', ')}` : '';
   return createProblem(location, {
@@ -242,8 +246,11 @@ function describeOutage(
     discriminator: channel,
     title: 'Channel cannot be cloned',
     message: `${family}@${channel} cannot be cloned${where} because ${reason}`,
-    remedy: canRollBack
-      ? { commands: [`template-hub family rollback ${family} ${channel}`], action }
-      : { commands: [`template-hub family show ${family}`] },
+    summary: `${family}@${channel} cannot be cloned${where && ' on some nodes'} because ${reason}`,
+    remedies: [
+      canRollBack
+        ? createRemedy('Roll back', mutationStep('rollbackChannel', { family, channel }))
+        : createRemedy('See which versions are usable', cliStep('family', 'show', family)),
+    ],
   });
 }

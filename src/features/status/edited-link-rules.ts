@@ -4,6 +4,7 @@
  */
 import { stringify } from 'yaml';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { cliStep, createRemedy } from '../../domain/remedy.ts';
 import type { Store } from '../../store/store.ts';
 
 /** Reports the configured links that start in `clusterIds` and have edited rules. */
@@ -18,6 +19,7 @@ export async function readEditedRuleProblems(
     if (editedRules === null || scope?.clusters?.includes(toId) === false) return [];
     // Messages and log entries have one line.
     const yaml = stringify(JSON.parse(editedRules), { collectionStyle: 'flow', lineWidth: 0 }).trimEnd();
+    const summary = `The link from ${fromId} to ${toId} is paused, because its rules were edited through the API`;
     return createProblem(
       { clusterId: fromId },
       {
@@ -26,8 +28,14 @@ export async function readEditedRuleProblems(
         subject: 'link',
         discriminator: toId,
         title: 'Link paused by the upgrade',
-        message: `The link from ${fromId} to ${toId} is paused, because its rules were edited through the API. Move them to the clusters file, then resume the link. The rules: ${yaml}`,
-        remedy: { commands: ['template-hub link list'] },
+        summary,
+        message: `${summary}. Move them to the clusters file, then resume the link. The rules: ${yaml}`,
+        remedies: [
+          createRemedy(
+            'Move the rules from the details to the clusters file, then resume the link',
+            cliStep('link', 'list'),
+          ),
+        ],
       },
     );
   });

@@ -1,13 +1,17 @@
 import type { ApiToken, Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { reloadHint } from '../../domain/reload.ts';
-import type { ProblemSource } from './problem.ts';
+import { cliStep, createRemedy } from '../../domain/remedy.ts';
+import { shortenName, type ProblemSource } from './problem.ts';
+import { createPinRemedy } from './scan-failures.ts';
 
 const dayMs = 86_400_000;
 const warningMs = 14 * dayMs;
 const recentUseMs = 30 * dayMs;
 /** Shorter-lived tokens are meant to expire. The five minutes allow for a client that counts 30 days on its own clock. */
 const minLifetimeMs = 30 * dayMs - 5 * 60_000;
+
+const formatDay = (date: Date) => date.toLocaleDateString('en-US', { dateStyle: 'long', timeZone: 'UTC' });
 
 export const readExpiryProblems: ProblemSource = async ({ prisma }, clusterIds, clock) => {
   const clusters = await prisma.cluster.findMany({
@@ -36,7 +40,7 @@ export function describeExpiry(
       title: 'Certificate expiring',
       name: 'A pinned certificate',
       advice: 'Its successor is refused until you pin it. Do that after the renewal.',
-      remedy: { commands: [`template-hub cluster pin ${clusterId} --replace`] },
+      remedies: [createPinRemedy(clusterId, 'After the renewal, pin the new certificates')],
     },
     {
       end: tokenExpiresAt,
@@ -44,13 +48,18 @@ export function describeExpiry(
       title: 'Token expiring',
       name: 'The API token',
       advice: `Extend the token and its user in Proxmox, or run "template-hub init" with a new token in PVE_TOKEN. ${reloadHint}`,
+      remedies: [createRemedy('Extend the token and its user in Proxmox, under Datacenter > Permissions')],
     },
   ] as const;
   return credentials.flatMap(({ end, name, advice, ...details }) => {
     if (end === null || end.getTime() - now > warningMs) return [];
     const verb = end.getTime() > now ? 'expires' : 'expired';
     const message = `${name} of cluster ${clusterId} ${verb} on ${end.toISOString().slice(0, 10)}. ${advice}`;
-    return createProblem({ clusterId }, { ...details, kind: 'DEGRADED', subject: 'cluster', message });
+    const summary = `${name} of cluster ${clusterId} ${verb} on ${formatDay(end)}`;
+    return createProblem(
+      { clusterId },
+      { ...details, kind: 'DEGRADED', subject: 'cluster', summary, message },
+    );
   });
 }
 
@@ -63,8 +72,8 @@ export function describeHubTokenExpiry(
   const end = expiresAt.getTime();
   const isInUse = revokedAt === null && lastUsedAt !== null && now - lastUsedAt.getTime() <= recentUseMs;
   if (!isInUse || end - now > warningMs || end - createdAt.getTime() < minLifetimeMs) return [];
-  const day = expiresAt.toLocaleDateString('en-US', { dateStyle: 'long', timeZone: 'UTC' });
-  const text = `was used recently, and ${end > now ? 'expires' : 'expired'} on ${day}. Renew it on the command line and give its client the new secret, because the old one stops working at once.`;
+  const text = `was used recently, and ${end > now ? 'expires' : 'expired'} on ${formatDay(expiresAt)}`;
+  const caution = 'Give its client the new secret, because the old one stops working at once';
   const problem = createProblem(
     {},
     {
@@ -73,10 +82,12 @@ export function describeHubTokenExpiry(
       subject: 'tokens',
       discriminator: id,
       title: 'Template Hub token expiring',
-      message: `Token ${id} (${name}) ${text}`,
-      remedy: { commands: [`template-hub token rotate ${id} --expires 90d`] },
+      summary: `Token ${id} (${shortenName(name)}) ${text}`,
+      message: `Token ${id} (${name}) ${text}. Renew it. ${caution}`,
+      remedies: [
+        { label: 'Renew the token', caution, steps: [cliStep('token', 'rotate', id, '--expires', '90d')] },
+      ],
     },
   );
-  const shortName = name.split(/\s+/, 8).join(' ');
-  return [{ ...problem, summary: `Token ${id} (${shortName}) ${text}` }];
+  return [problem];
 }

@@ -1,5 +1,6 @@
 /** Says when failed work is tried again, and how to skip the wait. */
 import type { Problem } from '../../domain/problem.ts';
+import { isMutation, type RemedyStep } from '../../domain/remedy.ts';
 import { isInFuture } from '../../lib/clock.ts';
 import {
   findNextCronTime,
@@ -10,7 +11,6 @@ import {
   type FailedAttempt,
   type ReplicationPolicy,
 } from '../placements/index.ts';
-import { skipWait } from './causes.ts';
 import { addSentence } from './problem.ts';
 
 type Schedule = Partial<Pick<ReplicationPolicy, 'schedule' | 'quietHours' | 'timezone'>>;
@@ -35,25 +35,23 @@ export function addRetries(
   clusters: readonly ClusterEvaluation[],
   now: number,
 ): Problem[] {
-  const failed = new Map<unknown, number[]>(
+  const failed = new Map(
     clusters.map(({ id, originals }) => [
       id,
       originals.flatMap(({ vmid, failures }) => (failures.length > 0 ? vmid : [])),
     ]),
   );
-  return problems.map(({ retry, ...problem }) => {
-    const { remedy } = problem;
-    const input = remedy?.action?.mutation === 'replicate' ? remedy.action.input : {};
-    const vmids = input['vmids'];
-    const mayWait = failed
-      .get(input['clusterId'])
-      ?.some((vmid) => !Array.isArray(vmids) || vmids.includes(vmid));
-    return {
-      ...problem,
-      message: addSentence(problem.message, retry && describeNextAttempt(retry, now)),
-      remedy: remedy && mayWait ? skipWait(remedy) : remedy,
-    };
-  });
+  const skipWait = (step: RemedyStep): RemedyStep => {
+    if (!isMutation(step, 'replicate')) return step;
+    const { clusterId, vmids } = step.input;
+    const mayWait = failed.get(clusterId)?.some((vmid) => vmids?.includes(vmid) ?? true);
+    return mayWait ? { ...step, input: { ...step.input, retry: true } } : step;
+  };
+  return problems.map(({ retry, ...problem }) => ({
+    ...problem,
+    message: addSentence(problem.message, retry && describeNextAttempt(retry, now)),
+    remedies: problem.remedies.map((remedy) => ({ ...remedy, steps: remedy.steps.map(skipWait) })),
+  }));
 }
 
 function describeNextAttempt({ failedAt, dueAt }: NonNullable<Problem['retry']>, now: number): string {

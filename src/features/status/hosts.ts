@@ -1,4 +1,5 @@
 import { createProblem } from '../../domain/problem.ts';
+import { createRemedy } from '../../domain/remedy.ts';
 import { describeForeignHost, parseReferenceHost } from '../../inventory/host-identity.ts';
 import type { ProblemSource } from './problem.ts';
 
@@ -21,6 +22,12 @@ export const readForeignHosts: ProblemSource = async ({ prisma }, clusterIds) =>
           discriminator: endpoint,
           title: 'Host not in the cluster',
           message: describeForeignHost(endpoint, reference),
+          summary: `Host ${endpoint} is skipped, because it is not in cluster ${clusterId}`,
+          remedies: [
+            createRemedy(
+              'Under "host" in the clusters file, list only nodes of this cluster, then reload the server',
+            ),
+          ],
         },
       ),
     );

@@ -2,11 +2,12 @@
 import prettyMs from 'pretty-ms';
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { cliStep } from '../../domain/remedy.ts';
 import { readExpectedServers, readServers } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
 import { goneStatus } from '../../webhooks/delivery.ts';
 import { listLastFailures } from '../../webhooks/failures.ts';
-import type { ProblemSource } from './problem.ts';
+import { advise, type ProblemSource } from './problem.ts';
 import { readFailingStages } from './stages.ts';
 import { readUnmatchedRecordProblems } from './unmatched-records.ts';
 
@@ -142,7 +143,10 @@ function describeBacklog(clusters: readonly ScanTimes[], now: number): Problem[]
       code: 'SCANS_BEHIND',
       subject: 'scans',
       title: 'Scans falling behind',
-      message: `The server is behind with the scans of cluster ${oldest.id}${more}, so the list of templates and this status may be out of date. If its log shows no errors, raise SCAN_INTERVAL or give it more CPU time`,
+      ...advise(
+        `The server is behind with the scans of cluster ${oldest.id}${more}, so the list of templates and this status may be out of date`,
+        'If its log shows no errors, raise SCAN_INTERVAL or give it more CPU time',
+      ),
     },
   );
   return [problem];
@@ -160,7 +164,10 @@ function describeOverdue(clusters: readonly ScanTimes[], now: number): Problem[]
           code: 'SCAN_OVERDUE',
           subject: 'scans',
           title: 'Scan overdue',
-          message: `Cluster ${id} was last scanned ${formatAge(now - Number(lastScanAt))} ago, so the list of templates and this status may be out of date. Start the Template Hub server, or read its log if it is running`,
+          ...advise(
+            `Cluster ${id} was last scanned ${formatAge(now - Number(lastScanAt))} ago, so the list of templates and this status may be out of date`,
+            'Start the Template Hub server, or read its log if it is running',
+          ),
         },
       ),
     );
@@ -174,8 +181,10 @@ const unwritableDatabase = createProblem(
     code: 'DATABASE_NOT_WRITABLE',
     subject: 'database',
     title: 'Database not writable',
-    message:
-      'The database is not writable, so nothing is recorded, replicated or announced. Free space on its disk, or restore write access',
+    ...advise(
+      'The database is not writable, so nothing is recorded, replicated or announced',
+      'Free space on its disk, or restore write access',
+    ),
   },
 );
 
@@ -196,8 +205,11 @@ const readFailingWebhooks: ProblemSource = async (store) => {
         subject: 'webhooks',
         discriminator: webhookId,
         title: 'Webhook messages not delivered',
-        message: `The receiver of webhook ${webhookId} ${cause}. ${advice}`,
-        remedy: { commands: [`template-hub webhook show ${webhookId}`] },
+        ...advise(
+          `The receiver of webhook ${webhookId} ${cause}`,
+          advice,
+          cliStep('webhook', 'show', webhookId),
+        ),
       },
     );
   });

@@ -1,25 +1,26 @@
 import type { Cluster, Node } from '../../../prisma/generated/sqlite/client.ts';
-import { onNode } from '../../domain/host-commands.ts';
 /** Problems that scans, runs and reconcilers have recorded. */
 import { isInUse } from '../../domain/in-use.ts';
 import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { cliStep, createRemedy, mutationStep, shellStep } from '../../domain/remedy.ts';
 import { nameRefusal } from '../../domain/state-names.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
-import { formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
+import { createLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { adviseOnOfflineOriginal, lostNodeCondition } from '../replication/index.ts';
 import { readPendingApprovals } from './approvals.ts';
-import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
+import { createRunRemedy, createScanRemedy, identifyCause, markDestructive } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
+import { addCause, requireFix, suggestFix } from './explanations.ts';
 import { readFirstScans } from './hub.ts';
 import { describeInUse } from './in-use.ts';
 import { listCopyProblems } from './placements.ts';
-import { addSentence, formatGuest, type ProblemSource, type Topic } from './problem.ts';
+import { addSentence, advise, formatGuest, shortenName, type ProblemSource, type Topic } from './problem.ts';
 import { readRecoveryLeftovers } from './recoveries.ts';
-import { explainRefusal } from './refusals.ts';
+import { explainScanFailure } from './scan-failures.ts';
 
 /** Reports unavailable clusters and nodes. */
 const readClusterProblems: ProblemSource = async (store, clusterIds, clock) => {
@@ -54,7 +55,7 @@ function describeFirstScan(clusterId: string): Problem {
       code: 'NEVER_SCANNED',
       subject: 'cluster',
       title: 'First scan under way',
-      message: `The templates of cluster ${clusterId} appear when its first scan has finished`,
+      summary: `The templates of cluster ${clusterId} appear when its first scan has finished`,
     },
   );
 }
@@ -90,25 +91,24 @@ function describeAvailability(
 ): Problem[] {
   const { id: clusterId, status, lastErrorMessage } = cluster;
   const lastErrorCode = cluster.lastErrorCode === null ? null : parseProblemCode(cluster.lastErrorCode);
-  const report = (code: ProblemCode, details: Pick<Problem, 'title' | 'message'> & Partial<Problem>) =>
+  const report = (code: ProblemCode, details: Pick<Problem, 'title' | 'summary'> & Partial<Problem>) =>
     createProblem(
       { clusterId, nodes: details.nodes },
       // Each node is a problem of its own, so that one that is off on purpose can be acknowledged.
       { kind: 'UNAVAILABLE', code, subject: 'cluster', discriminator: details.nodes?.[0], ...details },
     );
-  const action = { label: 'Scan now', mutation: 'scanCluster', input: { clusterId } };
   if (status === 'NEVER_SCANNED')
     return [
       report(status, {
         title: 'Not scanned yet',
-        message: `Cluster ${clusterId} has not been scanned yet`,
-        remedy: createRemedy('template-hub scan', action),
+        summary: `Cluster ${clusterId} has not been scanned yet`,
+        remedies: [createScanRemedy(clusterId)],
       }),
     ];
   const scanError = {
     title: 'Scan failed',
     message: `The last scan of cluster ${clusterId} failed: ${lastErrorMessage ?? status}`,
-    remedy: createRemedy(`template-hub doctor --cluster ${clusterId}`, action),
+    ...explainScanFailure(clusterId, lastErrorCode),
   };
   if (status === 'UNREACHABLE') {
     const isDown = lastErrorCode === 'UNREACHABLE';
@@ -117,8 +117,6 @@ function describeAvailability(
       ...scanError,
       title: nameRefusal(lastErrorCode) ?? 'Cluster unreachable',
       severity: 'ERROR',
-      // This error names its own command, and the doctor would only repeat it.
-      ...(isDown && { remedy: { commands: [], action } }),
       message: addSentence(
         scanError.message,
         isDown &&
@@ -126,7 +124,7 @@ function describeAvailability(
           'For failover, "host" in the clusters file can list several nodes',
       ),
     });
-    return [explainRefusal({ ...problem, code: lastErrorCode ?? status }, clusterId)];
+    return [{ ...problem, code: lastErrorCode ?? status }];
   }
 
   const onlineNodes = cluster.nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name);
@@ -139,16 +137,22 @@ function describeAvailability(
         severity: policy && findNodeExclusion(policy, name) ? 'INFO' : 'WARNING',
         title: state === 'OFFLINE' ? 'Node offline' : 'Node state unknown',
         nodes: [name],
-        message: `Node ${name} does not report its state (${count}). Check its network and services`,
-        remedy: { commands: [onNode(name, 'systemctl status pvestatd pveproxy')] },
+        ...advise(
+          `Node ${name} does not report its state (${count})`,
+          'Check its network and services',
+          shellStep(name, 'systemctl status pvestatd pveproxy'),
+        ),
         ...(state === 'OFFLINE' && describeOfflineNode(name, count, { templates, onlineNodes, policy })),
       }),
       code: state === 'OFFLINE' ? 'NODE_OFFLINE' : 'NODE_UNKNOWN',
     }));
   if (cluster.quorate === false) {
-    const message = `Cluster ${clusterId} has no quorum and rejects all changes (${count}). Start the missing nodes or repair the network between them`;
-    const remedy = { commands: ['pvecm status'] };
-    problems.push(report('NO_QUORUM', { title: 'No quorum', message, severity: 'ERROR', remedy }));
+    const texts = advise(
+      `Cluster ${clusterId} has no quorum and rejects all changes (${count})`,
+      'Start the missing nodes or repair the network between them',
+      shellStep(null, 'pvecm status'),
+    );
+    problems.push(report('NO_QUORUM', { title: 'No quorum', severity: 'ERROR', ...texts }));
   }
   if (lastErrorCode !== null) problems.push(report(lastErrorCode, scanError));
   if (cluster.paused)
@@ -156,12 +160,8 @@ function describeAvailability(
       report('PAUSED', {
         kind: 'BLOCKED',
         title: 'Replication paused',
-        message: `Replication of cluster ${clusterId} is paused`,
-        remedy: createRemedy(`template-hub replicate resume ${clusterId}`, {
-          ...action,
-          label: 'Resume',
-          mutation: 'resumeReplication',
-        }),
+        summary: `Replication of cluster ${clusterId} is paused`,
+        remedies: [createRemedy('Resume', mutationStep('resumeReplication', { clusterId }))],
       }),
     );
   return problems;
@@ -182,7 +182,8 @@ const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
           discriminator: about,
           title: 'Family needs review',
           message,
-          remedy: { commands: [`template-hub family show ${name}`] },
+          summary: `The templates or channels of family ${name} do not fit its rules. The details say how`,
+          remedies: [createRemedy('Review the family and its warnings', cliStep('family', 'show', name))],
         },
       ),
     ),
@@ -207,14 +208,16 @@ const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
     // This is a part of every rebuild. If the kept copy's node is off, that has its own problem.
     if (code === 'PREVIOUS_IMAGE_PENDING') return [];
     if (isInUse(code)) return describeInUse(guest);
-    const message = `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`;
-    const common = { code, subject: 'removals', message };
+    const statement = `${formatGuest(guest)} has not been removed yet`;
+    const message = `${statement}: ${reason ?? code}`;
+    const common = { code, subject: 'removals', summary: addCause(statement, { code }), message };
     return routineDeferrals.has(code)
       ? createProblem(guest, { ...common, kind: 'PENDING', title: 'Removal pending' })
       : createProblem(guest, {
           ...common,
           kind: 'BLOCKED',
           ...identifyCause(code, guest, 'Removal blocked'),
+          remedies: [suggestFix({ code }, guest.clusterId)],
         });
   });
 };
@@ -226,7 +229,6 @@ const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => {
   });
   return rows.map((row) => {
     const errorCode = parseProblemCode(row.errorCode ?? '');
-    const commands = listGrantCommands(errorCode, row.clusterId);
     const title = errorCode === 'BEING_CLONED' ? 'Old template still cloned' : 'Tags not updated';
     return createProblem(row, {
       ...identifyCause(errorCode, row, title),
@@ -234,7 +236,8 @@ const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => {
       code: 'TAGS_NOT_APPLIED',
       subject: 'tags',
       message: row.errorMessage ?? '',
-      remedy: commands.length === 0 ? null : { commands },
+      summary: addCause(`The name or tags of template ${row.vmid} were not updated`, { code: errorCode }),
+      remedies: [suggestFix({ code: errorCode }, row.clusterId)],
     });
   });
 };
@@ -265,15 +268,24 @@ const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
       id: { in: latest.flatMap(({ _max: { id } }) => id ?? []) },
       outcome: { in: ['FAILED', 'PARTIAL'] },
     },
-    include: { steps: { where: { phase: 'FAILED' }, select: { kind: true, errorMessage: true } } },
+    include: {
+      steps: { where: { phase: 'FAILED' }, select: { kind: true, errorCode: true, errorMessage: true } },
+      _count: { select: { steps: { where: { kind: 'REMOVE', phase: { not: 'DONE' } } } } },
+    },
   });
-  return runs.flatMap(({ steps, ...run }) => {
+  return runs.flatMap(({ steps, _count: { steps: removalCount }, ...run }) => {
     // A failed copy, update or transfer is a problem of its placement or link.
     const failure = steps.find(({ kind }) => !['REPLICA', 'UPDATE', 'TRANSFER'].includes(kind));
     if (steps.length > 0 ? !failure : availabilityCodes.has(run.errorCode)) return [];
     const { id, clusterId } = run;
-    const { errorMessage } = failure ?? run;
+    const { errorCode: code, errorMessage } = failure ?? run;
     const count = failure ? ` (${steps.length} of ${run.stepsTotal} steps failed)` : '';
+    const statement = `Run ${id} did not complete its work${count}`;
+    const retry = createRemedy('Retry', mutationStep('retryReplicationRun', { id: String(id) }));
+    const remedy =
+      removalCount > 0
+        ? markDestructive(retry, 'This deletes the templates that the run was to remove')
+        : retry;
     return createProblem(
       { clusterId },
       {
@@ -282,12 +294,9 @@ const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
         severity: 'WARNING',
         subject: 'runs',
         title: 'Run failed',
-        message: `Run ${id} did not complete its work${count}${errorMessage === null ? '' : `: ${errorMessage}`}`,
-        remedy: createRemedy(`template-hub replicate retry ${id}`, {
-          label: 'Retry',
-          mutation: 'retryReplicationRun',
-          input: { id: String(id) },
-        }),
+        summary: addCause(statement, { code }),
+        message: errorMessage === null ? statement : `${statement}: ${errorMessage}`,
+        remedies: [requireFix(remedy, { code }, clusterId)],
       },
     );
   });
@@ -323,7 +332,8 @@ const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
         discriminator: id,
         title: 'Class incomplete',
         message: `Class ${JSON.stringify(name)} (${id}) has guests that are missing or could not be removed${cause}`,
-        remedy: { commands: [`template-hub class show ${id}`] },
+        summary: `Class ${id} (${shortenName(name)}) has guests that are missing or could not be removed`,
+        remedies: [createRemedy('See which guests, and what to do', cliStep('class', 'show', id))],
       },
     );
   });
@@ -355,17 +365,25 @@ export const readLeftoverGuests: ProblemSource = async (store, clusterIds, clock
       return createProblem(guest, {
         ...common,
         message: `${label}: ${reason ?? 'The guest is not tracked'}`,
-        remedy: isCode(reasonCode, 'STALE_LOCK') ? { commands: [formatLockRemedy(guest)] } : null,
+        summary: addCause(`Guest ${label} was left behind`, { code: reasonCode }),
+        remedies: [
+          isCode(reasonCode, 'STALE_LOCK')
+            ? createLockRemedy(guest)
+            : createRemedy('Inspect the guest in Proxmox, and delete it there if nobody needs it'),
+        ],
       });
     const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
     // A replication run removes the guest once its blocker has cleared.
-    const retry = createRunRemedy(clusterId, 'Retry removal');
-    const release = onNode(node, `ha-manager remove ${guest.kind === 'QEMU' ? 'vm' : 'ct'}:${vmid}`);
-    const remedy = {
-      commands: isCode(reasonCode, 'HA_MANAGED') ? [release, ...retry.commands] : retry.commands,
-      action: { ...retry.action, isDestructive: true },
-    };
-    return createProblem(guest, { ...common, message: `${label} is pending removal: ${detail}`, remedy });
+    const retry = markDestructive(createRunRemedy(clusterId, 'Retry removal'), `This deletes guest ${label}`);
+    const release = shellStep(node, `ha-manager remove ${guest.kind === 'QEMU' ? 'vm' : 'ct'}:${vmid}`);
+    const steps = isCode(reasonCode, 'HA_MANAGED') ? [release, ...retry.steps] : retry.steps;
+    const statement = `Guest ${label} has not been removed yet`;
+    return createProblem(guest, {
+      ...common,
+      summary: reason === null ? statement : addCause(statement, { code: reasonCode }),
+      message: `${label} is pending removal: ${detail}`,
+      remedies: [requireFix({ ...retry, steps }, { code: reasonCode }, clusterId)],
+    });
   });
 };
 

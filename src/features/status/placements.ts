@@ -2,6 +2,7 @@
 import { isInUse } from '../../domain/in-use.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { cliStep, createRemedy, mutationStep, shellStep, type Remedy } from '../../domain/remedy.ts';
 import { stateNames } from '../../domain/state-names.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import { stagingContent, stagingStorage } from '../../guests/index.ts';
@@ -21,10 +22,12 @@ import {
   type NodePlacement,
   type PlacementStatus,
 } from '../placements/index.ts';
-import { createRemedy, createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
+import { describeBlocker, type LinkBlocker } from './blockers.ts';
+import { identifyCause, isCauseOf, markDestructive } from './causes.ts';
+import { addCause, requireFix } from './explanations.ts';
 import { planNextAttempt } from './failures.ts';
 import { describeInUse } from './in-use.ts';
-import { addSentence, onItsWay, type Topic } from './problem.ts';
+import { addSentence, advise, onItsWay, type Topic } from './problem.ts';
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
@@ -52,7 +55,7 @@ export function listCopyProblems({
         })
         .map((problem) =>
           problem.cause?.type === 'needs-zfs'
-            ? { ...problem, remedy: suggestRebuild(original, storageNames) }
+            ? { ...problem, remedies: suggestRebuild(original, storageNames) }
             : mentionOrphans(problem, orphans),
         ),
     );
@@ -78,7 +81,12 @@ function mentionOrphans(problem: Problem, orphans: ClusterEvaluation['orphans'])
     count === 1 ? '1 replica whose original was deleted' : `${count} replicas whose originals were deleted`;
   const advice =
     'Remove such replicas, define a family with a keep rule, or set orphans: remove in the policy';
-  return { ...problem, message: addSentence(message, `The storage holds ${held}. ${advice}`) };
+  const hint = `The storage holds ${held}. ${advice}`;
+  return {
+    ...problem,
+    message: addSentence(message, hint),
+    remedies: [...problem.remedies, createRemedy(hint)],
+  };
 }
 
 /**
@@ -107,12 +115,14 @@ function excuse(problem: Problem): Problem {
 function suggestRebuild(
   { builtBy, supersededBy }: EvaluatedOriginal,
   storageNames: readonly string[],
-): Problem['remedy'] {
-  if (builtBy === undefined || supersededBy !== undefined) return null;
+): Remedy[] {
+  if (builtBy === undefined || supersededBy !== undefined)
+    return [createRemedy('Use another storage, as the details say')];
   const prepare = storageNames.includes(stagingStorage)
-    ? `pvesm set ${stagingStorage} --content ${stagingContent}`
-    : `template-hub family check ${builtBy}`;
-  return { commands: [prepare, `template-hub family build ${builtBy} --force`] };
+    ? shellStep(null, `pvesm set ${stagingStorage} --content ${stagingContent}`)
+    : cliStep('family', 'check', builtBy);
+  const build = mutationStep('buildFamily', { family: builtBy, force: true });
+  return [createRemedy('Prepare the staging storage, then build again', prepare, build)];
 }
 
 type CopyProblem = Pick<Problem, 'kind' | 'code' | 'title' | 'message'>;
@@ -191,16 +201,19 @@ function describeCopy(
   const { reasonCode, reason, cause } =
     problem.kind === 'PENDING' ? noReason : explainMissingReplica(missingReplica, failure);
   const code = reasonCode ?? problem.code;
-  const grant = listGrantCommands(code, clusterId);
   const retry = status === 'FAILED' || failure !== undefined;
   // Under ON_DEMAND, a run that names no template would copy all of them.
-  const run = `template-hub replicate run --cluster ${clusterId}${retry ? ' --retry' : ''} --vmid ${vmid}`;
-  const input = { clusterId, retry, vmids: [vmid] };
+  const run = mutationStep('replicate', { clusterId, vmids: [vmid], ...(retry && { retry }) });
   const message = `${formatTemplate(original)}: ${reason ?? (isPlanned ? placement.reason : problem.message)}`;
   // A run neither speeds up a copy that is under way, nor makes one that the policy or its version rules out.
   const isRuledOut = code !== 'ON_DEMAND' && isDerivable({ code, message });
   const helps = status !== 'WAITING' && status !== 'IN_PROGRESS' && !isRuledOut;
-  const label = problem.kind === 'BLOCKED' || retry ? 'Retry' : 'Replicate now';
+  const plain = createRemedy(problem.kind === 'BLOCKED' || retry ? 'Retry' : 'Replicate now', run);
+  const replaces = failure?.kind === 'REPLICA' && missingReplica.unusable?.state === 'PRESENT';
+  const remedy = replaces
+    ? markDestructive(plain, 'This deletes the replica that the new copy replaces')
+    : plain;
+  const why = { code: failure?.code ?? code, cause };
   const described = createProblem(
     { clusterId, node, vmid },
     {
@@ -211,7 +224,8 @@ function describeCopy(
       ...waitForSource(code, sourceNode),
       subject: 'replicas',
       message,
-      remedy: helps ? { commands: [...grant, run], action: { label, mutation: 'replicate', input } } : null,
+      summary: summarizeCopy(original, problem, why),
+      remedies: helps ? [requireFix(remedy, why, clusterId)] : [],
     },
   );
   // The replicas of a link copy are replaced just after it.
@@ -222,6 +236,18 @@ function describeCopy(
   if (exclusion && failure.kind === 'REPLICA')
     return { ...described, message: addSentence(message, 'It is tried again only on request') };
   return { ...described, retry: planNextAttempt(failure, policy) };
+}
+
+/** Names no node, because the problems of one template on several nodes are merged. */
+function summarizeCopy(
+  original: EvaluatedOriginal,
+  problem: CopyProblem,
+  why: Pick<Problem, 'code' | 'cause'>,
+): string {
+  const statement = `${formatTemplate(original)}: ${problem.message}`;
+  if (why.code === problem.code) return statement;
+  // The code of an outdated replica says why it is still there, not why it is outdated.
+  return addCause(problem === statusProblems.OUTDATED ? `${statement}. It stays` : statement, why);
 }
 
 function explainMissingReplica(
@@ -241,20 +267,8 @@ type MissingReplica = NonNullable<NodePlacement['missingReplica']>;
 
 const noReason = { reasonCode: null, reason: null, cause: undefined };
 
-const blockerTitles = {
-  plan: {
-    BLOCKED: 'Removal blocked',
-    FAILED: 'Removal blocked',
-    DEGRADED: 'Planned copy needs review',
-    PENDING: 'Removal pending',
-  },
-  link: {
-    BLOCKED: 'Transfer blocked',
-    FAILED: 'Transfer failed',
-    DEGRADED: 'Transfer needs review',
-    PENDING: 'Transfer pending',
-  },
-};
+const policyAdvice =
+  'Correct the name where the policy is set: in the clusters file, or for a saved policy in the dashboard or with "replicate policy set". This shows the policy and its source';
 
 /** Reports the blocked removals of a cluster, and the warnings about its policy and its planned copies. */
 function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): Problem[] {
@@ -262,7 +276,8 @@ function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): 
     ...policyWarnings.map((message) => ({
       ...describeBlocker(id, { kind: 'DEGRADED', code: 'POLICY_WARNING', message }),
       title: 'Policy needs review',
-      remedy: { commands: [`template-hub replicate policy ${id}`] },
+      summary: message,
+      remedies: [createRemedy(policyAdvice, cliStep('replicate', 'policy', id))],
     })),
     ...blockers
       .filter(({ subject }) => subject === 'plan')
@@ -289,32 +304,29 @@ export function listLinkProblems(
   );
   const paused = visible.flatMap(({ toId: linkTo, paused: isPaused, canResume }) => {
     if (!isPaused) return [];
-    const message = addSentence(
-      `The link to cluster ${linkTo} is paused`,
-      !canResume && 'Check its rules in the clusters file',
-    );
-    const action = {
-      label: 'Resume',
-      mutation: 'resumeLink',
-      input: { fromClusterId: id, toClusterId: linkTo },
-    };
-    const remedy = canResume ? createRemedy(`template-hub link resume ${id} ${linkTo}`, action) : null;
+    const summary = `The link to cluster ${linkTo} is paused`;
+    const resume = mutationStep('resumeLink', { fromClusterId: id, toClusterId: linkTo });
     return {
-      ...describeBlocker(id, { kind: 'BLOCKED', code: 'PAUSED', message, linkTo }),
+      ...describeBlocker(id, { kind: 'BLOCKED', code: 'PAUSED', message: summary, linkTo }),
       title: 'Link paused',
-      remedy,
+      ...(canResume
+        ? { summary, remedies: [createRemedy('Resume', resume)] }
+        : advise(summary, 'Check its rules in the clusters file')),
     };
   });
   const failed = visible.flatMap((link) => listLinkFailures(cluster, link, evaluation));
   const hasFailed = ({ templateId, linkTo, kind }: Blocker) =>
     kind === 'FAILED' && failed.some((other) => other.templateId === templateId && other.linkTo === linkTo);
   const blockers: LinkBlocker[] = [...cluster.blockers.filter((blocker) => !hasFailed(blocker)), ...failed];
-  const blocked = blockers.flatMap(({ failure, ...blocker }) => {
+  const blocked = blockers.flatMap((blocker) => {
     const link = visible.find(({ toId }) => toId === blocker.linkTo);
     if (!link) return [];
-    const retry = failure && planNextAttempt(failure, policy, link);
+    const retry = blocker.failure && planNextAttempt(blocker.failure, policy, link);
     const source = originals.find((original) => original.id === blocker.templateId);
-    const problem = { ...addBlockedTemplate(describeBlocker(id, blocker), source), ...(retry && { retry }) };
+    const problem = {
+      ...addBlockedTemplate(describeBlocker(id, blocker, source), source),
+      ...(retry && { retry }),
+    };
     const found = findings.find((finding) => isCauseOf(finding, problem));
     const isBlocked = (successor: EvaluatedOriginal) =>
       listLinkGaps({ ...evaluation, links: [link] }, (original) => original.id === successor.id).some(
@@ -327,8 +339,6 @@ export function listLinkProblems(
   });
   return [...paused, ...blocked];
 }
-
-type LinkBlocker = Blocker & { readonly failure?: FailedAttempt };
 
 /** Lists the failed transfers and updates that a link still has to make, and that nothing else blocks. */
 function listLinkFailures(
@@ -355,40 +365,6 @@ function listLinkFailures(
     const reason = { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } as const;
     return { ...reason, subject: 'link', kind: 'FAILED', templateId, vmid, linkTo, failure };
   });
-}
-
-/** Describes a blocker of a removal or, if `linkTo` is set, of a transfer. */
-function describeBlocker(
-  clusterId: string,
-  { linkTo, ...blocker }: Omit<Blocker, 'subject' | 'templateId'>,
-): Problem {
-  const subject = linkTo === undefined ? 'plan' : 'link';
-  const ownTitle = blockerTitles[subject][blocker.kind];
-  const { title, discriminator } = identifyCause(blocker.code, blocker, ownTitle);
-  const command =
-    linkTo === undefined
-      ? `template-hub replicate plan --cluster ${clusterId}`
-      : `template-hub link plan --from ${clusterId} --to ${linkTo}`;
-  const needsCheck =
-    linkTo !== undefined && (blocker.code === 'PRIVILEGE_MISSING' || blocker.code === 'NO_ENDPOINT');
-  const check = needsCheck ? [`template-hub link check --from ${clusterId} --to ${linkTo}`] : [];
-  const commands = [...check, command];
-  // Transfers that wait for one cause become one problem, whose remedy then names all their templates.
-  const isShared = linkTo !== undefined && blocker.vmid && discriminator !== blocker.vmid;
-  const run =
-    isShared || blocker.kind === 'FAILED' ? createRunRemedy(clusterId, 'Retry', blocker.vmid) : undefined;
-  // The plan would only repeat the message about one guest.
-  const isComplete = linkTo === undefined && discriminator === blocker.vmid;
-  return createProblem(
-    { ...blocker, clusterId },
-    {
-      ...blocker,
-      subject,
-      title,
-      discriminator: [linkTo, discriminator].filter(Boolean).join('/') || null,
-      remedy: isComplete ? null : { ...run, commands: [...commands, ...(run?.commands ?? [])] },
-    },
-  );
 }
 
 export const placementTopic: Topic = { rules: [listCopyProblems, listPlanProblems] };

@@ -1,4 +1,5 @@
 import type { Problem } from '../../domain/problem.ts';
+import { createRemedy, type RemedyStep } from '../../domain/remedy.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
@@ -29,9 +30,23 @@ export function formatGuest(guest: {
   return `${formatTemplate(guest)} on ${guest.node ?? 'an unknown node'}`;
 }
 
+/** Returns the first words of a name that a person has chosen freely, so that it fits a summary. */
+export function shortenName(name: string): string {
+  return name.split(/\s+/, 8).join(' ');
+}
+
 /** Appends a sentence to a message that may or may not end with a period. */
 export function addSentence(message: string, sentence: string | false | undefined): string {
   return sentence ? `${message.replace(/\.$/, '')}. ${sentence}` : message;
+}
+
+/** Returns the texts of a problem with one remedy. The message includes the advice, because webhooks have no remedies. */
+export function advise(
+  summary: string,
+  advice: string,
+  ...steps: RemedyStep[]
+): Pick<Problem, 'summary' | 'message' | 'remedies'> {
+  return { summary, message: addSentence(summary, advice), remedies: [createRemedy(advice, ...steps)] };
 }
 
 /** Turns the problem of an outdated copy into a note, because the server is about to repair it. */

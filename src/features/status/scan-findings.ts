@@ -1,9 +1,11 @@
 /** The low storages, missing privileges and differences in access that scans have found (see `doctor/monitor.ts`). */
-import { createProblem } from '../../domain/problem.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import { createRemedy, shellStep } from '../../domain/remedy.ts';
 import { nameState } from '../../domain/state-names.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
 import { parseScanFindings, type ScanFinding } from '../doctor/index.ts';
+import { suggestFix } from './explanations.ts';
 import type { ProblemSource } from './problem.ts';
 
 export const readScanFindings: ProblemSource = async ({ prisma }, clusterIds) => {
@@ -13,7 +15,7 @@ export const readScanFindings: ProblemSource = async ({ prisma }, clusterIds) =>
     select: { id: true, scanFindings: true, measures: true },
   });
   return clusters.flatMap(({ id: clusterId, scanFindings, measures }) =>
-    parseScanFindings(scanFindings).map(({ commands = [], ...finding }) =>
+    parseScanFindings(scanFindings).map((finding) =>
       createProblem(
         { ...finding, clusterId },
         {
@@ -21,12 +23,39 @@ export const readScanFindings: ProblemSource = async ({ prisma }, clusterIds) =>
           // A finding that an earlier version has stored may have no title.
           title: finding.title ?? nameState(finding.code),
           message: addUsage(finding, measures),
-          remedy: { commands },
+          ...explainFinding(finding, clusterId),
         },
       ),
     ),
   );
 };
+
+function explainFinding(finding: ScanFinding, clusterId: string): Pick<Problem, 'summary' | 'remedies'> {
+  const { code, cause, subject, severity, vmid, shellSteps = [] } = finding;
+  const steps = shellSteps.map(({ node, command }) => shellStep(node, command));
+  if (code === 'STORAGE_LOW') {
+    const state = severity === 'ERROR' ? 'has reached' : 'is close to';
+    return {
+      summary: `The free space of ${subject} ${state} the reserve at which copies stop`,
+      remedies: [
+        createRemedy('Extend the storage, or list its volumes to find guests to move or delete', ...steps),
+      ],
+    };
+  }
+  if (code === 'PRIVILEGE_MISSING') {
+    const example = cause?.type === 'privileges' ? cause.missing[0]?.privilege : undefined;
+    return {
+      summary: `The Proxmox account lacks ${subject}${example ? `, such as ${example}` : ''}`,
+      remedies: [
+        steps.length > 0 ? createRemedy('Grant the privileges', ...steps) : suggestFix(finding, clusterId),
+      ],
+    };
+  }
+  return {
+    summary: `The replicas of ${vmid ? `template ${vmid}` : 'a template'} do not have the same pool or permissions as their original`,
+    remedies: [createRemedy('Change the permissions in Proxmox, or the policy, as the details say')],
+  };
+}
 
 /** Starts the message about a storage with the figures of the last scan. */
 function addUsage({ cause, nodes = [], message }: ScanFinding, measures: unknown): string {

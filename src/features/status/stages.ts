@@ -1,7 +1,7 @@
 /** Records the stages in `app/` that fail, and reports those that keep failing. */
 import { createProblem } from '../../domain/problem.ts';
 import type { Store } from '../../store/store.ts';
-import type { ProblemSource } from './problem.ts';
+import { advise, type ProblemSource } from './problem.ts';
 
 const consequences = {
   records: 'Scans are only partly recorded and replication cannot be planned',
@@ -60,7 +60,10 @@ export const readFailingStages: ProblemSource = async (store) => {
           subject: 'stages',
           discriminator: stage,
           title: 'Background work failing',
-          message: `${consequence}, because the stage "${stage}" keeps failing. Search Template Hub's log for "A stage failed", and fix or report that error`,
+          ...advise(
+            `${consequence}, because the stage "${stage}" keeps failing`,
+            `Search Template Hub's log for "A stage failed", and fix or report that error`,
+          ),
         },
       ),
     );

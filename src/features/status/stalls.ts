@@ -1,9 +1,9 @@
 /** Reports runs that have stopped making progress, whatever the cause. `jobs/advance.ts` defines progress. */
 import { isCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { createRemedy, mutationStep } from '../../domain/remedy.ts';
 import { finalPhases, readRunWaits, type RunRow, type RunWait, type StepRow } from '../../jobs/index.ts';
 import { inQuietHours, readEvaluation, toPausePolicy, type ReplicationPolicy } from '../placements/index.ts';
-import { createRemedy } from './causes.ts';
 import { addSentence, type ProblemSource } from './problem.ts';
 
 const minuteMs = 60_000;
@@ -33,6 +33,7 @@ export function findStall(facts: StallFacts): Problem | undefined {
   const { id, clusterId, status } = run;
   const step = steps.find(({ phase }) => phase !== 'PLANNED');
   const activity = step && `${step.name} → ${step.targetNode} is in phase ${step.phase}`;
+  const summary = `Run ${id} has made no progress for over an hour`;
   return createProblem(
     { clusterId },
     {
@@ -43,15 +44,18 @@ export function findStall(facts: StallFacts): Problem | undefined {
       discriminator: status === 'QUEUED' ? 'queue' : id,
       title: 'Run stalled',
       message: addSentence(
-        `Run ${id} has made no progress for over an hour`,
+        summary,
         wait?.message ?? activity ?? 'It has started no step. Check that a server is running, and its log',
       ),
-      remedy: createRemedy(`template-hub replicate cancel ${id}`, {
-        label: 'Cancel run',
-        mutation: 'cancelReplicationRun',
-        input: { id: String(id) },
-        isDestructive: true,
-      }),
+      summary,
+      remedies: [
+        {
+          label: 'Cancel run',
+          caution:
+            'This discards its unfinished work. First check that a server is running, and read its log',
+          steps: [mutationStep('cancelReplicationRun', { id: String(id) })],
+        },
+      ],
     },
   );
 }

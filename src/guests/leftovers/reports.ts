@@ -1,6 +1,7 @@
 /** Keeps the reported leftover guests up to date after each scan. */
-import { onNode } from '../../domain/host-commands.ts';
+import { guestTools } from '../../domain/host-commands.ts';
 import { isCode, type ProblemCode } from '../../domain/problem-codes.ts';
+import { createRemedy, shellStep, type Remedy } from '../../domain/remedy.ts';
 import { listOnlineNodes, type ObservedGuest } from '../../inventory/observation.ts';
 import { canListAllTasks } from '../../inventory/proof/history.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
@@ -194,10 +195,11 @@ function formatRemoval({ kind, vmid }: Pick<ObservedGuest, 'kind' | 'vmid'>, loc
   return `${formatUnlockCommand({ kind, vmid }, lock)} && ${tool} destroy ${vmid} --purge --destroy-unreferenced-disks 1`;
 }
 
-/** Returns the command that resolves a `STALE_LOCK` report, with a comment that says where to run it. */
-export function formatLockRemedy({ kind, vmid, node, role, halfMade }: LeftoverGuestRow): string {
-  const command = halfMade
-    ? formatRemoval({ kind: kind === 'QEMU' ? 'qemu' : 'lxc', vmid }, role === 'REPLICA' ? 'clone' : 'create')
-    : `${kind === 'QEMU' ? 'qm' : 'pct'} unlock ${vmid}`;
-  return onNode(node, command);
+/** Returns what resolves a `STALE_LOCK` report. A removal checks the lock first, because the VMID may be reused. */
+export function createLockRemedy({ kind, vmid, node, role, halfMade }: LeftoverGuestRow): Remedy {
+  if (!halfMade)
+    return createRemedy('Unlock the guest', shellStep(node, `${guestTools[kind]} unlock ${vmid}`));
+  const lock = role === 'REPLICA' ? 'clone' : 'create';
+  const command = formatRemoval({ kind: kind === 'QEMU' ? 'qemu' : 'lxc', vmid }, lock);
+  return createRemedy('Delete the unfinished guest', { ...shellStep(node, command), isDestructive: true });
 }

@@ -81,7 +81,7 @@ async function checkOnce(
   if ((await chooseNextAction(context, checks)) === 'retry') return 'retry';
 
   const hasFix = checks.some(
-    ({ code, remedy }) => code === 'FORMAT_NOT_CONVERTIBLE' && remedy?.commands.length,
+    ({ code, commands }) => code === 'FORMAT_NOT_CONVERTIBLE' && commands.length > 0,
   );
   const exclude = await chooseExclusions(context, placements, { canExclude, hasFix });
   if (exclude === 'retry') return 'retry';

@@ -1,6 +1,5 @@
 /** Chooses the node, storages, pool and VMIDs of a build, and lists the privileges that the build needs. */
 import type { ProblemCode } from '../../../domain/problem-codes.ts';
-import type { Problem } from '../../../domain/problem.ts';
 import { isTrusted, type TrustRule } from '../../../domain/trust.ts';
 import {
   checkNode,
@@ -20,7 +19,7 @@ import type { ClusterObservation, ObservedStorage } from '../../../inventory/obs
 import { quoteShell } from '../../../lib/shell.ts';
 import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import { reportOn, type PrivilegeRequirement } from '../../doctor/index.ts';
+import { reportOn, type PrivilegeRequirement, type Finding } from '../../doctor/index.ts';
 import { needsCustomization, type ImageSource } from '../../families/index.ts';
 import { findNodeExclusion, getTargetStorage, type ReplicationPolicy } from '../../placements/index.ts';
 import { createRecipe } from '../recipe.ts';
@@ -52,9 +51,9 @@ export interface PlacementInput {
 }
 
 /** `checks` lists the host resources that the node lacks, and the nodes that will not get the template. */
-type PlacementResult = { placement: BuildPlacement; checks: Problem[] } | { failure: Problem };
+type PlacementResult = { placement: BuildPlacement; checks: Finding[] } | { failure: Finding };
 
-function fail(code: ProblemCode, message: string, commands?: string[]): { failure: Problem } {
+function fail(code: ProblemCode, message: string, commands?: string[]): { failure: Finding } {
   return { failure: report.fail(code, message, commands) };
 }
 

@@ -1,5 +1,4 @@
 /** The rules that find what would make future work fail. They are applied to every scan. */
-import { onNode } from '../../../domain/host-commands.ts';
 import { getReserveBytes } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
 import { quoteShell } from '../../../lib/shell.ts';
@@ -54,7 +53,7 @@ export function findLowStorages(
       title: isFull ? 'Storage full' : 'Storage almost full',
       message: `Copies stop at its ${reserve}% reserve${risk}. Extend it, or list its volumes to find guests to move or delete`,
       nodes,
-      commands: (low[0]?.shared ? nodes.slice(0, 1) : nodes).map((node) => onNode(node, list)),
+      shellSteps: (low[0]?.shared ? nodes.slice(0, 1) : nodes).map((node) => ({ node, command: list })),
     };
   });
 }

@@ -78,7 +78,7 @@ const ClusterFinding = builder.objectRef<CheckResult>('ClusterFinding').implemen
     commands: t.stringList({
       description:
         'Commands that fix the problem. Run `pveum` commands on a cluster node and `template-hub` commands on the Template Hub host.',
-      resolve: ({ remedy }) => remedy?.commands ?? [],
+      resolve: ({ commands }) => commands,
     }),
   }),
 });

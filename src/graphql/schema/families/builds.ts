@@ -213,7 +213,7 @@ const BuildCheckRef = builder.objectRef<Problem>('BuildPrecondition').implement(
     message: t.exposeString('message', { description: 'Description of the problem.' }),
     commands: t.stringList({
       description: 'Commands that fix the problem. Run them on a Proxmox node.',
-      resolve: ({ remedy }) => remedy?.commands ?? [],
+      resolve: ({ commands }) => commands,
     }),
   }),
 });

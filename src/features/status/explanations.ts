@@ -1,0 +1,109 @@
+/** Says in a few words why work failed or is blocked. Stored reasons may quote Proxmox, so summaries use their codes. */
+import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
+import type { Cause } from '../../domain/reason.ts';
+import { localStep, type Remedy } from '../../domain/remedy.ts';
+import { addSentence } from './problem.ts';
+
+/** A clause that follows "because", and what must be done before another attempt can succeed. */
+type Explanation = readonly [cause: string, fix?: string];
+
+const noSpace: Explanation = ['a storage lacks space', 'free space on the storage, or extend it'];
+const noPrivilege: Explanation = ['the Proxmox account lacks a privilege', 'grant the missing privilege'];
+const inactiveStorage: Explanation = ['a storage is not available', 'activate the storage in Proxmox'];
+const nodeDown: Explanation = ['a node does not answer', 'bring the node back online'];
+const clusterDown: Explanation = ['a cluster does not answer', 'restore the connection'];
+
+const explanations: Partial<Record<ProblemCode, Explanation>> = {
+  // Clusters and nodes
+  UNREACHABLE: clusterDown,
+  CLUSTER_UNREACHABLE: clusterDown,
+  TIMEOUT: ['Proxmox did not answer in time'],
+  SERVER_ERROR: ['Proxmox reported an error'],
+  SAME_CLUSTER: ['the clusters file has two entries for one cluster', 'remove one of the entries'],
+  NO_QUORUM: ['the cluster has no quorum', 'bring its nodes back online'],
+  NODE_OFFLINE: nodeDown,
+  NODE_UNREACHABLE: nodeDown,
+  NODE_IN_MAINTENANCE: ['the node is in maintenance', 'end the maintenance'],
+  SSH_BROKEN: ['SSH between the nodes does not work', 'repair SSH between the nodes'],
+  BRIDGE_MISSING: ['the target lacks a network bridge', 'create the bridge'],
+  // Access
+  FORBIDDEN: noPrivilege,
+  PRIVILEGE_MISSING: noPrivilege,
+  NO_GUESTS_VISIBLE: ['the Proxmox account sees no guests', 'restore its permissions'],
+  POOL_NOT_FOUND: ['a pool does not exist', 'create the pool in Proxmox'],
+  // Storages
+  NO_SPACE: noSpace,
+  NO_SPACE_ON_SOURCE: noSpace,
+  STORAGE_FULL: noSpace,
+  OVERCOMMITTED: ['a thin pool would be overcommitted', "extend the pool, or raise the policy's limit"],
+  STORAGE_INACTIVE: inactiveStorage,
+  STORAGE_UNAVAILABLE: inactiveStorage,
+  NO_STORAGE: ['no storage is suitable', 'add or choose a storage that can hold the disks'],
+  FORMAT_NOT_CONVERTIBLE: ['Proxmox cannot move its disks between these types of storage'],
+  // Guests and tasks
+  NO_FREE_VMID: ['no VMID is free', 'widen the range of VMIDs'],
+  LOCKED: ['a guest is locked'],
+  SOURCE_LOCKED: ['the original is locked', 'wait for its task, or unlock it as the details say'],
+  STALE_LOCK: ['an interrupted task left a guest locked', 'run the command in the details to unlock it'],
+  SOURCE_UNAVAILABLE: ['the original cannot be read', 'bring its node and storage back online'],
+  PROTECTED: ['the guest is protected', 'turn off its protection in Proxmox'],
+  HA_MANAGED: ['the guest is managed by HA'],
+  BEING_CLONED: ['it is still being cloned'],
+  BEING_COPIED: ['it is being copied'],
+  IN_GRACE_PERIOD: ['its grace period has not ended'],
+  SUCCESSOR_NOT_READY: ['its successor is not ready'],
+  COPY_MODIFIED: ['a copy was edited by hand', 'discard or adopt the edits'],
+  ON_DEMAND: ['the policy copies only on request'],
+  OUTDATED_KEPT: ['the policy keeps outdated replicas'],
+  TASK_FAILED: ['a Proxmox task ended with an error'],
+  MIGRATION_ABORTED: ['Proxmox aborted the migration'],
+  INTERRUPTED: ['a Proxmox task was interrupted'],
+  // Builds
+  MIRROR_UNREACHABLE: ['the mirror does not answer'],
+  IMAGE_NOT_FOUND: ['the mirror has no matching image', "correct the family's source"],
+  IMAGE_REVOKED: ['the newest image was revoked', 'wait for a newer image'],
+  SIGNATURE_INVALID: ["the image's signature is not valid"],
+  KVM_UNAVAILABLE: ['the node has no hardware virtualization'],
+  CUSTOMIZATION_FAILED: ['the image could not be customized'],
+  BOOT_TEST_FAILED: ['the image did not pass its boot test'],
+};
+
+/** A reason without its message. `code` may come from the database. */
+interface Coded {
+  readonly code: string | null;
+  readonly cause?: Cause;
+}
+
+function findExplanation({ code }: Coded): Explanation | undefined {
+  return explanations[parseProblemCode(code ?? '')];
+}
+
+/** Completes a summary, such as `Run 7 failed`, with its cause. Adds at most 12 words. */
+export function addCause(statement: string, reason: Coded): string {
+  const { cause } = reason;
+  const [clause] = findExplanation(reason) ?? [];
+  if (clause === undefined) return addSentence(statement, 'The details say why');
+  const sentence = `${statement}, because ${clause}`;
+  if (cause?.type !== 'storage' && cause?.type !== 'inactive-storage') return sentence;
+  return `${sentence} (${cause.storage}${cause.node ? ` on ${cause.node}` : ''})`;
+}
+
+/** Returns what removes a cause. For a missing privilege, the doctor prints the commands. */
+export function suggestFix(reason: Coded, clusterId: string): Remedy {
+  const explanation = findExplanation(reason);
+  if (explanation === noPrivilege) {
+    const doctor = localStep('doctor', '--cluster', reason.cause?.clusterId ?? clusterId);
+    return { label: 'Grant the privileges with the commands that the doctor prints', steps: [doctor] };
+  }
+  const fix = explanation?.[1] ?? 'remove the cause that the details name';
+  return { label: fix.charAt(0).toUpperCase() + fix.slice(1), steps: [] };
+}
+
+/** Adds what must be done first, if that is known, to a remedy that tries the work again. */
+export function requireFix(retry: Remedy, reason: Coded, clusterId: string): Remedy {
+  const [, fix] = findExplanation(reason) ?? [];
+  if (fix === undefined) return retry;
+  const { label, steps } = suggestFix(reason, clusterId);
+  if (steps.length > 0) return { ...retry, label: `${label}, then retry`, steps: [...steps, ...retry.steps] };
+  return { ...retry, caution: addSentence(`First ${fix}`, retry.caution) };
+}
