@@ -25,9 +25,9 @@ export function formatConfigPath({ node, kind, vmid }: Guest): string {
   return `/etc/pve/nodes/${node}/${kind === 'LXC' ? 'lxc' : 'qemu-server'}/${vmid}.conf`;
 }
 
-/** Returns the command, to be run on the node `host`, that makes Proxmox forget a guest. It touches no disk. */
-export function formatSetAsideCommand(guest: Guest, host: string): string {
-  return onNode(host, `mv ${quoteShell(formatConfigPath(guest))} /root/`);
+/** Returns the command, for any node, that makes Proxmox forget a guest. It touches no disk. */
+export function formatSetAsideCommand(guest: Guest): string {
+  return `mv ${quoteShell(formatConfigPath(guest))} /root/`;
 }
 
 /** Returns the command that moves a stopped guest to the node `target`. */

@@ -7,7 +7,16 @@ const clusterId = z.string().optional();
 
 export const causeSchema = z.discriminatedUnion('type', [
   /** A storage without enough space. A shared storage has no node. */
-  z.object({ type: z.literal('storage'), clusterId, storage: z.string(), node: z.string().optional() }),
+  z.object({
+    type: z.literal('storage'),
+    clusterId,
+    storage: z.string(),
+    node: z.string().optional(),
+    /** The percentage of its capacity that must be free. Default: the policy's reserve. */
+    neededPercent: z.number().optional(),
+    /** The bytes that must be free in addition, if they are known. */
+    neededBytes: z.number().optional(),
+  }),
   /** A storage that is not active on a node. */
   z.object({ type: z.literal('inactive-storage'), clusterId, storage: z.string(), node: z.string() }),
   /** Privileges that the cluster's account lacks. */

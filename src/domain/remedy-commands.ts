@@ -46,12 +46,17 @@ function listArguments<Name extends keyof RemedyInputs>(step: {
 
 /**
  * VMIDs are reused, and a command may be run long after it was printed. So nothing happens unless the configuration
- * file is still the one that was scanned. Unprotecting changes that file, so one check guards both commands.
+ * file is still the one that was scanned.
  */
+function formatGuard(guest: ScannedGuest): string {
+  return `echo ${quoteShell(`${guest.configDigest}  ${formatConfigPath(guest)}`)} | sha1sum -c`;
+}
+
+/** Unprotecting changes the configuration file, so one check guards both commands. */
 function formatGuardedDestroy(guest: ScannedGuest, unprotect = false): string {
   const tool = guestTools[guest.kind];
   return [
-    `echo ${quoteShell(`${guest.configDigest}  ${formatConfigPath(guest)}`)} | sha1sum -c`,
+    formatGuard(guest),
     ...(unprotect ? [`${tool} set ${guest.vmid} --protection 0`] : []),
     `${tool} destroy ${guest.vmid}`,
   ].join(' && ');
@@ -59,7 +64,8 @@ function formatGuardedDestroy(guest: ScannedGuest, unprotect = false): string {
 
 /** Returns the command of a step, without saying where it runs. */
 export function formatStep(step: RemedyStep): string {
-  if (step.kind === 'SHELL') return step.command;
+  if (step.kind === 'SHELL')
+    return step.guard ? `${formatGuard(step.guard)} && ${step.command}` : step.command;
   if (step.kind === 'DESTROY') return formatGuardedDestroy(step.guest, step.unprotect);
   const args = step.kind === 'CLI' ? step.args : listArguments(step);
   return ['template-hub', ...args.map((argument) => quoteShell(String(argument)))].join(' ');

@@ -3,7 +3,6 @@
 /** The GraphQL mutations that remedies use, each with the value of its `input` argument. */
 export interface RemedyInputs {
   adoptTemplate: { clusterId: string; vmid: number; asOriginal?: boolean };
-  /** Without VMIDs, it approves all removals in the cluster. */
   approveRemovals: { clusterId: string; vmids: readonly number[] };
   buildFamily: { family: string; force?: boolean };
   cancelReplicationRun: { id: string };
@@ -36,12 +35,26 @@ export interface ScannedGuest {
   readonly configDigest: string;
 }
 
+/** Returns undefined for a record whose current configuration no scan has read, such as an imported one. */
+export function toScannedGuest({
+  node,
+  kind,
+  vmid,
+  configDigest,
+}: Pick<ScannedGuest, 'kind' | 'vmid'> & Record<'node' | 'configDigest', string | null>):
+  | ScannedGuest
+  | undefined {
+  return node && configDigest ? { node, kind, vmid, configDigest } : undefined;
+}
+
 /** A `template-hub` command that no button replaces. `args` are unquoted and exclude the program's name. */
 interface CliStep {
   readonly kind: 'CLI';
   readonly args: readonly (string | number)[];
   /** Whether it needs the server's files, so that it has no `--server`. */
   readonly isLocal?: boolean;
+  /** The templates that it deletes. */
+  readonly removes?: RemedyInputs['removeReplicas'];
 }
 
 /** Deletes a guest in Proxmox, unless its configuration has changed since the scan. */
@@ -55,6 +68,8 @@ interface DestroyStep {
 interface ShellStep {
   readonly kind: 'SHELL';
   readonly command: string;
+  /** Makes the command run only if this guest's configuration is unchanged since the scan. */
+  readonly guard?: ScannedGuest;
   /** Null if any node of the cluster will do. */
   readonly node: string | null;
   /** Set only for a cluster other than the problem's. */

@@ -229,6 +229,7 @@ async function writeTags(
   // Use the same format as a scan.
   return {
     tags: tags.toSorted().join(';'),
+    ...(changes.length > 0 && { configDigest: null }),
     ...(isRenamed && { name: name.regular, assignedName: name.assigned }),
   };
 }

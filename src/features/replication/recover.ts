@@ -1,6 +1,7 @@
 import assert from 'node:assert';
 /** Checks a request to recover an original against the cluster, and queues its run. */
 import { z } from 'zod';
+import { listCommands } from '../../domain/remedy-commands.ts';
 import { getTemplateRole, whereRole } from '../../domain/template-role.ts';
 import { createSpaceLedger, isVmidFree, readCopyHistory, toNewStep } from '../../guests/index.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
@@ -173,11 +174,14 @@ async function checkOriginalOnline(
     requested.some((image) => image.original.name === name && (vmid ?? image.original.vmid) !== original.vmid)
   )
     return;
-  const { finding, commands } = adviseOnOfflineOriginal(original, {
+  const { finding, steps } = adviseOnOfflineOriginal(original, {
     templates,
     onlineNodes: listOnlineNodes(observation),
     policy: await readPolicy(engine, cluster.id),
   });
+  // A refusal is read at once, so it prints the plain commands.
+  const plain = steps.map((step) => ({ ...step, guard: undefined }));
+  const commands = listCommands({ remedies: [{ label: lostNodeCondition, steps: plain }] });
   const otherwise =
     commands.length > 0
       ? `${lostNodeCondition}, move the original's configuration file`

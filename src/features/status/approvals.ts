@@ -1,18 +1,17 @@
 /** Reports the removals that wait for an administrator. Each remedy approves only those of its own problem. */
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
-import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import type { Remedy } from '../../domain/remedy.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
-import { findConfirmationError } from '../../guests/index.ts';
-import type { KeptImage } from '../../inventory/kept-images.ts';
 import { readLostName } from '../../inventory/lineage/adoption.ts';
 import { parseProfile } from '../../inventory/lineage/profile.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { readEvaluation } from '../placements/index.ts';
-import { findRecoveryBlocker } from '../replication/index.ts';
-import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
-import { readImagesOf, suggestAdoption, suggestRecovery, type RecoveryAdvice } from './recoveries.ts';
+import { formatGuest, type ProblemSource } from './problem.ts';
+import { readImagesOf, suggestRecovery } from './recoveries.ts';
+import { adoptAsOriginal, createRemovalStep } from './template-remedies.ts';
 
 const common = { kind: 'PENDING_APPROVAL', subject: 'removals', title: 'Removal needs approval' } as const;
 
@@ -25,13 +24,10 @@ export const readPendingApprovals: ProblemSource = async (store, clusterIds, clo
   });
   if (waiting.length === 0) return [];
   const evaluation = await readEvaluation({ store, clock });
-  const recoverable = (await readImagesOf(prisma, waiting)).filter(
-    (image) => !findRecoveryBlocker(image, evaluation),
-  );
   const doubtful = waiting.filter(({ reasonCode }) => isCode(reasonCode, 'MAY_BE_NEWER'));
   const others = waiting
     .filter((removal) => !doubtful.includes(removal))
-    .flatMap((removal) => describeApproval(removal, waiting, recoverable));
+    .flatMap((removal) => describeApproval(removal, waiting));
   if (doubtful.length === 0) return others;
   const rows = await prisma.template.findMany({
     where: { state: { not: 'MISSING' } },
@@ -50,63 +46,44 @@ export const readPendingApprovals: ProblemSource = async (store, clusterIds, clo
   return [...others, ...[...builds.values()].flatMap((copies) => describeKeptImage(copies, rows, recover))];
 };
 
-function describeApproval(
-  removal: PendingRemoval,
-  waiting: readonly PendingRemoval[],
-  recoverable: readonly KeptImage[],
-): Problem | [] {
-  const { clusterId, vmid, reasonCode: code, reason } = removal;
+function describeApproval(removal: PendingRemoval, waiting: readonly PendingRemoval[]): Problem | [] {
+  const { clusterId, reasonCode: code, reason } = removal;
   if (code === null) return [];
-  const inCluster = waiting.filter((other) => other.clusterId === clusterId);
-  const alike = inCluster.flatMap((other) => (other.reasonCode === code ? other.vmid : []));
-  const names = recoverable
-    .filter(({ copies }) => copies.every((copy) => copy.clusterId === clusterId && alike.includes(copy.vmid)))
-    .map(({ original }) => original.name);
-  const caution =
-    names.length === 0
-      ? undefined
-      : `The approval covers the last copies of an image of ${[...new Set(names)].join(', ')}. If you need that image, recover it first`;
+  const alike = waiting.filter((other) => other.clusterId === clusterId && other.reasonCode === code);
   return createProblem(removal, {
     ...common,
     code: parseProblemCode(code),
     discriminator: null,
-    message: addSentence(`${formatGuest(removal)} has not been removed yet: ${reason ?? code}`, caution),
-    remedy: {
-      commands: [formatCommand(clusterId, alike.length === inCluster.length ? [] : alike)],
-      ...offerAction(clusterId, [vmid], inCluster.length),
-    },
+    summary: `${formatGuest(removal)} is due for removal, but stays until an administrator approves`,
+    message: `${formatGuest(removal)} has not been removed yet: ${reason ?? code}`,
+    remedies: [createApproval(clusterId, alike)],
   });
 }
 
 function describeKeptImage(
   copies: readonly TemplateRow[],
   rows: readonly TemplateRow[],
-  recover: (copy: TemplateRow) => RecoveryAdvice | undefined,
+  recover: (copy: TemplateRow) => Remedy | undefined,
 ): Problem | [] {
   const [first] = copies;
   if (!first?.clusterId) return [];
   const { clusterId, state, sourceVmid } = first;
-  const vmids = copies.map(({ vmid }) => vmid);
   const source = rows.find((row) => row.clusterId === clusterId && row.vmid === sourceVmid);
   const replacement = state === 'OUTDATED' && source ? formatGuest(source) : 'The next version';
   const adoptable = findAdoptableCopy(rows.filter((row) => getBuildKey(row) === getBuildKey(first)));
   const wayBack =
-    recover(adoptable ?? first) ?? (adoptable && suggestAdoption(adoptable, readLostName(adoptable)));
+    recover(adoptable ?? first) ?? (adoptable && adoptAsOriginal(adoptable, readLostName(adoptable)));
+  const summary = `${replacement} may be an older backup or lack a disk, so the previous image of ${readLostName(first)} is kept`;
+  const approval = createApproval(clusterId, copies);
   return createProblem(
     { ...first, nodes: [...new Set(copies.flatMap(({ node }) => node ?? []))] },
     {
       ...common,
       code: 'MAY_BE_NEWER',
       discriminator: getBuildKey(first),
-      message: addSentence(
-        `${replacement} may be an older backup or lack a disk, so the previous image of ${readLostName(first)} is kept in ${copies.map(formatGuest).join(', ')}. If you no longer need that image, approve the removal of these last copies`,
-        wayBack && `To return to it, ${wayBack.advice}`,
-      ),
-      remedy: {
-        commands: [formatCommand(clusterId, vmids)],
-        ...offerAction(clusterId, vmids, vmids.length),
-        ...(wayBack && { alternative: wayBack.remedy }),
-      },
+      summary,
+      message: `${summary} in ${copies.map(formatGuest).join(', ')}`,
+      remedies: wayBack ? [{ ...wayBack, displacesOriginal: true }, approval] : [approval],
     },
   );
 }
@@ -123,14 +100,8 @@ function findAdoptableCopy(templates: readonly TemplateRow[]): TemplateRow | und
   return intact.find(({ sourceProfile }) => parseProfile(sourceProfile)?.clusterId === undefined);
 }
 
-/** Without VMIDs, the command approves all removals in the cluster. */
-function formatCommand(clusterId: string, vmids: readonly number[]): string {
-  return ['template-hub removal approve', ...vmids, '--cluster', clusterId].join(' ');
-}
-
-/** A large removal needs a typed confirmation, which an action must not supply. */
-function offerAction(clusterId: string, vmids: readonly number[], count: number): Pick<Remedy, 'action'> {
-  if (findConfirmationError({ count, name: clusterId, confirm: undefined })) return {};
-  const input = { clusterId, vmids };
-  return { action: { label: 'Approve removal', mutation: 'approveRemovals', input, isDestructive: true } };
+function createApproval(clusterId: string, guests: readonly { vmid: number }[]): Remedy {
+  const vmids = guests.map(({ vmid }) => vmid);
+  const steps = [createRemovalStep('approveRemovals', clusterId, vmids)];
+  return { label: 'Approve removal', caution: `It removes ${vmids.join(', ')}`, steps };
 }

@@ -1,6 +1,6 @@
 /** Reports the copies whose first boot device is an empty CD drive, although their original has an ISO image in it. */
-import { onNode } from '../../domain/host-commands.ts';
 import { createProblem } from '../../domain/problem.ts';
+import { createRemedy, shellStep } from '../../domain/remedy.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import type { ProblemSource } from './problem.ts';
 
@@ -25,6 +25,7 @@ export const readEmptyBootDrives: ProblemSource = async ({ prisma }, clusterIds)
         );
         if (copies.length === 0) return [];
         const nodes = [...new Set(copies.map(({ node }) => node))].sort();
+        const insertions = copies.map(({ vmid, node }) => shellStep(node, `qm set ${vmid} ${option}`));
         return createProblem(
           { clusterId, nodes },
           {
@@ -34,8 +35,12 @@ export const readEmptyBootDrives: ProblemSource = async ({ prisma }, clusterIds)
             subject: 'templates',
             discriminator: original.id,
             title: 'Boot ISO missing',
-            message: `${name} boots from ${bootIso}, but its copies on ${nodes.join(', ')} have an empty drive. Upload the same file there and insert it, or eject it from the original if it is not needed`,
-            remedy: { commands: copies.map(({ vmid, node }) => onNode(node, `qm set ${vmid} ${option}`)) },
+            summary: `${name} boots from ${bootIso}, but the drive is empty in ${copies.length} of its copies`,
+            message: `${name} boots from ${bootIso}, but its copies on ${nodes.join(', ')} have an empty drive`,
+            remedies: [
+              createRemedy('Upload the same file to their nodes, and insert it', ...insertions),
+              createRemedy('Eject it from the original if it is not needed'),
+            ],
           },
         );
       });

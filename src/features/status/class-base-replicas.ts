@@ -32,14 +32,16 @@ export const readClassBaseReplicas: ProblemSource = async ({ prisma }, clusterId
       .filter(({ clusterId, sourceVmid }) => clusterId === base.clusterId && sourceVmid === base.vmid)
       .sort((a, b) => a.vmid - b.vmid);
     if (replicas.length === 0) return [];
+    const finding = `${formatGuest(base)} is now a class base template, so no run updates or removes its replicas`;
     return createProblem(base, {
       kind: 'DUPLICATED',
       severity: 'WARNING',
       code: 'CLASS_BASE_REPLICATED',
       subject: 'templates',
       title: 'Replicas of a class base',
-      message: `${formatGuest(base)} is now a class base template, so no run updates or removes its replicas: ${replicas.map(formatGuest).join(', ')}. Remove them unless something clones them`,
-      remedy: createRemoveRemedy(base.clusterId, replicas),
+      summary: `${finding}. Remove them unless something clones them`,
+      message: `${finding}: ${replicas.map(formatGuest).join(', ')}. Remove them unless something clones them`,
+      remedies: [createRemoveRemedy('Remove replicas', replicas)],
     });
   });
 };

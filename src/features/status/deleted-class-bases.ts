@@ -1,6 +1,7 @@
 /** Notes the bases that deleted classes have left behind. They are harmless, but take up space. */
 import { whereOfDeletedClass } from '../../domain/class-deletion.ts';
 import { createProblem } from '../../domain/problem.ts';
+import { createRemedy } from '../../domain/remedy.ts';
 import { isPublished } from '../../inventory/lineage/publication.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
@@ -22,7 +23,9 @@ export const readDeletedClassBases: ProblemSource = async ({ prisma }, clusterId
       code: 'BASE_OF_DELETED_CLASS',
       subject: 'templates',
       title: 'Base of a deleted class',
-      message: `${formatGuest(base)} is a base of the deleted class ${JSON.stringify(owner.name)}, so no lookup returns it and nothing copies it. You can delete it in Proxmox${alternatives}`,
+      summary: `${formatGuest(base)} is a base of a deleted class, so no lookup returns it and nothing copies it`,
+      message: `${formatGuest(base)} is a base of the deleted class ${JSON.stringify(owner.name)}, so no lookup returns it and nothing copies it`,
+      remedies: [createRemedy(`You can delete it in Proxmox${alternatives}`)],
     });
   });
 };

@@ -1,16 +1,15 @@
 /** Advises on an original that Template Hub built and that is lost or damaged. */
-import type { Problem, Remedy } from '../../domain/problem.ts';
+import type { Problem } from '../../domain/problem.ts';
+import { createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
 import { latestChannel, type Evaluation } from '../placements/index.ts';
-import { createRemedy } from './causes.ts';
 
-/** What to do about a problem. `advice` is a sentence without a final period. */
-export interface Suggestion extends Partial<Pick<Problem, 'severity' | 'remedy'>> {
-  readonly advice?: string;
+/** What to do about a problem. `note` is a sentence for its summary, without a final period. */
+export interface Suggestion extends Partial<Pick<Problem, 'severity' | 'remedies'>> {
+  readonly note?: string;
 }
 
 export function createBuildRemedy(family: string): Remedy {
-  const action = { label: 'Build again', mutation: 'buildFamily', input: { family } };
-  return createRemedy(`template-hub family build ${family}`, action);
+  return createRemedy('Build again', mutationStep('buildFamily', { family }));
 }
 
 /**
@@ -34,16 +33,12 @@ export function suggestForLostBuild(
     ),
   );
   if (channels.length === 0)
-    return {
-      severity: 'INFO',
-      advice: 'No channel needs this version, so even its last copies can be deleted',
-      remedy: cleanup,
-    };
+    return { severity: 'INFO', note: 'No channel needs this version', remedies: [cleanup] };
   const family = channels.find(({ name }) => name === latestChannel)?.family;
   if (family?.buildCluster === undefined || family.dormant) return undefined;
   return {
     severity: 'INFO',
-    advice: 'The next check builds the image again',
-    remedy: createBuildRemedy(family.name),
+    note: 'The next check builds the image again',
+    remedies: [createBuildRemedy(family.name)],
   };
 }

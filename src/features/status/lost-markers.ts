@@ -1,5 +1,6 @@
 /** Reports the copies whose notes were overwritten. Template Hub deletes no copy without its marker, so a person must. */
 import { createProblem } from '../../domain/problem.ts';
+import { createRemedy } from '../../domain/remedy.ts';
 import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 import { createDeleteRemedy } from './template-remedies.ts';
@@ -13,18 +14,17 @@ export const readLostMarkers: ProblemSource = async (store, clusterIds, clock) =
   const { clusters } = await readEvaluation({ store, clock });
   const disposable = new Set(clusters.flatMap(listDisposableIds));
   return copies.map((copy) => {
-    const isDisposable = disposable.has(copy.id);
-    const advice = isDisposable
-      ? 'Another template has replaced it, so delete it in Proxmox. It may be the last copy of its image, so clone it first if you need that'
-      : 'Put the notes back, or delete it in Proxmox once it is no longer needed';
+    const remedy = disposable.has(copy.id)
+      ? createDeleteRemedy('Delete it, because another template has replaced it', [copy])
+      : createRemedy('Put the notes back, or delete it in Proxmox once it is no longer needed');
     return createProblem(copy, {
       kind: 'DEGRADED',
       severity: 'WARNING',
       code: 'MARKER_LOST',
       subject: 'templates',
       title: 'Notes overwritten',
-      message: `${formatGuest(copy)} has lost the marker in its notes, so Template Hub will never delete it. ${advice}`,
-      ...(isDisposable && { remedy: createDeleteRemedy(copy) }),
+      summary: `${formatGuest(copy)} has lost the marker in its notes, so Template Hub will never delete it`,
+      remedies: [remedy],
     });
   });
 };

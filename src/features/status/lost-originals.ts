@@ -1,5 +1,6 @@
 /** Reports the replicas whose original was deleted and has not been rebuilt. */
-import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import { createRemedy } from '../../domain/remedy.ts';
 import {
   getTemplateRole,
   roleColumns,
@@ -24,8 +25,8 @@ import {
 } from '../placements/index.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
-import { readImagesOf, suggestAdoption, suggestRecovery } from './recoveries.ts';
-import { createRemoveRemedy } from './template-remedies.ts';
+import { readImagesOf, suggestRecovery } from './recoveries.ts';
+import { adoptAsOriginal, createRemoveRemedy } from './template-remedies.ts';
 
 const orphanColumns = {
   ...profileColumns,
@@ -38,6 +39,7 @@ const orphanColumns = {
   sourceVmid: true,
   sourceGeneration: true,
   hasLostMarker: true,
+  configDigest: true,
   integrity: true,
   versionId: true,
 } as const;
@@ -141,10 +143,12 @@ async function readPassedOver({ prisma }: Store, orphans: readonly Orphan[]): Pr
 function postponeWarning(problem: Problem, replicas: readonly Orphan[], now: number): Problem {
   if (problem.severity !== 'WARNING' || !replicas.every((row) => isInWaitingPeriod(row, now))) return problem;
   const start = Math.min(...replicas.map(({ orphanedAt }) => orphanedAt?.getTime() ?? now));
+  const note = 'If a rebuild is under way, you need not do anything';
   return {
     ...problem,
     severity: 'INFO',
-    message: addSentence(problem.message, 'If a rebuild is under way, you need not do anything'),
+    summary: addSentence(problem.summary, note),
+    message: addSentence(problem.message, note),
     waiting: { until: start + waitingPeriodMs, replicaCount: replicas.length },
   };
 }
@@ -153,15 +157,13 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
   const { first, replicas, name, failedSuccessor } = build;
   const isReleased = facts.released.has(first.buildId);
   const original = first.sourceVmid === null ? name : `${name} (${first.sourceVmid})`;
-  const note = isReleased ? undefined : explainRoutine(build, facts);
-  const { advice, ...suggestion } = note
-    ? { advice: note, severity: 'INFO' as const }
-    : suggestRemedy(build, facts);
-  const sentences = [note ? undefined : failedSuccessor?.explanation, advice].flatMap((text) =>
-    text ? `. ${text}` : [],
-  );
-  const remains = replicas.map(formatGuest).join(', ');
-  const problem = createProblem(
+  const routine = isReleased ? undefined : explainRoutine(build, facts);
+  const { note = failedSuccessor?.explanation, ...suggestion }: Suggestion = routine
+    ? { note: routine, severity: 'INFO' }
+    : suggestRemedies(build, facts);
+  const count = replicas.length === 1 ? '1 replica remains' : `${replicas.length} replicas remain`;
+  const details = `Original ${original} was deleted, so no more copies can be created. Its image remains in ${replicas.map(formatGuest).join(', ')}`;
+  return createProblem(
     { ...first, nodes: [...new Set(replicas.flatMap(({ node }) => node ?? []))] },
     {
       discriminator: first.buildId ?? first.sourceVmid,
@@ -170,15 +172,11 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
       severity: isReleased ? 'ERROR' : 'WARNING',
       subject: 'templates',
       title: 'Original deleted',
-      message: `Original ${original} was deleted, so no more copies can be created. Its image remains in ${remains}${sentences.join('')}`,
+      summary: addSentence(`${original} was deleted, and ${count}`, note),
+      message: addSentence(details, note ?? suggestAutomaticRemoval(build, facts)),
       ...suggestion,
     },
   );
-  const recovery = problem.remedy?.recovery;
-  if (!recovery) return problem;
-  const state = failedSuccessor?.explanation ?? 'only copies of it remain';
-  const choice = recovery.from === undefined ? ', or an earlier image if this one was bad' : ' from a copy';
-  return { ...problem, summary: `${original} was deleted, and ${state}. You can recover it${choice}.` };
 }
 
 /** Says what will happen to the replicas without anyone acting. Returns undefined if a person must decide. */
@@ -209,55 +207,37 @@ function explainRoutine(
     : undefined;
 }
 
-function suggestRemedy(build: LostBuild, facts: Facts): Suggestion {
+function suggestRemedies(build: LostBuild, facts: Facts): Suggestion {
   const { first, replicas, failedSuccessor } = build;
-  const { evaluation, originals, released, revoked } = facts;
+  const { evaluation, originals, revoked } = facts;
   // Another cluster has the original. An adopted replica of its link copy would stop following the link.
   const isLinked = originals.some(
     (row) => row.state === 'PRESENT' && getTemplateRole(row) === 'original' && row.buildId === first.buildId,
   );
   if (isLinked) return {};
-  const remove = createRemoveRemedy(first.clusterId, replicas);
+  const remove = createRemoveRemedy('Remove the copies', replicas);
   const forBuild = suggestForLostBuild(first.buildId, evaluation, remove);
   if (forBuild) return forBuild;
-  if (revoked.has(first.buildId))
-    return {
-      advice: 'The version is revoked. Remove these last copies unless you may want it back',
-      remedy: remove,
-    };
+  if (revoked.has(first.buildId)) return { note: 'The version is revoked', remedies: [remove] };
   // An edited replica would change the build.
   const intact = replicas.find(({ integrity }) => integrity === 'VERIFIED');
   const current = findCurrentNamesake(first, evaluation);
   const recovery = suggestRecovery(first, facts.images, evaluation, {
     isChosen: current !== undefined || failedSuccessor?.isIntact,
   });
-  const wayBack = recovery ?? (intact && suggestAdoption(intact, build.name));
-  if (!wayBack) return {};
-  if (current)
+  const wayBack = recovery ?? (intact && adoptAsOriginal(intact, build.name));
+  if (!wayBack)
+    return { remedies: [createRemedy('No replica is intact, so restore the original or build it again')] };
+  if (current) {
+    const caution = addSentence(`It takes the name from ${formatGuest(current)}`, wayBack.caution);
     return {
-      advice: `The nodes have returned to ${formatGuest(current)}; rename that template to prevent this. Removing the replicas deletes the last copies of their image. To get that image back instead, ${wayBack.advice}`,
-      remedy: { ...remove, alternative: wayBack.remedy },
+      note: `The nodes have returned to ${formatGuest(current)}; rename that template to prevent this`,
+      remedies: [{ ...wayBack, caution, displacesOriginal: true }, remove],
     };
-  const automation = suggestAutomaticRemoval(build, facts);
-  if (recovery && !failedSuccessor)
-    return {
-      advice: addSentence(
-        `To get it back, ${recovery.advice}. If nobody needs the template, remove these last copies`,
-        automation,
-      ),
-      remedy: { ...recovery.remedy, alternative: remove },
-    };
-  if (!failedSuccessor) {
-    const choice = offerChoice({ remove, adopt: wayBack.remedy }, released.has(first.buildId));
-    return { ...choice, advice: addSentence(choice.advice, automation) };
   }
-  const advice = `To get the original back, ${wayBack.advice}`;
   // An attempt to rebuild the template shows that it is still wanted.
-  if (rebuildObstacles.has(failedSuccessor.obstacle)) return { advice, remedy: wayBack.remedy };
-  return {
-    advice: `${advice}. Remove these last copies only if nobody needs their image`,
-    remedy: { ...wayBack.remedy, alternative: remove },
-  };
+  if (rebuildObstacles.has(failedSuccessor?.obstacle)) return { remedies: [wayBack] };
+  return { remedies: [wayBack, remove] };
 }
 
 /**
@@ -297,7 +277,7 @@ const rebuildObstacles: ReadonlySet<StandInObstacle | undefined> = new Set([
 ] as const);
 
 const obstacleReasons: Record<StandInObstacle, string> = {
-  OTHER_NAME: 'it is the copy of a template with another name',
+  OTHER_NAME: 'it copies a template with another name',
   OTHER_GUEST_TYPE: 'one is a VM and the other a container',
   NO_DATA_DISK: 'it has no data disk',
   OTHER_POOL: 'it is not in the same pool',
@@ -322,23 +302,6 @@ function describeFailedSuccessor(
   return {
     obstacle,
     isIntact: original.integrity === 'VERIFIED',
-    explanation: `${formatGuest(original)} does not replace the original, because ${reason}`,
-  };
-}
-
-/** Only the administrator knows whether an original was deleted on purpose. Removal comes first unless it breaks a channel. */
-function offerChoice(
-  { remove, adopt }: { remove: Remedy; adopt: Remedy },
-  isReleased: boolean,
-): { advice: string; remedy: Remedy } {
-  if (isReleased)
-    return {
-      advice:
-        'A channel points to it, so adopt a copy as the original. If you deleted it on purpose, remove these last copies instead',
-      remedy: { ...adopt, alternative: remove },
-    };
-  return {
-    advice: 'If you deleted it on purpose, remove these last copies. Otherwise, adopt one as the original',
-    remedy: { ...remove, alternative: adopt },
+    explanation: `${formatGuest(original)} does not replace it, because ${reason}`,
   };
 }

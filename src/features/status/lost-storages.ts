@@ -1,5 +1,6 @@
 /** Advises on an original whose node lacks its storage, as after its configuration was moved off a dead node. */
 import { formatSetAsideCommand } from '../../domain/host-commands.ts';
+import { createRemedy, shellStep, toScannedGuest, type RemedyStep } from '../../domain/remedy.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
@@ -8,7 +9,7 @@ import { findServable } from '../lookups/index.ts';
 import type { Evaluation } from '../placements/index.ts';
 import type { Suggestion } from './lost-builds.ts';
 import { suggestReplacement } from './recoveries.ts';
-import { adoptAsOriginal } from './template-remedies.ts';
+import { adoptAsOriginal, offerScan } from './template-remedies.ts';
 
 type Guest = Pick<
   TemplateRow,
@@ -17,6 +18,7 @@ type Guest = Pick<
   | 'node'
   | 'vmid'
   | 'kind'
+  | 'configDigest'
   | 'integrity'
   | 'isReplica'
   | 'sourceClusterId'
@@ -49,12 +51,25 @@ export async function readStorageSuggestions(
     const replica = replicas.find((row) => row.node === node) ?? replicas[0];
     if (replica === undefined) continue;
     // `qm destroy` may fail, because it first asks the storage for linked clones (`destroy_vm` in qemu-server).
-    const setAside = formatSetAsideCommand({ ...guest, node }, node);
-    const recovery = suggestReplacement(guest, images, evaluation, () => setAside);
-    const wayBack = recovery ? 'recover the original from a replica' : 'adopt a replica as the original';
+    const setAside = (...next: RemedyStep[]) => {
+      const guard = toScannedGuest(guest);
+      if (!guard) return offerScan(guest);
+      const step = { ...shellStep(node, formatSetAsideCommand(guest)), guard };
+      return createRemedy(
+        'If the storage is lost for good, set the template aside so that a copy replaces it',
+        step,
+        ...next,
+      );
+    };
     suggestions.set(id, {
-      advice: `If the storage still exists, make it available on that node, or move the configuration file back. Otherwise, set that file aside and ${wayBack}`,
-      remedy: recovery?.remedy ?? { commands: [setAside, ...adoptAsOriginal(replica).commands] },
+      note: 'Its node lacks its storage',
+      remedies: [
+        suggestReplacement(guest, images, evaluation, setAside) ??
+          setAside(...adoptAsOriginal(replica).steps),
+        createRemedy(
+          'If the storage still exists, make it available on that node, or move the configuration file back',
+        ),
+      ],
     });
   }
   return suggestions;

@@ -1,5 +1,6 @@
 /** Reports originals that `sameName: merge` treats as one template although they differ. */
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { createRemedy } from '../../domain/remedy.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { readProfile } from '../../inventory/lineage/profile.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -14,7 +15,7 @@ import {
   type EvaluatedOriginal,
 } from '../placements/index.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
-import { createRenameRemedy } from './template-remedies.ts';
+import { createRenameStep } from './template-remedies.ts';
 
 /** An original with the times of its rebuilds. */
 type Row = TemplateRow & { readonly changes: readonly { readonly at: Date }[] };
@@ -55,8 +56,15 @@ function reportSeparateBuilds(
     title: 'One name, several builds',
     // With the date in the key, an acknowledgement does not cover a later build.
     discriminator: `${builds.newest.name}/${Math.floor(builds.lastMadeAt / 1000)}`,
-    message: `${describeGroup(handMade)}. ${describeSeparateBuilds(builds)}. If they are equal, acknowledge this warning`,
-    remedy: { commands: builds.others.flatMap((other) => createRenameRemedy(other).commands) },
+    summary: `${handMade.length} originals named ${builds.newest.name} are treated as one template, but were made at different times, so nodes may clone different images`,
+    message: `${describeGroup(handMade)}. ${describeSeparateBuilds(builds)}`,
+    remedies: [
+      createRemedy(
+        `Rename the others, so that the name means ${builds.newest.vmid}`,
+        ...builds.others.map(createRenameStep),
+      ),
+      createRemedy('If they are equal, acknowledge this warning'),
+    ],
   });
 }
 
@@ -82,7 +90,9 @@ function reportDifferences(group: readonly Row[], now: number): Problem | undefi
       ? { title: 'Conflicting templates' }
       : { title: 'Copies made by hand differ', severity: 'INFO' }),
     discriminator: group[0]?.name,
-    message: `${describeGroup(group)} but differ (${differences.join(', ')}); rebuild them, or keep only one`,
+    summary: `${group.length} originals named ${group[0]?.name} are treated as one template, but ${isPartlyRebuilt ? 'only some were rebuilt' : 'their settings differ'}`,
+    message: `${describeGroup(group)} but differ (${differences.join(', ')})`,
+    remedies: [createRemedy('Rebuild them, or keep only one')],
   });
 }
 

@@ -1,18 +1,17 @@
-/** Status reports previous images only if one is removed before its date or cannot be recovered, or if space is short. */
+/** Status reports previous images only if one is removed before its date or cannot be recovered. */
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { createRemedy } from '../../domain/remedy.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile } from '../../inventory/lineage/profile.ts';
 import { computeKeptUntil, hasExpired } from '../../inventory/previous-images.ts';
-import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { loadFamilyLookup } from '../families/index.ts';
-import { readEvaluation, type Evaluation } from '../placements/index.ts';
+import { readEvaluation } from '../placements/index.ts';
 import { listCountedImages, maxPreviousImages } from '../removals/index.ts';
 import { explainRecoveryBlocker, findRecoveryBlocker } from '../replication/index.ts';
-import { addSentence, type ProblemSource } from './problem.ts';
+import type { ProblemSource } from './problem.ts';
 import { readImagesOf } from './recoveries.ts';
-import { createRemoveRemedy } from './template-remedies.ts';
 
 /** Notes each image that was not kept or was displaced, for as long as it would have stayed. */
 export const readUnkeptImages: ProblemSource = async (store, clusterIds, clock) => {
@@ -59,7 +58,7 @@ function describeUnkept(original: TemplateRow, kept: readonly TemplateRow[]): Pr
     ...note,
     code: 'PREVIOUS_IMAGE_NOT_KEPT',
     title: 'Previous image not kept',
-    message: `${image} was not kept, because ${explainLoss(kept)}`,
+    ...explainLoss(`${image} was not kept`, kept),
   });
 }
 
@@ -68,16 +67,23 @@ function describeDisplacement(oldest: TemplateRow, kept: readonly TemplateRow[])
     ...note,
     code: 'PREVIOUS_IMAGE_DISPLACED',
     title: 'Previous image removed early',
-    message: `A previous image of ${readLostProfile(oldest).name} was removed early to keep a newer one, because ${explainLoss(kept)}`,
+    ...explainLoss(
+      `A previous image of ${readLostProfile(oldest).name} was removed early to keep a newer one`,
+      kept,
+    ),
   });
 }
 
 /** Says why an image was removed, and how far back the undo reaches. `kept` has the name's remaining images, the oldest first. */
-function explainLoss(kept: readonly TemplateRow[]): string {
+function explainLoss(loss: string, kept: readonly TemplateRow[]): Pick<Problem, 'summary' | 'remedies'> {
   const day = kept[0]?.currentSince?.toISOString().slice(0, 10);
   const reach = day ? `The undo now reaches back to the image of ${day}` : 'No rebuild can be undone';
-  if (kept.length >= maxPreviousImages) return `a name keeps at most ${maxPreviousImages}. ${reach}`;
-  return `no storage would have had enough room for later rebuilds. ${reach}. Free some space, or lower keepPreviousDays in the policy`;
+  if (kept.length >= maxPreviousImages)
+    return { summary: `${loss}, because a name keeps at most ${maxPreviousImages}. ${reach}`, remedies: [] };
+  return {
+    summary: `${loss}, because no storage would have had enough room for later rebuilds. ${reach}`,
+    remedies: [createRemedy('Free some space, or lower keepPreviousDays in the policy')],
+  };
 }
 
 /** Notes each previous image that cannot be recovered, until its date. */
@@ -91,33 +97,13 @@ export const readUnrecoverableImages: ProblemSource = async (store, clusterIds, 
     const blocker = findRecoveryBlocker(image, evaluation);
     if (!blocker || keptUntil === null || hasExpired(image, clock.now())) return [];
     const lastDay = keptUntil.toISOString().slice(0, 10);
+    const summary = `A previous image of ${original.name}, kept on ${copy.node} until ${lastDay}, cannot be recovered`;
     return createProblem(copy, {
       ...note,
       code: 'PREVIOUS_IMAGE_UNRECOVERABLE',
       title: 'Previous image not recoverable',
-      message: `A previous image of ${original.name}, kept on ${copy.node} until ${lastDay}, cannot be recovered. ${explainRecoveryBlocker(blocker, image)}`,
+      summary,
+      message: `${summary}. ${explainRecoveryBlocker(blocker, image)}`,
     });
   });
 };
-
-const spaceCodes = new Set<Problem['code']>(['NO_SPACE', 'NO_SPACE_ON_SOURCE', 'STORAGE_LOW']);
-
-/** Offers to remove the previous images on a storage that lacks space. Any other remedy becomes the alternative. */
-export function offerPreviousImages(problem: Problem, { clusters }: Evaluation): Problem {
-  const { code, cause, nodes, message, remedy } = problem;
-  if (!spaceCodes.has(code) || cause?.type !== 'storage') return problem;
-  const clusterId = cause.clusterId ?? problem.clusterId;
-  const images = (clusters.find(({ id }) => id === clusterId)?.previousImages ?? [])
-    .filter((row) => readCloneStorages(row).includes(cause.storage))
-    .filter(
-      ({ node, onSharedStorage }) =>
-        onSharedStorage || (cause.node ? [cause.node] : nodes).includes(node ?? ''),
-    );
-  if (images.length === 0) return problem;
-  const advice = `If no rebuild has to be undone, remove the previous images on that storage: ${images.map(formatTemplate).join(', ')}. Each is the last copy of its image, so first recover any that you need`;
-  return {
-    ...problem,
-    message: addSentence(message, advice),
-    remedy: { ...createRemoveRemedy(clusterId, images), alternative: remedy ?? undefined },
-  };
-}

@@ -1,28 +1,20 @@
 /** Advises on recovering an original from its replicas, and reports what a failed recovery has left. */
-import { formatDestroyCommand } from '../../domain/host-commands.ts';
-import { createProblem, type Remedy } from '../../domain/problem.ts';
+import { createProblem } from '../../domain/problem.ts';
 import { describeRecovery, unrecoveredSettings } from '../../domain/recovery.ts';
+import { mutationStep, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
 import { isUnchangedCopy, readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { quoteShell } from '../../lib/shell.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from '../placements/index.ts';
 import { findRecoveryBlocker } from '../replication/index.ts';
-import { createRemedy, createRunRemedy } from './causes.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
-import { adoptAsOriginal } from './template-remedies.ts';
-
-/** How to recover an original. `advice` completes "To get it back,". */
-export interface RecoveryAdvice {
-  readonly advice: string;
-  readonly remedy: Remedy;
-}
+import { createDeleteRemedy } from './template-remedies.ts';
 
 interface RecoveryOptions {
   /** Whether the problem is about getting this very image back, so that the command names it. */
   readonly isChosen?: boolean;
-  /** The command that frees the VMID of a template that may go. Defaults to its deletion. */
-  readonly formatRemoval?: typeof formatDestroyCommand;
+  /** Frees the VMID of a damaged original that Proxmox cannot delete, and then takes the `next` steps. */
+  readonly setAside?: (...next: RemedyStep[]) => Remedy;
 }
 
 /** Reads the kept images of the clusters that these templates are in. */
@@ -41,13 +33,16 @@ export function suggestRecovery(
   replica: Pick<TemplateRow, 'clusterId' | 'vmid'>,
   allImages: readonly KeptImage[],
   evaluation: Evaluation,
-  { isChosen = false, formatRemoval = formatDestroyCommand }: RecoveryOptions = {},
-): RecoveryAdvice | undefined {
+  { isChosen = false, setAside }: RecoveryOptions = {},
+): Remedy | undefined {
   const cluster = evaluation.clusters.find(({ id }) => id === replica.clusterId);
   const images = allImages.filter(({ copy }) => copy.clusterId === replica.clusterId);
   const image = images.find(({ copies }) => copies.some(({ vmid }) => vmid === replica.vmid));
+  // While a cluster is unreachable, the state of its nodes is unknown. The recovery will work once it is back.
   const isOnline = (node: string | null) =>
-    cluster?.nodes.some(({ name, state }) => name === node && state === 'ONLINE');
+    cluster?.nodes.some(
+      ({ name, state }) => name === node && (cluster.isAvailable ? state === 'ONLINE' : state !== 'OFFLINE'),
+    );
   const copy = image?.copies.find((row) => isUnchangedCopy(row) && isOnline(row.node));
   if (!cluster || !image || !copy || findRecoveryBlocker(image, evaluation)) return undefined;
   const { name, isEstimate } = image.original;
@@ -58,38 +53,25 @@ export function suggestRecovery(
   const vmid = isReused ? suggestVmid(formerVmid, cluster) : formerVmid;
 
   const node = isOnline(copy.sourceNode) ? copy.sourceNode : copy.node;
-  const place = node === copy.sourceNode ? '' : ` --node ${quoteShell(node ?? '')}`;
-  const from = isChosen ? ` --from ${copy.vmid}` : '';
-  const command = `template-hub template recover ${quoteShell(name)} --cluster ${cluster.id}${from}${place}${isReused ? ` --vmid ${vmid}` : ''}`;
-  const deletion = occupant ? [formatRemoval(occupant)] : [];
-  const first = occupant ? `delete ${formatGuest(occupant)} and then ` : '';
-  const where = isReused ? ` under any free VMID, because ${holder.name} has ${formerVmid}` : '';
-  const recovery = { name, ...(isReused && { vmid }), ...(place && { node }) };
   // The original may have been deleted because it was broken, so no remedy chooses among several images.
-  if (!isChosen && images.some((other) => other !== image && other.original.name === name))
-    return {
-      advice: `${first}recover it from a copy${where}. Several images are kept, so choose an earlier one if this one was broken`,
-      remedy: { commands: [...deletion, command], recovery },
-    };
-  const advice = `${first}recover it from a copy${where}`;
-  const chosen = { ...recovery, from: image.copy.vmid };
-  // A mutation can neither delete a template nor ask for another VMID.
-  if (holder) return { advice, remedy: { commands: [...deletion, command], recovery: chosen } };
-  const action = {
-    label: 'Recover',
-    mutation: 'recoverTemplate',
-    input: { clusterId: cluster.id, name, from: copy.vmid, node },
-    confirmation: `${describeRecovery(copy, { name, vmid, node })} ${unrecoveredSettings}.`,
-  };
-  return { advice, remedy: { ...createRemedy(command, action), recovery: chosen } };
-}
-
-/** Suggests adopting a replica whose image cannot be recovered. `name` is that of the lost original. */
-export function suggestAdoption(
-  replica: Pick<TemplateRow, 'clusterId' | 'vmid' | 'node'>,
-  name: string,
-): RecoveryAdvice {
-  return { advice: 'adopt a copy as the original', remedy: adoptAsOriginal(replica, name) };
+  const needsChoice = !isChosen && images.some((other) => other !== image && other.original.name === name);
+  const recovery = mutationStep('recoverTemplate', {
+    clusterId: cluster.id,
+    name,
+    ...(!needsChoice && { from: copy.vmid }),
+    ...(node !== null && node !== copy.sourceNode && { node }),
+    ...(isReused && { vmid }),
+  });
+  const effect = needsChoice
+    ? 'Several images are kept, so choose an earlier one if this one was broken.'
+    : describeRecovery(copy, { name, vmid, node });
+  const caution = addSentence(
+    `${effect} ${unrecoveredSettings}`,
+    isReused && `It needs another VMID, because ${holder.name} has ${formerVmid}`,
+  );
+  if (!occupant) return { label: 'Recover', caution, steps: [recovery] };
+  const label = `Delete ${formatGuest(occupant)}, and recover the original from a copy`;
+  return { caution, ...(setAside?.(recovery) ?? createDeleteRemedy(label, [occupant], recovery)) };
 }
 
 /** Says how to recover an original that has lost a disk, or returns undefined if no replica allows that. */
@@ -97,8 +79,8 @@ export function suggestReplacement(
   original: Pick<TemplateRow, 'id'>,
   images: readonly KeptImage[],
   evaluation: Evaluation,
-  formatRemoval = formatDestroyCommand,
-): RecoveryAdvice | undefined {
+  setAside?: RecoveryOptions['setAside'],
+): Remedy | undefined {
   const image = images.find(({ damagedOriginal }) => damagedOriginal?.id === original.id);
   if (!image?.damagedOriginal) return undefined;
   const cluster = evaluation.clusters.find(({ id }) => id === image.copy.clusterId);
@@ -111,12 +93,9 @@ export function suggestReplacement(
       profile.discoveredAt > discoveredAt &&
       profile.history === 'RECOVERED',
   );
-  if (successor)
-    return {
-      advice: `delete this template, because it has been recovered as ${formatGuest(successor)}`,
-      remedy: { commands: [formatRemoval(image.damagedOriginal)] },
-    };
-  return suggestRecovery(image.copy, [image], evaluation, { isChosen: true, formatRemoval });
+  if (!successor) return suggestRecovery(image.copy, [image], evaluation, { isChosen: true, setAside });
+  const label = `Delete it, because it has been recovered as ${formatGuest(successor)}`;
+  return setAside?.() ?? createDeleteRemedy(label, [image.damagedOriginal]);
 }
 
 /**
@@ -149,20 +128,20 @@ export const readRecoveryLeftovers: ProblemSource = async ({ prisma }, clusterId
     },
     select: { clusterId: true, name: true, vmid: true, errorMessage: true },
   });
-  return steps.map(({ clusterId, name, vmid, errorMessage }) =>
-    createProblem(
+  return steps.map(({ clusterId, name, vmid, errorMessage }) => {
+    const summary = `The recovery of ${name} has left the incomplete guest ${vmid}`;
+    const retry = { ...mutationStep('replicate', { clusterId }), isDestructive: true };
+    return createProblem(
       { clusterId, vmid },
       {
         kind: 'BLOCKED',
         code: 'LEFTOVER_GUEST',
         subject: 'leftovers',
         title: 'Guest left behind',
-        message: addSentence(
-          `The recovery of ${name} has left the incomplete guest ${vmid}`,
-          errorMessage ?? undefined,
-        ),
-        remedy: createRunRemedy(clusterId, 'Retry removal'),
+        summary,
+        message: addSentence(summary, errorMessage ?? undefined),
+        remedies: [{ label: 'Retry removal', caution: `It deletes guest ${vmid}`, steps: [retry] }],
       },
-    ),
-  );
+    );
+  });
 };

@@ -1,6 +1,6 @@
 /** Reports the originals that have a name, but are not what the name means (see `placements/current-original.ts`). */
-import { inCluster } from '../../domain/host-commands.ts';
-import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import { createRemedy, shellStep, type Remedy } from '../../domain/remedy.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { isWaitingSince } from '../../inventory/waiting-period.ts';
 import { quoteShell } from '../../lib/shell.ts';
@@ -13,12 +13,7 @@ import {
   type SharedName,
 } from '../placements/index.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
-import {
-  createDeleteRemedy,
-  createRemovalRequest,
-  createRemoveRemedy,
-  createRenameRemedy,
-} from './template-remedies.ts';
+import { createDeleteRemedy, createRemoveRemedy, createRenameStep } from './template-remedies.ts';
 
 const conflict = { kind: 'CONFLICT', subject: 'templates' } as const;
 const notNewer = { ...conflict, code: 'SAME_NAME_NOT_NEWER', title: 'Conflicting templates' } as const;
@@ -45,22 +40,23 @@ function listDisplaced(
   if (!winner || !current || !isAvailable(current)) return [];
   return namesakes.filter(isAvailable).flatMap(({ row, standing, discoveredAt, replicas }) => {
     if (!row || standing !== 'DISPLACED') return [];
-    const remedy = { ...createRenameRemedy(row), alternative: createDeleteRemedy(row) };
+    const remedies = [createRenameRemedy(row), createDeleteRemedy(`Delete ${row.vmid}`, [row])];
     const isOverruled = isBackup(row) && isAdoptedOriginal(winner);
     if (isOverruled || discoveredAt > current.discoveredAt) {
       const doubt = isBackup(row)
         ? 'was restored from a backup'
         : 'has fewer disks, or is not known to be a newer build';
-      const message = `${formatGuest(row)} ${doubt}, so the name means ${formatGuest(winner)}. Rename or delete ${row.vmid}. If it should have the name, rename ${winner.vmid} instead`;
-      return createProblem(row, { ...notNewer, message, remedy: isOverruled ? remedy.alternative : remedy });
+      const summary = `${formatGuest(row)} ${doubt}, so the name means ${formatGuest(winner)}. If ${row.vmid} should have the name, rename ${winner.vmid}`;
+      return createProblem(row, { ...notNewer, summary, remedies });
     }
     // The source cluster reports the original of a link copy.
     if (row.sourceClusterId !== null) return [];
     const servesNode = winner.placements.some(({ servedBy }) => servedBy === row.vmid);
     const effect = servesNode
-      ? `${row.node} still clones the older image. Rebuild, rename or delete ${row.vmid}`
-      : `Lookups by name no longer return it, but a tool that searches Proxmox may. Rename ${row.vmid}, or delete it once no linked clone needs it`;
-    const fallback = `While it has the name, the nodes return to it ${replicas.length > 0 ? 'at once ' : ''}if ${winner.vmid} is deleted. Renaming it prevents that, and keeps what may be the last copy of its image`;
+      ? `${row.node} still clones the older image until it is rebuilt, renamed or deleted`
+      : 'Lookups by name no longer return it, but a tool that searches Proxmox may';
+    const summary = `${formatGuest(row)} has given way to ${formatGuest(winner)}. ${effect}`;
+    const fallback = `While it has the name, the nodes return to it ${replicas.length > 0 ? 'at once ' : ''}if ${winner.vmid} is deleted. Renaming it prevents that`;
     // Someone may be building on each node in turn.
     const isWaiting = isWaitingSince(current.discoveredAt, now);
     return createProblem(row, {
@@ -68,8 +64,9 @@ function listDisplaced(
       code: 'SAME_NAME_OLDER',
       title: 'Older original',
       severity: servesNode && !isWaiting ? 'WARNING' : 'INFO',
-      message: `${formatGuest(row)} has given way to ${formatGuest(winner)}. ${effect}. ${fallback}`,
-      remedy,
+      summary,
+      message: `${summary}. ${fallback}`,
+      remedies,
     });
   });
 }
@@ -86,8 +83,11 @@ function listLostLinkCopies({ current, namesakes }: SharedName): Problem[] {
       code: 'ORIGINAL_MISSING',
       title: 'Original deleted',
       severity: missing === 'WAITING' ? 'INFO' : 'WARNING',
-      message: `The original of ${formatGuest(row)} was deleted in cluster ${row.sourceClusterId}, and the name now means ${formatGuest(winner)}. This copy and its replicas may be the last of their image. If you want it back, recover it in that cluster first. Otherwise, remove them`,
-      remedy: createCleanupRemedy(row.clusterId, lost),
+      summary: `The original of ${formatGuest(row)} was deleted in cluster ${row.sourceClusterId}, and the name now means ${formatGuest(winner)}`,
+      remedies: [
+        createRemedy(`If you want it back, recover it in cluster ${row.sourceClusterId}`),
+        createRemoveRemedy('Remove this copy and its replicas', lost.replicas, row),
+      ],
     });
   });
 }
@@ -104,7 +104,7 @@ function describePools({ name, current, namesakes }: SharedName): Problem | unde
   if (!odd?.row || !owner) return undefined;
   const { clusterId, vmid } = odd.row;
   const move = createMoveRemedy(odd, owner.pool);
-  const report = (details: Pick<Problem, 'severity' | 'message' | 'remedy'>) => ({
+  const report = (details: Pick<Problem, 'severity' | 'summary' | 'message' | 'remedies'>) => ({
     ...createProblem(
       { clusterId, nodes: [...new Set(others.flatMap(({ row }) => row?.node ?? []))].sort() },
       {
@@ -119,16 +119,27 @@ function describePools({ name, current, namesakes }: SharedName): Problem | unde
   });
   const places = others.map(describePlace).join(', and ');
   if (current?.missing) {
-    const alternative = createCleanupRemedy(clusterId, current);
-    const message = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}, but ${places}. The old copies therefore keep the name. If ${vmid} should replace them, move it, which makes it their rebuild, or remove them, which deletes the last copies of their image. To keep that image, recover the deleted original instead`;
-    return report({ severity: 'WARNING', message, remedy: { ...move, alternative } });
+    const deleted = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}`;
+    const caution = `${vmid} becomes the rebuild of the old copies, and replaces them. To keep their image, recover the deleted original instead`;
+    return report({
+      severity: 'WARNING',
+      summary: `${deleted}, but ${describePlace(odd)}. The old copies therefore keep the name`,
+      message: `${deleted}, but ${places}. The old copies therefore keep the name`,
+      remedies: [
+        { ...move, caution },
+        createRemoveRemedy('Remove the old copies', current.replicas, current.row),
+      ],
+    });
   }
   const effect = current
     ? `the name stays with ${current.vmid}, which is ${describePool(current)}`
     : 'no further replica gets the name';
-  const message = `${places}, so ${effect}. Rename an unrelated template, or move copies and builds of one template into one pool`;
-  const remedy = { ...createRenameRemedy(odd.row), alternative: move };
-  return report({ severity: current ? 'INFO' : 'WARNING', message, remedy });
+  return report({
+    severity: current ? 'INFO' : 'WARNING',
+    summary: `Several pools have a template of this name. ${describePlace(odd)}, so ${effect}`,
+    message: `${places}, so ${effect}`,
+    remedies: [createRenameRemedy(odd.row), move],
+  });
 }
 
 function describePlace(item: RecordedNamesake): string {
@@ -142,7 +153,7 @@ function describePool({ pool }: RecordedNamesake): string {
 /** Reports a copy made by hand whose node goes on using a replica, because the copy is not known to be newer. */
 function describePassedOver(
   original: EvaluatedOriginal,
-  { originals }: ClusterEvaluation,
+  { originals, currentReplicas }: ClusterEvaluation,
 ): Problem | undefined {
   const servedBy = original.placements.find((placement) => placement.original)?.servedBy;
   if (servedBy === undefined || original.withdrawal) return undefined;
@@ -152,16 +163,16 @@ function describePassedOver(
   const replica = source?.placements.find(({ node }) => node === original.node);
   if (!source || !replica?.isUsable || replica.original || replica.vmid === null) return undefined;
   const effect = `lookups on that node still return replica ${replica.vmid} of ${formatGuest(source)}`;
+  const rename = createRenameRemedy(original);
   if (isBackup(original)) {
-    const message = `${formatGuest(original)} was restored from a backup, so ${effect}. Delete the restored template, or rename it to keep it`;
-    return createProblem(original, { ...notNewer, message, remedy: createDeleteRemedy(original) });
+    const summary = `${formatGuest(original)} was restored from a backup, so ${effect}`;
+    const remedies = [rename, createDeleteRemedy(`Delete ${original.vmid}`, [original])];
+    return createProblem(original, { ...notNewer, summary, remedies });
   }
-  const message = `${formatGuest(original)} is not known to be a newer build, so ${effect}. Remove the replica if the node should use ${original.vmid}. Otherwise, rename ${original.vmid}`;
-  return createProblem(original, {
-    ...notNewer,
-    message,
-    remedy: createRemovalRequest(original.clusterId, [replica.vmid]),
-  });
+  const summary = `${formatGuest(original)} is not known to be a newer build, so ${effect}`;
+  const rows = currentReplicas.filter(({ vmid }) => vmid === replica.vmid);
+  const remedies = [createRemoveRemedy(`Remove the replica to use ${original.vmid}`, rows), rename];
+  return createProblem(original, { ...notNewer, summary, remedies });
 }
 
 /** Link copies and adopted originals have the history of another guest, so no backup of them is known to exist. */
@@ -170,10 +181,8 @@ function isBackup(original: NonNullable<RecordedNamesake['row']>): boolean {
   return hasOwnHistory && original.profile.history === 'RESTORED';
 }
 
-/** Removes what a cluster has left of a missing original. A link copy goes first, or it would get new replicas. */
-function createCleanupRemedy(clusterId: string | null, { row, replicas }: RecordedNamesake): Remedy {
-  const remove = createRemoveRemedy(clusterId, replicas);
-  return row ? { commands: [...createDeleteRemedy(row).commands, ...remove.commands] } : remove;
+function createRenameRemedy(original: Parameters<typeof createRenameStep>[0]): Remedy {
+  return createRemedy(`Keep ${original.vmid} under a name of its own`, createRenameStep(original));
 }
 
 /** Moves an original into a pool, or out of its own. For a link copy, that happens in the source cluster. */
@@ -182,5 +191,6 @@ function createMoveRemedy(
   target: string | undefined,
 ): Remedy {
   const command = `pveum pool modify ${quoteShell(target ?? pool)} --vms ${vmid} ${target ? '--allow-move' : '--delete'} 1`;
-  return { commands: [clusterId ? inCluster(clusterId, command) : command] };
+  const label = `If ${vmid} is a copy or build of the same template, move it ${target ? `into pool ${target}` : 'out of its pool'}`;
+  return createRemedy(label, { ...shellStep(null, command), ...(clusterId && { clusterId }) });
 }

@@ -1,6 +1,6 @@
 /** Problems with the storages that hold templates. Scans report a lack of space (see `scan-findings.ts`). */
-import { onNode } from '../../domain/host-commands.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { cliStep, createRemedy, shellStep } from '../../domain/remedy.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import { getTargetStorage, type ClusterEvaluation } from '../placements/index.ts';
@@ -9,6 +9,8 @@ import { getTargetStorage, type ClusterEvaluation } from '../placements/index.ts
 export function listStorageProblems({ id: clusterId, inactiveStorages }: ClusterEvaluation): Problem[] {
   return [...Map.groupBy(inactiveStorages, ({ name }) => name)].map(([name, group]) => {
     const nodes = group.map(({ node }) => node);
+    const place = nodes.length > 3 ? `${nodes.length} nodes` : nodes.join(', ');
+    const checks = nodes.map((node) => shellStep(node, `pvesm status --storage ${quoteShell(name)}`));
     return createProblem(
       { clusterId, nodes },
       {
@@ -17,8 +19,8 @@ export function listStorageProblems({ id: clusterId, inactiveStorages }: Cluster
         severity: 'WARNING',
         subject: `storage ${name}`,
         title: 'Storage inactive',
-        message: `Storage ${name} is not active on ${nodes.join(', ')}, so its templates cannot be cloned there. Mount, import or enable it`,
-        remedy: { commands: nodes.map((node) => onNode(node, `pvesm status --storage ${quoteShell(name)}`)) },
+        summary: `Storage ${name} is not active on ${place}, so its templates cannot be cloned there`,
+        remedies: [createRemedy('Check the storage, and then mount, import or enable it', ...checks)],
       },
     );
   });
@@ -37,7 +39,8 @@ export function listReplicasElsewhere(cluster: ClusterEvaluation): Problem[] {
   });
   return [...Map.groupBy(misplaced, ({ storage }) => storage)].map(([storage, replicas]) => {
     const count = replicas.length === 1 ? '1 replica is' : `${replicas.length} replicas are`;
-    const command = `template-hub replicate remove --storage ${quoteShell(storage)} --cluster ${clusterId}`;
+    // This command skips last copies by itself.
+    const removal = cliStep('replicate', 'remove', '--storage', storage, '--cluster', clusterId);
     return createProblem(
       { clusterId, nodes: [...new Set(replicas.map(({ node }) => node))].sort() },
       {
@@ -46,8 +49,15 @@ export function listReplicasElsewhere(cluster: ClusterEvaluation): Problem[] {
         severity: 'INFO',
         subject: `storage ${storage}`,
         title: 'Replicas on another storage',
-        message: `${count} on storage ${storage}, but the policy names another. Move the disks in Proxmox, or remove the replicas so that the next run makes them where the policy says`,
-        remedy: { commands: [command] },
+        summary: `${count} on storage ${storage}, but the policy names another`,
+        remedies: [
+          {
+            label: 'Remove the replicas, so that the next run makes them where the policy says',
+            caution: 'Their nodes have no copy until then',
+            steps: [{ ...removal, isDestructive: true }],
+          },
+          createRemedy('Move the disks in Proxmox'),
+        ],
       },
     );
   });

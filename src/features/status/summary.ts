@@ -6,6 +6,7 @@ import { compareStrings } from '../../lib/compare.ts';
 import { inTurns } from '../../lib/concurrency.ts';
 import type { Store } from '../../store/store.ts';
 import { readEvaluation, type Evaluation } from '../placements/index.ts';
+import { reviewRemedies } from './advice.ts';
 import { aliasTopic } from './aliases.ts';
 import { buildTopic } from './builds.ts';
 import { attributeToCauses, groupProblems, omitFutileRuns, omitSupersededDrift } from './causes.ts';
@@ -15,9 +16,9 @@ import { readExpiryProblems } from './expiry.ts';
 import { addRetries } from './failures.ts';
 import { readForeignHosts } from './hosts.ts';
 import { readHubProblems } from './hub.ts';
+import { addMissingSpace } from './missing-space.ts';
 import { operationTopic } from './operations.ts';
 import { listLinkProblems, placementTopic } from './placements.ts';
-import { offerPreviousImages } from './previous-images.ts';
 import type { Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
@@ -26,7 +27,6 @@ import { listReplicasElsewhere, listStorageProblems } from './storages.ts';
 import { addTemplateNames } from './template-names.ts';
 import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
-import { withholdUnseenDeletions } from './unseen-guests.ts';
 import { readVolumeProblems } from './volumes.ts';
 
 const topics: readonly Topic[] = [
@@ -141,13 +141,10 @@ async function readProblems(
   const causes = attributeToCauses(
     omitFutileRuns(omitSupersededDrift(addRetries(all, clusters, clock.now()))),
   );
-  const named = await addTemplateNames(store, evaluation, await withholdUnseenDeletions(store, causes));
+  const named = await addTemplateNames(store, evaluation, causes);
   const grouped = groupProblems(named.sort(compareProblems));
-  return addStates(
-    store,
-    grouped.map((problem) => offerPreviousImages(problem, evaluation)),
-    clock.now(),
-  );
+  const advised = await reviewRemedies(prisma, await addMissingSpace(prisma, grouped, evaluation));
+  return addStates(store, advised, clock.now());
 }
 
 /** Returns the IDs of the clusters that are not paused and have a queued or running replication run. */

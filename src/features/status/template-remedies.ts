@@ -1,50 +1,83 @@
 /** The remedies that several problems with templates share. */
-import { formatDestroyCommand, onNode } from '../../domain/host-commands.ts';
-import type { Remedy } from '../../domain/problem.ts';
 import { describeAdoption } from '../../domain/recovery.ts';
+import {
+  createRemedy,
+  mutationStep,
+  shellStep,
+  toScannedGuest,
+  type Remedy,
+  type RemedyStep,
+} from '../../domain/remedy.ts';
 import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { formatReplicaName, type SnapshotTemplate } from '../placements/index.ts';
-import { createRemedy } from './causes.ts';
+import { formatReplicaName } from '../placements/index.ts';
+import { createScanRemedy } from './causes.ts';
 
-type Replica = Pick<TemplateRow, 'node' | 'kind' | 'vmid' | 'sourceGeneration' | 'hasLostMarker'>;
+type Guest = Pick<TemplateRow, 'clusterId' | 'node' | 'kind' | 'vmid' | 'configDigest'>;
+type Replica = Guest & Pick<TemplateRow, 'sourceGeneration' | 'hasLostMarker'>;
 
-/** Removes replicas. Template Hub refuses those without a marker, such as legacy replicas, so Proxmox must delete them. */
-export function createRemoveRemedy(clusterId: string | null, replicas: readonly Replica[]): Remedy {
-  const isMarked = ({ sourceGeneration, hasLostMarker }: Replica) =>
-    sourceGeneration !== null && !hasLostMarker;
-  const vmids = replicas.filter(isMarked).map(({ vmid }) => vmid);
-  const deletions = replicas.flatMap((replica) =>
-    isMarked(replica) ? [] : createDeleteRemedy(replica).commands,
-  );
-  if (vmids.length === 0) return { commands: deletions };
-  const request = createRemovalRequest(clusterId, vmids);
-  return deletions.length === 0 ? request : { commands: [...request.commands, ...deletions] };
+/**
+ * Deletes templates in Proxmox, and then takes the `next` steps. Offers a scan instead unless one has read them all,
+ * because the VMID of an imported record may belong to another guest by now.
+ */
+export function createDeleteRemedy(
+  label: string,
+  templates: readonly Guest[],
+  ...next: RemedyStep[]
+): Remedy {
+  const steps: RemedyStep[] = [];
+  for (const template of templates) {
+    const guest = toScannedGuest(template);
+    if (!guest) return offerScan(template);
+    steps.push({ kind: 'DESTROY', guest });
+  }
+  return createRemedy(label, ...steps, ...next);
 }
 
-/** Asks Template Hub to remove replicas that have their markers. */
-export function createRemovalRequest(clusterId: string | null, vmids: readonly number[]): Remedy {
-  const command = `template-hub replicate remove ${vmids.join(' ')} --cluster ${clusterId}`;
-  // Removing this many replicas needs a confirmation. The command asks for it, but a button cannot.
-  if (vmids.length > maxUnconfirmedRemovals) return { commands: [command] };
-  return createRemedy(command, {
-    label: vmids.length === 1 ? 'Remove replica' : 'Remove replicas',
-    mutation: 'removeReplicas',
-    input: { clusterId, vmids },
-    isDestructive: true,
-  });
+/** Takes the place of a remedy that would delete a guest whose current configuration no scan has read. */
+export function offerScan({ clusterId, vmid }: Guest): Remedy {
+  const caution = `Delete nothing until a scan has read ${vmid}, because that VMID may belong to another guest by now`;
+  return { ...createScanRemedy(clusterId ?? ''), caution };
 }
 
-/** Deletes a template in Proxmox, for the cases in which Template Hub may not. */
-export function createDeleteRemedy(template: Pick<TemplateRow, 'node' | 'kind' | 'vmid'>): Remedy {
-  return { commands: [formatDestroyCommand(template)] };
+/**
+ * Removes replicas of one cluster. Template Hub refuses those whose marker it has not read, such as legacy and imported
+ * replicas, so Proxmox must delete them.
+ *
+ * @param source - Their link copy, if that must go too. It goes first, or it would get new replicas.
+ */
+export function createRemoveRemedy(label: string, replicas: readonly Replica[], source?: Guest): Remedy {
+  const unmarked = replicas.filter((row) => row.sourceGeneration === null || row.hasLostMarker);
+  const deleted = source ? [source, ...unmarked] : unmarked;
+  const vmids = replicas.filter((row) => !unmarked.includes(row)).map(({ vmid }) => vmid);
+  if (vmids.length === 0) return createDeleteRemedy(label, deleted);
+  const removal = createRemovalStep('removeReplicas', replicas[0]?.clusterId ?? '', vmids);
+  return { caution: `It removes ${vmids.join(', ')}`, ...createDeleteRemedy(label, deleted, removal) };
 }
 
-/** Renames an original in Proxmox to `<name>-<vmid>`, which releases its name. */
-export function createRenameRemedy({ node, kind, vmid, name }: SnapshotTemplate): Remedy {
+const removalCommands = { removeReplicas: ['replicate', 'remove'], approveRemovals: ['removal', 'approve'] };
+
+/** A large removal needs a typed confirmation. The command asks for it, but a button cannot. */
+export function createRemovalStep(
+  mutation: keyof typeof removalCommands,
+  clusterId: string,
+  vmids: readonly number[],
+): RemedyStep {
+  const input = { clusterId, vmids };
+  if (vmids.length <= maxUnconfirmedRemovals) return mutationStep(mutation, input);
+  const args = [...removalCommands[mutation], ...vmids, '--cluster', clusterId];
+  return { kind: 'CLI', args, removes: input, isDestructive: true };
+}
+
+/** Renames a template in Proxmox to `<name>-<vmid>`, which releases its name. */
+export function createRenameStep({
+  node,
+  kind,
+  vmid,
+  name,
+}: Pick<TemplateRow, 'node' | 'kind' | 'vmid' | 'name'>): RemedyStep {
   const command = kind === 'LXC' ? `pct set ${vmid} --hostname` : `qm set ${vmid} --name`;
-  const newName = formatReplicaName('<name>-<vmid>', { name, vmid, node: '' });
-  return { commands: [onNode(node ?? '', `${command} ${newName}`)] };
+  return shellStep(node, `${command} ${formatReplicaName('<name>-<vmid>', { name, vmid, node: '' })}`);
 }
 
 /** @param name - The name that the template will have as an original, if that is another. */
@@ -52,10 +85,9 @@ export function adoptAsOriginal(
   { clusterId, vmid, node }: Pick<TemplateRow, 'clusterId' | 'vmid' | 'node'>,
   name?: string,
 ): Remedy {
-  return createRemedy(`template-hub template adopt ${vmid} --cluster ${clusterId} --as-original`, {
+  return {
     label: 'Adopt as original',
-    mutation: 'adoptTemplate',
-    input: { clusterId, vmid, asOriginal: true },
-    confirmation: describeAdoption({ vmid, node }, name),
-  });
+    caution: describeAdoption({ vmid, node }, name).replace(/\.$/, ''),
+    steps: [mutationStep('adoptTemplate', { clusterId: clusterId ?? '', vmid, asOriginal: true })],
+  };
 }

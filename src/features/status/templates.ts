@@ -2,6 +2,7 @@
 
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
+import { cliStep, createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
@@ -15,7 +16,7 @@ import {
 } from '../placements/index.ts';
 import { findRepairExclusion } from '../replication/index.ts';
 import { readEmptyBootDrives } from './boot-isos.ts';
-import { createRemedy, createRunRemedy } from './causes.ts';
+import { createRunRemedy } from './causes.ts';
 import { readClassBaseReplicas } from './class-base-replicas.ts';
 import { readDeletedClassBases } from './deleted-class-bases.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
@@ -24,14 +25,17 @@ import { readLostOriginals } from './lost-originals.ts';
 import { readStorageSuggestions } from './lost-storages.ts';
 import { readMergedOriginals } from './merged-originals.ts';
 import { readUnkeptImages, readUnrecoverableImages } from './previous-images.ts';
-import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
+import { addSentence, formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
 import { readImagesOf, suggestReplacement } from './recoveries.ts';
 import { readSharedNames } from './shared-names.ts';
-import { adoptAsOriginal, createDeleteRemedy, createRemoveRemedy } from './template-remedies.ts';
+import {
+  adoptAsOriginal,
+  createDeleteRemedy,
+  createRemoveRemedy,
+  createRenameStep,
+} from './template-remedies.ts';
 
 const subject = 'templates';
-const guestColumns = { clusterId: true, node: true, vmid: true, name: true, assignedName: true } as const;
-const lineageColumns = { state: true, isReplica: true, sourceClusterId: true, sourceVmid: true } as const;
 
 const integrityProblems = {
   UNVERIFIED: { kind: 'UNVERIFIED', title: 'Template unverified' },
@@ -41,6 +45,14 @@ const integrityProblems = {
   MODIFIED: { kind: 'MODIFIED', title: 'Copy modified' },
   OUTDATED: { kind: 'OUTDATED', title: 'Copy outdated' },
 } as const;
+
+const findings: Record<keyof typeof integrityProblems, string> = {
+  UNVERIFIED: 'it looks like a copy, but nothing proves its content',
+  UNTRUSTED: 'the trust rule does not cover it',
+  DISK_MISSING: 'a disk is missing',
+  MODIFIED: 'it was edited in Proxmox',
+  OUTDATED: 'its original has changed',
+};
 
 /** Reports the templates that are not served because they failed an integrity check. */
 const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) => {
@@ -54,19 +66,6 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       integrity: { not: 'VERIFIED' },
       // No run can update a replica whose original is gone. `readLostOriginals` reports it.
       NOT: { state: 'ORPHANED', integrity: 'OUTDATED', isReplica: true },
-    },
-    select: {
-      ...guestColumns,
-      ...lineageColumns,
-      id: true,
-      kind: true,
-      buildId: true,
-      builtAt: true,
-      storageNames: true,
-      dataDisks: true,
-      integrity: true,
-      integrityCode: true,
-      integrityDetail: true,
     },
   });
   const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
@@ -84,27 +83,28 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     rows.filter(({ integrity }) => integrity === 'DISK_MISSING'),
   );
   const forLostStorage = await readStorageSuggestions(prisma, rows, { images, evaluation });
-  return rows.flatMap(({ integrity: code, integrityCode, integrityDetail, ...guest }) => {
+  return rows.flatMap((guest) => {
+    const { integrity: code, integrityDetail } = guest;
     if (code === 'VERIFIED') return [];
     const cluster = clusters.find(({ id }) => id === guest.clusterId);
     const exclusion = findRepairExclusion(guest, cluster);
     const isLost = code === 'DISK_MISSING' && !guest.isReplica && guest.sourceClusterId === null;
-    const { advice = '', ...suggestion }: Suggestion =
+    const { note, ...suggestion }: Suggestion =
       forLostStorage.get(guest.id) ??
       (isLost ? suggestForDamagedBuild(guest, evaluation) : undefined) ??
-      (isLost ? suggestForDiskless({ ...guest, integrityCode }, cluster) : undefined) ??
+      (isLost ? suggestForDiskless(guest, cluster) : undefined) ??
       suggestForRecoverable(guest, images, evaluation) ??
-      (integrityCode === 'RESTORED' ? suggestForRestored(guest, known) : undefined) ??
-      (integrityCode === 'PUBLICATION_UNVERIFIED'
-        ? { advice: 'If a class still uses it, adopt it as a copy; otherwise delete it' }
-        : suggestRemedy(code, guest, { takenNames, exclusion, visible: scope?.clusters }));
+      (code === 'UNVERIFIED'
+        ? { remedies: suggestForUnverified(guest, known, takenNames) }
+        : suggestRepair(guest, exclusion, scope?.clusters));
     const isDoubtfulOriginal = !guest.isReplica && (code === 'UNVERIFIED' || code === 'UNTRUSTED');
     const effect = isDoubtfulOriginal ? 'is not copied' : 'cannot be cloned';
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
       subject,
-      message: `${formatGuest(guest)} ${effect}. ${integrityDetail ?? code}${advice && `. ${advice}`}`,
+      summary: addSentence(`${formatGuest(guest)} ${effect}, because ${findings[code]}`, note),
+      message: addSentence(`${formatGuest(guest)} ${effect}. ${integrityDetail ?? code}`, note),
       // All copies drift when their original changes.
       discriminator: (code === 'OUTDATED' ? guest.sourceVmid : null) ?? guest.vmid,
       ...suggestion,
@@ -113,105 +113,117 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
   });
 };
 
-type Guest = Pick<TemplateRow, 'vmid' | 'node' | 'kind' | 'buildId' | 'builtAt'>;
+function suggestAdvice(advice: string, ...others: Remedy[]): Suggestion {
+  return { remedies: [createRemedy(advice), ...others] };
+}
 
 function suggestForDiskless(
-  guest: Guest & Pick<TemplateRow, 'dataDisks' | 'integrityCode'>,
+  guest: TemplateRow,
   cluster: ClusterEvaluation | undefined,
 ): Suggestion | undefined {
   if (guest.dataDisks > 0) return undefined;
   // Deleting a guest also destroys its detached disks (`destroy_vm` in qemu-server).
-  if (guest.integrityCode !== 'EMPTY') return { advice: 'Attach that disk, or create the template again' };
+  if (guest.integrityCode !== 'EMPTY')
+    return suggestAdvice('Attach its detached disk, or create the template again');
   // The removal gate keeps orphans only for as long as a template has their original's name.
   if (cluster?.policy.orphans === 'remove' && cluster.orphans.length > 0)
-    return {
-      advice:
-        'Build it again, or get the previous build back from a copy. Deleting it first would leave at most one of those copies (orphans: remove)',
-    };
-  return {
-    advice: 'If its build failed, delete it. If it is meant to have no disk, give it a name of its own',
-    remedy: createDeleteRemedy(guest),
-  };
+    return suggestAdvice(
+      'Build it again, or get the previous build back from a copy. Deleting it first would leave at most one of those copies (orphans: remove)',
+    );
+  const rename = createRemedy(
+    'If it is meant to have no disk, give it a name of its own',
+    createRenameStep(guest),
+  );
+  return { remedies: [createDeleteRemedy('If its build failed, delete it', [guest]), rename] };
 }
 
 function suggestForRecoverable(
-  guest: Pick<TemplateRow, 'id'>,
+  guest: TemplateRow,
   images: readonly KeptImage[],
   evaluation: Evaluation,
 ): Suggestion | undefined {
   const recovery = suggestReplacement(guest, images, evaluation);
-  return recovery && { ...recovery, advice: `If the disk is lost for good, ${recovery.advice}` };
-}
-
-function suggestForDamagedBuild(guest: Guest, evaluation: Evaluation): Suggestion | undefined {
-  if (!evaluation.built.has(guest.buildId ?? '')) return undefined;
-  const remedy = createDeleteRemedy(guest);
-  const advice = 'Promote another version, or delete this template so that a replica can take its place';
-  return suggestForLostBuild(guest.buildId, evaluation, remedy) ?? { advice, remedy };
-}
-
-/** Suggests deleting a restored template, unless it may be the last of its build. Copies share a creation time. */
-function suggestForRestored(
-  guest: Guest,
-  others: readonly Pick<TemplateRow, 'builtAt' | 'state' | 'integrity' | 'isReplica'>[],
-): Suggestion | undefined {
-  const isSpare = others.some(
-    (row) => row.builtAt && row.builtAt.getTime() === guest.builtAt?.getTime() && !findCloneRefusal(row),
+  return (
+    recovery && { note: 'If the disk is lost for good, an intact copy can replace it', remedies: [recovery] }
   );
-  if (!isSpare) return undefined;
-  return {
-    advice: 'An intact copy exists, so delete this one unless you want to adopt it',
-    remedy: createDeleteRemedy(guest),
-  };
 }
 
-/**
- * A remedy is run without knowledge of the disk's content, so it never makes a template pass for another one.
- * Where only a person can decide, the advice names the choices instead.
- */
-function suggestRemedy(
-  code: keyof typeof integrityProblems,
-  guest: Pick<TemplateRow, keyof typeof guestColumns | keyof typeof lineageColumns>,
-  {
-    takenNames,
-    exclusion,
-    visible,
-  }: { takenNames: ReadonlySet<string>; exclusion?: Reason; visible?: readonly string[] | null },
-): Suggestion {
-  const { clusterId, vmid, name, state, isReplica, sourceClusterId, sourceVmid } = guest;
-  if (code === 'UNTRUSTED') return {};
-  if (code === 'MODIFIED' && state === 'PRESENT' && !exclusion) {
-    const input = { clusterId, vmid };
-    const action = {
-      label: 'Discard edits',
-      mutation: 'discardTemplateEdits',
-      input,
-      isDestructive: true,
-    };
-    return {
-      advice: `To keep the copy as it is, run "template-hub template adopt ${vmid} --cluster ${clusterId}"`,
-      remedy: createRemedy(`template-hub template discard-edits ${vmid} --cluster ${clusterId}`, action),
-    };
-  }
-  if (code === 'MODIFIED')
-    return { advice: 'Undo the edits, remove the copy, or accept the edits by adopting it' };
-  if (exclusion && code !== 'UNVERIFIED')
-    return { advice: `${exclusion.message}, so no run repairs this copy` };
-  // Only the source cluster repairs a link copy, and naming the original overrides the link's schedule.
-  const source = isReplica || code === 'UNVERIFIED' ? null : sourceClusterId;
-  if (source && visible?.includes(source) === false) return { advice: 'Its source cluster must resend it' };
-  if (source) return { remedy: createRunRemedy(source, 'Repair', sourceVmid) };
-  if (code === 'DISK_MISSING' && !isReplica)
-    return { advice: 'Restore it from a backup, create it again, or delete it' };
-  if (code !== 'UNVERIFIED') return { remedy: createRunRemedy(clusterId, 'Repair') };
+function suggestForDamagedBuild(guest: TemplateRow, evaluation: Evaluation): Suggestion | undefined {
+  if (!evaluation.built.has(guest.buildId ?? '')) return undefined;
+  const deletion = createDeleteRemedy('Delete the damaged template', [guest]);
+  const note = 'A replica can take its place once it is deleted';
+  const remedies = [deletion, createRemedy('Promote another version')];
+  return suggestForLostBuild(guest.buildId, evaluation, deletion) ?? { note, remedies };
+}
+
+/** The first remedy is run without knowledge of the disk's content, so it never makes a template pass for another one. */
+function suggestForUnverified(
+  guest: TemplateRow,
+  others: readonly Pick<TemplateRow, 'builtAt' | 'state' | 'integrity' | 'isReplica'>[],
+  takenNames: ReadonlySet<string>,
+): Remedy[] {
+  const { clusterId, vmid, name, builtAt, integrityCode } = guest;
+  const inspection = createRemedy('Find out who made it and what it holds, and then adopt or delete it');
+  const deletion = createDeleteRemedy('If nobody needs it, delete it', [guest]);
+  const asCopy = cliStep('template', 'adopt', vmid, '--cluster', clusterId ?? '', '--as-copy');
+  if (integrityCode === 'PUBLICATION_UNVERIFIED')
+    return [inspection, createRemedy('If a class still uses it, adopt it as a copy', asCopy), deletion];
+  const asOriginal = adoptAsOriginal(guest);
   // As an original, a template with a copy's name would compete with the real version in its family.
-  if (takenNames.has(name) || stripReplicaSuffix(name) !== name)
-    return {
-      advice:
-        'Adopt it with --as-copy if it is the unchanged backup of a lost replica; otherwise delete it, or rename it and adopt it with --as-original',
-      remedy: { commands: [`template-hub template show ${vmid} --cluster ${clusterId}`] },
+  const isNameTaken = takenNames.has(name) || stripReplicaSuffix(name) !== name;
+  const rename = createRenameStep({ ...guest, name: 'adopted' });
+  const adoptions = isNameTaken
+    ? [
+        createRemedy('To keep it as a template of its own, rename and adopt it', rename, ...asOriginal.steps),
+        createRemedy('If it is the unchanged backup of a lost replica, adopt it as a copy', asCopy),
+      ]
+    : [asOriginal];
+  // The copies of a build share a creation time.
+  const isSpare = others.some(
+    (row) => row.builtAt && row.builtAt.getTime() === builtAt?.getTime() && !findCloneRefusal(row),
+  );
+  const choices = isNameTaken ? [inspection, ...adoptions] : adoptions;
+  if (integrityCode !== 'RESTORED' || !isSpare) return [...choices, deletion];
+  return [
+    createDeleteRemedy('Delete this restored backup, because an intact copy exists', [guest]),
+    ...choices,
+  ];
+}
+
+/** @param visible - The clusters in the caller's access scope, if that is limited. */
+function suggestRepair(
+  guest: TemplateRow,
+  exclusion: Reason | undefined,
+  visible?: readonly string[] | null,
+): Suggestion {
+  const { integrity, vmid, state, isReplica, sourceClusterId, sourceVmid } = guest;
+  const clusterId = guest.clusterId ?? '';
+  if (integrity === 'UNTRUSTED') return {};
+  if (integrity === 'MODIFIED') {
+    const keep = {
+      label: 'Keep edits',
+      caution: 'Clones of this copy will differ from those of its original',
+      steps: [mutationStep('adoptTemplate', { clusterId, vmid })],
     };
-  return { remedy: adoptAsOriginal(guest) };
+    if (state !== 'PRESENT' || exclusion) return suggestAdvice('Undo the edits, or remove the copy', keep);
+    const discard = {
+      label: 'Discard edits',
+      caution: `The edits to ${vmid} are lost, and it matches its original again`,
+      steps: [mutationStep('discardTemplateEdits', { clusterId, vmid })],
+    };
+    return { remedies: [discard, keep] };
+  }
+  if (exclusion) return { note: `${exclusion.message}, so no run repairs this copy` };
+  // Only the source cluster repairs a link copy, and naming the original overrides the link's schedule.
+  const source = isReplica ? null : sourceClusterId;
+  if (source && visible?.includes(source) === false) return { note: 'Its source cluster must resend it' };
+  if (source) return { remedies: [createRunRemedy(source, 'Repair', sourceVmid)] };
+  if (integrity === 'DISK_MISSING' && !isReplica)
+    return suggestAdvice(
+      'Restore it from a backup, or create it again',
+      createDeleteRemedy('If nobody needs it, delete it with its remaining disks', [guest]),
+    );
+  return { remedies: [createRunRemedy(clusterId, 'Repair')] };
 }
 
 /**
@@ -229,8 +241,14 @@ function listUnselectedAdoptions({ id, policy, originals }: ClusterEvaluation): 
       code: 'ADOPTED_NOT_SELECTED',
       subject,
       title: 'Adopted original not replicated',
-      message: `${formatGuest(row)} replaces a deleted original, but the policy does not select it. Change its tags, its pool or the policy so that they match, or add ${row.vmid} to templates.exclude.vmids if it needs no copies`,
-      remedy: { commands: [`template-hub replicate policy ${id}`] },
+      summary: `${formatGuest(row)} replaces a deleted original, but the policy does not select it`,
+      remedies: [
+        createRemedy(
+          'Change its tags, its pool or the policy so that they match',
+          cliStep('replicate', 'policy', id),
+        ),
+        createRemedy(`If it needs no copies, add ${row.vmid} to templates.exclude.vmids`),
+      ],
     });
   });
 }
@@ -242,7 +260,7 @@ function listSurplus({ id: clusterId, surplus, originals }: ClusterEvaluation): 
     .map((replica) => {
       const { node, vmid, sourceVmid, sourceGeneration } = replica;
       const name = originals.find((original) => original.vmid === sourceVmid)?.name;
-      const message = `${formatGuest(replica)} is not needed, because its node already has ${name}`;
+      const summary = `${formatGuest(replica)} is not needed, because its node already has ${name}`;
       return createProblem(
         { clusterId, node, vmid },
         {
@@ -251,8 +269,8 @@ function listSurplus({ id: clusterId, surplus, originals }: ClusterEvaluation): 
           title: 'Duplicate replica',
           subject,
           ...(sourceGeneration === null
-            ? { message, remedy: createRemoveRemedy(clusterId, [replica]) }
-            : { message: `${message}. The next run removes it`, severity: 'INFO' }),
+            ? { summary, remedies: [createRemoveRemedy('Remove the duplicate', [replica])] }
+            : { summary: `${summary}. The next run removes it`, severity: 'INFO' }),
         },
       );
     });

@@ -119,14 +119,15 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
   const isTooFull = thin && total('data') > free;
   const needed = isTooFull ? total('data') : bytes;
   const needs = `The copies planned for storage ${key} need ${formatBytes(needed)}, but only ${formatBytes(free)} is free${reserve}`;
+  const written = estimateWrittenBytes(next, used);
+  const thinBytes = Math.max(total('data'), overcommit === undefined ? written : bytes / overcommit);
+  const cause = { type: 'storage', ...parseStorageKey(key), neededBytes: thin ? thinBytes : bytes } as const;
   const block = (overcommitAdvice?: string): SpaceCheckResult => {
     // Name the missing bytes only if they are known. They are unknown if the storage is already within its reserve
     // (`free` is then 0 and does not show by how much), or if the disks may need less than their nominal size.
     const amount = free > 0 && !overcommitAdvice ? `at least ${formatBytes(needed - free)}` : 'some space';
     const advice = overcommitAdvice && !isLow ? overcommitAdvice : `Free ${amount} or choose another storage`;
-    return {
-      reason: { code, message: `${needs}. ${advice}`, cause: { type: 'storage', ...parseStorageKey(key) } },
-    };
+    return { reason: { code, message: `${needs}. ${advice}`, cause } };
   };
   // A pool that has reached its reserve takes no copy, even if the source reports no data.
   if (!thin || isTooFull || free === 0) return block();
@@ -138,7 +139,6 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
   });
   const limit = `increase the policy's overcommit factor`;
   if (overcommit === undefined) {
-    const written = estimateWrittenBytes(next, used);
     if (written > free) return block(`Free some space or, if the disks are sparse, ${limit}`);
     const message = `${needs}. The copies fit as long as they stay thin-provisioned (their data is estimated at up to ${formatBytes(written)})`;
     return accept(message);

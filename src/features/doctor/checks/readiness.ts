@@ -41,13 +41,14 @@ export function findLowStorages(
     const low = group.filter((storage) => isBelow(margins.warning, true, storage));
     if (low.length === 0) return [];
     const isFull = low.some((storage) => isBelow(0, before?.severity === 'ERROR', storage));
+    const neededPercent = reserve + (isFull ? 0 : margins.warning) + margins.recovery;
     const risk = isThinPool ? ', and a full thin pool damages the disks in it' : '';
     const nodes = low.map(({ node }) => node).sort();
     const list = `pvesm list ${quoteShell(name)}`;
     return {
       kind: 'DEGRADED',
       code: 'STORAGE_LOW',
-      cause: { type: 'storage', storage: name },
+      cause: { type: 'storage', storage: name, neededPercent },
       severity: isFull ? 'ERROR' : 'WARNING',
       subject,
       title: isFull ? 'Storage full' : 'Storage almost full',

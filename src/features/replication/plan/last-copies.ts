@@ -48,14 +48,14 @@ export function findImageHolder(replica: TemplateRow, facts: ImageFacts): Templa
 }
 
 /** Nothing proves the content of a legacy or unverified replica. */
-function isProvenCopy(row: TemplateRow): boolean {
+export function isProvenCopy(row: TemplateRow): boolean {
   return (
     getTemplateRole(row) === 'replica' && row.sourceGeneration !== null && row.integrity !== 'UNVERIFIED'
   );
 }
 
 /** A reopened original keeps its build ID, so only the state tells its new replicas from the earlier ones. */
-function hasSameImage(a: TemplateRow, b: TemplateRow): boolean {
+export function hasSameImage(a: TemplateRow, b: TemplateRow): boolean {
   return (
     a.buildId !== null &&
     getImageKey(a) === getImageKey(b) &&
