@@ -5,6 +5,7 @@ import { findDependentBlocker } from '../../src/guests/index.ts';
 import { openBuildLab } from '../features/builds/support/build-lab.ts';
 import { listGuests, northToSouth, openSites, pick } from '../features/links/support/two-sites.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
+import { withFirstRemedy } from '../features/status/support/remedies.ts';
 import { createTestEnvironment, type TestEnvironment } from '../support/environment/environment.ts';
 
 const backup = { do: 'start-backup', msPerGuest: 120_000 } as const;
@@ -134,8 +135,8 @@ describe('a replica that a broken migration has left locked', () => {
       return (await listProblems(store, clock)).filter(({ code }) => code === 'LEFTOVER_GUEST');
     };
     await simulator.control({ do: 'remove-guest', vmid: 9000 });
-    expect(await scanForLeftovers()).toMatchObject([
-      { remedy: { commands: [expect.stringContaining('qm unlock 100')] } },
+    expect((await scanForLeftovers()).map(withFirstRemedy)).toMatchObject([
+      { commands: [expect.stringContaining('qm unlock 100')] },
     ]);
     await simulator.control({ do: 'set-guest', vmid: 100, config: { lock: null } });
     expect(await scanForLeftovers()).toEqual([]);

@@ -3,6 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import { listProblems } from '../../src/features/status/index.ts';
 import { runCommand } from '../campaigns/fault/support/administrator.ts';
 import { buildWorld } from '../features/replication/support/small-world.ts';
+import { withFirstRemedy } from '../features/status/support/remedies.ts';
 import { createTestEnvironment, type TestEnvironment } from '../support/environment/environment.ts';
 
 const gib = 1024 ** 3;
@@ -136,7 +137,7 @@ test.each(['stopped', 'cancelled'])(
     expect(problems).toMatchObject([problem]);
 
     const access = { cluster: 'lab', control: lab.simulator.control, state: () => lab.simulator.state() };
-    await runCommand(access, problems[0]?.remedy?.commands[0] ?? '', 'pve2');
+    await runCommand(access, problems.map(withFirstRemedy)[0]?.commands[0] ?? '', 'pve2');
     await lab.drive(replicator.scan('lab'));
     expect(await listVolumeProblems()).toEqual([]);
     expect((await readSteps())[0]?.errorMessage).not.toContain('pvesm free');

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { listProblems } from '../../../src/features/status/index.ts';
 import type { FaultInput } from '../../../src/simulator/faults.ts';
 import { machine } from '../replication/support/small-world.ts';
+import { withFirstRemedy } from '../status/support/remedies.ts';
 import { openBuildLab } from './support/build-lab.ts';
 
 type Lab = Awaited<ReturnType<typeof openBuildLab>>;
@@ -78,11 +79,11 @@ test('a build that is cancelled before its next attempt reports the volume of th
     phase: 'CANCELLED',
     errorMessage: expect.stringMatching(/\S+vm-100-disk-0/),
   });
-  expect(await listProblems(store, clock)).toContainEqual(
+  expect((await listProblems(store, clock)).map(withFirstRemedy)).toContainEqual(
     expect.objectContaining({
       code: 'UNREFERENCED_VOLUMES',
       severity: 'ERROR',
-      remedy: { commands: [expect.stringMatching(/^pvesm free \S+vm-100-disk-0/)] },
+      commands: [expect.stringMatching(/^pvesm free \S+vm-100-disk-0/)],
     }),
   );
 });

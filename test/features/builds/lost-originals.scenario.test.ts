@@ -5,6 +5,7 @@ import { linkRulesSchema } from '../../../src/features/links/index.ts';
 import { createNameReconciler } from '../../../src/features/names/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { silentLogger } from '../../support/environment/environment.ts';
+import { guardedDestroy, listMutations, withFirstRemedy } from '../status/support/remedies.ts';
 import { buildCluster, buildPrivileges, openBuildLab } from './support/build-lab.ts';
 
 async function openLab(options: Parameters<typeof openBuildLab>[0] = {}) {
@@ -61,8 +62,8 @@ async function openLab(options: Parameters<typeof openBuildLab>[0] = {}) {
     endRestore: async (vmid: number, cluster = 'lab') => {
       const { node, name } = lab.state(cluster).guests.find((guest) => guest.vmid === vmid) ?? {};
       expect(name?.match(/restored-\d+-/g)).toEqual([`restored-${vmid}-`]);
-      const commands = [`qm destroy ${vmid} # as root on ${node}`];
-      expect(await alarms()).toMatchObject([{ code: 'UNVERIFIED', vmid, remedy: { commands } }]);
+      const commands = [guardedDestroy(vmid, String(node))];
+      expect((await alarms()).map(withFirstRemedy)).toMatchObject([{ code: 'UNVERIFIED', vmid, commands }]);
       await change({ do: 'remove-guest', cluster, vmid, task: true });
       expect(await alarms()).toEqual([]);
     },
@@ -90,8 +91,8 @@ test.each(['deleted', 'damaged', 'restored'] as const)(
 
     expect(await lab.served()).toEqual([undefined, 'second']);
     expect(lab.selectableOn()).toEqual(['pve2']);
-    const mutations = (await lab.problems()).flatMap(({ remedy }) => remedy?.action?.mutation ?? []);
-    expect(new Set(mutations)).toEqual(new Set(['buildFamily']));
+    const mutations = (await lab.problems()).flatMap(({ remedies }) => listMutations(remedies[0]));
+    expect(new Set(mutations.map(({ mutation }) => mutation))).toEqual(new Set(['buildFamily']));
 
     expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 1 });
     expect(await lab.served()).toEqual(['second', 'second']);
@@ -137,7 +138,9 @@ test('the replicas of a restored, promoted original serve both channels, and one
   expect(await lab.served('stable')).toEqual([undefined, 'first']);
 
   const input = { clusterId: 'lab', vmid: replica, asOriginal: true };
-  expect((await lab.alarms()).map(({ remedy }) => remedy?.action?.input)).toContainEqual(input);
+  expect((await lab.alarms()).map(({ remedies }) => listMutations(remedies[0])[0]?.input)).toContainEqual(
+    input,
+  );
   await lab.drive(lab.server().replicator.adoptTemplate(input));
   await lab.replicate();
   expect(await lab.served('stable')).toEqual(['first', 'first']);
@@ -195,7 +198,7 @@ test('a restored original without copies is built again, and can be adopted', as
   const input = { clusterId: 'lab', vmid: lab.holder('pve1'), asOriginal: true };
   await losses.restored(lab, input.vmid);
   await lab.build();
-  expect(await lab.alarms()).toMatchObject([{ remedy: { action: { input } } }]);
+  expect((await lab.alarms()).map(withFirstRemedy)).toMatchObject([{ mutations: [{ input }] }]);
 
   await lab.drive(lab.server().replicator.adoptTemplate(input));
   await lab.replicate();

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { recordConfiguredFamilies } from '../../../src/features/families/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
+import { withFirstRemedy } from '../status/support/remedies.ts';
 import { buildCluster, dayMs, openBuildLab } from './support/build-lab.ts';
 
 const code = 'DEFINITION_UNCONFIRMED';
@@ -58,7 +59,8 @@ test('a restored definition is built only after an administrator has confirmed i
   const problems = await readProblems(lab);
   expect(problems).toMatchObject([{ code }]);
 
-  const family = problems[0]?.remedy?.commands.at(-1)?.replace('template-hub family build ', '') ?? '';
+  const family =
+    problems.map(withFirstRemedy)[0]?.commands.at(-1)?.replace('template-hub family build ', '') ?? '';
   await lab.builds().build({ family, trigger: 'COMMAND', isAdmin: true });
   await lab.settle();
   expect(await readLogin(lab)).toBe('former');

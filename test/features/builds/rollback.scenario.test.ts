@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { listProblems } from '../../../src/features/status/index.ts';
+import { withFirstRemedy } from '../status/support/remedies.ts';
 import { openBuildLab } from './support/build-lab.ts';
 
 test('after a rollback, a new login is built from the image in use while the publisher has it', async () => {
@@ -24,7 +25,9 @@ test('after a rollback, a new login is built from the image in use while the pub
   expect(await lab.build()).toMatchObject({ errorCode: null, stepsTotal: 0 });
   await lab.save({ options: { ciuser: 'ben' } });
   await lab.build();
-  expect(await listFailures()).toMatchObject([{ code: 'IMAGE_REVOKED', severity: 'INFO', remedy: null }]);
+  expect((await listFailures()).map(withFirstRemedy)).toMatchObject([
+    { code: 'IMAGE_REVOKED', severity: 'INFO', commands: [] },
+  ]);
 
   await lab.publish('third');
   await lab.build();

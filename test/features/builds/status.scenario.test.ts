@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { listProblems } from '../../../src/features/status/index.ts';
+import { withFirstRemedy } from '../status/support/remedies.ts';
 import { openBuildLab } from './support/build-lab.ts';
 
 test('the remedy of a leftover guest removes it, even after its family was removed', async () => {
@@ -9,7 +10,8 @@ test('the remedy of a leftover guest removes it, even after its family was remov
   const { simulator, store, clock } = lab.environment;
   const applyRemedy = async () => {
     const leftover = (await listProblems(store, clock)).find(({ code }) => code === 'LEFTOVER_GUEST');
-    await lab.server().jobs.retry(Number(leftover?.remedy?.commands[0]?.split(' ').at(-1)), 'COMMAND');
+    const command = leftover && withFirstRemedy(leftover).commands[0];
+    await lab.server().jobs.retry(Number(command?.split(' ').at(-1)), 'COMMAND');
     await lab.settle();
   };
 

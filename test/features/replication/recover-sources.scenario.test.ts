@@ -1,13 +1,18 @@
 /** Which replicas `template recover` accepts, and the printed commands that lead to them. */
 import { describe, expect, test } from 'vitest';
 import { familyOf } from '../../support/environment/scenario.ts';
+import { guardedDestroy } from '../status/support/remedies.ts';
 import { openAfterBadBuild, openLab } from './support/recovery-lab.ts';
 
 describe('a replica is a source', () => {
-  const deletion = 'qm destroy 500 # as root on pve1';
+  const deletion = guardedDestroy(500, 'pve1');
   type Lab = Awaited<ReturnType<typeof openLab>>;
   const findProblem = async (lab: Lab, code: string) =>
     (await lab.listProblems()).find((problem) => problem.code === code);
+  const findRecovery = async (lab: Lab, code: string) =>
+    (await findProblem(lab, code))?.remedies.find(({ commands }) =>
+      commands.at(-1)?.includes('template recover'),
+    )?.commands ?? [];
   async function migrate(lab: Lab, vmid: number, target: string) {
     await lab.admin('POST', `/nodes/${lab.find(vmid)?.node}/qemu/${vmid}/migrate`, { target });
     await lab.advance(60_000);
@@ -21,8 +26,8 @@ describe('a replica is a source', () => {
     expect(await lab.hubJson('template', 'show', '500')).toMatchObject([
       { keptImages: [{ copy: { vmid: lab.kept } }] },
     ]);
-    const [first, second] = (await findProblem(lab, 'MAY_BE_NEWER'))?.alternative?.commands ?? [];
-    expect(first).toBe(deletion);
+    const [first, second] = await findRecovery(lab, 'MAY_BE_NEWER');
+    expect(first).toEqual(deletion);
     await lab.destroy();
     await lab.paste(second);
     await lab.expectSettled('good');
@@ -33,9 +38,9 @@ describe('a replica is a source', () => {
     await lab.build('good', { pool: 'gold' });
     await lab.apply({ do: 'remove-volume', storage: 'data', node: 'pve1', name: 'base-500-disk-0' });
     await lab.hub('scan');
-    expect((await lab.refuse('noble')).commands).toEqual([deletion]);
+    expect((await lab.refuse('noble')).commands).toEqual(['qm destroy 500 # as root on pve1']);
     const [first, second] = (await findProblem(lab, 'DISK_MISSING'))?.commands ?? [];
-    expect(first).toBe(deletion);
+    expect(first).toEqual(deletion);
     await lab.destroy();
     await lab.paste(second);
     await lab.expectSettled('good');
@@ -69,7 +74,7 @@ describe('a replica is a source', () => {
     await lab.destroy();
     await lab.run();
     await lab.expectServed('old');
-    await lab.paste((await findProblem(lab, 'ORIGINAL_MISSING'))?.alternative?.commands[0]);
+    await lab.paste((await findRecovery(lab, 'ORIGINAL_MISSING'))[0]);
     await lab.expectServed('good');
   });
 

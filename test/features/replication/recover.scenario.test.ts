@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { storages } from '../../campaigns/fault/sweep/world.ts';
 import { familyOf, labToEdge } from '../../support/environment/scenario.ts';
+import { guardedDestroy } from '../status/support/remedies.ts';
 import { openAfterBadBuild, openLab } from './support/recovery-lab.ts';
 
 const hour = 3_600_000;
@@ -176,7 +177,7 @@ test('once the bad build is deleted, nothing chooses its image unasked', async (
 test('the remedy for an empty rebuild deletes it and recovers the original', async () => {
   const lab = await openAfterBadBuild({}, {}, { disks: 0 });
   const [deletion, recovery] = await lab.readRemedy();
-  expect(deletion).toBe('qm destroy 500 # as root on pve1');
+  expect(deletion).toEqual(guardedDestroy(500, 'pve1'));
   await lab.destroy();
   await lab.hubJson('scan');
   expect(await lab.hubJson('template', 'show', '500')).toMatchObject([
@@ -448,7 +449,7 @@ test.each([
   expect((await lab.hub('status')).stdout).toMatch(/Only if the node will never return:\n.*\n +mv /);
 
   await lab.delete(500);
-  await lab.hub(...(problem?.alternative?.commands[1] ?? '').split(' ').slice(1), '--yes');
+  await lab.hub(...(problem?.remedies[1]?.commands[1] ?? '').split(' ').slice(1), '--yes');
   expect(lab.readImage(500)).toBe('good');
 });
 

@@ -59,7 +59,7 @@ test('a refused copy is repeated after 5 and 20 minutes, and its count survives 
   const [last, ...others] = await lab.readSteps('REPLICA');
   expect(others).toEqual([]);
   const [problem] = await lab.problems();
-  expect(problem).toMatchObject({ code: 'FORBIDDEN', remedy: { action: { input: { retry: true } } } });
+  expect(problem).toMatchObject({ code: 'FORBIDDEN', remedies: [{ steps: [{ input: { retry: true } }] }] });
   expect(problem?.message).toContain(formatTime(Number(last?.finishedAt)));
   expect(problem?.message).toContain(formatTime(Number(last?.finishedAt) + 80 * minute));
 

@@ -11,6 +11,7 @@ import { listProblems } from '../../../src/features/status/index.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
+import { listMutations, withFirstRemedy } from './support/remedies.ts';
 
 const clusterId = 'lab';
 const clock = new ManualClock(Date.parse('2026-01-01T00:00:00Z'));
@@ -51,7 +52,7 @@ const resolves = async (node: string) =>
   (await lookUpTemplate({ store, channels: familyChannels, now: clock.now() }, { ...stable, node }))
     .instance !== null;
 const listErrors = async () =>
-  (await listProblems(store, clock)).filter(({ severity }) => severity === 'ERROR');
+  (await listProblems(store, clock)).filter(({ severity }) => severity === 'ERROR').map(withFirstRemedy);
 const readClusters = async () => (await readEvaluation({ store, clock })).clusters;
 const setPolicy = (policy: object) =>
   store.prisma.cluster.updateMany({ data: { filePolicy: JSON.stringify(policy) } });
@@ -82,8 +83,8 @@ test('every view agrees with the lookup for each state and integrity of a replic
 
 test('an edited replica of a channel is one error, which offers to restore it', async () => {
   await change(201, { integrity: 'MODIFIED' });
-  const action = { mutation: 'discardTemplateEdits', input: { clusterId, vmid: 201 } };
-  expect(await listErrors()).toMatchObject([{ code: 'MODIFIED', nodes: ['pve2'], remedy: { action } }]);
+  const step = { mutation: 'discardTemplateEdits', input: { clusterId, vmid: 201 } };
+  expect(await listErrors()).toMatchObject([{ code: 'MODIFIED', nodes: ['pve2'], mutations: [step] }]);
   expect(await countCoverage()).toEqual([3, 4]);
 });
 
@@ -92,16 +93,18 @@ test.each([
   ['OUTDATED', 'its version is revoked', { isReplica: true }],
   ['OUTDATED', 'its node is excluded', { isReplica: true }],
   ['OUTDATED', 'its version is revoked', { isReplica: false, sourceClusterId: 'edge', sourceVmid: 9000 }],
-] as const)('a %s copy has no remedy if %s (%j)', async (integrity, cause, lineage) => {
+] as const)('a %s copy has no command if %s (%j)', async (integrity, cause, lineage) => {
   const vmid = lineage.isReplica ? 201 : 200;
   await store.prisma.cluster.create({ data: { id: 'edge', name: 'Edge', host: 'edge' } });
   await change(vmid, { integrity, ...lineage });
-  const listRemedies = async () =>
-    (await listProblems(store, clock)).flatMap(({ code, remedy }) => (code === integrity ? [remedy] : []));
-  expect(await listRemedies()).toEqual([expect.anything()]);
+  const listCommands = async () =>
+    (await listProblems(store, clock))
+      .map(withFirstRemedy)
+      .flatMap(({ code, commands }) => (code === integrity ? [commands] : []));
+  expect(await listCommands()).toEqual([[expect.any(String)]]);
   if (cause === 'its node is excluded') await setPolicy({ nodes: { exclude: ['pve2'] } });
   else await service.revoke({ ...stable, version: '200', reason: 'broken' });
-  expect(await listRemedies()).toEqual([null]);
+  expect(await listCommands()).toEqual([[]]);
 });
 
 test('a copy in progress is not an error', async () => {
@@ -138,9 +141,9 @@ test.each([
 
 test('a revoked channel is an error until it is rolled back', async () => {
   await service.revoke({ ...stable, version: '200', reason: 'broken' });
-  const action = { mutation: 'rollbackChannel', input: { family: 'deb', channel: 'stable' } };
+  const step = { mutation: 'rollbackChannel', input: { family: 'deb', channel: 'stable' } };
   expect(await listErrors()).toMatchObject([
-    { code: 'CHANNEL_REVOKED', nodes: ['pve1', 'pve2'], remedy: { action } },
+    { code: 'CHANNEL_REVOKED', nodes: ['pve1', 'pve2'], mutations: [step] },
   ]);
   expect(await countCoverage()).toEqual([2, 2]);
   await service.rollback(stable);
@@ -215,8 +218,8 @@ test.each([
       data: { clusterId, clusterIp: 'lab', vmid: 300, name, node: 'pve1', buildId: 'restored' },
     });
     const lost = (await listProblems(store, clock)).filter(({ code }) => code === 'ORIGINAL_MISSING');
-    const answers = lost.flatMap(({ remedy }) => [remedy, remedy?.alternative]);
-    expect(answers.map((answer) => answer?.action?.mutation)).toEqual(mutations);
+    const answers = lost.flatMap(({ remedies }) => remedies.flatMap(listMutations));
+    expect(answers.map(({ mutation }) => mutation)).toEqual(mutations);
   },
 );
 
@@ -226,7 +229,12 @@ test('the remedy for the remaining replicas of a revoked build is removal, not a
   await change(101, { state: 'ORPHANED' });
   const lost = (await listProblems(store, clock)).filter(({ code }) => code === 'ORIGINAL_MISSING');
   expect(lost).toMatchObject([
-    { remedy: { action: { mutation: 'removeReplicas', input: { vmids: [101] } } } },
+    {
+      remedies: [
+        { steps: [] },
+        { deletesLastCopies: true, steps: [{ mutation: 'removeReplicas', input: { vmids: [101] } }] },
+      ],
+    },
   ]);
 });
 
@@ -234,10 +242,12 @@ test.each([{ sourceGeneration: null }, { hasLostMarker: true }])(
   'an orphan with %j must be deleted in Proxmox',
   async (unmarked) => {
     await change(100, { state: 'MISSING' });
-    await change(101, { state: 'ORPHANED', ...unmarked });
+    await change(101, { state: 'ORPHANED', configDigest: 'a'.repeat(40), ...unmarked });
     const lost = (await listProblems(store, clock)).find(({ code }) => code === 'ORIGINAL_MISSING');
-    expect(lost?.remedy?.commands).toEqual(['qm destroy 101 # as root on pve2']);
-    expect(lost?.remedy?.action).toBeUndefined();
+    expect(lost?.remedies).toMatchObject([
+      { steps: [] },
+      { steps: [{ kind: 'DESTROY', guest: { vmid: 101, node: 'pve2' } }] },
+    ]);
   },
 );
 
@@ -245,9 +255,9 @@ test('channels without any template left are errors', async () => {
   await store.prisma.template.updateMany({ data: { state: 'MISSING' } });
   await reconcileFamilies({ store, clock });
   const problems = await listErrors();
-  expect(problems.map(({ code, remedy }) => [code, remedy?.action])).toEqual([
-    ['CHANNEL_GONE', undefined],
-    ['CHANNEL_GONE', undefined],
+  expect(problems.map(({ code, mutations }) => [code, mutations])).toEqual([
+    ['CHANNEL_GONE', []],
+    ['CHANNEL_GONE', []],
   ]);
 });
 
@@ -453,8 +463,8 @@ test('a family whose cluster was removed is one problem, and works again when th
     await reconcileFamilies({ store, clock });
     return listProblems(store, clock);
   };
-  expect(await setRemoved(true)).toMatchObject([
-    { code: 'FAMILY_CLUSTER_REMOVED', remedy: { commands: ['template-hub family remove deb'] } },
+  expect((await setRemoved(true)).map(withFirstRemedy)).toMatchObject([
+    { code: 'FAMILY_CLUSTER_REMOVED', commands: ['template-hub family remove deb'] },
   ]);
   expect(await setRemoved(false)).toEqual([]);
   expect(await resolves('pve2')).toBe(true);

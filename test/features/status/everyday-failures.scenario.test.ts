@@ -16,6 +16,7 @@ import { familyOf, labToEdge, openScenario } from '../../support/environment/sce
 import { logIn, runShell } from '../../support/pveum.ts';
 import { reusePrisma } from '../../support/reused-prisma.ts';
 import { startReceiver } from '../../webhooks/support/receiver.ts';
+import { withFirstRemedy } from './support/remedies.ts';
 
 type Lab = Awaited<ReturnType<typeof openScenario>>;
 
@@ -56,7 +57,7 @@ const failures: Failure[] = [
     lookup: ['debian@stable', false],
     state: 'ERROR',
     says: /debian@stable cannot be cloned/,
-    problem: { subject: 'family debian', severity: 'ERROR', remedy: { action: expect.anything() } },
+    problem: { subject: 'family debian', severity: 'ERROR', mutations: [expect.anything()] },
   },
   {
     name: 'an edited replica',
@@ -65,7 +66,7 @@ const failures: Failure[] = [
     state: 'ERROR',
     says: /debian\S* \(\d+\) on pve2 cannot be cloned/,
     endSays: /debian/,
-    problem: { code: 'MODIFIED', nodes: ['pve2'], remedy: { action: expect.anything() } },
+    problem: { code: 'MODIFIED', nodes: ['pve2'], mutations: [expect.anything()] },
     blockedBy: 'COPIES_BLOCKED',
   },
   {
@@ -81,7 +82,7 @@ const failures: Failure[] = [
     problem: {
       code: 'STORAGE_LOW',
       nodes: ['pve2'],
-      remedy: { commands: ['pvesm list local-lvm # as root on pve2'] },
+      commands: ['pvesm list local-lvm # as root on pve2'],
     },
     blockedBy: 'COPIES_BLOCKED',
     repair: endFaults,
@@ -95,7 +96,7 @@ const failures: Failure[] = [
     lookup: ['debian@stable', false],
     state: 'WARNING',
     says: /pve2/,
-    problem: { code: 'NODE_OFFLINE', nodes: ['pve2'], remedy: null },
+    problem: { code: 'NODE_OFFLINE', nodes: ['pve2'], commands: [] },
     blockedBy: 'NODE_OFFLINE',
     repair: endFaults,
   },
@@ -155,7 +156,7 @@ test.each(failures)('$name: announced once, resolved by its remedy', async (fail
     await serve(lab, async () => undefined);
     await lab.advance(announceDelayMs);
     const problems = await serve(lab, ({ store }) => listProblems(store, lab.clock));
-    return problems.filter(({ severity }) => severity !== 'INFO');
+    return problems.filter(({ severity }) => severity !== 'INFO').map(withFirstRemedy);
   };
   await lab.run();
   await family(lab, 'promote', '1.0.0', 'stable');
@@ -182,8 +183,10 @@ test.each(failures)('$name: announced once, resolved by its remedy', async (fail
   const [problem] = problems;
   expect(problem?.message).toMatch(failure.says);
   const plan = await lab.hub('replicate', 'plan', '--all');
-  expect([problem?.title, problem?.message, run.stdout, plan.stdout].join('\n')).not.toMatch(internalTerms);
-  expect(problems.flatMap(({ remedy }) => remedy?.commands ?? []).join()).not.toContain('--retry');
+  expect(
+    [problem?.title, problem?.summary, problem?.message, run.stdout, plan.stdout].join('\n'),
+  ).not.toMatch(internalTerms);
+  expect(problems.flatMap(({ commands }) => commands).join()).not.toContain('--retry');
   const blocked = received('RUN_FINISHED').filter(({ outcome }) => outcome === 'BLOCKED');
   expect(blocked.map(({ code }) => code)).toEqual(failure.blockedBy ? [failure.blockedBy] : []);
   const { stdout: lastRun } = await lab.hub('replicate', 'status', '--limit', '1');
@@ -232,9 +235,9 @@ const deliverySchema = z.object({
 
 /** Executes the problem's mutation or, if it has none, its commands. */
 async function applyRemedy(lab: Lab, problem: Problem | undefined): Promise<void> {
-  const { action, commands = [] } = problem?.remedy ?? {};
-  if (action) {
-    const { mutation, input } = action;
+  const { mutations = [], commands = [] } = problem ? withFirstRemedy(problem) : {};
+  if (mutations[0]) {
+    const { mutation, input } = mutations[0];
     const type = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input`;
     const document = parse(
       `mutation ($input: ${type}!) { ${mutation}(input: $input) { userErrors { message } } }`,

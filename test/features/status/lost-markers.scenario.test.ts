@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { minute, openFollowedCluster, type FollowedCluster } from '../../app/support/followed-cluster.ts';
 import { buildTemplate, original, token } from '../../campaigns/fault/sweep/world.ts';
+import { guardedDestroy } from './support/remedies.ts';
 
 const places = [
   { role: 'replica', id: 'lab', node: 'pve2', link: undefined },
@@ -56,7 +57,7 @@ test.each(places)('a $role without its marker is reported until it is deleted', 
     await overwrite();
   }
   const problems = await readLostMarkers(cluster);
-  expect(problems).toMatchObject([{ commands: [`qm destroy ${vmid} # as root on ${place.node}`] }]);
+  expect(problems).toMatchObject([{ commands: [guardedDestroy(vmid, place.node)] }]);
   expect(problems[0]?.message.match(/outdated-\d+-/g)).toHaveLength(1);
   expect(await countLaterRuns(cluster)).toBe(0);
 

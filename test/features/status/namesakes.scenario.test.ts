@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { familyOf, labToEdge, openScenario } from '../../support/environment/scenario.ts';
+import { guardedDestroy, remedySchema } from './support/remedies.ts';
 
 type Kind = 'qemu' | 'lxc';
 
@@ -9,7 +10,7 @@ const commands = z.object({ commands: z.array(z.string()) });
 const problemSchema = commands.extend({
   code: z.string(),
   severity: z.string(),
-  alternative: commands.nullable(),
+  remedies: z.array(remedySchema),
 });
 
 async function openLab(options: Parameters<typeof openScenario>[1] = {}, world = 'one-template') {
@@ -54,7 +55,12 @@ async function openLab(options: Parameters<typeof openScenario>[1] = {}, world =
       ),
     settle,
     listWarnings,
-    findRemedy: async (code: string) => (await listWarnings()).find((item) => item.code === code),
+    findWarning: async (code: string) => (await listWarnings()).find((item) => item.code === code),
+    /** Finds the remedy of a warning that uses a subcommand, such as `template recover`. */
+    findRemedy: async (code: string, subcommand: string) =>
+      (await listWarnings())
+        .find((item) => item.code === code)
+        ?.remedies.find((remedy) => remedy.commands.join().includes(subcommand)),
     listVmids: (cluster = 'lab') => lab.guests(cluster).map(({ vmid }) => vmid),
     restore: async (kind: Kind, vmid: number, name: string, node = 'pve1') => {
       await make(kind, vmid, name, node);
@@ -62,11 +68,12 @@ async function openLab(options: Parameters<typeof openScenario>[1] = {}, world =
       await lab.logRestore(vmid, node);
       await settle();
     },
-    follow: async (remedy: z.output<typeof commands> | null | undefined) => {
+    follow: async (remedy: z.output<typeof commands> | undefined) => {
       expect(remedy?.commands.length).toBeGreaterThan(0);
       for (const command of remedy?.commands ?? []) {
         const words = command.split(' ').slice(1);
-        if (words[0] === 'destroy') await lab.delete(Number(words[1]));
+        const destroyed = / destroy (\d+)/.exec(command)?.[1];
+        if (destroyed) await lab.delete(Number(destroyed));
         else expect(await lab.hub(...words, '--yes')).toMatchObject({ code: 0, stderr: '' });
       }
       await settle();
@@ -89,9 +96,13 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.delete(500);
     await lab.restore(kind, vmid, 'web');
 
-    const remedy = await lab.findRemedy('MAY_BE_NEWER');
-    expect(remedy?.commands).toEqual([`template-hub removal approve ${copies.join(' ')} --cluster lab`]);
-    await lab.follow(remedy?.alternative);
+    // Either answer loses an image, so neither is preferred.
+    expect(await lab.findWarning('MAY_BE_NEWER')).toMatchObject({ commands: [] });
+    expect(await lab.findRemedy('MAY_BE_NEWER', 'removal approve')).toEqual({
+      deletesLastCopies: true,
+      commands: [`template-hub removal approve ${copies.join(' ')} --cluster lab`],
+    });
+    await lab.follow(await lab.findRemedy('MAY_BE_NEWER', 'template recover'));
 
     expect(await lab.resolve('web', 'pve1')).toBe(500);
     for (const node of ['pve1', 'pve2', 'pve3'])
@@ -120,7 +131,7 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.delete(500);
     await lab.restore('qemu', vmid, 'web');
 
-    await lab.follow((await lab.findRemedy('MAY_BE_NEWER'))?.alternative);
+    await lab.follow(await lab.findRemedy('MAY_BE_NEWER', 'template recover'));
 
     for (const node of ['edge1', 'edge2'])
       expect(lab.readImage(await lab.resolve('web', node), 'edge')).toBe(good);
@@ -135,7 +146,10 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.delete(500);
     await lab.restore('qemu', vmid, 'web');
 
-    expect(await lab.findRemedy('MAY_BE_NEWER')).toMatchObject({ alternative: null });
+    expect((await lab.findWarning('MAY_BE_NEWER'))?.remedies).toMatchObject([
+      { commands: [] },
+      { commands: [expect.stringContaining('removal approve')] },
+    ]);
     expect(lab.listVmids('edge')).toEqual(expect.arrayContaining(copies));
   });
 
@@ -147,12 +161,13 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.add(vmid, 'web', { disks: [] });
     await lab.settle();
 
-    expect(await lab.findRemedy('DISK_MISSING')).toMatchObject({ commands: [] });
+    expect(await lab.findWarning('DISK_MISSING')).toMatchObject({ commands: [] });
+    expect(await lab.findRemedy('DISK_MISSING', 'destroy')).toBeUndefined();
     await lab.advance(2 * 3_600_000);
-    const remedy = await lab.findRemedy('ORIGINAL_MISSING');
-    expect(remedy?.alternative).toBeFalsy();
-    await lab.follow(remedy);
-    expect((await lab.findRemedy('DISK_MISSING'))?.commands[0]).toContain(`qm destroy ${vmid}`);
+    const warning = await lab.findWarning('ORIGINAL_MISSING');
+    expect(warning?.remedies.slice(1).flatMap((remedy) => remedy.commands)).toEqual([]);
+    await lab.follow(warning);
+    expect((await lab.findWarning('DISK_MISSING'))?.commands[0]).toContain(`qm destroy ${vmid}`);
     await lab.delete(vmid);
     await lab.settle();
 
@@ -171,7 +186,7 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     await lab.restore('lxc', vmid, 'web-base');
 
     expect(lab.listVmids()).toContain(copy);
-    await lab.follow(await lab.findRemedy('MAY_BE_NEWER'));
+    await lab.follow(await lab.findRemedy('MAY_BE_NEWER', 'removal approve'));
     // The copy stays as the previous image, and then goes without another approval.
     expect(lab.listVmids()).toContain(copy);
     lab.clock.skip(8 * 86_400_000);
@@ -187,7 +202,8 @@ test('no command destroys a detached disk', async () => {
   await lab.admin('PUT', '/nodes/pve1/qemu/500/config', { delete: 'scsi0' });
   await lab.settle();
 
-  expect(await lab.findRemedy('DISK_MISSING')).toMatchObject({ commands: [] });
+  expect(await lab.findWarning('DISK_MISSING')).toMatchObject({ commands: [] });
+  expect(await lab.findRemedy('DISK_MISSING', 'destroy')).toBeUndefined();
 });
 
 test.each([
@@ -201,7 +217,9 @@ test.each([
   await lab.restore('qemu', 400, 'web-1', 'pve2');
 
   expect(await lab.resolve(name, 'pve2')).toBe(copy);
-  expect((await lab.findRemedy('SAME_NAME_NOT_NEWER'))?.commands[0]).toContain('qm destroy 400');
+  expect(await lab.findRemedy('SAME_NAME_NOT_NEWER', 'destroy')).toMatchObject({
+    commands: [guardedDestroy(400, 'pve2')],
+  });
 });
 
 describe.each(['empty', 'container', 'excluded'] as const)('in a family, an %s template', (fault) => {
@@ -279,7 +297,7 @@ describe('the last copy stays', () => {
       const copy = await replace('backup', { isReadable });
 
       expect(lab.listVmids()).toContain(copy);
-      expect(await lab.findRemedy('MAY_BE_NEWER')).toMatchObject({ severity: 'WARNING' });
+      expect(await lab.findWarning('MAY_BE_NEWER')).toMatchObject({ severity: 'WARNING' });
     });
 
     test('twice', async () => {

@@ -7,6 +7,7 @@ import { cloneGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { logIn, pasteCommands } from '../../support/pveum.ts';
 import { buildCluster, openBuildLab } from '../builds/support/build-lab.ts';
 import { password, user } from '../replication/support/small-world.ts';
+import { withFirstRemedy } from './support/remedies.ts';
 
 function createCluster(pve1: 'lvmthin' | 'zfspool') {
   return buildCluster({
@@ -33,8 +34,10 @@ test('on mixed storage, the remedy serves every node, and the old version blocks
   });
   const { store, clock } = lab.environment;
   await lab.build();
-  const problem = (await listProblems(store, clock)).find(({ code }) => code === 'FORMAT_NOT_CONVERTIBLE');
-  const [prepare = '', ...rest] = problem?.remedy?.commands ?? [];
+  const problem = (await listProblems(store, clock))
+    .map(withFirstRemedy)
+    .find(({ code }) => code === 'FORMAT_NOT_CONVERTIBLE');
+  const [prepare = '', ...rest] = problem?.commands ?? [];
   expect(rest).toEqual(['template-hub family build linux --force']);
   expect(problem?.message).toMatch(/\.$/);
 

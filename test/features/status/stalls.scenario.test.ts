@@ -7,6 +7,7 @@ import { listProblems } from '../../../src/features/status/index.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { openScenario } from '../../support/environment/scenario.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
+import { withFirstRemedy } from './support/remedies.ts';
 
 const minute = 60_000;
 
@@ -64,7 +65,7 @@ test('a hung task is announced after an hour, and the command ends its run', asy
   expect(await lab.hub('status')).toMatchObject({ stdout: expect.stringContaining('RUN_STALLED') });
 
   const { id } = await prisma.replicationRun.findFirstOrThrow({ where: { status: 'RUNNING' } });
-  await lab.hub(...(warnings[0]?.remedy?.commands[0] ?? '').split(' ').slice(1));
+  await lab.hub(...(warnings.map(withFirstRemedy)[0]?.commands[0] ?? '').split(' ').slice(1));
   expect(await prisma.replicationRun.findUnique({ where: { id } })).toMatchObject({ outcome: 'CANCELLED' });
   expect(await listWarnings()).not.toContainEqual(expect.objectContaining({ code: 'RUN_STALLED' }));
 });

@@ -13,6 +13,7 @@ import type { Store } from '../../../src/store/store.ts';
 import { FakeCluster, fakeTemplate } from '../../inventory/support/fake-cluster.ts';
 import { scanCluster } from '../../inventory/support/scan.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { listMutations, withFirstRemedy } from './support/remedies.ts';
 
 const clusterId = 'lab';
 const clock = { now: () => 0 };
@@ -75,14 +76,12 @@ test('a full storage is one problem, and its remedy covers every blocked templat
     message: 'Full',
   } as const;
   await saveBlockers([9000, 9001].map((vmid) => ({ ...blocker, vmid })));
-  expect(await listProblems(store, clock)).toMatchObject([
+  expect((await listProblems(store, clock)).map(withFirstRemedy)).toMatchObject([
     {
       key: 'lab/replicas/NO_SPACE/pve2',
       nodes: ['pve2'],
-      remedy: {
-        commands: ['template-hub replicate run --cluster lab --vmid 9000 9001'],
-        action: { mutation: 'replicate', input: { clusterId, vmids: [9000, 9001] } },
-      },
+      commands: ['template-hub replicate run --cluster lab --vmid 9000 9001'],
+      mutations: [{ mutation: 'replicate', input: { clusterId, vmids: [9000, 9001] } }],
     },
   ]);
 });
@@ -143,17 +142,19 @@ function awaitApproval(vmids: number[]) {
   return store.prisma.pendingRemoval.createMany({ data });
 }
 
-test('removals that need a typed confirmation have no action', async () => {
-  const readRemedy = async () => (await listProblems(store, clock))[0]?.remedy;
+test('removals that need a typed confirmation have no mutation', async () => {
+  const readSteps = async () => (await listProblems(store, clock))[0]?.remedies.flatMap(({ steps }) => steps);
   const data = [1, 2, 3, 4, 5, 6].map((vmid) => ({ clusterId, vmid, name: `old-${vmid}`, node: 'pve1' }));
   await store.prisma.template.createMany({ data });
   await awaitApproval([1, 2, 3, 4, 5]);
-  expect((await readRemedy())?.action?.input).toEqual({ clusterId, vmids: [1, 2, 3, 4, 5] });
+  expect(await readSteps()).toMatchObject([{ input: { clusterId, vmids: [1, 2, 3, 4, 5] } }]);
   await awaitApproval([6]);
-  expect(await readRemedy()).toEqual({ commands: ['template-hub removal approve --cluster lab'] });
+  expect(await readSteps()).toMatchObject([
+    { kind: 'CLI', args: ['removal', 'approve', '--cluster', 'lab'] },
+  ]);
 });
 
-test('the input of each action is valid for its mutation', async () => {
+test('the input of each step is valid for its mutation', async () => {
   const { prisma } = store;
   await awaitApproval([100]);
   await addLink();
@@ -179,15 +180,13 @@ test('the input of each action is valid for its mutation', async () => {
     ],
   });
   const schema = buildSchema(readFileSync(new URL('../../../schema.graphql', import.meta.url), 'utf8'));
-  const actions = (await listProblems(store, clock))
-    .flatMap(({ remedy }) => [remedy, remedy?.alternative])
-    .flatMap((answer) => answer?.action ?? []);
-  for (const { mutation, input } of actions) {
+  const steps = (await listProblems(store, clock)).flatMap(({ remedies }) => remedies).flatMap(listMutations);
+  for (const { mutation, input } of steps) {
     // The dashboard derives the type from the mutation's name.
     const name = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input`;
     expect(coerceInputValue(input, assertInputType(schema.getType(name))), mutation).toMatchObject(input);
   }
-  expect([...new Set(actions.map(({ mutation }) => mutation))].sort()).toEqual([
+  expect([...new Set(steps.map(({ mutation }) => mutation))].sort()).toEqual([
     'adoptTemplate',
     'approveRemovals',
     'discardTemplateEdits',
@@ -222,12 +221,12 @@ test.each([
   [
     'PENDING_REMOVAL',
     '200 Rust-1 on pve2 is pending removal: LOCKED: Locked.',
-    { commands: ['template-hub replicate run --cluster lab'] },
+    ['template-hub replicate run --cluster lab'],
   ],
-  ['UNKNOWN', '200 Rust-1 on pve2: Locked.', null],
+  ['UNKNOWN', '200 Rust-1 on pve2: Locked.', []],
 ] as const)(
   'the status summary explains why a leftover guest in the state %s still exists',
-  async (state, message, remedy) => {
+  async (state, message, commands) => {
     const guest = {
       clusterId,
       vmid: 200,
@@ -246,7 +245,9 @@ test.each([
         lastCheckedAt: new Date(0),
       },
     });
-    expect(await listProblems(store, clock)).toMatchObject([{ code: 'LEFTOVER_GUEST', message, remedy }]);
+    expect((await listProblems(store, clock)).map(withFirstRemedy)).toMatchObject([
+      { code: 'LEFTOVER_GUEST', message, commands },
+    ]);
   },
 );
 
@@ -254,7 +255,7 @@ async function readLeftoverRemedy(data: Partial<LeftoverGuestRow>) {
   const guest = { clusterId, vmid: 200, name: 'web', node: 'pve2', kind: 'QEMU', role: 'REPLICA' } as const;
   const times = { since: new Date(0), lastCheckedAt: new Date(0) };
   await store.prisma.leftoverGuest.create({ data: { ...guest, ...times, state: 'UNKNOWN', ...data } });
-  return (await listProblems(store, clock)).map(({ remedy }) => remedy?.commands);
+  return (await listProblems(store, clock)).map((problem) => withFirstRemedy(problem).commands);
 }
 
 test.each(['Run "rm -rf /" as root on pve2', 'To fix it, run: template-hub replicate remove 9000'])(
@@ -393,8 +394,10 @@ test('the remedy of a damaged link copy does not name a source cluster outside t
   const data = { integrity: 'DISK_MISSING', sourceClusterId: 'edge', sourceVmid: 7 } as const;
   await store.prisma.template.updateMany({ where: { vmid: 9000 }, data });
   const input = { clusterId: 'edge', vmids: [7] };
-  expect(await listFor('lab', 'edge')).toMatchObject([{ remedy: { action: { input } } }]);
-  expect(await listFor('lab')).toMatchObject([{ code: 'DISK_MISSING', remedy: null }]);
+  expect(await listFor('lab', 'edge')).toMatchObject([{ remedies: [{ steps: [{ input }] }] }]);
+  const scoped = (await listFor('lab')).map(withFirstRemedy);
+  expect(scoped).toMatchObject([{ code: 'DISK_MISSING', commands: [] }]);
+  expect(JSON.stringify(scoped[0]?.remedies)).not.toContain('edge');
 });
 
 test('a copy is no longer blocked by an edited replica that was deleted', async () => {

@@ -81,7 +81,9 @@ describe('registerClassTemplate', () => {
       const { vmid } = await store.prisma.template.findFirstOrThrow({ where: { sourceVmid: base } });
       await register(id, { writeMarker });
       const input = { clusterId, vmids: [vmid] };
-      expect(await readProblems()).toMatchObject([{ severity: 'WARNING', remedy: { action: { input } } }]);
+      expect(await readProblems()).toMatchObject([
+        { severity: 'WARNING', remedies: [{ steps: [{ input }] }] },
+      ]);
 
       await environment.drive(replicator.removeReplicas({ ...input, trigger: 'COMMAND' }));
       await environment.drive(jobs.settled());

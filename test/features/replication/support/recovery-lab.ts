@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { roles } from '../../../../src/proxmox/privileges.ts';
 import { storages, type StorageKind } from '../../../campaigns/fault/sweep/world.ts';
 import { openScenario } from '../../../support/environment/scenario.ts';
+import { remedySchema } from '../../status/support/remedies.ts';
 
 const hour = 3_600_000;
 const nodes = ['pve1', 'pve2', 'pve3'];
@@ -14,7 +15,7 @@ const problemsSchema = z.array(
     severity: z.string(),
     message: z.string(),
     commands,
-    alternative: z.object({ commands }).nullable(),
+    remedies: z.array(remedySchema),
   }),
 );
 const errorSchema = z.object({
