@@ -48,7 +48,7 @@ test.each([
     expect(lab.countTasks('download')).toBe(0);
     const [check, ...others] = await lab.drive(lab.builds().diagnose('lab'));
     expect([check?.severity, others]).toEqual(['ERROR', []]);
-    expect(check?.remedy?.commands?.join('\n') ?? '').toContain(command);
+    expect(check?.commands.join('\n') ?? '').toContain(command);
   },
 );
 
@@ -64,7 +64,7 @@ test('one check reports a missing import storage and all privileges, which its c
 
   await lab.environment.simulator.control({ do: 'set-user', user: { id: 'root@pam', password: 'secret' } });
   const asRoot = await lab.drive(logIn(lab.environment));
-  const commands = checks[1]?.remedy?.commands ?? [];
+  const commands = checks[1]?.commands ?? [];
   expect(commands).toHaveLength(2);
   for (const command of commands)
     expect(await lab.drive(runShell(command, asRoot))).toMatchObject({ code: 0 });
@@ -114,6 +114,6 @@ test('the doctor only warns if the space suffices for a small image', async () =
     clusters: [buildCluster({ nodes: [{ name: 'pve1' }], storages: [staging, { ...disks, total: '4G' }] })],
   });
   expect(await lab.drive(lab.builds().diagnose('lab'))).toMatchObject([
-    { code: 'NO_SPACE', severity: 'WARNING', remedy: { commands: ['template-hub family check linux'] } },
+    { code: 'NO_SPACE', severity: 'WARNING', commands: ['template-hub family check linux'] },
   ]);
 });

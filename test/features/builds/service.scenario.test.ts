@@ -269,7 +269,7 @@ test('a build succeeds and reports its staging files if the account cannot delet
     {
       severity: 'INFO',
       code: 'STAGING_FILES_LEFT',
-      remedy: { commands: expect.arrayContaining(commands.map((command) => `${command} # as root on pve1`)) },
+      commands: expect.arrayContaining(commands.map((command) => `${command} # as root on pve1`)),
     },
   ]);
 });

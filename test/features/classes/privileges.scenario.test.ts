@@ -68,7 +68,7 @@ test('an account with PVEVMUser keeps working, and works without file access aft
   const { vmid } = await room.store.prisma.classMachine.findFirstOrThrow();
   const check = () => drive(checkStudentRole(room.client, [vmid ?? 0], '9.2.11'));
   const asRoot = await drive(logIn(room));
-  for (const command of (await check())[0]?.remedy?.commands ?? [])
+  for (const command of (await check())[0]?.commands ?? [])
     expect(await drive(runShell(command, asRoot))).toMatchObject({ code: 0 });
   expect([await check(), listHolders('PVEVMUser')]).toEqual([[], []]);
 

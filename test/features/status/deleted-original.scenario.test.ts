@@ -12,7 +12,7 @@ test.each([
   await lab.delete(9000);
   await lab.hub('scan');
 
-  const answers = (await lab.hub('status')).stdout.match(/(?<=^ {4}template-hub ).+/gm) ?? [];
+  const answers = (await lab.hub('status')).stdout.match(/(?<=^ {6}template-hub ).+/gm) ?? [];
   expect(answers).toHaveLength(2);
   expect(await lab.hub(...(answers[index]?.split(' ') ?? []), '--yes')).toMatchObject({ code: 0 });
   await lab.advance(20_000);

@@ -98,7 +98,7 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
 
     // Either answer loses an image, so neither is preferred.
     expect(await lab.findWarning('MAY_BE_NEWER')).toMatchObject({ commands: [] });
-    expect(await lab.findRemedy('MAY_BE_NEWER', 'removal approve')).toEqual({
+    expect(await lab.findRemedy('MAY_BE_NEWER', 'removal approve')).toMatchObject({
       deletesLastCopies: true,
       commands: [`template-hub removal approve ${copies.join(' ')} --cluster lab`],
     });
