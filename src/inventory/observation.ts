@@ -3,6 +3,7 @@ import { parseProblemCode } from '../domain/problem-codes.ts';
 import type { Reason } from '../domain/reason.ts';
 import type { TrustRule } from '../domain/trust.ts';
 import { HubError, describeError } from '../lib/hub-error.ts';
+import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
@@ -221,7 +222,8 @@ export function toScanFailure(error: unknown, signal?: AbortSignal): Reason {
   signal?.throwIfAborted();
   return {
     code: error instanceof HubError ? parseProblemCode(error.code) : 'UNEXPECTED',
-    message: describeError(error),
+    // A person compares the fingerprints host by host.
+    message: isProxmoxError(error, 'TLS_UNTRUSTED') ? error.messageByHost : describeError(error),
   };
 }
 

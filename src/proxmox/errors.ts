@@ -14,6 +14,8 @@ export interface ProxmoxErrorOptions {
   status?: number;
   /** The error message from Proxmox or the network layer. */
   serverMessage: string;
+  /** If no host responded, the part of `serverMessage` about each one. */
+  hostMessages?: readonly string[];
   /** A suggested fix, appended to the message. */
   advice?: string;
   /** The delay that the response's Retry-After header requests, in milliseconds. */
@@ -35,6 +37,8 @@ export class ProxmoxError extends HubError {
   readonly node: string | undefined;
   readonly status: number | undefined;
   readonly serverMessage: string;
+  /** The message with one line for each host that did not respond, and one for the advice. */
+  readonly messageByHost: string;
   readonly retryAfterMs: number | undefined;
   readonly isConnectionRefused: boolean;
 
@@ -47,6 +51,7 @@ export class ProxmoxError extends HubError {
     this.node = parseNodeName(options.path);
     this.status = options.status;
     this.serverMessage = options.serverMessage;
+    this.messageByHost = formatMessageByHost(options);
     this.retryAfterMs = options.retryAfterMs;
     this.isConnectionRefused = options.isConnectionRefused ?? false;
   }
@@ -75,16 +80,20 @@ export function getRetryAfterMs(error: unknown): number {
   return isProxmoxError(error) ? (error.retryAfterMs ?? 0) : 0;
 }
 
-function formatMessage({
-  clusterId,
-  method,
-  path,
-  status,
-  serverMessage,
-  advice,
-}: ProxmoxErrorOptions): string {
+function formatRequest({ clusterId, method, path }: ProxmoxErrorOptions): string {
+  return `Cluster ${clusterId}, ${method} ${decodePath(path)}:`;
+}
+
+function formatMessageByHost(options: ProxmoxErrorOptions): string {
+  const { hostMessages, advice = [] } = options;
+  if (hostMessages === undefined) return formatMessage(options);
+  return [formatRequest(options), hostMessages.map((line) => toSingleLine(line)), advice].flat().join('\n');
+}
+
+function formatMessage(options: ProxmoxErrorOptions): string {
+  const { status, serverMessage, advice } = options;
   const detail = status === undefined ? serverMessage : `${status} ${serverMessage}`;
-  const message = `Cluster ${clusterId}, ${method} ${decodePath(path)}: ${toSingleLine(detail)}`;
+  const message = `${formatRequest(options)} ${toSingleLine(detail)}`;
   return advice === undefined ? message : `${message}${/[.!]$/.test(message) ? '' : '.'} ${advice}`;
 }
 

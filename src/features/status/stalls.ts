@@ -1,7 +1,7 @@
 /** Reports runs that have stopped making progress, whatever the cause. `jobs/advance.ts` defines progress. */
 import { isCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import { createRemedy, mutationStep } from '../../domain/remedy.ts';
+import { mutationStep } from '../../domain/remedy.ts';
 import { finalPhases, readRunWaits, type RunRow, type RunWait, type StepRow } from '../../jobs/index.ts';
 import { inQuietHours, readEvaluation, toPausePolicy, type ReplicationPolicy } from '../placements/index.ts';
 import { addSentence, type ProblemSource } from './problem.ts';

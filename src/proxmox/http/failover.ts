@@ -107,10 +107,16 @@ function findBest(nodes: ReadonlySet<FailoverNode>): FailoverNode | undefined {
 
 /** Merges transport errors into a single error with all their messages and the first error's code. */
 function summarize(failures: readonly TransportError[]): TransportError {
-  const message = failures.map((failure) => failure.message).join('; ');
+  const hostMessages = failures.map((failure) => failure.message);
   const { phase = 'connect', code = 'UNREACHABLE' } = failures[0] ?? {};
   const isConnectionRefused = failures.some((failure) => failure.isConnectionRefused);
-  return new TransportError({ phase, code, message, isConnectionRefused });
+  return new TransportError({
+    phase,
+    code,
+    message: hostMessages.join('; '),
+    hostMessages,
+    isConnectionRefused,
+  });
 }
 
 export interface NodeTransport {

@@ -115,6 +115,7 @@ export class Requester {
       );
       throw this.#error(call, failure, {
         serverMessage: redact(error.message, secrets),
+        hostMessages: error.hostMessages.map((message) => redact(message, secrets)),
         advice: getConnectionHint(error.code, clusterId),
         isConnectionRefused: error.isConnectionRefused,
       });
@@ -178,7 +179,7 @@ export class Requester {
     failure: FailureClass,
     rest: Pick<
       ProxmoxErrorOptions,
-      'status' | 'serverMessage' | 'advice' | 'retryAfterMs' | 'isConnectionRefused'
+      'status' | 'serverMessage' | 'hostMessages' | 'advice' | 'retryAfterMs' | 'isConnectionRefused'
     >,
   ): ProxmoxError {
     return new ProxmoxError({ failure, clusterId: this.#options.clusterId, method, path, ...rest });

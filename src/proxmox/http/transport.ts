@@ -51,15 +51,19 @@ export class TransportError extends HubError {
   readonly phase: TransportPhase;
   /** Whether any of the hosts that were tried refused the connection. */
   readonly isConnectionRefused: boolean;
+  /** The message of each host that was tried. */
+  readonly hostMessages: readonly string[];
 
   constructor(options: {
     phase: TransportPhase;
     code: string;
     message: string;
     isConnectionRefused?: boolean;
+    hostMessages?: readonly string[];
   }) {
     super(options.code, options.message);
     this.phase = options.phase;
+    this.hostMessages = options.hostMessages ?? [options.message];
     this.isConnectionRefused = options.isConnectionRefused ?? options.code === 'ECONNREFUSED';
   }
 }

@@ -115,7 +115,7 @@ describe('a storage that is marked as shared', () => {
 
   it.each(['dir', 'lvm', 'btrfs'] as const)('is reported only if each node has its own %s', async (type) => {
     expect(await diagnoseStorage(type, true)).toMatchObject([
-      { severity: 'WARNING', remedy: { commands: ['pvesm set data --shared 0'] } },
+      { severity: 'WARNING', commands: ['pvesm set data --shared 0'] },
     ]);
     expect(await diagnoseStorage(type, false)).toEqual([]);
   });
@@ -144,7 +144,7 @@ it('names the privileges that the student role has on the installed version', as
   const acl = [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')];
   const lab = new Lab(buildCluster({ version: '9.2.11', roles: [readmeRole], acl }));
   expect(await diagnose(lab)).toContainEqual(
-    expect.objectContaining({ message: expect.stringContaining('VM.GuestAgent.Audit'), remedy: null }),
+    expect.objectContaining({ message: expect.stringContaining('VM.GuestAgent.Audit'), commands: [] }),
   );
 });
 
@@ -161,7 +161,7 @@ async function followAdvice(lab: Lab, replication?: object): Promise<number> {
     return lab.call(method, `${path}${query}`, method === 'GET' ? {} : { body: parameters });
   };
   const checks = await diagnose(lab, replication);
-  const commands = new Set(checks.flatMap((check) => check.remedy?.commands ?? []));
+  const commands = new Set(checks.flatMap((check) => check.commands));
   const pveum = [...commands].filter((command) => command.startsWith('pveum'));
   for (const command of pveum) expect(await runShell(command, send), command).toMatchObject({ code: 0 });
   return pveum.length;
@@ -252,11 +252,7 @@ describe('running the commands that doctor suggests', () => {
     expect(await listAdvice(acl)).toMatchObject([
       {
         message: expect.stringContaining('privilege separation'),
-        remedy: {
-          commands: expect.arrayContaining([
-            expect.stringContaining(`token modify '${user}' hub --privsep 0`),
-          ]),
-        },
+        commands: expect.arrayContaining([expect.stringContaining(`token modify '${user}' hub --privsep 0`)]),
       },
     ]);
     expect(await followAll(new Lab(buildCluster({ roles: [readmeRole], acl })), {}, 1)).toEqual([]);
@@ -266,7 +262,9 @@ describe('running the commands that doctor suggests', () => {
     const privileges = readmeRole.privileges.filter((name) => !['VM.Clone', 'Pool.Audit'].includes(name));
     const acl = [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')];
     const checks = await diagnose(new Lab(buildCluster({ roles: [{ ...readmeRole, privileges }], acl })));
-    expect(checks.filter(({ subject, remedy }) => subject === 'privileges' && remedy)).toMatchObject([
+    expect(
+      checks.filter(({ subject, commands }) => subject === 'privileges' && commands.length > 0),
+    ).toMatchObject([
       { severity: 'ERROR', message: expect.stringMatching(/^VM\.Clone missing/) },
       { severity: 'WARNING', message: expect.stringMatching(/^Pool\.Audit missing/) },
     ]);

@@ -11,7 +11,7 @@ test.each([
 ] as const)('doctor reports a %s problem (acknowledged: %s) as %j', (kind, acknowledged, expected) => {
   const problem = createProblem(
     {},
-    { kind, code: 'UNEXPECTED', subject: 'templates', title: 'Title', message: 'Message' },
+    { kind, code: 'UNEXPECTED', subject: 'templates', title: 'Title', summary: 'Message' },
   );
   expect(checkProblems([{ ...problem, acknowledged }]).map(({ severity }) => severity)).toEqual(expected);
 });

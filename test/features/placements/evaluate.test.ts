@@ -222,7 +222,7 @@ describe('stored blockers', () => {
 
   test('a copy in progress needs no remedy', () => {
     const { cluster } = evaluate({ ...base, step: { ...step, phase: 'CLONING' } });
-    expect(listCopyProblems(cluster)).toMatchObject([{ remedy: null }]);
+    expect(listCopyProblems(cluster)).toMatchObject([{ remedies: [] }]);
   });
 });
 
@@ -461,7 +461,7 @@ describe('an incident has one message', () => {
       code: 'NODE_OFFLINE',
       subject: 'cluster',
       title: '',
-      message: '',
+      summary: '',
     } as const;
     const problems = [
       ...Object.keys(world.nodes ?? {}).map((node) => createProblem({ clusterId, node }, outage)),

@@ -73,7 +73,11 @@ test('a failed check is reported until a later run of the same family succeeds',
   await addRun({ status: 'RUNNING' });
   const problems = await listProblems(store, clock);
   expect(problems).toMatchObject([
-    { code: 'KEY_MISMATCH', severity: 'ERROR', remedy: { commands: ['template-hub family build debian'] } },
+    {
+      code: 'KEY_MISMATCH',
+      severity: 'ERROR',
+      remedies: [{ steps: [{ mutation: 'buildFamily', input: { family: 'debian', force: false } }] }],
+    },
   ]);
   expect(problems[0]?.message).toMatch(/debian.*Wrong key/);
   await addRun({ outcome: 'SUCCEEDED' });
@@ -96,7 +100,10 @@ test('a successful check does not clear a failed replication run', async () => {
 test('a failed build that was rolled back leaves no guest to report', async () => {
   await addFailedBuild(null);
   expect(await listProblems(store, clock)).toMatchObject([
-    { code: 'BOOT_TEST_FAILED', remedy: { commands: ['template-hub family build debian --force'] } },
+    {
+      code: 'BOOT_TEST_FAILED',
+      remedies: [{ steps: [{ mutation: 'buildFamily', input: { family: 'debian', force: true } }] }],
+    },
   ]);
 });
 
@@ -108,7 +115,9 @@ test('a guest that a rollback left behind is reported even after a later success
       code: 'LEFTOVER_GUEST',
       nodes: ['pve1'],
       vmid: 100,
-      remedy: { commands: [`template-hub replicate retry ${runId}`] },
+      remedies: [
+        { steps: [{ mutation: 'retryReplicationRun', input: { id: String(runId) }, isDestructive: true }] },
+      ],
     },
   ]);
 });
@@ -125,5 +134,7 @@ test('build problems appear only for the cluster that builds the family', async 
 
 test('a build that would fail in the same way is not suggested', async () => {
   await addRun({ outcome: 'FAILED', errorCode: 'KVM_UNAVAILABLE' });
-  expect(await listProblems(store, clock)).toMatchObject([{ code: 'KVM_UNAVAILABLE', remedy: null }]);
+  expect(await listProblems(store, clock)).toMatchObject([
+    { code: 'KVM_UNAVAILABLE', remedies: [{ steps: [] }] },
+  ]);
 });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import { computeOverallState, createProblem } from '../../../src/domain/problem.ts';
 import type { Cause } from '../../../src/domain/reason.ts';
+import { listCommands } from '../../../src/domain/remedy-commands.ts';
 import {
   attributeToCauses,
   createRunRemedy,
@@ -9,6 +10,7 @@ import {
   identifyCause,
   omitFutileRuns,
 } from '../../../src/features/status/causes.ts';
+import { requireFix } from '../../../src/features/status/explanations.ts';
 import { findCause } from '../../../src/proxmox/error-classification.ts';
 
 function blocked(code: ProblemCode, vmid: number, node: string) {
@@ -19,7 +21,7 @@ function blocked(code: ProblemCode, vmid: number, node: string) {
     kind: 'BLOCKED',
     code,
     subject: 'replicas',
-    message: `${vmid}`,
+    summary: `${vmid}`,
   });
 }
 
@@ -78,7 +80,7 @@ test.each([
   ['edited', 'NO_SPACE', storage('local-lvm'), {}, null],
 ] as const)('the cause "%s" and %s (%j, %j) merge on the nodes %j', (...row) => {
   const [name, code, cause, change, nodes] = row;
-  const details = { ...listed[name], kind: 'BLOCKED', title: '', message: 'A finding' } as const;
+  const details = { ...listed[name], kind: 'BLOCKED', title: '', summary: 'A finding' } as const;
   const finding = createProblem({ clusterId: 'lab', nodes: details.nodes }, details);
   const copy = { ...blocked(code, 1, 'a'), severity: 'ERROR', cause, ...change } as const;
   expect(groupProblems(attributeToCauses([copy, finding]))).toEqual(
@@ -91,7 +93,7 @@ test.each([
   [2, 't1 and t2 are'],
   [7, 't1, t2, t3, t4, t5 and 2 more are'],
 ])('a full storage that blocks %i templates names each once', (length, names) => {
-  const details = { ...listed.full, kind: 'DEGRADED', title: '', message: 'Full' } as const;
+  const details = { ...listed.full, kind: 'DEGRADED', title: '', summary: 'Full' } as const;
   const finding = createProblem({ clusterId: 'lab', nodes: details.nodes }, details);
   const copies = Array.from({ length }, (_, index) => index + 1).flatMap((vmid) =>
     details.nodes.map((node) => ({
@@ -119,12 +121,22 @@ test.each([
 test('the remedy of a group runs all of its templates with one command', () => {
   const problems = [1, 2].map((vmid) => ({
     ...blocked('NO_SPACE', vmid, 'a'),
-    remedy: createRunRemedy('lab', 'Run', vmid),
+    remedies: [requireFix(createRunRemedy('lab', 'Run', vmid), { code: 'FORBIDDEN' }, 'lab')],
   }));
-  expect(groupProblems(problems)[0]?.remedy).toMatchObject({
-    commands: ['template-hub replicate run --cluster lab --vmid 1 2'],
-    action: { input: { vmids: [1, 2] } },
-  });
+  expect(groupProblems(problems).map(listCommands)).toEqual([
+    ['template-hub doctor --cluster lab', 'template-hub replicate run --cluster lab --vmid 1 2'],
+  ]);
+});
+
+test('a group keeps the warnings of every member, and counts the other summaries', () => {
+  const warnings = { caution: 'Careful', deletesLastCopies: true, displacesOriginal: true };
+  const problems = [{}, warnings].map((extra, index) => ({
+    ...blocked('NO_SPACE', index + 1, 'a'),
+    remedies: [{ ...createRunRemedy('lab', 'Run'), ...extra }],
+  }));
+  expect(groupProblems(problems)).toMatchObject([
+    { summary: '1. There is 1 more like this', remedies: [warnings] },
+  ]);
 });
 
 test.each([
@@ -160,9 +172,9 @@ test.each([
   const remedy = createRunRemedy('lab', 'Run');
   const other = createProblem(
     { clusterId },
-    { kind: 'UNAVAILABLE', subject: 'cluster', code, severity, title: '', message: '' },
+    { kind: 'UNAVAILABLE', subject: 'cluster', code, severity, title: '', summary: '' },
   );
-  expect(omitFutileRuns([{ ...blocked('NO_SPACE', 1, 'a'), remedy }, other])[0]?.remedy).toBe(
-    isKept ? remedy : null,
-  );
+  expect(
+    omitFutileRuns([{ ...blocked('NO_SPACE', 1, 'a'), remedies: [remedy] }, other])[0]?.remedies,
+  ).toEqual(isKept ? [remedy] : []);
 });

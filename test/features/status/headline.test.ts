@@ -31,7 +31,7 @@ function problem(change: Partial<Problem>): Problem {
     code: 'UNEXPECTED',
     subject: 'test',
     title: 'Title',
-    message: '',
+    summary: '',
   } as const;
   return { ...createProblem({ clusterId: 'lab' }, details), ...change };
 }

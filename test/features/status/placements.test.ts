@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { listCommands } from '../../../src/domain/remedy-commands.ts';
 import { addRetries } from '../../../src/features/status/failures.ts';
 import { listCopyProblems, listLinkProblems } from '../../../src/features/status/placements.ts';
 import { evaluate, original, replica } from '../placements/world.ts';
@@ -56,7 +57,7 @@ test("a failed transfer is reported at once, with the first time that the link's
   const links = [{ fromId: 'lab', toId: 'edge', paused: false, templates, schedule: '0 2 * * *' }];
   const problems = listLinkProblems(cluster, { ...evaluation, clusters, links }, []);
   expect(problems).toMatchObject([{ kind: 'FAILED', retry: { dueAt: 2 * 3_600_000 } }]);
-  expect(addRetries(problems, clusters, 0)[0]?.remedy?.commands).toContain(
+  expect(addRetries(problems, clusters, 0).map(listCommands)[0]).toContain(
     'template-hub replicate run --cluster lab --retry --vmid 100',
   );
 });

@@ -11,7 +11,7 @@ const healthy = { cluster, storages, problems: [], families: ['debian'], hasTemp
 const report = (subject: string, code: ProblemCode, vmid?: number) =>
   createProblem(
     { clusterId: 'lab', node: 'a', vmid },
-    { kind: 'BLOCKED', subject, code, title: code, message: code },
+    { kind: 'BLOCKED', subject, code, title: code, summary: code },
   );
 const full = report('storage thin', 'STORAGE_LOW');
 const behind = report('family debian', 'ALIAS_BEHIND');

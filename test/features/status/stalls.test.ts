@@ -22,7 +22,7 @@ test('the warning says what the run waits for, and how to cancel it', () => {
     code: 'RUN_STALLED',
     severity: 'WARNING',
     message: expect.stringContaining('A lock'),
-    remedy: { commands: ['template-hub replicate cancel 7'] },
+    remedies: [{ steps: [{ mutation: 'cancelReplicationRun', input: { id: '7' } }] }],
   });
 });
 

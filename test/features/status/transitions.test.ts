@@ -14,7 +14,7 @@ const minute = 60_000;
 const at = (severity: Problem['severity'], ...nodes: string[]) =>
   createProblem(
     { clusterId: 'lab', nodes },
-    { kind: 'BLOCKED', code: 'NO_SPACE', subject: 'replicas', title: 'Full', message: 'Full', severity },
+    { kind: 'BLOCKED', code: 'NO_SPACE', subject: 'replicas', title: 'Full', summary: 'Full', severity },
   );
 const [a, ab, error, info] = [at('WARNING', 'a'), at('WARNING', 'a', 'b'), at('ERROR', 'a'), at('INFO', 'a')];
 const pending: Problem = { ...error, kind: 'PENDING' };

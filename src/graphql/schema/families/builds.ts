@@ -1,6 +1,5 @@
 import type * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { hasRole } from '../../../access/caller.ts';
-import type { Problem } from '../../../domain/problem.ts';
 import {
   publishRecipeHash,
   type ImageRelease,
@@ -8,6 +7,7 @@ import {
   type BuildView,
   type SourceStatus,
 } from '../../../features/builds/index.ts';
+import type { Finding } from '../../../features/doctor/index.ts';
 import { imagePresetNames, imagePresets } from '../../../features/families/index.ts';
 import type { RunRow } from '../../../jobs/index.ts';
 import { builder, defineEnum } from '../builder.ts';
@@ -202,7 +202,7 @@ builder.queryField('imagePresets', (t) =>
   }),
 );
 
-const BuildCheckRef = builder.objectRef<Problem>('BuildPrecondition').implement({
+const BuildCheckRef = builder.objectRef<Finding>('BuildPrecondition').implement({
   description: 'A problem in the cluster that affects a build.',
   fields: (t) => ({
     code: t.exposeString('code', { description: 'Machine-readable cause, such as `PRIVILEGE_MISSING`.' }),

@@ -74,7 +74,7 @@ function place(storages: ObservedStorage[], settings: object = {}) {
   const result = placeBuild({ source, policy, observation: cluster, facts: unknownFacts });
   if ('failure' in result) return result.failure.code;
   const { disks, reach } = result.placement;
-  const commands = result.checks.flatMap(({ remedy }) => remedy?.commands ?? []);
+  const commands = result.checks.flatMap((check) => check.commands);
   expect(result.checks.map(({ code }) => code)).toEqual(reach.flatMap(({ reason }) => reason?.code ?? []));
   return [
     `${disks.node}/${disks.name}:`,

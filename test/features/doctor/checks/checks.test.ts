@@ -56,7 +56,7 @@ describe('checkCertificate', () => {
   ])('gives a certificate that expires on %s the status "%s"', (day, severity, message) => {
     const [check] = checkCertificate(pinned, { end: Date.parse(day), now });
     expect(check).toMatchObject({ severity, message: expect.stringMatching(message) });
-    expect(check?.remedy?.commands?.length ?? 0).toBe(severity === 'OK' ? 0 : 1);
+    expect(check?.commands.length).toBe(severity === 'OK' ? 0 : 1);
   });
 
   it('skips the check if the expiry date is unknown', () => {
@@ -68,7 +68,7 @@ describe('checkStorages', () => {
   it('passes if every node has a storage for disk images', () => {
     const definitions = [storage('local', 'dir', { content: ['iso'] }), storage('tank', 'nfs')];
     expect(checkStorages(definitions, ['pve1'])).toEqual([
-      { severity: 'OK', subject: 'storages', message: 'available for disk images: tank', remedy: null },
+      { severity: 'OK', subject: 'storages', message: 'available for disk images: tank', commands: [] },
     ]);
   });
 
@@ -101,14 +101,14 @@ describe('checkStorages', () => {
       {
         severity: 'ERROR',
         message: expect.stringContaining('pve2 has no visible storage for disk images'),
-        remedy: { commands: ['pvesm set local --content iso,backup,images'] },
+        commands: ['pvesm set local --content iso,backup,images'],
       },
     ]);
   });
 
   it('does not suggest a storage that cannot hold disk images', () => {
     const definitions = [storage('backups', 'pbs', { content: ['backup'] })];
-    expect(checkStorages(definitions, ['pve1'])[0]?.remedy).toBeNull();
+    expect(checkStorages(definitions, ['pve1'])[0]?.commands).toEqual([]);
   });
 });
 

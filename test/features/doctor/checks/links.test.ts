@@ -12,7 +12,7 @@ test('the link check passes if no transfers are blocked', () => {
     },
   ];
   expect(checkLinks([{ ...open, lines: excluded }])).toEqual([
-    { severity: 'OK', subject: 'link', message: 'to edge: no problems found', remedy: null },
+    { severity: 'OK', subject: 'link', message: 'to edge: no problems found', commands: [] },
   ]);
 });
 

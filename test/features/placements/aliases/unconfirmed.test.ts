@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { listCommands } from '../../../../src/domain/remedy-commands.ts';
 import { listDisputedChannels } from '../../../../src/features/placements/aliases/unconfirmed.ts';
 import type { SnapshotFamily } from '../../../../src/features/placements/snapshot.ts';
 import { describeUnconfirmedPromotions } from '../../../../src/features/status/promotions.ts';
@@ -101,7 +102,7 @@ test.each<[string, Template[], Partial<SnapshotFamily>, string[]]>([
   ['a holder in another family', [holder(5)], {}, []],
 ])('the remedy for %s', (_name, marked, changes, commands) => {
   const problems = describeUnconfirmedPromotions(dispute(marked, changes));
-  expect(problems.map(({ code, remedy }) => [code, remedy?.commands])).toEqual(
+  expect(problems.map((problem) => [problem.code, listCommands(problem)])).toEqual(
     commands.length === 0 ? [] : [['PROMOTIONS_UNCONFIRMED', commands]],
   );
 });
@@ -112,7 +113,11 @@ test('the clusters share one error, which suggests one version for a channel', (
     ...dispute([holder(1), holder(1)]),
   ]);
   expect(problems).toMatchObject([
-    { severity: 'ERROR', clusterId: null, remedy: { commands: [promote('1.0')] } },
+    {
+      severity: 'ERROR',
+      clusterId: null,
+      remedies: [{ steps: [{ args: promote('1.0').split(' ').slice(1) }] }],
+    },
   ]);
 });
 
