@@ -5,18 +5,17 @@ import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { cliStep, createRemedy, mutationStep, shellStep } from '../../domain/remedy.ts';
 import { nameRefusal } from '../../domain/state-names.ts';
-import { getTemplateRole } from '../../domain/template-role.ts';
 import { createLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
-import { adviseOnOfflineOriginal, lostNodeCondition } from '../replication/index.ts';
 import { readPendingApprovals } from './approvals.ts';
 import { createRunRemedy, createScanRemedy, identifyCause, markDestructive } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { addCause, requireFix, suggestFix } from './explanations.ts';
 import { readFirstScans } from './hub.ts';
 import { describeInUse } from './in-use.ts';
+import { describeOfflineNode } from './offline-nodes.ts';
 import { listCopyProblems } from './placements.ts';
 import { addSentence, advise, formatGuest, shortenName, type ProblemSource, type Topic } from './problem.ts';
 import { readRecoveryLeftovers } from './recoveries.ts';
@@ -58,30 +57,6 @@ function describeFirstScan(clusterId: string): Problem {
       summary: `The templates of cluster ${clusterId} appear when its first scan has finished`,
     },
   );
-}
-
-const maxNamedOriginals = 10;
-
-/** Says that a node is offline, and what is left of its originals. Giving the node up is never the first remedy. */
-function describeOfflineNode(
-  node: string,
-  count: string,
-  facts: Parameters<typeof adviseOnOfflineOriginal>[1],
-): Pick<Problem, 'message' | 'remedy'> {
-  const outage = `Node ${node} is offline (${count}). Start it, unless it is off on purpose`;
-  const originals = facts.templates.filter((row) => row.node === node && getTemplateRole(row) === 'original');
-  if (originals.length === 0) return { message: outage, remedy: null };
-  const advice = originals.slice(0, maxNamedOriginals).map((row) => adviseOnOfflineOriginal(row, facts));
-  const more = originals.length > advice.length ? `. It holds ${originals.length - advice.length} more` : '';
-  const commands = advice.flatMap((item) => item.commands);
-  const guide = advice.some((item) => item.commands.length === 0)
-    ? '. See docs/guides/recover-a-template.md'
-    : '';
-  return {
-    message: `${outage}. Of its originals, ${advice.map(({ finding }) => finding).join('; ')}${more}${guide}`,
-    remedy:
-      commands.length > 0 ? { commands: [], alternative: { condition: lostNodeCondition, commands } } : null,
-  };
 }
 
 function describeAvailability(

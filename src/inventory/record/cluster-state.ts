@@ -4,6 +4,7 @@ import { isCode } from '../../domain/problem-codes.ts';
 import { isInFuture } from '../../lib/clock.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
+import { toSingleLine } from '../../telemetry/printable.ts';
 import { formatMeasurementKey, type Measurement } from '../measurements.ts';
 import type { ClusterObservation, ObservedNode, ObservedStorage } from '../observation.ts';
 import { findChangedColumns } from './columns.ts';
@@ -59,7 +60,8 @@ export async function recordCluster(
     await database.cluster.create({ data: { id, name, host, port, ...times, ...state, statusSince } });
   else if (changed) await database.cluster.update({ where: { id }, data: changed });
   const previous = before === null ? undefined : { status: before.status, code: before.lastErrorCode };
-  const { code, message } = failure ?? {};
+  const code = failure?.code;
+  const message = failure && toSingleLine(failure.message);
   const kind = findClusterEvent(previous, { status: state.status, code });
   return { event: kind && { at: new Date(now), kind, clusterId: id, code, message } };
 }

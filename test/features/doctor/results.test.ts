@@ -13,7 +13,9 @@ test.each([
     {},
     { kind, code: 'UNEXPECTED', subject: 'templates', title: 'Title', summary: 'Message' },
   );
-  expect(checkProblems([{ ...problem, acknowledged }]).map(({ severity }) => severity)).toEqual(expected);
+  expect(checkProblems([{ ...problem, commands: [], acknowledged }]).map(({ severity }) => severity)).toEqual(
+    expected,
+  );
 });
 
 test.each([

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { isDestructive } from '../../../src/domain/remedy.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { createStatusCounter } from '../../../src/server/metrics/store-statistics.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
@@ -137,4 +138,19 @@ test('a build that would fail in the same way is not suggested', async () => {
   expect(await listProblems(store, clock)).toMatchObject([
     { code: 'KVM_UNAVAILABLE', remedies: [{ steps: [] }] },
   ]);
+});
+
+test.each([
+  ['REMOVE', true],
+  ['RECOVER', false],
+] as const)('the retry of a run with a failed %s step is destructive: %s', async (kind, expected) => {
+  const { id: runId } = await addRun({ kind: 'REPLICATION', family: null, outcome: 'FAILED', stepsTotal: 1 });
+  const step = { kind, method: 'IMPORT', name: 'debian', token: 'failed', sourceVmid: 0 } as const;
+  await store.prisma.replicationStep.create({
+    data: { ...step, runId, clusterId, targetNode: 'pve1', phase: 'FAILED', errorMessage: 'Stored reason' },
+  });
+  const [problem] = await listProblems(store, clock);
+  expect(problem?.remedies[0]?.steps.map(isDestructive)).toEqual([expected]);
+  expect(problem?.message).toContain('Stored reason');
+  expect(problem?.summary).not.toContain('Stored reason');
 });

@@ -96,7 +96,8 @@ it('/health and the doctor report a failing stage', async () => {
   hubs.push(hub);
   await hub.store.prisma.stageFailure.create({ data: { stage: 'families', failures: 3 } });
   expect(await get(hub, '/health')).toMatchObject({ body: { status: 'degraded' } });
-  expect(checkProblems(await listProblems(hub.store, systemClock))).toMatchObject([
+  const problems = await listProblems(hub.store, systemClock);
+  expect(checkProblems(problems.map((problem) => ({ ...problem, commands: [] })))).toMatchObject([
     { code: 'STAGE_FAILING', severity: 'ERROR' },
   ]);
 });
