@@ -4,11 +4,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { familyOf, labToEdge, openScenario } from '../../support/environment/scenario.ts';
+import { remedySchema } from '../status/support/remedies.ts';
 
 const hour = 3_600_000;
 const day = 24 * hour;
 const problemsSchema = z.array(
-  z.object({ code: z.string(), severity: z.string(), message: z.string(), commands: z.array(z.string()) }),
+  z.object({ code: z.string(), severity: z.string(), message: z.string(), remedies: z.array(remedySchema) }),
 );
 
 async function openLab({
@@ -106,7 +107,8 @@ test('a copy that lacks space offers to remove the previous image', async () => 
   await lab.add(600, 'large', { disks: disks('100G') });
   await lab.runAfter(hour);
 
-  const [command = ''] = (await lab.listProblems()).find(({ code }) => code === 'NO_SPACE')?.commands ?? [];
+  const problem = (await lab.listProblems()).find(({ code }) => code === 'NO_SPACE');
+  const [command = ''] = problem?.remedies.find(({ deletesLastCopies }) => deletesLastCopies)?.commands ?? [];
   expect(await lab.hub(...command.split(' ').slice(1), '--yes')).toMatchObject({ code: 0 });
   await lab.runAfter(hour);
   expect(lab.listPrevious()).toEqual([]);

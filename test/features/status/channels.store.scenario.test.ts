@@ -245,8 +245,8 @@ test.each([{ sourceGeneration: null }, { hasLostMarker: true }])(
     await change(101, { state: 'ORPHANED', configDigest: 'a'.repeat(40), ...unmarked });
     const lost = (await listProblems(store, clock)).find(({ code }) => code === 'ORIGINAL_MISSING');
     expect(lost?.remedies).toMatchObject([
-      { steps: [] },
-      { steps: [{ kind: 'DESTROY', guest: { vmid: 101, node: 'pve2' } }] },
+      { steps: [{ mutation: 'adoptTemplate' }] },
+      { deletesLastCopies: true, steps: [{ kind: 'DESTROY', guest: { vmid: 101, node: 'pve2' } }] },
     ]);
   },
 );

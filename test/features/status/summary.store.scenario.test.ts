@@ -150,7 +150,7 @@ test('removals that need a typed confirmation have no mutation', async () => {
   expect(await readSteps()).toMatchObject([{ input: { clusterId, vmids: [1, 2, 3, 4, 5] } }]);
   await awaitApproval([6]);
   expect(await readSteps()).toMatchObject([
-    { kind: 'CLI', args: ['removal', 'approve', '--cluster', 'lab'] },
+    { kind: 'CLI', args: ['removal', 'approve', 1, 2, 3, 4, 5, 6, '--cluster', 'lab'] },
   ]);
 });
 

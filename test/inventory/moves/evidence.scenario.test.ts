@@ -67,7 +67,8 @@ test('a move without evidence counts as a replaced disk, and status offers to ad
   await lab.hub('scan');
   expect(await lab.resolve('noble', 'pve2')).toBeNull();
   const adopt = `template adopt ${vmid} --cluster lab`;
-  expect((await lab.listProblems()).map(({ message }) => message).join()).toContain(adopt);
+  const offered = (await lab.listProblems()).flatMap(({ remedies }) => remedies);
+  expect(offered.map(({ commands }) => commands)).toContainEqual([`template-hub ${adopt}`]);
 
   expect(await lab.hub(...adopt.split(' '), '--yes')).toMatchObject({ code: 0, stderr: '' });
   await lab.run();
