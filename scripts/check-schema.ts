@@ -1,12 +1,13 @@
 /**
  * Compares schema.graphql with a Git revision (default: HEAD): `npm run -s schema:check [-- <revision>]`.
- * Fails on breaking changes, unless the element was already deprecated or the package version declares a breaking release.
+ * Fails on breaking changes, unless the element was already deprecated, or the package version declares a breaking
+ * release or ends with `-dev`.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { isBreakingRelease, listBreakingChanges } from './schema-changes.ts';
+import { explainAcceptance, listBreakingChanges } from './schema-changes.ts';
 
 const root = join(import.meta.dirname, '..');
 const [revision = 'HEAD'] = process.argv.slice(2);
@@ -19,11 +20,12 @@ if (baseSchema === undefined || baseManifest === undefined) {
   const changes = listBreakingChanges(baseSchema, readFileSync(join(root, 'schema.graphql'), 'utf8'));
   const baseVersion = parseVersion(baseManifest);
   const version = parseVersion(readFileSync(join(root, 'package.json'), 'utf8'));
+  const acceptance = explainAcceptance(baseVersion, version);
   for (const change of changes) process.stdout.write(`Breaking change: ${change}\n`);
   if (changes.length === 0) {
     process.stdout.write(`No breaking schema changes since ${revision}.\n`);
-  } else if (isBreakingRelease(baseVersion, version)) {
-    process.stdout.write(`Accepted because the version changed from ${baseVersion} to ${version}.\n`);
+  } else if (acceptance !== undefined) {
+    process.stdout.write(`Accepted because ${acceptance}.\n`);
   } else {
     process.stdout.write(
       'Deprecate these elements in an earlier commit, or increase the major version (the minor version before 1.0).\n',

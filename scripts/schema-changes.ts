@@ -44,8 +44,14 @@ function readStableSchema(document: DocumentNode): GraphQLSchema {
 }
 
 /** Returns whether a version change permits breaking changes: a major increase, or a minor increase before 1.0. */
-export function isBreakingRelease(before: string, after: string): boolean {
+function isBreakingRelease(before: string, after: string): boolean {
   const [oldMajor = 0, oldMinor = 0] = before.split('.').map(Number);
   const [major = 0, minor = 0] = after.split('.').map(Number);
   return major === 0 && oldMajor === 0 ? minor > oldMinor : major > oldMajor;
+}
+
+/** Returns why a version may break the schema of an earlier commit's version, or undefined if it may not. */
+export function explainAcceptance(before: string, after: string): string | undefined {
+  if (after.endsWith('-dev')) return `${after} is a development version`;
+  return isBreakingRelease(before, after) ? `the version changed from ${before} to ${after}` : undefined;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isBreakingRelease, listBreakingChanges } from '../../scripts/schema-changes.ts';
+import { explainAcceptance, listBreakingChanges } from '../../scripts/schema-changes.ts';
 
 const before = `
 type Query { templates(first: Int, old: Int @deprecated(reason: "use first")): [Template!]!, older: Older @deprecated(reason: "use templates") }
@@ -66,6 +66,10 @@ test.each([
   ['0.2.0', '0.1.0', false],
   ['1.0.0', '1.1.0', false],
   ['1.0.0', '0.3.0', false],
-])('isBreakingRelease("%s", "%s") returns %s', (from, to, expected) => {
-  expect(isBreakingRelease(from, to)).toBe(expected);
+  ['0.10.0', '0.11.0-dev', true],
+  ['0.11.0-dev', '0.11.0-dev', true],
+  ['0.11.0-dev', '0.11.0', false],
+  ['0.11.0-rc.1', '0.11.0-rc.1', false],
+])('breaking changes from %s to %s are accepted: %s', (from, to, expected) => {
+  expect(explainAcceptance(from, to) !== undefined).toBe(expected);
 });
