@@ -43,6 +43,8 @@ interface Options extends Pick<InstallationOptions, 'features'> {
   readonly hasHeartbeat?: boolean;
 }
 
+type LongRun = Partial<{ vmid: number; name: string; gibibytes: number; others: number[] }>;
+
 type Change = readonly ControlStepInput[] | (() => Promise<void>);
 
 export type FollowedCluster = Awaited<ReturnType<typeof openFollowedCluster>>;
@@ -181,12 +183,12 @@ export async function openFollowedCluster({
       return found?.node === node ? found.vmid : undefined;
     },
     /** Starts a run that copies a large template for several minutes by default, and then any `others`. */
-    startLongRun: async ({ gibibytes = 20, others = [] }: { gibibytes?: number; others?: number[] } = {}) => {
+    startLongRun: async ({ vmid = 7000, name = 'large', gibibytes = 20, others = [] }: LongRun = {}) => {
       const size = gibibytes * gibibyte;
       const disks = [{ key: 'scsi0', storage: 'data', size, data: size }];
-      const guest = { ...buildTemplate({ vmid: 7000, name: 'large' }), disks };
+      const guest = { ...buildTemplate({ vmid, name }), disks };
       await cluster.change({ do: 'add-guest', guest }, { do: 'broadcast' });
-      const vmids = [7000, ...others].join();
+      const vmids = [vmid, ...others].join();
       await query(`mutation { result: replicate(input: { vmids: [${vmids}] }) { __typename } }`, z.unknown());
       await cluster.wait(20 * second);
     },
