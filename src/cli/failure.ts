@@ -4,11 +4,13 @@ import { describeError, HubError, isAccessDenied } from '../lib/hub-error.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError } from './errors.ts';
+import { findRefusalHint } from './flag-hints.ts';
 import { describeCommands } from './output/text.ts';
 import { writeBlocks, writeError, writeJson } from './output/writer.ts';
 
 interface Invocation {
   readonly asJson: boolean;
+  readonly subcommand: string;
   /** Whether the command accepts `--server` and was run without it. */
   readonly couldUseServer: boolean;
 }
@@ -69,7 +71,8 @@ const fileErrorHints = new Map([
   ['ENOSPC', 'The disk is full. Free some space or choose another path.'],
 ]);
 
-function printError(error: HubError, { asJson, couldUseServer }: Invocation, context: CliContext): void {
+function printError(error: HubError, invocation: Invocation, context: CliContext): void {
+  const { asJson, subcommand, couldUseServer } = invocation;
   const { code, message: reason, command, commands: fix = [] } = error;
   const { stderr, environment } = context;
   const cause = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
@@ -79,6 +82,8 @@ function printError(error: HubError, { asJson, couldUseServer }: Invocation, con
   const advice = needsRoot ? ['Run the command as root or with sudo.'] : [];
   const owner = isDenied ? describeDataOwner() : undefined;
   if (owner) advice.push(owner);
+  const hint = error instanceof CommandFailed && findRefusalHint(subcommand, error);
+  if (hint) advice.push(hint);
   if (couldUseServer && (code === 'DATABASE_MISSING' || code === 'NO_CLUSTERS'))
     advice.push(
       'To use a running server or demo, add: --server http://127.0.0.1:8080',

@@ -12,12 +12,14 @@ import type { SettingOptions } from './settings.ts';
 export async function runCli(args: readonly string[], baseContext: CliContext): Promise<number> {
   let options: ServerOptions = {};
   const context = { ...baseContext, getServerOptions: () => options };
+  let subcommand = '';
   let couldUseServer = false;
   try {
     // The completion script lists the options of every command.
     const program = await createProgram(context, args.includes('completion') ? undefined : args);
     program.hook('preAction', (_program, command) => {
       options = command.opts();
+      subcommand = command.name();
       couldUseServer = hasOption(command, '--server') && options.server === undefined;
     });
     await program.parseAsync(args, { from: 'user' });
@@ -28,7 +30,7 @@ export async function runCli(args: readonly string[], baseContext: CliContext): 
       return error.exitCode === 0 ? exitCodes.done : exitCodes.usage;
     }
     const { reportFailure } = await import('./failure.ts');
-    return reportFailure(error, { asJson: args.includes('--json'), couldUseServer }, context);
+    return reportFailure(error, { asJson: args.includes('--json'), subcommand, couldUseServer }, context);
   } finally {
     await flush(context.stdout);
     await flush(context.stderr);

@@ -36,6 +36,7 @@ const adoptDocument = graphql(`
       userErrors {
         code
         message
+        field
       }
     }
   }

@@ -1,4 +1,5 @@
 import { graphql, type ResultOf } from '../api/graphql.ts';
+import { listReasonHints } from '../flag-hints.ts';
 import { formatBytes, getStateLabel, formatPlacementStatus } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
@@ -72,6 +73,7 @@ export function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
         `${getStateLabel(state)}: ${sourceName} (${sourceVmid}): ${reason ?? ''}`,
       ),
     ),
+    ...listReasonHints(stuck),
     ...[...warnings].map((message) => createNote(styled('yellow', '!'), `warning: ${message}`)),
   ];
 }

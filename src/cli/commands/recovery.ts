@@ -91,25 +91,9 @@ export function registerRecover(group: Command, context: CliContext): void {
     .addHelpText('after', examples);
   addApiOptions(addWatchOptions(command)).action((name: string, options: RecoverOptions) =>
     withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, (api) =>
-      recoverTemplate(api, name, { options, context }).catch(addFlagHint),
+      recoverTemplate(api, name, { options, context }),
     ),
   );
-}
-
-/** The flags to suggest after a rejected request, keyed by the rejected input field. */
-const flagHints: Partial<Record<string, string>> = {
-  from: 'Use --from to choose the copy.',
-  vmid: 'Use --from to choose the copy, and --vmid to choose the VMID.',
-  node: 'Use --node to choose the node.',
-  pool: "Use --pool to choose the pool, or --pool '' for none.",
-};
-
-/** Rethrows an error. The API's refusals mention no flags, because the dashboard shows them too. */
-function addFlagHint(error: unknown): never {
-  if (!(error instanceof CommandFailed)) throw error;
-  const hint = flagHints[error.field?.at(-1) ?? ''];
-  if (hint) error.message += `\n${hint}`;
-  throw error;
 }
 
 interface Invocation {

@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import { Advice, Commands } from '../components/snippet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError, type FieldError } from '../live/client.ts';
-import { omitFlags } from '../texts/flags.ts';
 
 export type { FieldError };
 
@@ -78,7 +77,7 @@ export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
     <div class="notice bad" role="alert" ref={revealInDialog}>
       {errors.map(({ message, field, commands = [] }) => (
         <div key={`${field?.join('.')} ${message}`}>
-          {message.includes('\n') ? <Advice message={omitFlags(message)} /> : omitFlags(message)}
+          {message.includes('\n') ? <Advice message={message} /> : message}
           <ErrorCommands commands={commands} />
         </div>
       ))}
@@ -88,10 +87,8 @@ export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
 
 function ErrorCommands({ commands }: { commands: readonly string[] }) {
   if (commands.length === 0) return null;
-  // Proxmox commands stay visible, because no control replaces them. Few dashboard users need CLI commands.
-  const isForCli = commands.every((command) => command.startsWith('template-hub '));
   return (
-    <details open={!isForCli}>
+    <details open>
       <summary>An administrator can fix this.</summary>
       <Commands commands={commands} label="commands for a Proxmox node" />
     </details>

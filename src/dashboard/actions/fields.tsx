@@ -1,6 +1,5 @@
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext, useId } from 'preact/hooks';
-import { omitFlags } from '../texts/flags.ts';
 import type { FieldError } from './action.tsx';
 import { isOption } from './input-parsers.ts';
 
@@ -47,7 +46,7 @@ export function FieldMessages({ id, name, hint }: Omit<FieldLabels, 'label'> & {
       {/* A roster can have an error in every line. The form lists all of them beside its submit button. */}
       {fieldErrors.slice(0, 3).map(({ message }) => (
         <strong key={message} class="field-error">
-          {omitFlags(message)}
+          {message}
         </strong>
       ))}
     </small>

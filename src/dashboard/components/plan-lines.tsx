@@ -1,6 +1,5 @@
 import { isHeldUp } from '../../domain/plan-line.ts';
 import { graphql, type FragmentOf } from '../live/graphql.ts';
-import { omitFlags } from '../texts/flags.ts';
 import { formatBytes, pluralize } from '../texts/format.ts';
 
 export const planFields = graphql(`
@@ -83,7 +82,7 @@ export function PlanLines({ plan }: { plan: Plan }) {
       <Lines items={plan.keep.map((kept) => formatReason(kept.name, kept.node, kept.reason))} />
       {[...plan.warnings, ...warnings].map((warning) => (
         <p key={warning} class="notice warn">
-          {omitFlags(warning)}
+          {warning}
         </p>
       ))}
     </section>
@@ -125,5 +124,5 @@ export function formatGuest({ name, vmid, node }: { name: string; vmid: number; 
 
 /** Says why a plan skips or keeps a guest: "debian on pve1: the node is offline". */
 export function formatReason(name: string, node: string, reason: string | null): string {
-  return `${name} on ${node}: ${omitFlags(reason ?? 'reason unknown')}`;
+  return `${name} on ${node}: ${reason ?? 'reason unknown'}`;
 }

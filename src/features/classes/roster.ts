@@ -122,7 +122,7 @@ function interpret(text: string, { existing = [], users, ...options }: RosterOpt
   const mayBeHeading = table.length > 1 && !table[0]?.join('').includes('@');
   if (!hasHeader && options.hasHeader === undefined && entries[0] && mayBeHeading)
     warnings.push(
-      `${JSON.stringify(entries[0].assignedTo)} in the first line was read as a student. If it is a heading, specify that the list has a heading row (--header).`,
+      `${JSON.stringify(entries[0].assignedTo)} in the first line was read as a student. If it is a heading, specify that the list has a heading row.`,
     );
   if (entries.some(({ proxmoxUser }) => proxmoxUser?.includes('@') === false))
     warnings.push('Some logins have no realm. Specify a realm to append, or choose another user column.');
@@ -175,7 +175,7 @@ function describeUnknownUsers(entries: readonly RosterEntry[], users: RosterRule
   const listed = unknown.slice(0, hasAddresses ? 3 : 30);
   const more = unknown.length > listed.length ? ` and ${unknown.length - listed.length} more` : '';
   const remedy = hasAddresses
-    ? 'If a login is the part before the @, drop the email domain (--drop-domain) and append a realm. Otherwise, create'
+    ? 'If a login is the part before the @, drop the email domain and append a realm. Otherwise, create'
     : 'Correct the spelling or create';
   const [subject, object] =
     unknown.length === 1 ? ['1 student has', 'user'] : [`${unknown.length} students have`, 'users'];

@@ -140,8 +140,7 @@ export function listLinkGaps(
     const orphaned = targets
       .filter((row) => isWanted(row) && row.sourceClusterId === from.id && !versions.has(row.versionId))
       .filter(({ versionId }) => sourceFamilies.has(familyIds.get(versionId) ?? 0));
-    const reason =
-      'The original was deleted. Rebuild the template, or make a replica the new original with: template-hub template adopt --as-original';
+    const reason = 'The original was deleted. Rebuild the template, or adopt a replica as the new original';
     const locate = ({ id, versionId }: EvaluatedOriginal) => ({ templateId: id, versionId, node: null });
     return [
       ...waiting.map((row): Gap => ({

@@ -185,7 +185,7 @@ export function findDisplacement(
   requestedVmids: readonly number[] = [],
 ): Reason | undefined {
   if (standing !== 'DISPLACED' || requestedVmids.includes(vmid)) return undefined;
-  const message = `Another template has taken the name of ${vmid}, so it is copied only on request: template-hub replicate run --vmid ${vmid}`;
+  const message = `Another template has taken the name of ${vmid}, so it is copied only if you request it by its VMID`;
   return { code: 'SAME_NAME', message };
 }
 

@@ -163,7 +163,7 @@ export function decideRetry(
   const forced = isForced ? (failure.inputs.forced ?? 0) + 1 : failure.inputs.forced;
   const decision = { canRetryEarly, inputs: { ...inputs, failures: countFailures(failure.inputs), forced } };
   if (canRetryEarly || isForced || !isAwaitingRetry(failure, now)) return decision;
-  const message = `${describeFailure(failure)}. Unless something changes or you retry it (--retry), it is not tried again before ${formatTime(findRetryTime(failure))}`;
+  const message = `${describeFailure(failure)}. Unless something changes or you retry it, it is not tried again before ${formatTime(findRetryTime(failure))}`;
   return { ...decision, wait: { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } };
 }
 

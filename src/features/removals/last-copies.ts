@@ -13,7 +13,7 @@ export async function assertNotLastCopy(context: StepContext, step: StepRow): Pr
   const facts = await readImageFacts(context, step);
   const replica = facts.templates.find((row) => row.vmid === vmid);
   if (replica && (await hasOtherHolder(context, replica, facts))) return;
-  const message = `Template ${vmid} is kept because it has become the last copy of its image. To remove it anyway, run: template-hub replicate remove ${vmid} --cluster ${step.clusterId}`;
+  const message = `Template ${vmid} is kept because it has become the last copy of its image. To delete the image for good, remove this copy by its VMID`;
   throw new StepFailure('replan', { code: 'LAST_COPY', message });
 }
 

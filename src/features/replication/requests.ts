@@ -269,7 +269,9 @@ function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestSc
   const { vmid, node = '', field } = unknown;
   if (vmid !== undefined)
     return new JobError('TEMPLATE_NOT_FOUND', describeVmid(vmid, clusterNames, where), { field }).suggest(
-      'template-hub template list',
+      clusterNames.some(({ classBases }) => classBases.has(vmid))
+        ? 'template-hub class register-template --replicate'
+        : 'template-hub template list',
     );
   const names = [...nodes].sort();
   const message = `Node "${node}" does not exist in ${where}${didYouMean(node, names) || `; available nodes: ${names.join(', ')}`}`;
@@ -279,7 +281,7 @@ function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestSc
 function describeVmid(vmid: number, clusterNames: readonly ClusterNames[], where: string): string {
   const withBase = clusterNames.find(({ classBases }) => classBases.has(vmid));
   if (withBase)
-    return `Template ${vmid} in ${withBase.clusterId} is the base template of a class. To copy a registered base to the nodes of its class, call registerClassTemplate with replicate: true (template-hub class register-template --replicate).`;
+    return `Template ${vmid} in ${withBase.clusterId} is the base template of a class. To copy a registered base to the nodes of its class, call registerClassTemplate with replicate: true.`;
   const owner = clusterNames.find(({ replicas }) => replicas.has(vmid));
   const source = owner?.replicas.get(vmid);
   if (owner)

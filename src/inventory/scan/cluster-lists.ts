@@ -124,7 +124,7 @@ export function computeVisibility(
   const missing = [guestAudit, clusterAudit, storageAudit].filter(
     (privilege) => !isGranted(privilege, permissions),
   );
-  const advice = `Run "template-hub doctor --cluster ${clusterId}" for the commands that grant these privileges`;
+  const advice = 'Run "template-hub doctor" for the commands that grant these privileges';
   const formatMessage = (resource: string) =>
     `${describeEmptyList(resource, clusterId)}: the account does not have ${missing.map(describePrivilege).join(', ')}. ${advice}`;
   if (guests.length === 0 && missing.includes(guestAudit))

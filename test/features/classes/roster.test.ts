@@ -10,7 +10,7 @@ const file = (name: string) => decodeText(readFileSync(new URL(`rosters/${name}`
 const one = 'Student One|s01@school';
 const two = 'Student Two|s02@school';
 const skipped = (line: number) => `^Line ${line} `;
-const firstIsStudent = (name: string) => `"${name}" .*student.*--header`;
+const firstIsStudent = (name: string) => `"${name}" .*student.*heading row`;
 
 /** A description, the text, the students as `name|user`, patterns for the warnings, and the options. */
 const exports: [string, string, string[], string[]?, RosterOptions?][] = [
@@ -155,7 +155,7 @@ test('a login that is repeated with and without its realm is refused', () => {
 
 test.each<[string, string, RosterOptions, RegExp]>([
   ['unknown users', 'A,a\nB,b\nC,c', { realm: 'pve' }, /^2 .* b@pve, c@pve/],
-  ['email addresses', 'A,a@x.org\nB,b@x.org', { realm: 'pve' }, /--drop-domain/],
+  ['email addresses', 'A,a@x.org\nB,b@x.org', { realm: 'pve' }, /drop the email domain/],
   ['a dropped domain without a realm', 'A,a@x.org\nB,b@x.org', { dropDomain: true }, /realm/],
   ['addresses with the same login', 'A,a@x.org\nB,a@y.org', { realm: 'pve', dropDomain: true }, /^Line 2/],
 ])('there is one issue for %s', (...[, text, options, issue]) => {

@@ -67,7 +67,10 @@ test('adopting a replica in place of a deleted original also reassigns a replica
 
 test('lookups return a restored backup that was adopted as a replica', async () => {
   const scenario = await openWithRestoredReplica();
-  expect(await scenario.adopt(150, '--yes')).toMatchObject({ code: 1 });
+  expect(await scenario.adopt(150, '--yes')).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/--as-original.*--as-copy/),
+  });
   expect(await scenario.adopt(150, '--as-copy')).toMatchObject({ code: 2 });
   expect(await scenario.show(150)).toMatchObject({ integrity: 'UNVERIFIED' });
   expect(await scenario.adopt(150, '--as-copy', '--yes')).toMatchObject({ code: 0 });

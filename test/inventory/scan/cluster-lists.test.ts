@@ -27,7 +27,7 @@ describe('an empty guest list', () => {
     const { guestsHidden } = computeVisibility(nothing, permissions, 'lab');
     expect(guestsHidden?.code).toBe('NO_GUESTS_VISIBLE');
     expect(guestsHidden?.message).toContain('VM.Audit on /vms and below');
-    expect(guestsHidden?.message).toContain('template-hub doctor --cluster lab');
+    expect(guestsHidden?.message).toContain('template-hub doctor');
   });
 
   it('produces an error that lists exactly which privileges are missing', () => {

@@ -1,5 +1,6 @@
 /** Formats the source of a family, its builds and the result of a source check. */
 import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { listReasonHints } from '../../flag-hints.ts';
 import { formatEnum, formatRelative, formatState, pluralize } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
 import { createNote, describeCommands, styled, type Text } from '../../output/text.ts';
@@ -200,6 +201,7 @@ export function describeCheck(title: string, check: CheckView): Block[] {
     describeField('action', actions[action]),
     ...(node === null ? [] : [describeField('builds on', location)]),
     ...(reason === null || isPrecondition ? [] : [createNote(chooseMark(true), reason)]),
+    ...listReasonHints([check]),
     ...preconditions.flatMap(({ isBlocking, message, commands }) => [
       createNote(chooseMark(isBlocking), message),
       ...describeCommands(commands),

@@ -8,6 +8,7 @@ import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import { addRequestOptions, type TemplateReference } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
+import { listReasonHints } from '../../flag-hints.ts';
 import { formatExamples } from '../../help.ts';
 import { formatBytes, getStateLabel, formatPlacementStatus } from '../../output/format.ts';
 import { createTable, type Cell } from '../../output/table.ts';
@@ -235,7 +236,7 @@ function describeReasons(lines: readonly PlanLine[]): Block[] {
     lines.filter(({ reason }) => reason !== null),
     ({ state, targetNode, reason }) => JSON.stringify([state, targetNode, reason]),
   );
-  return [...groups.values()].flatMap(describeGroup);
+  return [...[...groups.values()].flatMap(describeGroup), ...listReasonHints(lines)];
 }
 
 function describeGroup(group: readonly PlanLine[]): Block[] {

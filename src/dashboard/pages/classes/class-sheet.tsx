@@ -3,7 +3,6 @@ import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatGuest, Lines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
-import { omitFlags } from '../../texts/flags.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
 import { classFieldTexts, parseStudents } from './class-form.ts';
 import {
@@ -193,7 +192,7 @@ export function ClassPlanLines({
     <>
       {warnings.map((warning) => (
         <p key={warning} class="notice warn">
-          {omitFlags(warning)}
+          {warning}
         </p>
       ))}
       {plan.create.length + remove.length + rollBack.length === 0 && (

@@ -6,7 +6,6 @@ import { usePreview } from '../../actions/use-preview.ts';
 import { Lines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
 import { graphql, type VariablesOf } from '../../live/graphql.ts';
-import { omitFlags } from '../../texts/flags.ts';
 import { pluralize } from '../../texts/format.ts';
 import { classFieldTexts, parseStudents, type ClassForm } from './class-form.ts';
 
@@ -151,7 +150,7 @@ function RosterPreview({
       </details>
       {plan.warnings.map((warning) => (
         <p key={warning} class="notice warn">
-          {omitFlags(warning)}
+          {warning}
         </p>
       ))}
       <p>{pluralize(plan.students.length, 'student')}:</p>

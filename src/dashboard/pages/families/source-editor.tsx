@@ -7,7 +7,6 @@ import { Commands, ErrorNotice } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusters } from '../../live/use-clusters.ts';
-import { omitFlags } from '../../texts/flags.ts';
 import { ImageFacts } from './builds.tsx';
 import { checkSourceDocument, presetsDocument, type Definition, type SourceCheck } from './documents.ts';
 import { ruleFieldTexts, type RulesForm } from './family-form.ts';
@@ -161,7 +160,7 @@ function CheckResult({ check }: { check: SourceCheck }) {
           {action === 'REVOKED' && `The newest version, ${version}, was revoked. Waiting for the next image.`}
         </p>
       ) : (
-        !isExplained && <ErrorNotice message={omitFlags(reason)} />
+        !isExplained && <ErrorNotice message={reason} />
       )}
       {check.preconditions.map(({ isBlocking, message, commands }) => (
         <div key={message} class={isBlocking ? 'notice bad' : 'notice warn'}>

@@ -7,7 +7,6 @@ import { Age } from '../../components/time.tsx';
 import type { Placement } from '../../live/fragments.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { omitFlags } from '../../texts/flags.ts';
 import { pluralize } from '../../texts/format.ts';
 import { getTemplatePath } from '../templates/template-tag.tsx';
 import { BuildState, ProvenanceSheet, RunLink } from './builds.tsx';
@@ -110,7 +109,7 @@ function NoVersions({ source }: Pick<Family, 'source'>) {
 }
 
 const describeBlocker = ({ clusterId, node, reason }: Version['blockers'][number]) =>
-  `${node === null ? clusterId : `${node} in ${clusterId}`}: ${omitFlags(reason)}`;
+  `${node === null ? clusterId : `${node} in ${clusterId}`}: ${reason}`;
 
 function VersionState({ version }: { version: Version }) {
   const { revokedReason, clones, blockers } = version;

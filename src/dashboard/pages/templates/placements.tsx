@@ -10,7 +10,6 @@ import { stepFields, type Placement, type TemplateRow } from '../../live/fragmen
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { omitFlags } from '../../texts/flags.ts';
 import { copyMethodLabels, placementLabels } from '../../texts/states.ts';
 import { findReplica, findVmid, getDisplayState, isCopyable } from './filter.ts';
 import { RemoveSheet, ReplicateSheet, DiscardEditsSheet } from './replica-sheets.tsx';
@@ -146,7 +145,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
           <StateIcon state={state} /> {placementLabels[state]}
         </Fact>
         {vmid !== null && <Fact name="VMID">{vmid}</Fact>}
-        {reason !== null && <Fact name="Reason">{omitFlags(reason)}</Fact>}
+        {reason !== null && <Fact name="Reason">{reason}</Fact>}
       </dl>
       {step && <StepDetails id={step.id} />}
       <a href={getTemplatePath(row)}>Template details</a>

@@ -5,7 +5,6 @@ import { formatGuest, formatReason, Lines, planFields, PlanLines } from '../../c
 import { Commands } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
-import { omitFlags } from '../../texts/flags.ts';
 import { pluralize } from '../../texts/format.ts';
 
 const replicateDocument = graphql(mutation('replicate', 'runs { databaseId } plans { ...Plan }'), [
@@ -145,7 +144,7 @@ function describeRemoval({ remove, keep, remaining, warnings }: RemovalPreview) 
       <Lines items={remove.map(formatGuest)} />
       {warnings.map((text) => (
         <p key={text}>
-          <strong>{omitFlags(text)}</strong>
+          <strong>{text}</strong>
         </p>
       ))}
       {keep.length > 0 && <p>{pluralize(keep.length, 'replica')} would be kept:</p>}

@@ -100,7 +100,7 @@ export function decideBuild({
   if (failed === undefined || retry) return { action: 'BUILD' };
   const waitEnd = new Date(failed.startedAt.getTime() + inputFailureWaitMs);
   if (!isWaitingUntil(waitEnd, input.now, inputFailureWaitMs)) return { action: 'BUILD' };
-  const message = `Version ${failed.version} failed with the same image and settings: ${failed.errorMessage} It is tried again daily. To try now, run: template-hub family build ${failed.family} --force`;
+  const message = `Version ${failed.version} failed with the same image and settings: ${failed.errorMessage} It is tried again daily. To try now, force a build.`;
   return { action: 'BLOCKED', code: 'PREVIOUSLY_FAILED', message };
 }
 

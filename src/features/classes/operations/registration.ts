@@ -216,7 +216,7 @@ async function findSource(
 ): Promise<Pick<RegistrationFacts, 'original' | 'sourceBuild'>> {
   // A clone of a base may have been edited, so it cannot count as a copy.
   const advice =
-    'To get that base on other nodes, register it with replicate: true (--replicate). For a base with other content, specify the original template.';
+    'To get that base on other nodes, register it with replicate: true. For a base with other content, specify the original template.';
   const source = await findOriginal(database, { clusterId, vmid: sourceVmid }, advice);
   const { buildId } = source;
   if (getTemplateRole(source) !== 'replica' || source.sourceVmid === null || source.state === 'ORPHANED')
@@ -283,7 +283,7 @@ function rejectConflictingMarker(
 ): void {
   if (marker === undefined || marker.kind === 'teacher' || marker.kind === 'student') return;
   if (marker.kind === 'class-base' && marker.source === sourceVmid) return;
-  const message = `Cannot register template ${vmid}: its notes state another role or source. To overwrite that, set writeMarker (--write-marker).`;
+  const message = `Cannot register template ${vmid}: its notes state another role or source. To overwrite that, set writeMarker.`;
   throw new ClassError('INVALID_INPUT', message, { field: ['writeMarker'] });
 }
 

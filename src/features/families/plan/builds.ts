@@ -296,7 +296,7 @@ function describeRemedy(judged: readonly JudgedCandidate[], pin: KnownVersion['p
     ? 'A second installation may be building this family: stop it, and delete the unused template'
     : 'Give each original its own version';
   const canForce = pin === 'promoted' && !judged.some((item) => isMember(item) && item.hasOriginal);
-  return canForce ? `${remedy}, or force the promotion (--force) to accept the new original` : remedy;
+  return canForce ? `${remedy}, or force the promotion to accept the new original` : remedy;
 }
 
 function describeAll(candidates: readonly ClaimingBuild[]): string {

@@ -42,7 +42,7 @@ export function findTemplateExclusion(
   if (policy.mode !== 'ON_DEMAND' || isRequested) return undefined;
   return {
     code: 'ON_DEMAND',
-    message: `The policy copies templates only on demand. Request a copy with: template-hub replicate run --vmid ${template.vmid}`,
+    message: 'The policy copies templates only on demand. Request a copy if you need one',
   };
 }
 

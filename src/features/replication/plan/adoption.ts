@@ -41,7 +41,8 @@ export function planAdoption(input: AdoptionInput): Adoption {
   if (isClassContent && (asOriginal || (integrity === 'UNVERIFIED' && !asCopy)))
     rejectAdoption(
       row,
-      'It was published from a teacher VM and cannot become an original. Delete it or, if it is unverified, keep it as a class base template (--as-copy).',
+      'It was published from a teacher VM and cannot become an original. Delete it or, if it is unverified, keep it as a class base template.',
+      'asCopy',
     );
   if (asOriginal && isRegisteredBase(input)) return { columns: releasedBaseColumns, marker: marker && null };
   if (integrity === 'UNTRUSTED')
@@ -67,6 +68,7 @@ export function planAdoption(input: AdoptionInput): Adoption {
   return rejectAdoption(
     row,
     'The template is neither unverified nor modified, so there is nothing to accept. To replace a deleted original, adopt the template as an original.',
+    'asOriginal',
   );
 }
 
@@ -86,6 +88,7 @@ function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: Adoption
     rejectAdoption(
       row,
       'The template is not marked as a replica of another template. Adopt it as an original or delete it.',
+      'asOriginal',
     );
   // The marker names the VMID of the replica that it was written for. If that replica still exists, this template
   // is probably a clone that inherited the marker. It can be a restored backup only if that replica is gone.
@@ -100,12 +103,14 @@ function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: Adoption
   )
     rejectAdoption(
       row,
-      `Its notes come from replica ${markedReplica.vmid}, which still exists. Adopt it as an original (--as-original) or delete it.`,
+      `Its notes come from replica ${markedReplica.vmid}, which still exists. Adopt it as an original or delete it.`,
+      'asOriginal',
     );
   if (!asCopy)
     rejectAdoption(
       row,
-      `Choose its role: an original (--as-original) if it was customized, or a copy (--as-copy) if it is an unchanged replica of ${source}.`,
+      `Choose its role: an original if it was customized, or a copy if it is an unchanged replica of ${source}.`,
+      'asOriginal',
     );
   if (confirm !== String(vmid))
     throw new JobError(
@@ -178,8 +183,9 @@ function replaceOriginal({ row, claim, rows, now }: AdoptionInput): Adoption {
 export function rejectAdoption(
   row: Pick<TemplateRow, 'vmid' | 'name' | 'assignedName'>,
   reason: string,
+  field: 'vmid' | 'asOriginal' | 'asCopy' = 'vmid',
 ): never {
   throw new JobError('ADOPTION_NOT_POSSIBLE', `Cannot adopt ${formatTemplate(row)}. ${reason}`, {
-    field: ['vmid'],
+    field: [field],
   });
 }

@@ -301,7 +301,7 @@ export function listSameNameNotes({ input, model }: PlanContext): string[] {
     const note = `The templates named ${first.name} (${places}) count as one, so only a node without that name gets a replica. ${advice}.`;
     const surplus = listExcludedReplicas({ input, model }, group).sort((a, b) => a - b);
     if (surplus.length === 0) return note;
-    return `${note} To remove their surplus replicas (${surplus.join(', ')}), run: template-hub replicate remove --excluded --cluster ${input.observation.clusterId}`;
+    return `${note} Their surplus replicas (${surplus.join(', ')}) count as excluded, and "template-hub replicate remove" can remove them.`;
   });
 }
 
