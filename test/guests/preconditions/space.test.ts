@@ -57,6 +57,10 @@ describe.each(['lvmthin', 'zfspool'])('the reserve on %s storage', (type) => {
       { type, overcommit, reservePercent: 10 },
     ).reason;
 
+  it('records how much a blocked copy needs at its overcommit factor', () => {
+    expect(check(100, 890, 2)?.cause).toMatchObject({ neededBytes: 50 * gibibyte });
+  });
+
   it('allows a copy that uses all of the unreserved space', () => {
     expect(check(800, 800)).toBeUndefined();
   });

@@ -47,6 +47,13 @@ describe('findLowStorages', () => {
     expect(find(storages)).toMatchObject([{ severity: 'ERROR', nodes: ['pve1', 'pve3'] }]);
   });
 
+  it.each([
+    [10, 12],
+    [15, 17],
+  ])('at %i percent free, records that the level ends above %i', (available, neededPercent) => {
+    expect(find([{ available }])).toMatchObject([{ cause: { neededPercent } }]);
+  });
+
   it('leaves a level only after more space is free than on entering it', () => {
     let findings: ScanFinding[] = [];
     const levels = [16, 15, 17, 11, 10, 12, 13, 17, 18, 16].map((available) => {

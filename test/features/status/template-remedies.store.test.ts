@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { formatStep } from '../../../src/domain/remedy-commands.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { recordConfiguredClusters } from '../../../src/store/clusters.ts';
 import type { Store } from '../../../src/store/store.ts';
@@ -13,15 +14,19 @@ test.each([
   const store = await importPortal();
   await store.prisma.template.updateMany({ where, data });
   expect(await listDeletions(store)).toEqual([]);
-  expect(await listProblems(store, new ManualClock())).toContainEqual(expect.objectContaining({ code }));
+  const problem = (await listProblems(store, new ManualClock())).find((item) => item.code === code);
+  expect(problem?.remedies.at(-1)?.steps).toMatchObject([{ mutation: 'scanCluster' }]);
 
-  await store.prisma.template.updateMany({ data: { imported: false } });
+  await store.prisma.template.updateMany({ data: { imported: false, configDigest: 'abc' } });
   expect(await listDeletions(store)).toContainEqual(expect.objectContaining({ code }));
 });
 
 test('a guest that a scan has seen can be deleted while others are unseen', async () => {
   const store = await importPortal();
-  await store.prisma.template.updateMany({ where: { vmid: 205 }, data: { imported: false } });
+  await store.prisma.template.updateMany({
+    where: { vmid: 205 },
+    data: { imported: false, configDigest: 'abc' },
+  });
   expect(await listDeletions(store)).toEqual([{ code: 'DUPLICATE_REPLICA', vmid: 205 }]);
 });
 
@@ -37,8 +42,9 @@ async function importPortal(): Promise<Store> {
 
 async function listDeletions(store: Store) {
   const problems = await listProblems(store, new ManualClock());
-  return problems.flatMap(({ code, remedy }) => {
-    const matches = [...JSON.stringify(remedy).matchAll(/(?:destroy|replicate remove) (\d+)/g)];
+  return problems.flatMap(({ code, remedies }) => {
+    const commands = remedies.flatMap(({ steps }) => steps.map(formatStep)).join('\n');
+    const matches = [...commands.matchAll(/(?:destroy|replicate remove) (\d+)/g)];
     return matches.map(([, vmid]) => ({ code, vmid: Number(vmid) }));
   });
 }
