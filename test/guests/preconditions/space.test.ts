@@ -57,8 +57,11 @@ describe.each(['lvmthin', 'zfspool'])('the reserve on %s storage', (type) => {
       { type, overcommit, reservePercent: 10 },
     ).reason;
 
-  it('records how much a blocked copy needs at its overcommit factor', () => {
-    expect(check(100, 890, 2)?.cause).toMatchObject({ neededBytes: 50 * gibibyte });
+  it.each([undefined, 2])('records the least space that unblocks a copy (overcommit: %s)', (overcommit) => {
+    const cause = check(100, 890, overcommit)?.cause;
+    const needed = Number(cause?.type === 'storage' && cause.neededBytes) / gibibyte;
+    expect(check(100, 900 - needed, overcommit)).toBeUndefined();
+    expect(check(100, 901 - needed, overcommit)?.code).toBe('NO_SPACE');
   });
 
   it('allows a copy that uses all of the unreserved space', () => {
