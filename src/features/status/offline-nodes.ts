@@ -13,8 +13,9 @@ export function describeOfflineNode(
 ): Pick<Problem, 'summary' | 'message' | 'remedies'> {
   const outage = `Node ${node} is offline (${count})`;
   const start = createRemedy('Bring the node back, unless it is off on purpose');
+  const message = `${outage}. ${start.label}`;
   const originals = facts.templates.filter((row) => row.node === node && getTemplateRole(row) === 'original');
-  if (originals.length === 0) return { summary: outage, message: outage, remedies: [start] };
+  if (originals.length === 0) return { summary: outage, message, remedies: [start] };
   const all = originals.map((row) => adviseOnOfflineOriginal(row, facts));
   const named = all.slice(0, maxNamedOriginals);
   const findings = `Of its originals, ${named.map(({ finding }) => finding).join('; ')}`;
@@ -32,7 +33,7 @@ export function describeOfflineNode(
   };
   return {
     summary: `${outage}. ${all.length === 1 ? findings : overview}`,
-    message: `${outage}. ${findings}${more}${guide}`,
+    message: `${message}. ${findings}${more}${guide}`,
     remedies: giveUp.steps.length > 0 ? [start, giveUp] : [start],
   };
 }

@@ -127,6 +127,15 @@ const readTagErrors = () =>
     orderBy: { vmid: 'asc' },
   });
 
+it('forgets the digest of a template that it tags until the next scan', async () => {
+  const read = () => environment.store.prisma.template.findFirstOrThrow({ where: { vmid: 9001 } });
+  await service.save({ family });
+  await reconcile();
+  expect((await read()).configDigest).toBeNull();
+  await reconcile();
+  expect((await read()).configDigest).not.toBeNull();
+});
+
 it.each([
   ['an alias', { channels: undefined, aliases: { stable: 'linux' } }],
   ['a channel tag', {}],
