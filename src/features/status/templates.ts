@@ -236,19 +236,23 @@ function listUnselectedAdoptions({ id, policy, originals }: ClusterEvaluation): 
     const isUnwanted = row.withdrawal !== undefined || vmids.includes(row.vmid) || names.includes(row.name);
     const template = { ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined };
     if (isUnwanted || !findTemplateExclusion(policy, template, true)) return [];
+    const summary = `${formatGuest(row)} replaces a deleted original, but the policy does not select it`;
+    const remedies = [
+      createRemedy(
+        'Change its tags, its pool or the policy so that they match',
+        cliStep('replicate', 'policy', id),
+      ),
+      createRemedy(`If it needs no copies, add ${row.vmid} to templates.exclude.vmids`),
+    ];
     return createProblem(row, {
       kind: 'DEGRADED',
       code: 'ADOPTED_NOT_SELECTED',
       subject,
       title: 'Adopted original not replicated',
-      summary: `${formatGuest(row)} replaces a deleted original, but the policy does not select it`,
-      remedies: [
-        createRemedy(
-          'Change its tags, its pool or the policy so that they match',
-          cliStep('replicate', 'policy', id),
-        ),
-        createRemedy(`If it needs no copies, add ${row.vmid} to templates.exclude.vmids`),
-      ],
+      summary,
+      // `template adopt` prints the message without the remedies.
+      message: [summary, ...remedies.map(({ label }) => label)].join('. '),
+      remedies,
     });
   });
 }
