@@ -317,7 +317,7 @@ test('renewed certificates get a line per host, and are pinned only when confirm
   const old = 'ab'.repeat(32);
   write({ host: hosts.map(({ address }) => address), fingerprint: old });
   await scan();
-  const status = (await hub(['status'])).stdout.split('\n');
+  const status = (await hub(['status', '--verbose'])).stdout.split('\n');
   const pin = ['cluster', 'pin', 'lab', '--replace'];
   expect(status.map((line) => line.trim())).toContain(`template-hub ${pin.join(' ')}`);
   const refused = await hub(pin);
