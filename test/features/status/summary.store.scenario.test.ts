@@ -115,7 +115,7 @@ test.each([
     await store.prisma.template.updateMany({ where: { vmid: 100 }, data: { integrity } });
     const problems = await listProblems(store, clock);
     expect(problems[0]).toMatchObject({ code: integrity, vmid: 100 });
-    expect(checkProblems(problems)[0]).toMatchObject({ severity });
+    expect(checkProblems(problems.map((item) => ({ ...item, commands: [] })))[0]).toMatchObject({ severity });
   },
 );
 
@@ -204,7 +204,8 @@ test('`template-hub doctor` reports a failed tag update', async () => {
   await store.prisma.appliedTags.create({
     data: { clusterId, vmid: 100, generation: '', errorMessage: 'Denied' },
   });
-  expect(checkProblems(await listProblems(store, clock))).toMatchObject([
+  const listed = await listProblems(store, clock);
+  expect(checkProblems(listed.map((item) => ({ ...item, commands: [] })))).toMatchObject([
     { severity: 'WARNING', subject: 'tags', message: 'Denied.' },
   ]);
 });
