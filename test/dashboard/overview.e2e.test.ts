@@ -2,6 +2,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
+import { createToken, signIn } from './support/tokens.ts';
 
 describe('overview', () => {
   let dashboard: Dashboard;
@@ -48,5 +49,21 @@ describe('overview', () => {
     await problem('Acknowledged until').getByRole('button', { name: 'Reopen' }).click();
     await expect.poll(headline).toBe('Node offline (beta3 in beta)');
     expect(dashboard.violations).toEqual([]);
+  });
+
+  // This test is last, because a token turns on authentication.
+  test('rotating an expiring token resolves its warning', async () => {
+    const token = await createToken(dashboard, { name: 'portal', role: 'ADMIN' });
+    await dashboard
+      .hub()
+      .store.prisma.apiToken.updateMany({ data: { createdAt: new Date(0), lastUsedAt: new Date() } });
+    page = await signIn(dashboard, '/', token);
+    await page.getByRole('link', { name: 'View tokens' }).click();
+    await page.getByRole('button', { name: 'Rotate' }).click();
+    await page.getByRole('button', { name: 'Rotate token' }).click();
+    await page.getByRole('dialog', { name: 'Your new token' }).waitFor();
+    await page.goto(dashboard.url);
+    await problem('beta3').waitFor();
+    expect(await page.getByRole('link', { name: 'View tokens' }).count()).toBe(0);
   });
 });
