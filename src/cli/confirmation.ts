@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import { toSingleLine } from '../telemetry/printable.ts';
 import type { CliContext } from './context.ts';
-import { CommandFailed, UsageError } from './errors.ts';
+import { CommandFailed, InterruptedError, UsageError } from './errors.ts';
 import { writeLine } from './output/writer.ts';
 import { formatServer, type ServerOptions } from './server-flags.ts';
 
@@ -19,10 +19,8 @@ export interface Confirmation {
  * @throws {UsageError} If prompting is impossible and `--yes` is not set.
  * @throws {CommandFailed} `NOT_CONFIRMED` if the name does not match.
  */
-export async function confirmByName(
-  confirmation: Confirmation,
-  { stdin, stderr, signal }: CliContext,
-): Promise<void> {
+export async function confirmByName(confirmation: Confirmation, context: CliContext): Promise<void> {
+  const { stdin, stderr } = context;
   const { options } = confirmation;
   if (options.yes) return;
   const where = options.server === undefined ? '' : ` (server: ${formatServer(options.server)})`;
@@ -33,18 +31,12 @@ export async function confirmByName(
     throw new UsageError(
       `This would ${action}. Cannot prompt in non-interactive mode. Pass --yes to confirm.`,
     );
-  const terminal = createInterface({ input: stdin, output: stderr });
-  try {
-    writeLine(stderr, `This will ${action}.`);
-    const input = await terminal.question(`Type "${name}" to confirm: `, { signal });
-    if (names.includes(input.trim())) return;
-    throw new CommandFailed(
-      'NOT_CONFIRMED',
-      'The name you typed does not match the name in the prompt. Nothing was changed.',
-    );
-  } finally {
-    terminal.close();
-  }
+  writeLine(stderr, `This will ${action}.`);
+  if (names.includes(await ask(`Type "${name}" to confirm:`, options, context))) return;
+  throw new CommandFailed(
+    'NOT_CONFIRMED',
+    'The name you typed does not match the name in the prompt. Nothing was changed.',
+  );
 }
 
 /** Asks a yes-or-no question. The answer is no by default, with `--yes`, and if prompting is impossible. */
@@ -66,6 +58,11 @@ export async function ask(
   const terminal = createInterface({ input: stdin, output: stderr });
   try {
     return (await terminal.question(`${question} `, { signal })).trim();
+  } catch (error) {
+    // In a prompt, Ctrl-C and Ctrl-D abort the question without sending a signal.
+    if (signal.aborted || !(error instanceof Error) || error.name !== 'AbortError') throw error;
+    writeLine(stderr);
+    throw new InterruptedError('SIGINT');
   } finally {
     terminal.close();
   }

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { withServer } from '../campaigns/fault/support/printed-commands.ts';
 import { openDefaultStore } from '../support/database.ts';
-import { createTempFolder, runHubInProcess } from './support.ts';
+import { createTempFolder, runHubInProcess, startInProcess } from './support.ts';
 
 let temp: ReturnType<typeof createTempFolder>;
 beforeEach(() => void (temp = createTempFolder()));
@@ -118,6 +118,13 @@ it('names the server in a confirmation', () =>
     const { code, stderr } = await hub('cluster forget old --json', { TEMPLATE_HUB_URL: url });
     expect(stderr).toContain(url);
     expect(code).toBe(2);
+  }));
+
+it('treats Ctrl-C at a confirmation as an interruption', () =>
+  withResponse({ payload: { records: [], userErrors: [] } }, async (url) => {
+    const { stdin, stdout, exitCode } = startInProcess(['cluster', 'forget', 'old', '--server', url], temp);
+    stdout.on('data', (text) => String(text).includes('to confirm') && stdin.write('\u0003'));
+    expect(await exitCode).toBe(130);
   }));
 
 it.each([
