@@ -3,7 +3,8 @@ import { readdirSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { withServer } from '../campaigns/fault/support/printed-commands.ts';
 import { openDefaultStore } from '../support/database.ts';
-import { createTempFolder, runHubInProcess, startInProcess } from './support.ts';
+import { createTempFolder, runHubInProcess } from './support.ts';
+import { confirmInProcess } from './terminal.ts';
 
 let temp: ReturnType<typeof createTempFolder>;
 beforeEach(() => void (temp = createTempFolder()));
@@ -122,9 +123,7 @@ it('names the server in a confirmation', () =>
 
 it('treats Ctrl-C at a confirmation as an interruption', () =>
   withResponse({ payload: { records: [], userErrors: [] } }, async (url) => {
-    const { stdin, stdout, exitCode } = startInProcess(['cluster', 'forget', 'old', '--server', url], temp);
-    stdout.on('data', (text) => String(text).includes('to confirm') && stdin.write('\u0003'));
-    expect(await exitCode).toBe(130);
+    expect(await confirmInProcess(['cluster', 'forget', 'old', '--server', url], '\u0003', temp)).toBe(130);
   }));
 
 it.each([

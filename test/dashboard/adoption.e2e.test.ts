@@ -74,10 +74,10 @@ test('the replicas of a deleted original stay in the matrix until the problem re
 
   const overview = await dashboard.open('/');
   await overview.locator('.can-wait > summary').click();
-  await overview.getByRole('button', { name: 'Remove replicas' }).click();
+  await overview.getByRole('button', { name: 'Remove the copies' }).click();
   // Neither the problem's button nor the one that confirms it is primary.
   await expect
-    .poll(() => overview.locator('button.danger:not(.primary)', { hasText: 'Remove replicas' }).count())
+    .poll(() => overview.locator('button.danger:not(.primary)', { hasText: 'Remove the copies' }).count())
     .toBe(2);
   const protect = async (protection: string | null) => {
     for (const { vmid } of await dashboard
@@ -86,10 +86,10 @@ test('the replicas of a deleted original stay in the matrix until the problem re
       await dashboard.simulator.control({ do: 'set-guest', vmid, config: { protection } });
   };
   await protect('1');
-  await overview.getByRole('dialog').getByRole('button', { name: 'Remove replicas' }).click();
+  await overview.getByRole('dialog').getByRole('button', { name: 'Remove the copies' }).click();
   await overview.getByRole('dialog').getByRole('alert').filter({ hasText: 'is protected' }).waitFor();
   await protect(null);
-  await overview.getByRole('dialog').getByRole('button', { name: 'Remove replicas' }).click();
+  await overview.getByRole('dialog').getByRole('button', { name: 'Remove the copies' }).click();
   await expect.poll(() => orphans.count()).toBe(0);
 });
 

@@ -163,9 +163,18 @@ async function readReplicatingClusters({ prisma }: Store, clusterIds: string[]):
 
 async function addStates({ prisma }: Store, problems: readonly Problem[], now: number): Promise<Problem[]> {
   const records = new Map((await prisma.problemRecord.findMany()).map((row) => [row.key, row]));
-  return problems.map((problem) =>
-    addState({ ...problem, message: endSentence(problem.message) }, records.get(problem.key), now),
-  );
+  return problems.map((problem) => addState(endSentences(problem), records.get(problem.key), now));
+}
+
+function endSentences({ summary, message, remedies, ...problem }: Problem): Problem {
+  return {
+    ...problem,
+    summary: endSentence(summary),
+    message: endSentence(message),
+    remedies: remedies.map((remedy) =>
+      remedy.caution ? { ...remedy, caution: endSentence(remedy.caution) } : remedy,
+    ),
+  };
 }
 
 function addState(problem: Problem, record: ProblemRecord | undefined, now: number): Problem {

@@ -69,12 +69,13 @@ export function canRetry(
 
 /** Returns whether retrying a run can delete guests. */
 export function isRetryDestructive(
-  run: Pick<RunRow, 'kind'> & { readonly steps: readonly Pick<StepRow, 'kind' | 'phase'>[] },
+  run: Pick<RunRow, 'kind'> & { readonly steps: readonly Pick<StepRow, 'kind' | 'phase' | 'vmid'>[] },
 ): boolean {
-  // A reset deletes the old VM once its replacement exists.
-  return (
-    run.kind === 'CLASS_RESET' || countRetryableSteps(run.steps.filter(({ kind }) => kind === 'REMOVE')) > 0
+  // A failed build keeps its VMID only if it has left a guest behind, which a retry removes.
+  const removals = run.steps.filter(
+    ({ kind, vmid }) => kind === 'REMOVE' || (kind === 'BUILD' && vmid !== null),
   );
+  return run.kind === 'CLASS_RESET' || countRetryableSteps(removals) > 0;
 }
 
 export type RoutedStep = Pick<

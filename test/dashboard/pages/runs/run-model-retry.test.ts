@@ -19,10 +19,11 @@ test.each([
   ['REPLICATION', 'REPLICA', 'FAILED', false],
   ['REPLICATION', 'REMOVE', 'DONE', false],
   ['REPLICATION', 'REMOVE', 'CANCELLED', true],
+  ['BUILD', 'BUILD', 'FAILED', true],
   ['REMOVAL', 'REMOVE', 'FAILED', true],
   ['CLASS_RESET', 'CLASS_STUDENT', 'FAILED', true],
 ] as const)('retrying a %s run whose %s step is %s deletes guests: %s', (kind, step, phase, expected) => {
-  expect(isRetryDestructive({ kind, steps: [{ kind: step, phase }] })).toBe(expected);
+  expect(isRetryDestructive({ kind, steps: [{ kind: step, phase, vmid: 100 }] })).toBe(expected);
 });
 
 test('the run list reads its filter from URL parameters and ignores unknown values', () => {
