@@ -134,7 +134,9 @@ test('a replica serves in place of an original that was moved to a node without 
   expect(await lab.resolve('ubuntu', 'pve2')).toBe(replica);
   const recovery = `template recover ubuntu --cluster lab --from ${replica}`;
   const commands = [
-    'mv /etc/pve/nodes/pve2/qemu-server/300.conf /root/ # as root on pve2',
+    expect.stringContaining(
+      'sha1sum -c && mv /etc/pve/nodes/pve2/qemu-server/300.conf /root/ # as root on pve2',
+    ),
     `template-hub ${recovery}`,
   ];
   expect(await lab.hubJson('status')).toContainEqual(expect.objectContaining({ vmid: 300, commands }));

@@ -98,10 +98,7 @@ test('an unverified template that is named like an alias is not offered as an or
   const smbios1 = 'uuid=00000000-0000-4000-8000-000000000150';
   await lab.add(150, 'debian', { node: 'pve2', config: { ...config, smbios1 } });
   await lab.logRestore(150, 'pve2');
-  expect(await lab.listProblems()).toContainEqual({
-    code: 'UNVERIFIED',
-    commands: ['template-hub template show 150 --cluster lab'],
-  });
+  expect(await lab.listProblems()).toContainEqual({ code: 'UNVERIFIED', commands: [] });
   await lab.hub('template', 'adopt', '150', '--as-copy', '--yes');
   await lab.run();
   expect(await lab.listCodes()).toEqual([]);

@@ -446,7 +446,7 @@ test.each([
   expect(commands[0]).toBe(`mv /etc/pve/nodes/pve3/${folder}/500.conf /root/ # as root on pve1`);
   const problem = (await lab.listProblems()).find((item) => item.code === 'NODE_OFFLINE');
   expect(problem).toMatchObject({ commands: [], message: expect.stringContaining('1 intact replica ') });
-  expect((await lab.hub('status')).stdout).toMatch(/Only if the node will never return[^→]*\n +mv /);
+  expect((await lab.hub('status')).stdout).toMatch(/Only if the node will never return[^→]* && mv /);
 
   await lab.delete(500);
   await lab.hub(...(problem?.remedies[1]?.commands[1] ?? '').split(' ').slice(1), '--yes');

@@ -5,6 +5,7 @@ import { listProblems } from '../../../src/features/status/index.ts';
 import type { FaultInput } from '../../../src/simulator/faults.ts';
 import { pruneHistory } from '../../../src/store/history-pruner.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
+import { listMutations } from '../status/support/remedies.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
 
 const minute = 60_000;
@@ -59,7 +60,8 @@ test('a refused copy is repeated after 5 and 20 minutes, and its count survives 
   const [last, ...others] = await lab.readSteps('REPLICA');
   expect(others).toEqual([]);
   const [problem] = await lab.problems();
-  expect(problem).toMatchObject({ code: 'FORBIDDEN', remedies: [{ steps: [{ input: { retry: true } }] }] });
+  expect(problem?.code).toBe('FORBIDDEN');
+  expect(listMutations(problem?.remedies[0])).toMatchObject([{ input: { retry: true } }]);
   expect(problem?.message).toContain(formatTime(Number(last?.finishedAt)));
   expect(problem?.message).toContain(formatTime(Number(last?.finishedAt) + 80 * minute));
 

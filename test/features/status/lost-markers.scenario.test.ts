@@ -3,17 +3,18 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { minute, openFollowedCluster, type FollowedCluster } from '../../app/support/followed-cluster.ts';
 import { buildTemplate, original, token } from '../../campaigns/fault/sweep/world.ts';
-import { guardedDestroy } from './support/remedies.ts';
+import { adviceFields, adviceSchema } from '../../support/remedies.ts';
+import { guardedDestroy, remedySchema } from './support/remedies.ts';
 
 const places = [
   { role: 'replica', id: 'lab', node: 'pve2', link: undefined },
   { role: 'link copy', id: 'edge', node: 'edge1', link: { from: 'lab', to: 'edge', token } },
 ];
-const problemSchema = z.object({ code: z.string(), message: z.string(), commands: z.array(z.string()) });
+const problemSchema = adviceSchema.extend({ message: z.string(), remedies: z.array(remedySchema) });
 
 async function readLostMarkers(cluster: FollowedCluster) {
   const problems = await cluster.query(
-    '{ result: problems { code message commands } }',
+    `{ result: problems { message ${adviceFields} } }`,
     z.array(problemSchema),
   );
   return problems.filter(({ code }) => code === 'MARKER_LOST');
@@ -57,7 +58,12 @@ test.each(places)('a $role without its marker is reported until it is deleted', 
     await overwrite();
   }
   const problems = await readLostMarkers(cluster);
-  expect(problems).toMatchObject([{ commands: [guardedDestroy(vmid, place.node)] }]);
+  expect(problems).toHaveLength(1);
+  // A link's target keeps no previous images.
+  expect(problems[0]?.remedies.at(-1)).toMatchObject({
+    commands: [guardedDestroy(vmid, place.node)],
+    deletesLastCopies: place.role === 'link copy',
+  });
   expect(problems[0]?.message.match(/outdated-\d+-/g)).toHaveLength(1);
   expect(await countLaterRuns(cluster)).toBe(0);
 
