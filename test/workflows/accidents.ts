@@ -1,4 +1,3 @@
-/** The ways in which a template gets the name of a good image without being its successor. None may cost that image. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import type { Administrator } from './support/administrator.ts';
 import {
@@ -15,6 +14,8 @@ import {
   type Decision,
 } from './support/aftermath.ts';
 import type { Lab, Simulation } from './support/lab.ts';
+/** The ways in which a template gets the name of a good image without being its successor. None may cost that image. */
+import { applyRemedy, expectProblem } from './support/meaning.ts';
 import type { Template } from './support/observer.ts';
 import { alsoOverLink, markAsAccident, type Workflow } from './support/workflow.ts';
 
@@ -228,7 +229,7 @@ const backupBesideReplica: Accident = {
     await expectSurvival(lab, good, vmid);
     await expectUnchanged();
     await expectLookups(lab, good, good.name);
-    await followWarnings(admin);
+    await applyRemedy(admin, await expectProblem(admin, 'WARNING', vmid), 'destroy');
     await admin.expectServed();
   },
 };

@@ -36,6 +36,10 @@ const removeLast = {
 test.each<[string, Advice]>([
   ['a summary of 40 words', { ...problem(), summary: 'word '.repeat(40) }],
   ['the removal of one of two copies', problem(remedy(remove('101')))],
+  [
+    'a rename instead of a deletion',
+    problem(remedy('qm set 9000 --name other'), { ...removeLast, steps: remedy(destroy(9000)).steps }),
+  ],
   ['last copies after advice', problem(advice, removeLast)],
   ['last copies after a recovery', problem(remedy('template-hub template recover noble'), removeLast)],
   [

@@ -82,10 +82,15 @@ function listOrderDefects(problem: Advice, copies: readonly ImageCopy[]): string
   if (!isDeepStrictEqual(printed, first?.steps.map(({ command }) => command) ?? []))
     defects.push('its commands are not those of the first remedy');
   if (first?.deletesLastCopies) defects.push('the first remedy deletes last copies');
-  if (first && others.some((remedy) => remedy.deletesLastCopies)) {
-    const original = [listDeletedVmids, listRenamedVmids]
-      .flatMap((listVmids) => selectCopies(problem, first, copies, listVmids))
-      .find(({ isOriginal }) => isOriginal);
+  const losses = others.filter((remedy) => remedy.deletesLastCopies);
+  if (first && losses.length > 0) {
+    const atStake = losses.flatMap((remedy) => selectCopies(problem, remedy, copies, listDeletedVmids));
+    // Renaming the very template that would otherwise be deleted is the way to keep it, and displaces no other.
+    const displaced = selectCopies(problem, first, copies, listRenamedVmids).filter(
+      (copy) => !atStake.includes(copy),
+    );
+    const deleted = selectCopies(problem, first, copies, listDeletedVmids);
+    const original = [...deleted, ...displaced].find(({ isOriginal }) => isOriginal);
     if (original) defects.push(`the first remedy decides against the intact original ${original.vmid}`);
   }
   return defects;
