@@ -8,6 +8,7 @@ import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
 import type { Evaluation } from '../placements/index.ts';
+import { isCauseOf } from './causes.ts';
 import { addSentence } from './problem.ts';
 import { createRemoveRemedy } from './template-remedies.ts';
 
@@ -16,6 +17,7 @@ export async function addMissingSpace(
   prisma: Database,
   problems: readonly Problem[],
   { clusters }: Evaluation,
+  ungrouped: readonly Problem[],
 ): Promise<readonly Problem[]> {
   if (!problems.some(({ cause }) => cause?.type === 'storage')) return problems;
   const measured = await prisma.cluster.findMany({ select: { id: true, measures: true } });
@@ -29,6 +31,7 @@ export async function addMissingSpace(
       measures: measured.find(({ id }) => id === clusterId)?.measures,
       reservePercent: clusters.find(({ id }) => id === clusterId)?.policy.reservePercent ?? 0,
       previousImages: images.filter((row) => row.clusterId === clusterId),
+      waitingCopies: ungrouped.filter((copy) => copy.code === 'NO_SPACE' && isCauseOf(problem, copy)),
     });
   });
 }
@@ -38,16 +41,20 @@ interface SpaceFacts {
   readonly measures: unknown;
   readonly reservePercent: number;
   readonly previousImages: readonly TemplateRow[];
+  /** The copies that the full storage blocks. They take their share of any space that is freed. */
+  readonly waitingCopies: readonly Pick<Problem, 'nodes' | 'cause'>[];
 }
 
 /** Returns the problem unchanged unless its cause is a storage that the last scan found short of space. */
 export function adviseOnSpace(problem: Problem, facts: SpaceFacts): Problem {
   const { cause, nodes, summary, message, remedies } = problem;
   if (cause?.type !== 'storage') return problem;
-  const { storage, neededPercent = facts.reservePercent, neededBytes = 0 } = cause;
+  const { storage, neededPercent = facts.reservePercent } = cause;
   const shortages = (cause.node ? [cause.node] : nodes).flatMap((node) => {
     const { total, available } = findMeasurement(facts.measures, { node, name: storage });
     if (!total || typeof available !== 'number') return [];
+    const waiting = facts.waitingCopies.filter((copy) => copy.nodes.includes(node));
+    const neededBytes = sumNeededBytes([problem, ...waiting]);
     const bytes = getReserveBytes(total, neededPercent) + neededBytes - available;
     return bytes > 0 ? { node, bytes } : [];
   });
@@ -74,4 +81,11 @@ export function adviseOnSpace(problem: Problem, facts: SpaceFacts): Problem {
   };
   const others = remedies.length > 0 ? remedies : [createRemedy(`Free some space on ${storage}`)];
   return { ...described, remedies: [...others, removal] };
+}
+
+function sumNeededBytes(problems: readonly Pick<Problem, 'cause'>[]): number {
+  return problems.reduce(
+    (sum, { cause }) => sum + (cause?.type === 'storage' ? (cause.neededBytes ?? 0) : 0),
+    0,
+  );
 }

@@ -27,7 +27,7 @@ export function describeOfflineNode(
     : '';
   const giveUp = {
     label: lostNodeCondition,
-    caution: 'This takes the originals away from the node, and brings them back on another',
+    caution: 'This removes its originals from Proxmox, and recreates them from replicas on other nodes',
     displacesOriginal: true,
     steps: named.flatMap(({ steps }) => steps),
   };

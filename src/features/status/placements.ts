@@ -2,6 +2,7 @@
 import { isInUse } from '../../domain/in-use.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
+import { reloadHint } from '../../domain/reload.ts';
 import { cliStep, createRemedy, mutationStep, shellStep, type Remedy } from '../../domain/remedy.ts';
 import { stateNames } from '../../domain/state-names.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
@@ -267,8 +268,7 @@ type MissingReplica = NonNullable<NodePlacement['missingReplica']>;
 
 const noReason = { reasonCode: null, reason: null, cause: undefined };
 
-const policyAdvice =
-  'Correct the name where the policy is set: in the clusters file, or for a saved policy in the dashboard or with "replicate policy set". This shows the policy and its source';
+const policyAdvice = `Correct the name in the clusters file. ${reloadHint} If this command shows a saved policy, edit that in the dashboard instead`;
 
 /** Reports the blocked removals of a cluster, and the warnings about its policy and its planned copies. */
 function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): Problem[] {

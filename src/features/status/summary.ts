@@ -143,7 +143,7 @@ async function readProblems(
   );
   const named = await addTemplateNames(store, evaluation, causes);
   const grouped = groupProblems(named.sort(compareProblems));
-  const advised = await reviewRemedies(prisma, await addMissingSpace(prisma, grouped, evaluation));
+  const advised = await reviewRemedies(prisma, await addMissingSpace(prisma, grouped, evaluation, all));
   return addStates(store, advised, clock.now());
 }
 

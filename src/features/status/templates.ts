@@ -98,7 +98,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
         ? { remedies: suggestForUnverified(guest, known, takenNames) }
         : suggestRepair(guest, exclusion, scope?.clusters));
     const isDoubtfulOriginal = !guest.isReplica && (code === 'UNVERIFIED' || code === 'UNTRUSTED');
-    const effect = isDoubtfulOriginal ? 'is not copied' : 'cannot be cloned';
+    const effect = isDoubtfulOriginal ? 'is not copied' : 'is out of service';
     return createProblem(guest, {
       ...integrityProblems[code],
       code,

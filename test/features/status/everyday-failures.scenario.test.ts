@@ -64,7 +64,7 @@ const failures: Failure[] = [
     cause: async (lab) => lab.set(Number(await lab.resolve('debian', 'pve2')), { memory: '4096' }),
     lookup: ['debian@stable', false],
     state: 'ERROR',
-    says: /debian\S* \(\d+\) on pve2 cannot be cloned/,
+    says: /debian\S* \(\d+\) on pve2 is out of service/,
     endSays: /debian/,
     problem: { code: 'MODIFIED', nodes: ['pve2'], mutations: [expect.anything()] },
     blockedBy: 'COPIES_BLOCKED',

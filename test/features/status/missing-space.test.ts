@@ -24,8 +24,14 @@ test.each<[string, Partial<TemplateRow>[], number[]]>([
   expect(steps).toMatchObject(vmids.length > 0 ? [{ mutation: 'removeReplicas', input: { vmids } }] : []);
 });
 
-/** The storage has 4 of 100 bytes free, and a reserve of 10. */
-function advise(needs: object, images: Partial<TemplateRow>[]) {
+test('counts the copies that wait for space on the same node', () => {
+  const { summary, remedies } = advise({}, [{ diskBytes: 8n }], ['pve1', 'pve1', 'pve2']);
+  expect(summary).toContain(' 22.0 B ');
+  expect(remedies).toEqual([]);
+});
+
+/** The storage has 4 of 100 bytes free, and a reserve of 10. A copy of 8 bytes waits for each of `targets`. */
+function advise(needs: object, images: Partial<TemplateRow>[], targets: string[] = []) {
   const cause = parseCause(JSON.stringify({ type: 'storage', storage: 'fast', ...needs }));
   const problem = createProblem(
     { clusterId: 'lab', node: 'pve1' },
@@ -35,6 +41,10 @@ function advise(needs: object, images: Partial<TemplateRow>[]) {
   return adviseOnSpace(problem, {
     measures: { 'pve1/fast': { total: 100, available: 4 } },
     reservePercent: 10,
+    waitingCopies: targets.map((node) => ({
+      nodes: [node],
+      cause: { type: 'storage', storage: 'fast', neededBytes: 8 },
+    })),
     previousImages: images.map((change, index) => templateRow({ ...image, vmid: 100 + index, ...change })),
   });
 }
