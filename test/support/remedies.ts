@@ -33,6 +33,11 @@ export function listRemedyCommands(remedy: Remedy | undefined): string[] {
   );
 }
 
+/** Lists the commands of the best remedy that has any, for an administrator who has read the advice and goes ahead. */
+export function listOfferedCommands({ remedies }: Pick<Advice, 'remedies'>): string[] {
+  return listRemedyCommands(remedies.find(({ steps }) => steps.length > 0));
+}
+
 /** Returns the best remedy that has a command with one of the words, such as `destroy`. */
 export function findRemedy({ remedies }: Pick<Advice, 'remedies'>, ...words: string[]): Remedy | undefined {
   return remedies.find(({ steps }) =>

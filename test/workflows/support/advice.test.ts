@@ -9,7 +9,7 @@ const copies: ImageCopy[] = [
   { clusterId: 'lab', vmid: 101, label: 'old', isOriginal: false },
   { clusterId: 'lab', vmid: 102, label: 'old', isOriginal: false },
   { clusterId: 'edge', vmid: 100, label: 'other', isOriginal: false },
-];
+].map((copy) => ({ ...copy, bytes: 8 * 1024 ** 3 }));
 
 function remedy(...commands: string[]): Remedy {
   const steps = commands.map((command) => ({ command, node: 'pve1', clusterId: null }));
@@ -39,6 +39,10 @@ test.each<[string, Advice]>([
   [
     'a rename instead of a deletion',
     problem(remedy('qm set 9000 --name other'), { ...removeLast, steps: remedy(destroy(9000)).steps }),
+  ],
+  [
+    'a removal that may suffice',
+    { ...problem(advice, removeLast), code: 'NO_SPACE', summary: '16.0 GiB is missing.' },
   ],
   ['last copies after advice', problem(advice, removeLast)],
   ['last copies after a recovery', problem(remedy('template-hub template recover noble'), removeLast)],
@@ -88,6 +92,7 @@ test.each<[string, Advice]>([
   ['deletes the last copy of old', problem(remedy(remove('101'), destroy(102)))],
   ['deletes the last copy of other', problem(advice, remedy(remove('100', 'edge')))],
   ['deletes the last copy of new', problem(remedy('template-hub removal approve 100 9000 --cluster lab'))],
+  ['cannot free as much', { ...problem(advice, removeLast), summary: '25.0 GiB is missing.' }],
   ['no caution', problem(advice, { ...removeLast, caution: null })],
   ['the first remedy deletes last copies', problem(removeLast)],
   ['not those of the first remedy', { ...problem(advice, removeLast), commands: [remove('101 102')] }],

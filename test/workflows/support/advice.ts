@@ -28,7 +28,8 @@ export function listImageCopies(state: SimulatorState): ImageCopy[] {
     const label = volumes[0]?.image;
     if (!template || label === undefined || volumes.includes(undefined)) return [];
     const kind = parseMarker(config['description'], vmid)?.kind;
-    return { clusterId, vmid, label, isOriginal: kind !== 'replica' && kind !== 'link-copy' };
+    const bytes = volumes.reduce((sum, volume) => sum + (volume?.size ?? 0), 0);
+    return { clusterId, vmid, label, bytes, isOriginal: kind !== 'replica' && kind !== 'link-copy' };
   });
 }
 
@@ -53,9 +54,14 @@ function listSummaryDefects({ code, summary }: Advice): string[] {
   if (words === 0 || words > maxSummaryWords) defects.push(`has ${words} words`);
   for (const [name, pattern] of Object.entries(bannedFromSummaries))
     if (pattern.test(summary)) defects.push(`has ${name}`);
-  if (shortageCodes.has(code) && !/\d [KMGT]iB/.test(summary))
+  if (shortageCodes.has(code) && readMissingBytes(summary) === undefined)
     defects.push('does not say how much is missing');
   return defects;
+}
+
+function readMissingBytes(summary: string): number | undefined {
+  const [, amount, unit] = /([\d.]+) ([KMGT])iB is missing/.exec(summary) ?? [];
+  return unit === undefined ? undefined : Number(amount) * 1024 ** ('KMGT'.indexOf(unit) + 1);
 }
 
 function listRemedyDefects(problem: Advice, remedy: Remedy, copies: readonly ImageCopy[]): string[] {
@@ -66,6 +72,9 @@ function listRemedyDefects(problem: Advice, remedy: Remedy, copies: readonly Ima
     if (isDeletion && !remedy.isDestructive) defects.push('is not marked as destructive');
   }
   const deleted = selectCopies(problem, remedy, copies, listDeletedVmids);
+  const freedBytes = deleted.reduce((sum, { bytes }) => sum + bytes, 0);
+  if (deleted.length > 0 && freedBytes < (readMissingBytes(problem.summary) ?? 0))
+    defects.push('cannot free as much as is missing');
   const left = copies.filter((copy) => !deleted.includes(copy));
   const lost = deleted.find(({ label }) => !left.some((copy) => copy.label === label));
   if (lost && !remedy.deletesLastCopies)

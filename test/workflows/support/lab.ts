@@ -38,6 +38,8 @@ export interface ImageCopy {
   /** Stands for the content of its disks. */
   readonly label: string;
   readonly isOriginal: boolean;
+  /** The size of its disks, which is the most that deleting it can free. */
+  readonly bytes: number;
 }
 
 /** What a test must not do to a real cluster. */

@@ -1,6 +1,6 @@
 import { exitCodes } from '../../../../src/cli/errors.ts';
 /** Plays an administrator who pastes every `template-hub` command that the status prints, and confirms every prompt. */
-import { findRemedy, listRemedyCommands } from '../../../support/remedies.ts';
+import { findRemedy, listOfferedCommands, listRemedyCommands } from '../../../support/remedies.ts';
 import { listRemovedVmids } from '../../../workflows/support/undo-promise.ts';
 import { confirmCommand, withServer } from '../support/printed-commands.ts';
 import { findBuild, recordApproval, recordRollback, recordStable } from './model.ts';
@@ -25,7 +25,7 @@ export function listRootCommands(commands: readonly string[]): { command: string
  */
 function chooseAnswer(problem: Problem): string[] {
   const wayBack = findRemedy(problem, 'adopt', 'recover');
-  return listRemedyCommands(wayBack ?? problem.remedies.find(({ steps }) => steps.length > 0));
+  return wayBack ? listRemedyCommands(wayBack) : listOfferedCommands(problem);
 }
 
 /** A remedy can cause a problem with a remedy of its own. */

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
+import { listOfferedCommands } from '../../../support/remedies.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
 import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { findOrphanedVolumes, isManaged } from '../support/audit.ts';
@@ -211,10 +212,11 @@ async function checkFinalProblems(session: Session): Promise<void> {
 /** Grants the privileges for classes, frees reported volumes, and deletes reported copies that people broke or orphaned. */
 async function cleanUp(session: Session, problems: readonly Problem[]): Promise<void> {
   const { model, guests, simulator } = session;
-  for (const { clusterId: cluster, subject, commands } of problems) {
+  for (const { clusterId: cluster, subject, remedies } of problems) {
     if (cluster === null) continue;
     if (subject === 'privileges for classes')
       await actions['grant-privileges'](session, Number(cluster === 'edge'));
+    const commands = listOfferedCommands({ remedies });
     for (const { command, node } of subject === 'volumes' ? listRootCommands(commands) : [])
       await runCommand(
         { cluster, state: () => simulator.state(), control: (step) => session.change(cluster, step) },

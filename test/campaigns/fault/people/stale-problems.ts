@@ -1,4 +1,5 @@
 /** Finds problems that should not be listed: those that the simulator refutes, and those that outlast all repairs. */
+import { listOfferedCommands } from '../../../support/remedies.ts';
 import { listNamesakeGuests } from './aliases.ts';
 import { findBuild, isPeoples, listNamesakes, type Model } from './model.ts';
 import { findGuest, hasAddress, readMarker, type HealthView, type Problem } from './view.ts';
@@ -108,10 +109,10 @@ function namesFullPool(
 
 /** Checks that the volume that the remedy deletes exists on the node, and that no guest there refers to it. */
 function hasUnreferencedVolume(
-  { clusterId, nodes, commands }: Problem,
+  { clusterId, nodes, remedies }: Problem,
   { volumes, guests }: HealthView,
 ): boolean {
-  const named = /^pvesm free '?([^\s']+)/.exec(commands[0] ?? '')?.[1];
+  const named = /^pvesm free '?([^\s']+)/.exec(listOfferedCommands({ remedies })[0] ?? '')?.[1];
   return volumes.some(({ volid, node, ...volume }) => {
     const isUser = (guest: Guest) =>
       guest.clusterId === clusterId &&

@@ -1,7 +1,8 @@
-/** Finds the cases of an operation by recording it, and executes them. */
 import { z } from 'zod';
 import { createMirror } from '../../../features/builds/support/mirror.ts';
 import { ManualClock } from '../../../support/manual-clock.ts';
+/** Finds the cases of an operation by recording it, and executes them. */
+import { listOfferedCommands } from '../../../support/remedies.ts';
 import { listRootCommands } from '../people/remedies.ts';
 import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { hourMs } from '../year/server.ts';
@@ -304,9 +305,12 @@ async function runRootCommands(
   { lab: { simulator }, remedies }: Experiment,
   { problems }: Outcome,
 ): Promise<boolean> {
-  const printed = problems.flatMap(({ commands, message }) => [
-    ...listRootCommands(commands),
-    ...[...message.matchAll(cleanupCommandPattern)].map(([, command = '', node = '']) => ({ command, node })),
+  const printed = problems.flatMap((problem) => [
+    ...listRootCommands(listOfferedCommands(problem)),
+    ...[...problem.message.matchAll(cleanupCommandPattern)].map(([, command = '', node = '']) => ({
+      command,
+      node,
+    })),
   ]);
   for (const { command, node } of printed) {
     const cluster =

@@ -1,6 +1,7 @@
-/** Judges a case by the simulator's state and by what the API tells users. */
 import { z } from 'zod';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
+/** Judges a case by the simulator's state and by what the API tells users. */
+import { adviceFields, adviceSchema } from '../../../support/remedies.ts';
 import { isPreviousImage } from '../../../workflows/support/previous-images.ts';
 import { findOrphanedVolumes } from '../support/audit.ts';
 import type { Request } from './faults.ts';
@@ -30,6 +31,7 @@ const problemSchema = z.object({
   message: z.string(),
   vmid: z.int().nullable(),
   commands: z.array(z.string()),
+  remedies: adviceSchema.shape.remedies,
 });
 const runsSchema = z.object({
   nodes: z.array(
@@ -184,7 +186,7 @@ export class Oracle {
     const offered = await this.checkOffers();
     const openRuns = await this.#checkRuns();
     const problems = await this.#lab.query(
-      '{ result: problems { code severity message vmid commands } }',
+      `{ result: problems { severity message vmid ${adviceFields} } }`,
       z.array(problemSchema),
     );
     const state = this.#lab.simulator.state();

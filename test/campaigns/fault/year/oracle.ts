@@ -1,6 +1,7 @@
-/** Judges a site by the simulator's disks and by what `status` prints. It knows no problem code. */
 import { z } from 'zod';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
+/** Judges a site by the simulator's disks and by what `status` prints. It knows no problem code. */
+import { adviceSchema } from '../../../support/remedies.ts';
 import { imageName } from '../shapes/world.ts';
 
 export const counters = ['stale_weeks', 'false_green', 'false_alarms', 'dead_ends', 'interventions'] as const;
@@ -18,6 +19,7 @@ export const problemSchema = z.object({
   severity: z.string(),
   message: z.string(),
   commands: z.array(z.string()),
+  remedies: adviceSchema.shape.remedies,
 });
 export type Problem = z.output<typeof problemSchema>;
 

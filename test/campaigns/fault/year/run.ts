@@ -1,6 +1,7 @@
-/** Takes one site through the quick start and the weeks of a year. */
 import type { Random } from '../../../../src/lib/clock.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+/** Takes one site through the quick start and the weeks of a year. */
+import { listOfferedCommands } from '../../../support/remedies.ts';
 import { setUp } from '../shapes/run.ts';
 import type { StorageId } from '../shapes/shape.ts';
 import { openSite, type Log, type Site } from '../shapes/site.ts';
@@ -198,9 +199,10 @@ async function followRemedies(
     const problem = open.find((other) => other.key === key);
     if (!problem || deadEnds.has(key)) continue;
     const message = describeProblem(problem);
-    if (problem.commands.length > 0) {
+    const commands = listOfferedCommands(problem);
+    if (commands.length > 0) {
       report({ counter: 'interventions', message, isAllowed });
-      for (const command of problem.commands) await paste(site, command, log);
+      for (const command of commands) await paste(site, command, log);
       await server.wait(hourMs);
       open = await readAlarms(site, log);
     }
