@@ -192,7 +192,7 @@ it.each([
 });
 
 it('the server exports build, event loop and template metrics', () => {
-  expect(exported).toMatch(/template_hub_build_info\{version="[\d.]+",node="v\d/);
+  expect(exported).toMatch(/template_hub_build_info\{version="[\d.]+(?:-dev)?",node="v\d/);
   expect(exported).toContain('nodejs_eventloop_lag_p99_seconds');
   expect(exported).toMatch(/template_hub_templates\{cluster="cluster1",state="PRESENT",replica="\w+"\} \d/);
 });
