@@ -119,11 +119,11 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     reconcileFamilies: stages.afterChange,
     links,
     builds,
-    listings: online && features.createListingService(dependencies, stages.settled),
-    channels: features.familyFacts.channels,
+    listings: online && features.families.createListingService(dependencies, stages.settled),
+    channels: features.families.familyFacts.channels,
     classes: createClassService({
       ...dependencies,
-      familyFacts: features.familyFacts,
+      familyFacts: features.families.familyFacts,
       jobs,
       replicator,
       clusters: config.clusters,
@@ -164,7 +164,7 @@ function createClusterDoctor(
     listProblems: (scoped, clusterId) => listProblems(scoped, clock, clusterId),
     findPolicy: async (id) => (await replicator.readPolicies([id])).get(id)?.policy,
     diagnoseBuilds: (clusterId) => builds.diagnose(clusterId),
-    diagnoseLinks: (clusterId) => features.diagnoseLinks(links, clusterId),
+    diagnoseLinks: (clusterId) => features.links.diagnoseLinks(links, clusterId),
   });
 }
 

@@ -49,14 +49,18 @@ export function createJobServices(options: JobServicesOptions): {
   links: LinkService;
   builds: BuildService;
 } {
-  const { store, features, download = features.createDownloader() } = options;
-  const links = features.createLinkJobs(options);
+  const { store, features, download = features.builds.createDownloader() } = options;
+  const links = features.links.createLinkJobs(options);
   const runtime = createReplicationRuntime(options, {
     planning: createPlanningInputs(options, links),
     stages: createScanStages(options, links),
   });
   // Builds queue their runs with the job service, which in turn needs their handler.
-  const builds = features.createBuildJobs({ engine: runtime, download, submit: (run) => jobs.submit(run) });
+  const builds = features.builds.createBuildJobs({
+    engine: runtime,
+    download,
+    submit: (run) => jobs.submit(run),
+  });
   const recoveryRun = createRecoveryRunHandler(runtime, (request) => replicator.recoverTemplate(request));
   const engine = {
     ...runtime,
@@ -76,13 +80,18 @@ function createPlanningInputs(options: JobServicesOptions, links: LinkJobs): Pla
   const { features } = options;
   const now = () => new Date(options.clock.now());
   return {
-    loadFamilyLookup: (clusterId) => features.loadFamilyLookup(options.store.prisma, clusterId),
-    listOriginalRemovals: (clusterId) => features.listOriginalRemovals(options, clusterId),
+    loadFamilyLookup: (clusterId) => features.families.loadFamilyLookup(options.store.prisma, clusterId),
+    listOriginalRemovals: (clusterId) => features.families.listOriginalRemovals(options, clusterId),
     gateRemovals: (clusterId, removals) =>
-      gateRemovals({ ...options, inputs: features }, clusterId, removals),
-    keepPreviousImages: (input) => keepPreviousImages({ ...options, inputs: features }, input),
+      gateRemovals({ ...options, inputs: toGateInputs(features) }, clusterId, removals),
+    keepPreviousImages: (input) => keepPreviousImages({ ...options, inputs: toGateInputs(features) }, input),
     planners: [async (input) => ({ steps: await planPendingRemovals(input, now()) }), links.planSteps],
   };
+}
+
+function toGateInputs({ families, builds }: OptionalFeatures) {
+  const { readGateFamilies, loadFamilyLookup } = families;
+  return { readGateFamilies, loadFamilyLookup, listOperatorBuilds: builds.listOperatorBuilds };
 }
 
 /** What the other features do during a REMOVE step, in order. */
@@ -92,14 +101,14 @@ function createRemovalHooks(features: OptionalFeatures): RemovalHooks {
     isClaimed: isAttached,
     // 2. The last checks run just before the stop and delete requests.
     assertRemovable: async (context, step, guest) => {
-      await authorizeRemoval({ ...context, inputs: features }, step, guest);
+      await authorizeRemoval({ ...context, inputs: toGateInputs(features) }, step, guest);
       await assertNotRestored(context, step, guest);
       await saveStudentIdentity(context, step, guest);
     },
-    authorizeOriginal: features.authorizeOriginalRemoval,
+    authorizeOriginal: features.families.authorizeOriginalRemoval,
     // 3. The result is recorded.
-    onRemoved: [features.auditOriginalRemoved, deleteGuestRecords, deletePendingRemoval],
-    onFailed: features.auditOriginalFailure,
+    onRemoved: [features.families.auditOriginalRemoved, deleteGuestRecords, deletePendingRemoval],
+    onFailed: features.families.auditOriginalFailure,
   };
 }
 
@@ -119,7 +128,7 @@ function createJobHandlers(
       RECOVER: recoverStepHandler,
       TRANSFER: links.stepHandler,
       UPDATE: createUpdateStepHandler(links.remoteCopies),
-      BUILD: features.buildStepHandler,
+      BUILD: features.builds.buildStepHandler,
       CLASS_BASE: classBaseStepHandler,
       CLASS_TEACHER: classMachineStepHandler,
       CLASS_STUDENT: classMachineStepHandler,

@@ -50,28 +50,31 @@ export const familyFacts: FamilyFacts = {
 };
 
 export const optionalFeatures = {
-  // Families
-  familyFacts,
-  createFamilyReconciler,
-  createListingService,
-  createNamingInputs,
-  createRevokedCloneTracker,
-  loadFamilyLookup,
-  readGateFamilies,
-  listOriginalRemovals,
-  authorizeOriginalRemoval,
-  auditOriginalRemoved,
-  auditOriginalFailure,
-  // Builds
-  buildStepHandler,
-  createBuildJobs,
-  createDownloader,
-  listOperatorBuilds,
-  listSources,
-  restoreBuilds,
-  // Links
-  createLinkJobs,
-  diagnoseLinks,
+  families: {
+    familyFacts,
+    createFamilyReconciler,
+    createListingService,
+    createNamingInputs,
+    createRevokedCloneTracker,
+    loadFamilyLookup,
+    readGateFamilies,
+    listOriginalRemovals,
+    authorizeOriginalRemoval,
+    auditOriginalRemoved,
+    auditOriginalFailure,
+  },
+  builds: {
+    buildStepHandler,
+    createBuildJobs,
+    createDownloader,
+    listOperatorBuilds,
+    listSources,
+    restoreBuilds,
+  },
+  links: {
+    createLinkJobs,
+    diagnoseLinks,
+  },
 };
 
 export type OptionalFeatures = Readonly<typeof optionalFeatures>;

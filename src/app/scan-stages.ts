@@ -220,20 +220,20 @@ function createScanListeners(options: ScanStageOptions): ScanListener[] {
   const { store, clock, random, features } = options;
   const now = () => new Date(clock.now());
   return [
-    (scan) => features.restoreBuilds(options, scan),
+    (scan) => features.builds.restoreBuilds(options, scan),
     (scan) => recordDatabaseLoss(scan, now()),
     (scan) => updateLeftoverReports(scan, now()),
     (scan) => reconcileUntrackedGuests(scan, now(), random),
     syncScannedMachines,
     recordConflictingGuests,
     recordFreeSpaceAfterRollbacks,
-    features.createRevokedCloneTracker({ clock }),
+    features.families.createRevokedCloneTracker({ clock }),
     createReadinessMonitor({
       readPolicy: (clusterId) => readPolicy(options, clusterId),
-      loadFamilyLookup: (clusterId) => features.loadFamilyLookup(store.prisma, clusterId),
+      loadFamilyLookup: (clusterId) => features.families.loadFamilyLookup(store.prisma, clusterId),
       readUse: async (clusterId) => ({
         links: options.links?.some(({ from }) => from === clusterId) ?? false,
-        builds: (await features.listSources(store.prisma, clusterId)).length > 0,
+        builds: (await features.builds.listSources(store.prisma, clusterId)).length > 0,
         classes:
           (await store.prisma.classMachine.count({
             where: { clusterId, managed: true, vmid: { not: null } },

@@ -60,7 +60,7 @@ export function createStages(context: StageContext, features: OptionalFeatures):
   const attempt = (stage: Stage) => (work: () => Promise<void>) =>
     runStage(context, { stage }, work).catch(() => undefined);
   const createStage = (stage: Stage, work: () => Promise<void>) => coalesce(() => attempt(stage)(work));
-  const families = createStage('families', features.createFamilyReconciler(context));
+  const families = createStage('families', features.families.createFamilyReconciler(context));
   const problems = createProblemTracker({ ...context, settled: families.settled }, attempt('problems'));
   let attached: AttachedStages | undefined;
 
@@ -103,7 +103,7 @@ export function createStages(context: StageContext, features: OptionalFeatures):
         replicator,
         runs: createStage('runs', replicator.startOutstandingWork),
         names: createNameReconciler(
-          { ...context, jobs, replicator, inputs: features.createNamingInputs(context) },
+          { ...context, jobs, replicator, inputs: features.families.createNamingInputs(context) },
           attempt('names'),
         ),
       };

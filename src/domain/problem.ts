@@ -44,7 +44,7 @@ export interface Problem extends Reason {
   readonly waiting?: { readonly until: number; readonly replicaCount: number };
   /** The ways to resolve it, best first. */
   readonly remedies: readonly Remedy[];
-  /** The obstacles that the problem only waits for, each with the node on which it is. */
+  /** The blockers that the problem only waits for, each with the node on which it is. */
   readonly waitsFor?: readonly (Omit<Reason, 'message'> & { readonly node: string })[];
   /** The template that this problem keeps from being copied, such as `debian-12 (9000)`. Grouping lists these in the message. */
   readonly blockedTemplate?: string;

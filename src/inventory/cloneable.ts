@@ -1,10 +1,10 @@
 /**
  * The rules that decide whether a template can be cloned. There are two kinds:
  *
- * - A refusal (`findCloneRefusal`) concerns the template itself, for example because it is revoked or modified. Naming,
+ * - A refusal (`findUnusableReason`) concerns the template itself, for example because it is revoked or modified. Naming,
  *   planning and removal all depend on it.
- * - An obstacle (`findCloneObstacle`) means that Proxmox cannot clone the template on a certain node right now, for
- *   example because a node is offline. Obstacles may be temporary, so they affect only what lookups return and what is
+ * - A blocker (`findCloneBlocker`) means that Proxmox cannot clone the template on a certain node right now, for
+ *   example because a node is offline. Blockers may be temporary, so they affect only what lookups return and what is
  *   reported, and never what is copied, renamed or removed.
  */
 import type { Node, Storage, Template } from '../../prisma/generated/sqlite/client.ts';
@@ -19,15 +19,15 @@ interface CloneFacts extends Pick<Template, 'state' | 'integrity' | 'isReplica'>
    * Whether the caller wants the replica for the family version that it contains. Such a replica stays usable when its
    * state is OUTDATED, that is, after its original was rebuilt.
    */
-  readonly isCarrier?: boolean;
+  readonly allowOutdated?: boolean;
 }
 
 /** Returns why lookups do not return a template, or undefined if they do. */
-export function findCloneRefusal({ state, integrity, isReplica, isRevoked, isCarrier }: CloneFacts) {
+export function findUnusableReason({ state, integrity, isReplica, isRevoked, allowOutdated }: CloneFacts) {
   if (state === 'MISSING' || state === 'PREVIOUS') return state;
   if (isRevoked) return 'REVOKED';
   if (integrity !== 'VERIFIED') return integrity;
-  return state === 'OUTDATED' && isReplica && !isCarrier ? state : undefined;
+  return state === 'OUTDATED' && isReplica && !allowOutdated ? state : undefined;
 }
 
 /** What the last scan found of a cluster's quorum, nodes and storages. Whatever is unknown is assumed to work. */
@@ -41,7 +41,7 @@ export interface Availability {
 /** Where a template and its volumes are. */
 export type TemplateLocation = Pick<Template, 'node' | 'storageNames' | 'cloneStorageNames'>;
 
-export type CloneObstacle = Reason<
+export type CloneBlocker = Reason<
   'NO_QUORUM' | 'NODE_OFFLINE' | 'HOST_DISK' | 'NOT_SHARED' | 'STORAGE_INACTIVE'
 >;
 
@@ -49,11 +49,11 @@ export type CloneObstacle = Reason<
  * Returns why a template cannot be cloned on the node `target`, or undefined if it can. The placements,
  * `nearestTemplate`, `resolveTemplate` and class sources all ask this function.
  */
-export function findCloneObstacle(
+export function findCloneBlocker(
   template: TemplateLocation,
   target: string,
   availability: Availability,
-): CloneObstacle | undefined {
+): CloneBlocker | undefined {
   const { quorate, nodes } = availability;
   if (quorate === false) return { code: 'NO_QUORUM', message: 'The cluster has no quorum' };
   const involved = [target, template.node];

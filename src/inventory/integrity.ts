@@ -10,7 +10,7 @@ import {
   type ProfileRow,
   type TemplateProfile,
 } from './lineage/profile.ts';
-import { findStandInObstacle, shareFamily, type FamilyLookup } from './lineage/successors.ts';
+import { findStandInBlocker, shareFamily, type FamilyLookup } from './lineage/successors.ts';
 import { findLinkedOriginal, toLinkCopy } from './link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 
@@ -139,7 +139,7 @@ function checkDataDisk(template: ObservedTemplate, context: IntegrityContext): I
   ];
   const needsDisk = others.some(
     (other) =>
-      findStandInObstacle(candidate, other, shareFamily(candidate, other, findFamily)) === 'NO_DATA_DISK',
+      findStandInBlocker(candidate, other, shareFamily(candidate, other, findFamily)) === 'NO_DATA_DISK',
   );
   if (!needsDisk) return undefined;
   const detached = details.disks.find(({ unused }) => unused);

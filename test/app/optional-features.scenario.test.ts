@@ -21,46 +21,52 @@ const absentStep: StepHandler = {
 };
 
 const features: OptionalFeatures = {
-  familyFacts: {
-    channels: {
-      followAlias: nothing,
-      findVersion: nothing,
-      findRevocationReason: nothing,
-      findAwaitedVersions: nothing,
-      loadFamilyLookup: findsNothing,
-      explainUnavailable: none,
+  families: {
+    familyFacts: {
+      channels: {
+        followAlias: nothing,
+        findVersion: nothing,
+        findRevocationReason: nothing,
+        findAwaitedVersions: nothing,
+        loadFamilyLookup: findsNothing,
+        explainUnavailable: none,
+      },
+      listAliases: none,
+      readBuildSettings: nothing,
     },
-    listAliases: none,
-    readBuildSettings: nothing,
+    createFamilyReconciler: () => nothing,
+    createListingService: () => ({ findDelays: absent }),
+    createNamingInputs: () => ({ updateChannels: nothing, loadFamilyTags: findsNothing }),
+    createRevokedCloneTracker: () => nothing,
+    loadFamilyLookup: findsNothing,
+    readGateFamilies: none,
+    listOriginalRemovals: none,
+    authorizeOriginalRemoval: absent,
+    auditOriginalRemoved: nothing,
+    auditOriginalFailure: nothing,
   },
-  createFamilyReconciler: () => nothing,
-  createListingService: () => ({ findDelays: absent }),
-  createNamingInputs: () => ({ updateChannels: nothing, loadFamilyTags: findsNothing }),
-  createRevokedCloneTracker: () => nothing,
-  loadFamilyLookup: findsNothing,
-  readGateFamilies: none,
-  listOriginalRemovals: none,
-  authorizeOriginalRemoval: absent,
-  auditOriginalRemoved: nothing,
-  auditOriginalFailure: nothing,
-  buildStepHandler: absentStep,
-  createBuildJobs: () => ({
-    service: { build: absent, check: absent, diagnose: none },
-    runHandler: { plan: absent },
-    runTimers: async () => Infinity,
-  }),
-  createDownloader: () => absent,
-  listOperatorBuilds: none,
-  listSources: none,
-  restoreBuilds: nothing,
-  createLinkJobs: () => ({
-    service: { list: none, plan: absent, setPaused: absent },
-    stepHandler: absentStep,
-    remoteCopies: { getClient: absent, withLinkClient: absent },
-    planSteps: async () => ({ steps: [] }),
-    refreshBlockers: nothing,
-  }),
-  diagnoseLinks: none,
+  builds: {
+    buildStepHandler: absentStep,
+    createBuildJobs: () => ({
+      service: { build: absent, check: absent, diagnose: none },
+      runHandler: { plan: absent },
+      runTimers: async () => Infinity,
+    }),
+    createDownloader: () => absent,
+    listOperatorBuilds: none,
+    listSources: none,
+    restoreBuilds: nothing,
+  },
+  links: {
+    createLinkJobs: () => ({
+      service: { list: none, plan: absent, setPaused: absent },
+      stepHandler: absentStep,
+      remoteCopies: { getClient: absent, withLinkClient: absent },
+      planSteps: async () => ({ steps: [] }),
+      refreshBlockers: nothing,
+    }),
+    diagnoseLinks: none,
+  },
 };
 
 /** Expects one template of the name on each node, which has the image and which a lookup by name returns. */

@@ -54,7 +54,7 @@ async function openSite() {
     const client = getRetryingClient(server, clusterId);
     const source = await drive(readSource(server.store.prisma, client, { clusterId, vmid: 9000 }));
     assert(source);
-    const own = (source.substitute ?? source.obstacle) ? [] : [source];
+    const own = (source.substitute ?? source.blocker) ? [] : [source];
     return [...own, ...source.replicas].map(({ node }) => node).sort();
   }
 

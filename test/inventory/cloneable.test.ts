@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  findCloneObstacle,
-  type Availability,
-  type TemplateLocation,
-} from '../../src/inventory/cloneable.ts';
+import { findCloneBlocker, type Availability, type TemplateLocation } from '../../src/inventory/cloneable.ts';
 
 interface Situation {
   readonly quorate?: boolean | null;
@@ -57,5 +53,5 @@ test.each<[string, TemplateLocation, target: string, Situation, code: string | u
   ['shared storage that is inactive on the target', shared, 'b', { inactive: 'b nas' }, 'STORAGE_INACTIVE'],
   ['shared storage that is inactive on a third node', shared, 'b', { inactive: 'c nas' }, undefined],
 ])('the obstacle to a clone is correct for %s', (_name, ...[template, target, situation, code]) => {
-  expect(findCloneObstacle(template, target, describeCluster(situation))?.code).toBe(code);
+  expect(findCloneBlocker(template, target, describeCluster(situation))?.code).toBe(code);
 });

@@ -1,5 +1,5 @@
 /** Reads the earlier builds of a family, and what is left of them. */
-import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import { findUnusableReason } from '../../inventory/cloneable.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { isRevoked, readRevokedBuilds } from '../../inventory/revocations.ts';
 import type { ReplicationRuntime } from '../replication/index.ts';
@@ -23,7 +23,7 @@ export async function readPastBuilds(
   const hasLostOriginal = (buildId: string | null) => {
     const known = rows.filter((row) => row.buildId === buildId);
     // An original of which nothing is known may be on a node that could not be read.
-    return (complete || known.length > 0) && known.every((row) => row.isReplica || findCloneRefusal(row));
+    return (complete || known.length > 0) && known.every((row) => row.isReplica || findUnusableReason(row));
   };
   const revoked = await readRevokedBuilds(database);
   return builds.map((build) => {

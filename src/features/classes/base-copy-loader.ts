@@ -1,5 +1,5 @@
 /** Loads the input for `planBaseCopies`. */
-import { findCloneObstacle, readAvailability } from '../../inventory/cloneable.ts';
+import { findCloneBlocker, readAvailability } from '../../inventory/cloneable.ts';
 import { findMatchingBase } from '../../inventory/lineage/base-copies.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
@@ -41,7 +41,7 @@ export async function loadBaseCopyPlan(
   const { prisma } = context.store;
   const facts = await loadClassFacts(context, classRow, () => describeBase(context, base));
   const availability = await readAvailability(prisma, classRow.clusterId);
-  const source = { ...facts.source, obstacle: findCloneObstacle(base, base.node, availability) };
+  const source = { ...facts.source, blocker: findCloneBlocker(base, base.node, availability) };
   const { matches, all } = await readClassBases(prisma, { id: base.id });
   if (matches.some(({ isServable }) => !isServable)) {
     const message = 'It is not verified, or its version was revoked. Register another template.';

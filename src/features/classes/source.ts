@@ -1,8 +1,8 @@
 import { getTemplateRole, whereReplica } from '../../domain/template-role.ts';
 import { selectSubstitutes } from '../../guests/index.ts';
 import {
-  findCloneObstacle,
-  findCloneRefusal,
+  findCloneBlocker,
+  findUnusableReason,
   readAvailability,
   readRevocations,
   type Availability,
@@ -13,7 +13,7 @@ import {
   wasCopyReopened,
 } from '../../inventory/lineage/generation.ts';
 import { parseProfile, readProfile } from '../../inventory/lineage/profile.ts';
-import { findStandInObstacle } from '../../inventory/lineage/successors.ts';
+import { findStandInBlocker } from '../../inventory/lineage/successors.ts';
 import { readGeneration } from '../../inventory/moves/evidence.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
@@ -74,10 +74,10 @@ export async function findUsableOriginal(
 ): Promise<PlacedRow> {
   const row = await findOriginal(database, address);
   const isRevoked = await readRevocations(database, [row]);
-  const refusal = findCloneRefusal({ ...row, isRevoked: isRevoked(row) });
-  if (refusal === undefined) return row;
-  const detail = row.integrityDetail ?? `The template is ${refusal.toLowerCase()}`;
-  const problem = refusal === 'REVOKED' ? 'The template version was revoked' : detail;
+  const unusableReason = findUnusableReason({ ...row, isRevoked: isRevoked(row) });
+  if (unusableReason === undefined) return row;
+  const detail = row.integrityDetail ?? `The template is ${unusableReason.toLowerCase()}`;
+  const problem = unusableReason === 'REVOKED' ? 'The template version was revoked' : detail;
   const message = `Template ${row.vmid} cannot be the source of a class. ${problem}. Choose another template.`;
   throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['sourceVmid'] });
 }
@@ -98,7 +98,7 @@ export async function assertSameSource(
   const chosen = parseProfile(sourceProfile);
   // `findUsableOriginal` explains why a template cannot be cloned, and a class needs no selection by the policy.
   const candidate = { ...readProfile(row), isTrusted: true, hasMissingDisk: false, isSelected: true };
-  if (chosen ? !findStandInObstacle(candidate, chosen, false) : row.name === sourceName) return;
+  if (chosen ? !findStandInBlocker(candidate, chosen, false) : row.name === sourceName) return;
   const other = candidate.pool ? `${row.name} in pool ${candidate.pool}` : row.name;
   const message = `The class was created from ${sourceName}, but VMID ${vmid} now belongs to another template, ${other}. Restore the template or create a new class.`;
   throw new ClassError('SOURCE_NOT_FOUND', message, { field: ['sourceVmid'] });
@@ -115,23 +115,23 @@ export async function readSource(
 ): Promise<SourceFacts> {
   const original = await findUsableOriginal(database, address);
   const availability = await readAvailability(database, address.clusterId);
-  const obstacle = findCloneObstacle(original, original.node, availability);
-  if (copyFrom === 'originals') return { ...(await describeTemplate(client, original)), obstacle };
+  const blocker = findCloneBlocker(original, original.node, availability);
+  if (copyFrom === 'originals') return { ...(await describeTemplate(client, original)), blocker };
   const substituted =
-    obstacle && (await readSubstitute(database, client, { ...original, ...address }, availability));
+    blocker && (await readSubstitute(database, client, { ...original, ...address }, availability));
   if (substituted) return substituted;
   const facts = await describeTemplate(client, original);
   const replicas = (await findReplicas(database, address, facts.generation)).filter(
-    (row) => !findCloneObstacle(row, row.node, availability),
+    (row) => !findCloneBlocker(row, row.node, availability),
   );
-  return { ...facts, obstacle, replicas: replicas.map((row) => toReplica(row, facts.generation)) };
+  return { ...facts, blocker, replicas: replicas.map((row) => toReplica(row, facts.generation)) };
 }
 
 /** Returns the templates that can be cloned on their own node, and whose node answers, so that a plan can read them. */
 export function selectCloneable(rows: readonly PlacedRow[], availability: Availability): PlacedRow[] {
   return rows.filter(
     (row) =>
-      !findCloneObstacle(row, row.node, availability) &&
+      !findCloneBlocker(row, row.node, availability) &&
       availability.nodes.some(({ name, state }) => name === row.node && state === 'ONLINE'),
   );
 }

@@ -33,7 +33,7 @@ async function followAlias(
   request: ResolutionRequest,
   clusterIds: readonly string[],
 ): Promise<ResolutionRequest | undefined> {
-  const { family: name, channel, node } = request;
+  const { name, channel, node } = request;
   // Teachers get no evaluation. The lookup that follows applies the caller's scope.
   const root = store.unscoped ?? store;
   const named = await root.prisma.family.findFirst({
@@ -52,21 +52,21 @@ async function followAlias(
   if (!alias || alias.family.name === name) return undefined;
   return {
     ...request,
-    family: alias.family.name,
+    name: alias.family.name,
     channel: channel === latestChannel ? alias.channel : channel,
   };
 }
 
 async function findVersion({ store: { prisma } }: LookupContext, request: ResolutionRequest) {
   // `request.channel` names a channel or, if there is no such channel, a version.
-  const whereNamed = { family: { name: request.family }, name: request.channel };
+  const whereNamed = { family: { name: request.name }, name: request.channel };
   const channel = await prisma.familyChannel.findFirst({ where: whereNamed, select: { id: true } });
   const version = await prisma.familyVersion.findFirst({
     where: channel ? { channels: { some: channel } } : whereNamed,
     select: { id: true, name: true, revokedFrom: true, revokedReason: true },
   });
   const isFamilyVisible =
-    version !== null || (await prisma.family.count({ where: { name: request.family } })) > 0;
+    version !== null || (await prisma.family.count({ where: { name: request.name } })) > 0;
   if (!isFamilyVisible) return undefined;
   const pointer = {
     isChannel: channel !== null,
@@ -87,7 +87,7 @@ async function findRevocationReason({ store }: LookupContext, buildIds: string[]
 /** Any version can fill an empty `latest`, but only a person can fill another channel. */
 async function findAwaitedVersions(
   { store }: LookupContext,
-  { family: name, channel }: ResolutionRequest,
+  { name, channel }: ResolutionRequest,
   { pointer }: ResolutionFacts,
 ) {
   // Only templates within the caller's scope are compared with these versions.
@@ -112,7 +112,7 @@ async function explainUnavailable(
   request: ResolutionRequest,
   { pointer, clusterIds }: ResolutionFacts,
 ): Promise<string[]> {
-  const [family] = await readFamilies(store.prisma, [request.family]);
+  const [family] = await readFamilies(store.prisma, [request.name]);
   if (!family) return [];
   const withOriginal = new Set(
     evaluation.clusters.flatMap(({ originals }) => originals.map(({ versionId }) => versionId)),

@@ -8,7 +8,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Store } from '../../store/store.ts';
-import { planClusterTags, toChannelTag, type TaggedCluster } from '../names/index.ts';
+import { planNamesAndTags, toChannelTag, type ManagedCluster } from '../names/index.ts';
 import { expandAlias, readEvaluation, toProxmoxName } from '../placements/index.ts';
 import { loadFamilyTags } from './naming-inputs.ts';
 import { explainListingDelay } from './plan/listing.ts';
@@ -53,7 +53,7 @@ export function createListingService(context: ListingContext, settled: () => Pro
 
 async function findClusterDelays(
   { store, clients }: ListingContext,
-  cluster: TaggedCluster,
+  cluster: ManagedCluster,
   key: ChannelKey,
 ): Promise<ListingDelay[]> {
   const clusterId = cluster.evaluation.id;
@@ -75,15 +75,16 @@ async function findClusterDelays(
 }
 
 /** Lists the templates on online nodes that could have the channel's alias or tag. */
-async function listCandidates(store: Store, cluster: TaggedCluster, { family, channel }: ChannelKey) {
+async function listCandidates(store: Store, cluster: ManagedCluster, { family, channel }: ChannelKey) {
   const { aliases, nodes } = cluster.evaluation;
   const alias = aliases.find((item) => item.family.name === family && item.channel === channel);
   const online = new Set(nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
-  const { plans } = await planClusterTags(store.prisma, cluster);
-  return plans.flatMap(({ guest: { row, release }, name, wanted }) => {
+  const { plans } = await planNamesAndTags(store.prisma, cluster);
+  return plans.flatMap(({ guest: { row, familyTags }, name, wanted }) => {
     const { node, vmid } = row;
     // All families use the same channel tags, whereas an alias is unique.
-    const tags = release?.family === family ? release.own.filter((tag) => tag === toChannelTag(channel)) : [];
+    const tags =
+      familyTags?.family === family ? familyTags.own.filter((tag) => tag === toChannelTag(channel)) : [];
     if (!online.has(node) || (!alias && tags.length === 0)) return [];
     const labels = { name: alias && expandAlias(alias.pattern, node), tags };
     return { node, labels, desired: { vmid, name: toProxmoxName(name), tags: wanted.channels } };

@@ -154,7 +154,7 @@ async function computeDiff(
     originals: originals.filter(canJoinFamily),
     now,
     replacing,
-    findObstacle: coverage.findObstacle,
+    checkStandIn: coverage.checkStandIn,
   });
   const byFamily = Map.groupBy(decisions, ({ family }) => family);
   const assigned = decisions.flatMap((decision) => decision.members);

@@ -6,7 +6,7 @@ import { parsePublishedRevision } from '../../inventory/lineage/publication.ts';
 import type { Database } from '../../store/database.ts';
 import { isCurrent, type ClassBase } from './plan/bases.ts';
 import type { ServableTemplate } from './plan/types.ts';
-import { readWithRefusals } from './servable.ts';
+import { readWithUsability } from './servable.ts';
 
 const whereBase: Prisma.TemplateWhereInput = {
   isClassTemplate: true,
@@ -26,7 +26,9 @@ export async function readClassBases(
   if (found.length === 0) return { matches: [], all: [] };
   const ids = found.map(({ id }) => id);
   const inClasses = { classId: { in: [...new Set(found.flatMap(({ classId }) => classId ?? []))] } };
-  const rows = await readWithRefusals(prisma, { AND: [whereBase, { OR: [{ id: { in: ids } }, inClasses] }] });
+  const rows = await readWithUsability(prisma, {
+    AND: [whereBase, { OR: [{ id: { in: ids } }, inClasses] }],
+  });
   const steps = await prisma.replicationStep.findMany({
     where: { ...inClasses, kind: 'CLASS_BASE', phase: 'DONE' },
     select: { classId: true, vmid: true, sourceGeneration: true, token: true },
@@ -36,12 +38,12 @@ export async function readClassBases(
     const isOfClass = ({ classId }: { classId: number | null }) =>
       classId !== null && classId === row.classId;
     const revision = getBaseRevision(row);
-    const isMade = revision > 0 || baseSteps.some((step) => isOfClass(step) && step.vmid === row.vmid);
+    const isManaged = revision > 0 || baseSteps.some((step) => isOfClass(step) && step.vmid === row.vmid);
     // A publication is in force from its first base on. Its step proves that even if the base was deleted.
     const latestRevision = Math.max(revision, ...[...rows, ...steps].filter(isOfClass).map(getBaseRevision));
-    const addedAt = ((isMade ? row.copiedAt : row.discoveredAt) ?? row.createdAt).getTime();
+    const addedAt = ((isManaged ? row.copiedAt : row.discoveredAt) ?? row.createdAt).getTime();
     const baseId = findMatchingBase(row, rows)?.id ?? null;
-    return { ...row, baseId, isMade, revision, latestRevision, addedAt, isServable: !row.refusal };
+    return { ...row, baseId, isManaged, revision, latestRevision, addedAt, isServable: !row.unusableReason };
   });
   return { matches: all.filter(({ id }) => ids.includes(id)), all };
 }

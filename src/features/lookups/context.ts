@@ -10,12 +10,12 @@ export interface LookupContext {
 }
 
 /**
- * Evaluates the first of the requested clusters regardless of the caller's scope, because teachers get no evaluation.
+ * Evaluates a cluster regardless of the caller's scope, because teachers get no evaluation.
  * Use the result only to choose among templates that were read within that scope.
  */
 export async function readUnscopedCluster(
   { store, now }: LookupContext,
-  [clusterId = '']: readonly string[],
+  clusterId = '',
 ): Promise<ClusterEvaluation | undefined> {
   return readClusterEvaluation({ store: store.unscoped ?? store, clock: { now: () => now } }, clusterId);
 }

@@ -70,7 +70,7 @@ export async function findImageByChannel(
   const own = reachable.filter((row) => row.node === node);
   // An evaluation is costly, so it is read only if the node has a choice or depends on shared storage.
   if (own.length <= 1 && reachable.length === own.length) return { pointer, instances };
-  const { originals = [] } = (await readUnscopedCluster(context, clusterIds)) ?? {};
+  const { originals = [] } = (await readUnscopedCluster(context, clusterIds[0])) ?? {};
   return {
     pointer,
     instances,

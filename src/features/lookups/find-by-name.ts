@@ -13,7 +13,12 @@ import { readUnscopedCluster, type LookupContext } from './context.ts';
 import type { ChannelContext } from './find-by-channel.ts';
 import { getClassKey, isCurrent, listBaseCandidates, type ClassBase } from './plan/bases.ts';
 import { listSharedIds } from './plan/choose-for-node.ts';
-import { getOriginalVmid, listMeanings, listPassedOver, sortDisplacedLast } from './plan/namesakes.ts';
+import {
+  getOriginalVmid,
+  listMatchingOriginals,
+  listSkippedIds,
+  sortDisplacedLast,
+} from './plan/namesakes.ts';
 import type {
   Destination,
   FoundImage,
@@ -50,11 +55,13 @@ export async function findTemplatesByName(
   );
   const servable = await findServable(prisma, { ...inCluster, OR: [...named, ...replicas] });
   const found = await omitUnmatchedCopies(prisma, servable);
-  const mayAnswer = await loadClusterPreference(prisma, {
+  const isPreferredCluster = await loadClusterPreference(prisma, {
     ...inCluster,
     OR: [{ name }, { proxmoxName: name }],
   });
-  return found.filter(mayAnswer).filter((row) => !row.isReplica || !hasYieldedName(row.proxmoxName, name));
+  return found
+    .filter(isPreferredCluster)
+    .filter((row) => !row.isReplica || !hasYieldedName(row.proxmoxName, name));
 }
 
 /** Lists the result of `findTemplatesByName` for clients, many of which clone the first template. */
@@ -82,7 +89,7 @@ export async function findImageByName(
 
 async function findOriginalImage(
   context: ChannelContext,
-  { family: name, node }: ResolutionRequest,
+  { name, node }: ResolutionRequest,
   { clusterIds }: Destination,
 ): Promise<FoundImage | undefined> {
   const { prisma } = context.store;
@@ -90,22 +97,22 @@ async function findOriginalImage(
     where: { AND: [whereListed, whereNotOfDeletedClass], name, state: { notIn: ['MISSING', 'PREVIOUS'] } },
   });
   if (named.length === 0) return undefined;
-  const cluster = await readUnscopedCluster(context, clusterIds);
-  const passedOver = cluster ? listPassedOver(cluster, name, node) : [];
+  const cluster = await readUnscopedCluster(context, clusterIds[0]);
+  const skippedIds = cluster ? listSkippedIds(cluster, name, node) : [];
   const matches = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
-  const usable = matches.filter(({ id, isClassTemplate }) => !isClassTemplate && !passedOver.includes(id));
+  const usable = matches.filter(({ id, isClassTemplate }) => !isClassTemplate && !skippedIds.includes(id));
   const originals = cluster?.originals ?? [];
   const sharedIds = listSharedIds(originals, node);
-  const meanings = listMeanings(usable, { originals, node, sharedIds });
+  const matchingVmids = listMatchingOriginals(usable, { originals, node, sharedIds });
   // If the node can use none of them, all stay, so that the failed lookup can say where the name is available.
   const ids = usable
-    .filter((row) => meanings.length === 0 || meanings.includes(getOriginalVmid(row)))
+    .filter((row) => matchingVmids.length === 0 || matchingVmids.includes(getOriginalVmid(row)))
     .map(({ id }) => id);
   // This adds all replicas of the matching originals, including those that have yielded the name.
   const instances = await findServableWithReplicas(prisma, { id: { in: ids } });
   const withoutBases = named.filter(({ isClassTemplate }) => !isClassTemplate);
   return {
-    pointer: { ...(await readPointer(context, usable, withoutBases)), meanings },
+    pointer: { ...(await readPointer(context, usable, withoutBases)), matchingVmids },
     instances: instances.filter(({ id }) => ids.includes(id)),
     sharedIds,
   };
@@ -114,7 +121,7 @@ async function findOriginalImage(
 /** Finds the current bases with a name. Undefined if the caller sees no base with it, or if it is an original's. */
 async function findBaseImage(
   context: ChannelContext,
-  { family: name }: ResolutionRequest,
+  { name }: ResolutionRequest,
   { clusterIds: [clusterId] }: Destination,
 ): Promise<FoundImage | undefined> {
   if (clusterId === undefined) return undefined;
@@ -130,7 +137,7 @@ async function findBaseImage(
   const pointer = await readPointer(context, candidates.instances, current);
   return {
     ...candidates,
-    pointer: { ...pointer, meanings: [...vmidByClass.values()], classId: matches[0]?.classId },
+    pointer: { ...pointer, matchingVmids: [...vmidByClass.values()], classId: matches[0]?.classId },
   };
 }
 

@@ -12,7 +12,7 @@ import type { Candidates, ServableTemplate } from './plan/types.ts';
 import {
   attachedReplica,
   findServable,
-  readWithRefusals,
+  readWithUsability,
   whereCluster,
   type ClusterFilter,
 } from './servable.ts';
@@ -50,7 +50,7 @@ export async function findImageByVmid(
   const { prisma } = context.store;
   const distribution = await findDistribution(context, filter);
   if (distribution) return { ...distribution, clusterId: distribution.original.clusterId };
-  const { matches, all } = await readClassBases(prisma, whereAsked(filter));
+  const { matches, all } = await readClassBases(prisma, whereRequested(filter));
   const base = matches.find(await loadVmidPreference(prisma, filter));
   return base ? { clusterId: base.clusterId, base, ...listBaseCandidates([base], all) } : null;
 }
@@ -96,16 +96,16 @@ function listSubstituteIds(
  * original may not be served, unless it has only lost a disk and still has an intact replica.
  */
 export async function findInstances(prisma: Database, filter: OriginalFilter): Promise<Distribution | null> {
-  const mayAnswer = await loadVmidPreference(prisma, filter);
-  const found = toDistribution(await findCandidates(prisma, filter), mayAnswer);
+  const isPreferredCluster = await loadVmidPreference(prisma, filter);
+  const found = toDistribution(await findCandidates(prisma, filter), isPreferredCluster);
   if (found) return found;
-  const replicas = await findServable(prisma, { ...whereAsked(filter), ...attachedReplica });
-  const replica = replicas.find(mayAnswer);
+  const replicas = await findServable(prisma, { ...whereRequested(filter), ...attachedReplica });
+  const replica = replicas.find(isPreferredCluster);
   if (!replica || replica.sourceVmid === null) return null;
   const rows = await findCandidates(prisma, { ...filter, vmid: replica.sourceVmid });
   return toDistribution(
     rows.filter((row) => isSameCluster(row, replica)),
-    mayAnswer,
+    isPreferredCluster,
   );
 }
 
@@ -114,7 +114,7 @@ async function findCandidates(
   prisma: Database,
   { vmid, ...cluster }: OriginalFilter,
 ): Promise<ServableTemplate[]> {
-  const rows = await readWithRefusals(prisma, {
+  const rows = await readWithUsability(prisma, {
     ...whereCluster(cluster),
     isClassTemplate: false,
     state: { not: 'ORPHANED' },
@@ -123,11 +123,11 @@ async function findCandidates(
       { isReplica: true, sourceVmid: vmid },
     ],
   });
-  const servable = rows.filter(({ refusal }) => !refusal);
+  const servable = rows.filter(({ unusableReason }) => !unusableReason);
   const damagedOriginals = rows.filter(
     (row) =>
       !row.isReplica &&
-      row.refusal === 'DISK_MISSING' &&
+      row.unusableReason === 'DISK_MISSING' &&
       servable.some((replica) => isSameCluster(replica, row)),
   );
   return [...servable, ...damagedOriginals];
@@ -137,7 +137,9 @@ async function findCandidates(
 export async function listClustersWithVmid(prisma: Database, filter: OriginalFilter): Promise<string[]> {
   const nodes = typeof filter.node === 'string' ? { some: { name: filter.node } } : undefined;
   const rows = await prisma.template.findMany({
-    where: { AND: [whereAsked(filter), { state: { not: 'MISSING' }, cluster: { configured: true, nodes } }] },
+    where: {
+      AND: [whereRequested(filter), { state: { not: 'MISSING' }, cluster: { configured: true, nodes } }],
+    },
     select: { clusterId: true },
   });
   return [...new Set(rows.flatMap(({ clusterId }) => clusterId ?? []))].sort();
@@ -145,33 +147,33 @@ export async function listClustersWithVmid(prisma: Database, filter: OriginalFil
 
 /** Returns whether the template with the VMID holds a revoked build. */
 export async function isVmidRevoked(prisma: Database, filter: OriginalFilter): Promise<boolean> {
-  const mayAnswer = await loadVmidPreference(prisma, filter);
-  const rows = await readWithRefusals(prisma, whereAsked(filter));
-  return rows.some((row) => mayAnswer(row) && row.refusal === 'REVOKED');
+  const isPreferredCluster = await loadVmidPreference(prisma, filter);
+  const rows = await readWithUsability(prisma, whereRequested(filter));
+  return rows.some((row) => isPreferredCluster(row) && row.unusableReason === 'REVOKED');
 }
 
-function whereAsked(filter: OriginalFilter): Prisma.TemplateWhereInput {
+function whereRequested(filter: OriginalFilter): Prisma.TemplateWhereInput {
   return { ...whereCluster(filter), vmid: filter.vmid };
 }
 
 /** Among the clusters that may answer for a VMID, prefers those with the node, whatever role the VMID has in each. */
 async function loadVmidPreference(prisma: Database, filter: OriginalFilter): Promise<ClusterPreference> {
-  const mayAnswer = await loadClusterPreference(prisma, whereAsked(filter));
-  if (typeof filter.node !== 'string') return mayAnswer;
+  const isPreferredCluster = await loadClusterPreference(prisma, whereRequested(filter));
+  if (typeof filter.node !== 'string') return isPreferredCluster;
   const withNode = await prisma.template.findMany({
-    where: { AND: [whereAsked(filter), { cluster: { nodes: { some: { name: filter.node } } } }] },
+    where: { AND: [whereRequested(filter), { cluster: { nodes: { some: { name: filter.node } } } }] },
     select: { clusterId: true },
   });
-  const nearby = new Set(withNode.filter(mayAnswer).map(({ clusterId }) => clusterId));
-  return nearby.size === 0 ? mayAnswer : ({ clusterId }) => nearby.has(clusterId);
+  const nearby = new Set(withNode.filter(isPreferredCluster).map(({ clusterId }) => clusterId));
+  return nearby.size === 0 ? isPreferredCluster : ({ clusterId }) => nearby.has(clusterId);
 }
 
 function toDistribution(
   rows: readonly ServableTemplate[],
-  mayAnswer: ClusterPreference,
+  isPreferredCluster: ClusterPreference,
 ): Distribution | null {
   const originals = rows.filter(({ isReplica }) => !isReplica);
-  const original = originals.find(mayAnswer);
+  const original = originals.find(isPreferredCluster);
   if (!original) return null;
   const replicas = rows.filter((row) => row.isReplica && isSameCluster(row, original));
   const others = originals.filter((row) => !isSameCluster(row, original));

@@ -14,7 +14,7 @@ import type { LookupContext } from './context.ts';
 import { findImageByChannel, type ChannelContext } from './find-by-channel.ts';
 import { findImageByName } from './find-by-name.ts';
 import { findImageByVmid, isVmidRevoked, listClustersWithVmid, type VmidImage } from './find-by-vmid.ts';
-import { postpone, resolveTemplate, resolveVmid } from './plan/resolution.ts';
+import { toRetryLater, resolveTemplate, resolveVmid } from './plan/resolution.ts';
 import type {
   Resolution,
   ResolutionFacts,
@@ -63,10 +63,10 @@ export async function lookUpTemplate(
   return resolution.instance ? resolution : explained;
 }
 
-async function lookUpName(context: ChannelContext, asked: ResolutionRequest): Promise<Attempt> {
-  const named = await readResolutionFacts(context, asked);
-  const aliased = await context.channels.followAlias(context, asked, named.clusterIds);
-  const request = aliased ?? asked;
+async function lookUpName(context: ChannelContext, requested: ResolutionRequest): Promise<Attempt> {
+  const named = await readResolutionFacts(context, requested);
+  const aliased = await context.channels.followAlias(context, requested, named.clusterIds);
+  const request = aliased ?? requested;
   const facts = aliased ? await readResolutionFacts(context, aliased) : named;
   const resolution = resolveTemplate(request, facts, context.now);
   return { resolution, explain: () => explainFailure(context, request, { facts, resolution }) };
@@ -86,7 +86,7 @@ async function lookUpVmid(context: LookupContext, request: VmidRequest): Promise
   });
   const explain = async () => {
     const wait = image && (await readVmidWait(context, image, request.node ?? undefined));
-    return wait ? postpone(resolution, wait) : resolution;
+    return wait ? toRetryLater(resolution, wait) : resolution;
   };
   return { resolution, explain };
 }
@@ -101,7 +101,7 @@ async function readVmidWait(
   if (base) {
     const copies = { sourceVmid: { in: instances.map(({ vmid }) => vmid) } };
     // The bases that Template Hub makes for one revision are copies of the same source, not of each other.
-    const siblings = base.isMade ? [{ sourceGeneration: base.sourceGeneration }] : [];
+    const siblings = base.isManaged ? [{ sourceGeneration: base.sourceGeneration }] : [];
     const where = { clusterId, classId: base.classId, OR: [copies, ...siblings] };
     const serving =
       node === undefined ? [] : [whereStepServes(node, await readUnscopedAvailability(store, clusterId))];
@@ -119,7 +119,7 @@ export async function readResolutionFacts(
   const clusterIds = await findClusterIds(context.store.prisma, request);
   const availability = await readUnscopedAvailability(
     context.store,
-    request.ignoreObstacles ? null : clusterIds[0],
+    request.ignoreOutages ? null : clusterIds[0],
   );
   const destination = { clusterIds, availability };
   let image = await findImageByChannel(context, request, destination);
@@ -150,7 +150,7 @@ async function explainFailure(
   const { store, now, channels } = context;
   const evaluation = await readEvaluation({ store, clock: { now: () => now } });
   const wait = await readWait({ ...context, evaluation }, request, facts);
-  if (wait !== undefined) return postpone(resolution, wait);
+  if (wait !== undefined) return toRetryLater(resolution, wait);
   const details = await channels.explainUnavailable({ ...context, evaluation }, request, facts);
   return { ...resolution, reason: [resolution.reason, ...details].join(' ') };
 }
@@ -168,18 +168,18 @@ async function readWait(
       typeof request.node === 'string' ? [whereStepServes(request.node, facts.availability)] : [];
     return readBaseWait(store.prisma, {
       classId: pointer.classId,
-      OR: [{ name: request.family }, ...onNode],
+      OR: [{ name: request.name }, ...onNode],
     });
   }
   const cluster = evaluation.clusters.find(({ id }) => id === clusterIds[0]);
-  const byName = request.channel === latestChannel ? { name: request.family } : undefined;
+  const byName = request.channel === latestChannel ? { name: request.name } : undefined;
   const subject = (await channels.findAwaitedVersions(context, request, facts)) ?? byName;
   if (!cluster || clusterIds.length > 1 || !subject) return undefined;
   const replicas = await store.prisma.template.findMany({
     where: {
       ...whereReplica,
       clusterId: cluster.id,
-      OR: [{ state: 'ORPHANED' }, { name: request.family, state: { not: 'MISSING' } }],
+      OR: [{ state: 'ORPHANED' }, { name: request.name, state: { not: 'MISSING' } }],
     },
   });
   const findFamily = await channels.loadFamilyLookup(context, cluster.id);

@@ -2,7 +2,7 @@ import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 /** Reads the templates that a lookup may return, which are those that are safe to clone. */
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { whereReplica } from '../../domain/template-role.ts';
-import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
+import { findUnusableReason, readRevocations } from '../../inventory/cloneable.ts';
 import { baseColumns } from '../../inventory/lineage/base-copies.ts';
 import { areShared, readCloneStorages } from '../../inventory/shared-storage.ts';
 import { whereListed } from '../../store/clusters.ts';
@@ -46,19 +46,19 @@ export async function findServable(
   prisma: Database,
   where: Prisma.TemplateWhereInput,
 ): Promise<ServableTemplate[]> {
-  const rows = await readWithRefusals(prisma, { AND: [where, whereNotOfDeletedClass] });
-  return rows.filter(({ refusal }) => !refusal);
+  const rows = await readWithUsability(prisma, { AND: [where, whereNotOfDeletedClass] });
+  return rows.filter(({ unusableReason }) => !unusableReason);
 }
 
 /**
  * Lists the matching templates, sorted by ID, each with the reason why it may not be cloned, if any.
  *
- * @param options - See `findCloneRefusal`.
+ * @param options - See `findUnusableReason`.
  */
-export async function readWithRefusals(
+export async function readWithUsability(
   prisma: Database,
   where: Prisma.TemplateWhereInput,
-  options: { readonly isCarrier?: boolean } = {},
+  options: { readonly allowOutdated?: boolean } = {},
 ) {
   // Steps are read before the templates, so that a removal that finishes in between is not overlooked.
   const isBeingDeleted = await readDeletions(prisma);
@@ -66,9 +66,9 @@ export async function readWithRefusals(
   const isRevoked = await readRevocations(prisma, rows);
   return rows.map((row) => ({
     ...row,
-    refusal: isBeingDeleted(row)
+    unusableReason: isBeingDeleted(row)
       ? ('BEING_DELETED' as const)
-      : findCloneRefusal({ ...row, ...options, isRevoked: isRevoked(row) }),
+      : findUnusableReason({ ...row, ...options, isRevoked: isRevoked(row) }),
   }));
 }
 
@@ -108,8 +108,12 @@ export async function findServableWithReplicas(
   const whereReplicas = members
     .filter(({ isReplica }) => !isReplica)
     .map(({ clusterId, vmid }) => ({ ...wherePresentReplica, clusterId, sourceVmid: vmid }));
-  const rows = await readWithRefusals(prisma, { OR: [whereMember, ...whereReplicas] }, { isCarrier: true });
-  return rows.filter(({ refusal }) => !refusal).toSorted((a, b) => a.vmid - b.vmid);
+  const rows = await readWithUsability(
+    prisma,
+    { OR: [whereMember, ...whereReplicas] },
+    { allowOutdated: true },
+  );
+  return rows.filter(({ unusableReason }) => !unusableReason).toSorted((a, b) => a.vmid - b.vmid);
 }
 
 /** Reads a node's storages, and returns a test for whether Proxmox clones a template of another node to it. */

@@ -38,13 +38,13 @@ import {
 export type FamilyTagLookup = (versionId: number) => FamilyTags | undefined;
 
 /** A cluster whose template names and tags are managed. */
-export interface TaggedCluster {
+export interface ManagedCluster {
   readonly evaluation: ClusterEvaluation;
   readonly findFamily: FamilyTagLookup;
 }
 
-export interface GuestTagPlan {
-  readonly guest: GuestTagState;
+export interface SyncPlan {
+  readonly guest: SyncState;
   readonly facts: Omit<TagFacts, 'current'>;
   readonly wanted: DesiredTags;
   readonly name: DesiredName;
@@ -53,17 +53,17 @@ export interface GuestTagPlan {
 }
 
 /** A template whose tags differ from the desired tags. */
-export interface DriftedGuest extends GuestTagPlan {
+export interface DriftedGuest extends SyncPlan {
   /** Whether the template's node is online. */
   readonly isReachable: boolean;
 }
 
 /** The pending tag updates of a cluster. */
-export interface TagDrift {
+export interface Drift {
   /** VMIDs of deleted guests whose applied tags are still recorded in the database. */
   readonly gone: readonly number[];
   /** Templates whose tags are correct in Proxmox but out of date in the database. */
-  readonly unrecorded: readonly GuestTagPlan[];
+  readonly unrecorded: readonly SyncPlan[];
   /** Templates whose name or tags must be updated. Revoked ones come first, then those that gain tags. */
   readonly drifted: readonly DriftedGuest[];
   readonly newUsedAliases: ClusterEvaluation['newUsedAliases'];
@@ -71,35 +71,35 @@ export interface TagDrift {
   readonly isWaiting: boolean;
 }
 
-type TagTables = Pick<Database, 'template' | 'appliedTags' | 'replicationStep' | 'node' | 'revokedBuild'>;
+type SyncTables = Pick<Database, 'template' | 'appliedTags' | 'replicationStep' | 'node' | 'revokedBuild'>;
 
 /** Computes the name and the tags that each template of a cluster should have. */
-export async function planClusterTags(
-  database: TagTables,
-  { evaluation: { id: clusterId, policy, names, unconfirmed }, findFamily }: TaggedCluster,
-): Promise<{ plans: GuestTagPlan[]; gone: TagDrift['gone'] }> {
-  const { gone, guests } = await readTagState(database, clusterId, findFamily);
+export async function planNamesAndTags(
+  database: SyncTables,
+  { evaluation: { id: clusterId, policy, names, unconfirmed }, findFamily }: ManagedCluster,
+): Promise<{ plans: SyncPlan[]; gone: Drift['gone'] }> {
+  const { gone, guests } = await readSyncState(database, clusterId, findFamily);
   const plans = guests.map((guest) => {
     const { id, name: regular, assignedName: assigned } = guest.row;
     const name = names.get(id) ?? { regular, assigned, role: assigned === null ? 'regular' : 'kept' };
     // A replica that lost its original has no family, but its tag may be the last trace of a promotion.
     const frozen = unconfirmed.flatMap(({ family, channel }) =>
-      family.hasChannelTags && family.name === (guest.release?.family ?? family.name) ? channel : [],
+      family.hasChannelTags && family.name === (guest.familyTags?.family ?? family.name) ? channel : [],
     );
-    const channels = freezeChannelTags(guest, frozen, name.role !== 'withdrawn' && !guest.release?.isRevoked);
-    return planGuestTags({ ...guest, channels }, policy.tags, name);
+    const channels = freezeChannelTags(
+      guest,
+      frozen,
+      name.role !== 'withdrawn' && !guest.familyTags?.isRevoked,
+    );
+    return planTemplate({ ...guest, channels }, policy.tags, name);
   });
   return { plans, gone };
 }
 
 /** Returns the pending tag updates of a cluster. `now` is in epoch milliseconds. */
-export async function findTagDrift(
-  database: TagTables,
-  cluster: TaggedCluster,
-  now: number,
-): Promise<TagDrift> {
+export async function findDrift(database: SyncTables, cluster: ManagedCluster, now: number): Promise<Drift> {
   const { id: clusterId, newUsedAliases } = cluster.evaluation;
-  const { plans, gone } = await planClusterTags(database, cluster);
+  const { plans, gone } = await planNamesAndTags(database, cluster);
   const unrecorded = plans.filter(
     (plan) => plan.tagCountChange === undefined && !isRecorded(plan) && !hasUnknownAlias(plan),
   );
@@ -109,15 +109,11 @@ export async function findTagDrift(
 }
 
 /** Returns whether anything can be updated now. */
-export function hasWork({ gone, unrecorded, drifted, newUsedAliases }: TagDrift): boolean {
+export function hasWork({ gone, unrecorded, drifted, newUsedAliases }: Drift): boolean {
   return gone.length + unrecorded.length + drifted.length > 0 || newUsedAliases !== undefined;
 }
 
-function planGuestTags(
-  guest: GuestTagState,
-  policy: ReplicaTags | undefined,
-  name: DesiredName,
-): GuestTagPlan {
+function planTemplate(guest: SyncState, policy: ReplicaTags | undefined, name: DesiredName): SyncPlan {
   const { tags, row } = guest;
   const desired = computeDesiredTags(guest, policy);
   // A previous image has no original to compare with, so any of its tags may be one that tools select.
@@ -132,14 +128,14 @@ function planGuestTags(
 
 /** Selects the templates to update now, skipping those that are busy or waiting for a retry. */
 async function selectActionable(
-  database: TagTables,
+  database: SyncTables,
   clusterId: string,
-  { others, now }: { others: readonly GuestTagPlan[]; now: number },
+  { others, now }: { others: readonly SyncPlan[]; now: number },
 ): Promise<DriftedGuest[]> {
   const busy = await findBusyVmids(database, clusterId);
   const nodes = await database.node.findMany({ where: { clusterId, state: 'ONLINE' } });
   const online = new Set(nodes.map(({ name }) => name));
-  const rank = ({ guest }: GuestTagPlan) => Number(guest.release?.isRevoked === true);
+  const rank = ({ guest }: SyncPlan) => Number(guest.familyTags?.isRevoked === true);
   return others
     .map((plan) => ({ ...plan, isReachable: online.has(plan.guest.row.node) }))
     .filter((plan) => !busy.has(plan.guest.row.vmid) && !isWaiting(plan, now))
@@ -147,12 +143,12 @@ async function selectActionable(
 }
 
 /** The delays between attempts to update a guest's tags. */
-export const tagBackoff = { firstMs: 60_000, maxMs: 3_600_000 };
+export const syncBackoff = { firstMs: 60_000, maxMs: 3_600_000 };
 
 /** Returns whether a failed tag update must wait for its node to come online or for its retry time. */
-function isWaiting({ guest: { note }, isReachable }: DriftedGuest, now: number): boolean {
-  if (!isReachable) return isCode(note?.errorCode, 'NODE_OFFLINE');
-  return isWaitingUntil(note?.retryAt, now, tagBackoff.maxMs);
+function isWaiting({ guest: { record }, isReachable }: DriftedGuest, now: number): boolean {
+  if (!isReachable) return isCode(record?.errorCode, 'NODE_OFFLINE');
+  return isWaitingUntil(record?.retryAt, now, syncBackoff.maxMs);
 }
 
 const maxNameDelayMs = 10 * 60_000;
@@ -172,19 +168,19 @@ export function isRenameOverdue(
 }
 
 /** Returns whether a template holds the alias of a lost channel. It must get no record, which would release the alias. */
-export function hasUnknownAlias({ guest: { note }, name }: GuestTagPlan): boolean {
-  return name.role === 'kept' && name.assigned !== null && note === undefined;
+export function hasUnknownAlias({ guest: { record }, name }: SyncPlan): boolean {
+  return name.role === 'kept' && name.assigned !== null && record === undefined;
 }
 
 /** Returns whether the database records the desired tags as applied without an error. */
-function isRecorded({ guest: { last, note }, wanted, name }: GuestTagPlan): boolean {
+function isRecorded({ guest: { last, record }, wanted, name }: SyncPlan): boolean {
   const { byPolicy, channels } = last ?? { byPolicy: null, channels: [] };
   return (
-    (name.role !== 'alias' || note !== undefined) &&
+    (name.role !== 'alias' || record !== undefined) &&
     (byPolicy === null) === (wanted.byPolicy === null) &&
     isSameTags(byPolicy ?? [], wanted.byPolicy ?? []) &&
     isSameTags(channels, wanted.channels) &&
-    (note?.errorCode ?? null) === null
+    (record?.errorCode ?? null) === null
   );
 }
 
@@ -233,29 +229,29 @@ const columns = {
 } as const;
 type Row = Pick<Template, keyof typeof columns>;
 
-export interface GuestTagState extends TaggedGuest {
+export interface SyncState extends TaggedGuest {
   readonly row: Row & { readonly node: string; readonly generation: string };
   /** The database record of the tags last applied to this template, if any. */
-  readonly note: AppliedTags | undefined;
+  readonly record: AppliedTags | undefined;
   readonly original: Row | undefined;
   /** The template's family, if that family has channel tags, aliases or revocations. */
-  readonly release: FamilyTags | undefined;
+  readonly familyTags: FamilyTags | undefined;
 }
 
 /**
  * Reads the tag state of a cluster's existing templates. Replicas and class bases count as members of their
  * original's family, because Proxmox copies tags when cloning.
  */
-export async function readTagState(
+export async function readSyncState(
   database: Pick<Database, 'template' | 'appliedTags' | 'revokedBuild'>,
   clusterId: string,
   findFamily: FamilyTagLookup,
-): Promise<{ guests: GuestTagState[]; gone: TagDrift['gone'] }> {
+): Promise<{ guests: SyncState[]; gone: Drift['gone'] }> {
   const where = { clusterId };
   const rows = await database.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });
   const records = await database.appliedTags.findMany({ where });
   const revocations = await readRevokedBuilds(database);
-  const recordsByKey = new Map(records.map((note) => [`${note.vmid} ${note.generation}`, note]));
+  const recordsByKey = new Map(records.map((record) => [`${record.vmid} ${record.generation}`, record]));
   const findRecord = ({ vmid, generation }: Row) => recordsByKey.get(`${vmid} ${generation}`);
   // If two rows share a VMID, prefer the template that still exists.
   const existingLast = rows.toSorted((a, b) => Number(exists(a)) - Number(exists(b)));
@@ -270,22 +266,22 @@ export async function readTagState(
     (membersByCtime.get(builtAt?.getTime()) ?? []).flatMap(
       ({ versionId }) => findFamily(versionId ?? 0)?.own ?? [],
     );
-  const guests = rows.flatMap((row): GuestTagState[] => {
+  const guests = rows.flatMap((row): SyncState[] => {
     const { node, generation } = row;
     if (!exists(row) || node === null || generation === null || hasUnknownOrigin(row)) return [];
     const original = findOriginal(row, byVmid);
     const family = original?.versionId ? findFamily(original.versionId) : undefined;
-    const note = findRecord(row);
+    const record = findRecord(row);
     return [
       {
         row: { ...row, node, generation },
-        note,
+        record,
         original,
-        release: family,
+        familyTags: family,
         tags: splitNames(row.tags),
-        last: note && {
-          byPolicy: note.wanted === null ? null : splitNames(note.wanted),
-          channels: splitNames(note.channels),
+        last: record && {
+          byPolicy: record.wanted === null ? null : splitNames(record.wanted),
+          channels: splitNames(record.channels),
         },
         originalTags:
           original && isCopyOf(row, original)
@@ -294,12 +290,12 @@ export async function readTagState(
                 ...splitNames(findRecord(original)?.channels ?? ''),
               ])
             : undefined,
-        channels: computeReleaseTags(row, original, family, { listInherited, revocations }),
+        channels: computeFamilyTags(row, original, family, { listInherited, revocations }),
       },
     ];
   });
-  const matched = new Set(guests.map(({ note }) => note));
-  return { guests, gone: records.filter((note) => !matched.has(note)).map(({ vmid }) => vmid) };
+  const matched = new Set(guests.map(({ record }) => record));
+  return { guests, gone: records.filter((record) => !matched.has(record)).map(({ vmid }) => vmid) };
 }
 
 function listInheritableTags(replica: Row, original: Row): string[] {
@@ -309,7 +305,7 @@ function listInheritableTags(replica: Row, original: Row): string[] {
 }
 
 /** Computes the channel tags and the revocation tag of a template. */
-function computeReleaseTags(
+function computeFamilyTags(
   row: Row,
   original: Row | undefined,
   family: FamilyTags | undefined,

@@ -9,6 +9,6 @@
  * `reconciler.ts` repeats this for each cluster whose evaluation has changed.
  */
 
-export { planClusterTags, type FamilyTagLookup, type TaggedCluster } from './drift.ts';
+export { planNamesAndTags, type FamilyTagLookup, type ManagedCluster } from './drift.ts';
 export { toChannelTag, type ChannelTags } from './plan/tags.ts';
 export { createNameReconciler, type NameReconciler, type NamingInputs } from './reconciler.ts';

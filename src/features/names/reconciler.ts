@@ -5,8 +5,8 @@ import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
 import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import type { Replicator } from '../replication/index.ts';
-import { findTagDrift, hasWork, type FamilyTagLookup, type TaggedCluster } from './drift.ts';
-import { syncClusterTags, type TagSyncContext } from './sync.ts';
+import { findDrift, hasWork, type FamilyTagLookup, type ManagedCluster } from './drift.ts';
+import { syncNamesAndTags, type SyncContext } from './sync.ts';
 
 /** Keeps the Proxmox names and tags of templates in sync with policies and family channels. */
 export interface NameReconciler {
@@ -30,14 +30,14 @@ export interface NamingInputs {
   loadFamilyTags(): Promise<FamilyTagLookup>;
 }
 
-export interface NameReconcilerOptions extends Pick<TagSyncContext, 'clock' | 'random'> {
+export interface NameReconcilerOptions extends Pick<SyncContext, 'clock' | 'random'> {
   readonly store: Store;
   /** Proxmox clients, keyed by cluster ID. */
   readonly clients: ReadonlyMap<string, unknown>;
   readonly replicator: Pick<Replicator, 'readPolicies'>;
   readonly jobs: Pick<JobService, 'withLease'>;
   readonly inputs: NamingInputs;
-  readonly logger: TagSyncContext['logger'];
+  readonly logger: SyncContext['logger'];
 }
 
 /** A comparison loads all templates of its cluster, and every cluster needs one after a start. */
@@ -138,10 +138,10 @@ async function reconcileClusters(options: ReconcileContext): Promise<PromiseSett
 }
 
 /** Corrects the template names and tags of one cluster. Returns false if another server holds the lease. */
-async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluster): Promise<boolean> {
+async function reconcileCluster(options: ReconcileContext, cluster: ManagedCluster): Promise<boolean> {
   const { store, clock, random, logger, jobs, signal, inSync } = options;
   const clusterId = cluster.evaluation.id;
-  const find = (candidate: TaggedCluster) => findTagDrift(store.prisma, candidate, clock.now());
+  const find = (candidate: ManagedCluster) => findDrift(store.prisma, candidate, clock.now());
   // SQLite answers synchronously, so the comparisons of all clusters would otherwise block every request.
   const drift = await options.comparisons.run(() => yieldToEventLoop(cluster).then(find), signal);
   if (!hasWork(drift)) {
@@ -150,7 +150,7 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
   }
   const onInUse = () => void options.inUse.add(clusterId);
   return jobs.withLease({ clusterId, purpose: 'tags', signal }, (leased) =>
-    syncClusterTags({ ...leased, clock, random, logger, onInUse }, async () => {
+    syncNamesAndTags({ ...leased, clock, random, logger, onInUse }, async () => {
       const [reloaded] = await readClusters(options, [clusterId]);
       return reloaded && find(reloaded);
     }),
@@ -161,7 +161,7 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
 async function readClusters(
   options: ReconcileContext,
   clusterIds: readonly string[],
-): Promise<TaggedCluster[]> {
+): Promise<ManagedCluster[]> {
   const { store, replicator, inputs, inSync } = options;
   let { clusters } = await readEvaluation(options);
   // A cluster that was scanned after the last reconciliation may hold a newer `latest` than the database knows.

@@ -19,13 +19,13 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { recordUsedAliases, toProxmoxName, type DesiredName } from '../placements/index.ts';
 import {
-  tagBackoff,
+  syncBackoff,
   hasUnknownAlias,
   isRenameOverdue,
   type DriftedGuest,
-  type GuestTagPlan,
-  type GuestTagState,
-  type TagDrift,
+  type SyncPlan,
+  type SyncState,
+  type Drift,
 } from './drift.ts';
 import { isSameTags, mergeTags } from './plan/tags.ts';
 
@@ -35,14 +35,14 @@ import { isSameTags, mergeTags } from './plan/tags.ts';
  *
  * @param findWork - Computes the current drift.
  */
-export async function syncClusterTags(
-  context: TagSyncContext,
-  findWork: () => Promise<TagDrift | undefined>,
+export async function syncNamesAndTags(
+  context: SyncContext,
+  findWork: () => Promise<Drift | undefined>,
 ): Promise<void> {
   const { store, client, signal } = context;
   const { clusterId } = client;
   const attempted = new Set<string>();
-  const toKey = ({ guest, name }: GuestTagPlan) => `${guest.row.vmid} ${toProxmoxName(name)}`;
+  const toKey = ({ guest, name }: SyncPlan) => `${guest.row.vmid} ${toProxmoxName(name)}`;
   // A template gives up its name only after its successor has it, which takes another pass.
   for (let work = await findWork(); work; work = await findWork()) {
     const { gone, unrecorded, newUsedAliases } = work;
@@ -60,13 +60,13 @@ export async function syncClusterTags(
       attempted.add(toKey(plan));
       const { vmid } = plan.guest.row;
       const replan = async () => (await findWork())?.drifted.find(({ guest }) => guest.row.vmid === vmid);
-      if (!(await syncGuestTags(context, plan, replan))) return;
+      if (!(await syncTemplate(context, plan, replan))) return;
     }
   }
 }
 
 /** Dependencies for updating tags. Valid only while this server holds the cluster's tag lease. */
-export interface TagSyncContext {
+export interface SyncContext {
   readonly client: ProxmoxClient;
   readonly store: Pick<Store, 'prisma' | 'transaction'>;
   readonly clock: Clock;
@@ -93,23 +93,23 @@ const clusterErrorCodes: readonly ProxmoxErrorCode[] = [
  *
  * @returns False after a cluster-wide error, which would make the remaining updates fail too.
  */
-async function syncGuestTags(
-  context: TagSyncContext,
+async function syncTemplate(
+  context: SyncContext,
   { isReachable, ...drifted }: DriftedGuest,
-  replan: () => Promise<GuestTagPlan | undefined>,
+  replan: () => Promise<SyncPlan | undefined>,
 ): Promise<boolean> {
   const { clock, random } = context;
-  const { row, note } = drifted.guest;
+  const { row, record } = drifted.guest;
   if (!isReachable) {
     const message = `node ${row.node} is not online`;
     await reportFailure(context, drifted.guest, { code: 'NODE_OFFLINE', message, retryAt: null });
     return true;
   }
   try {
-    await applyTags(context, drifted).catch(async (error: unknown) => {
+    await applyPlan(context, drifted).catch(async (error: unknown) => {
       if (!isProxmoxError(error, 'DIGEST_MISMATCH', 'OUTCOME_UNKNOWN')) throw error;
       const updated = await replan();
-      if (updated) await applyTags(context, updated);
+      if (updated) await applyPlan(context, updated);
     });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
@@ -119,7 +119,7 @@ async function syncGuestTags(
       await recordInUse(context, drifted);
       return true;
     }
-    const delayMs = computeBackoff((note?.failures ?? 0) + 1, tagBackoff, random);
+    const delayMs = computeBackoff((record?.failures ?? 0) + 1, syncBackoff, random);
     const retryAt = new Date(clock.now() + delayMs);
     await reportFailure(context, drifted.guest, { code: error.code, message: describeError(error), retryAt });
   }
@@ -127,63 +127,69 @@ async function syncGuestTags(
 }
 
 /** Updates a template. If it cannot be renamed, its tags are still updated, because they record revocations. */
-async function applyTags(context: TagSyncContext, plan: GuestTagPlan): Promise<void> {
+async function applyPlan(context: SyncContext, plan: SyncPlan): Promise<void> {
   const { store, client, logger } = context;
   const { clusterId } = client;
   const { guest, name } = plan;
   const { id, vmid, kind } = guest.row;
-  let refusal: Reason | undefined;
+  let renameError: Reason | undefined;
   if (!hasUnknownAlias(plan))
     await store.transaction((database) => recordIntent({ database, clusterId }, guest));
-  const data = await writeTags(context, plan, true).catch((error: unknown) => {
+  const data = await writeNameAndTags(context, plan, true).catch((error: unknown) => {
     if (kind !== 'LXC' || !isProxmoxError(error, 'FORBIDDEN')) throw error;
-    refusal = {
+    renameError = {
       code: error.code,
       message: `renaming a container to ${toProxmoxName(name)} requires VM.Config.Network`,
     };
-    return writeTags(context, plan, false);
+    return writeNameAndTags(context, plan, false);
   });
   if (data === undefined) return;
-  const note = await store.transaction(async (database) => {
+  const record = await store.transaction(async (database) => {
     await database.template.updateMany({ where: { id }, data });
     return hasUnknownAlias(plan) ? undefined : recordAppliedTags({ database, clusterId }, plan);
   });
-  if (refusal) await reportFailure(context, { ...guest, note }, { ...refusal, retryAt: null });
+  if (renameError) await reportFailure(context, { ...guest, record }, { ...renameError, retryAt: null });
   else logger.info({ clusterId, vmid, before: guest.tags, ...data }, 'Updated template name and tags');
 }
 
 /** Records that an update waits for a gap between clones. It gets no backoff, and no message until it is overdue. */
 async function recordInUse(
-  { store, client: { clusterId }, clock, onInUse }: TagSyncContext,
-  { guest, name }: GuestTagPlan,
+  { store, client: { clusterId }, clock, onInUse }: SyncContext,
+  { guest, name }: SyncPlan,
 ): Promise<void> {
   onInUse();
-  const { row, note } = guest;
+  const { row, record } = guest;
   const errorCode: ProblemCode = 'BEING_CLONED';
-  const inUseSince = note?.inUseSince ?? new Date(clock.now());
+  const inUseSince = record?.inUseSince ?? new Date(clock.now());
   const errorMessage = isRenameOverdue(row, name, clock.now() - inUseSince.getTime())
     ? `Clones have kept ${getProxmoxName(row)} (${row.vmid} in ${clusterId}) locked for over ten minutes, so it cannot be renamed to ${toProxmoxName(name)}. Tools on ${row.node} may still select it, even if a newer template has the same name. Pause them until their clones have finished`
     : null;
-  if (note?.errorCode === errorCode && note.errorMessage === errorMessage) return;
-  const change = { ...noFailure, errorCode, errorMessage, inUseSince, family: guest.release?.family ?? null };
+  if (record?.errorCode === errorCode && record.errorMessage === errorMessage) return;
+  const change = {
+    ...noFailure,
+    errorCode,
+    errorMessage,
+    inUseSince,
+    family: guest.familyTags?.family ?? null,
+  };
   await store.transaction((database) => upsertTagRecord({ database, clusterId }, guest, change));
 }
 
 async function reportFailure(
-  { store, client: { clusterId }, logger }: TagSyncContext,
-  guest: GuestTagState,
-  { code, message: cause, retryAt }: TagFailure,
+  { store, client: { clusterId }, logger }: SyncContext,
+  guest: SyncState,
+  { code, message: cause, retryAt }: SyncFailure,
 ): Promise<void> {
   const { vmid } = guest.row;
   const message = `Failed to update the name or tags of ${getProxmoxName(guest.row)} (${vmid} in ${clusterId}); the update will be retried: ${cause}`;
   logger.warn({ clusterId, vmid, code }, message);
-  const failures = (guest.note?.failures ?? 0) + 1;
+  const failures = (guest.record?.failures ?? 0) + 1;
   const failure = {
     failures,
     errorCode: code,
     errorMessage: message,
     retryAt,
-    family: guest.release?.family ?? null,
+    family: guest.familyTags?.family ?? null,
   };
   await store.transaction((database) => upsertTagRecord({ database, clusterId }, guest, failure));
 }
@@ -194,9 +200,9 @@ async function reportFailure(
  * @returns The resulting columns, or undefined if the template is gone, has lost a disk, or another guest has its VMID.
  * @throws {ProxmoxError} `DIGEST_MISMATCH` if the configuration was modified concurrently.
  */
-async function writeTags(
-  { client, store, signal }: TagSyncContext,
-  { guest: { row }, facts, wanted, name }: GuestTagPlan,
+async function writeNameAndTags(
+  { client, store, signal }: SyncContext,
+  { guest: { row }, facts, wanted, name }: SyncPlan,
   mayRename: boolean,
 ): Promise<{ tags: string; name?: string; assignedName?: string | null } | undefined> {
   const { vmid, node, kind, generation } = row;
@@ -246,7 +252,7 @@ function computeRename(
   return { [kind === 'lxc' ? 'hostname' : 'name']: toProxmoxName(name), description };
 }
 
-export interface TagFailure extends Reason {
+export interface SyncFailure extends Reason {
   /** The earliest time to retry, or null to retry as soon as the node is back online. */
   readonly retryAt: Date | null;
 }
@@ -266,7 +272,7 @@ const noFailure = {
 };
 
 /** Saves channel tags before applying them, so that they are not mistaken for manual tags after a crash. */
-async function recordIntent(context: RecordContext, guest: GuestTagState): Promise<void> {
+async function recordIntent(context: RecordContext, guest: SyncState): Promise<void> {
   const recorded = guest.last?.channels ?? [];
   const channels = [...new Set([...recorded, ...guest.channels.wanted])];
   if (channels.length > recorded.length)
@@ -276,11 +282,11 @@ async function recordIntent(context: RecordContext, guest: GuestTagState): Promi
 /** Records the desired tags after a successful sync, or deletes the record if no tag or alias is managed. */
 async function recordAppliedTags(
   context: RecordContext,
-  { guest, name, wanted: { byPolicy, channels } }: GuestTagPlan,
+  { guest, name, wanted: { byPolicy, channels } }: SyncPlan,
 ): Promise<AppliedTags | undefined> {
   const { database, clusterId } = context;
   const { vmid } = guest.row;
-  const hasAlias = name.role === 'alias' || (name.role === 'kept' && guest.note !== undefined);
+  const hasAlias = name.role === 'alias' || (name.role === 'kept' && guest.record !== undefined);
   const wanted = byPolicy?.join(';') ?? null;
   if (wanted !== null || channels.length > 0 || hasAlias)
     return upsertTagRecord(context, guest, { wanted, channels: channels.join(';'), ...noFailure });
@@ -290,7 +296,7 @@ async function recordAppliedTags(
 
 function upsertTagRecord(
   { database, clusterId }: RecordContext,
-  { row: { vmid, generation }, note }: GuestTagState,
+  { row: { vmid, generation }, record }: SyncState,
   change: Partial<AppliedTags>,
 ): Promise<AppliedTags> {
   // Discard any values recorded for a previous guest with this VMID.
@@ -298,6 +304,6 @@ function upsertTagRecord(
   return database.appliedTags.upsert({
     where: { clusterId_vmid: { clusterId, vmid } },
     create: { clusterId, vmid, generation, ...change },
-    update: { generation, ...(note ? {} : fresh), ...change },
+    update: { generation, ...(record ? {} : fresh), ...change },
   });
 }

@@ -4,7 +4,7 @@
  */
 import {
   findRebuild,
-  findStandInObstacle,
+  findStandInBlocker,
   supersedes,
   type StandInCandidate,
 } from '../../inventory/lineage/successors.ts';
@@ -14,11 +14,11 @@ export interface Namesake extends StandInCandidate {
   /** Null if it cannot be a copy made by hand, as with a link copy or an adopted replica. */
   readonly node: string | null;
   /** Set if it is missing. `WAITING` lasts for the waiting period. */
-  readonly missing?: 'WAITING' | 'GIVEN_UP';
+  readonly missing?: 'WAITING' | 'TIMED_OUT';
   /** Whether other nodes can clone its image already. */
   readonly hasReplicas: boolean;
   /** Whether any of its replicas bears the name. */
-  readonly bearsName: boolean;
+  readonly holdsName: boolean;
   /** Whether any of its replicas has yielded the name. */
   readonly hasYielded: boolean;
   /** Whether it was imported, so that `discoveredAt` is another application's time. */
@@ -34,27 +34,29 @@ export interface Namesake extends StandInCandidate {
  */
 export type Standing = 'CURRENT' | 'DISPLACED' | 'OTHER_POOL' | 'CONTESTED';
 
-const handMadeWindowMs = 12 * 3_600_000;
+const manualCopyWindowMs = 12 * 3_600_000;
 
 /**
  * Returns the current original, which may be missing, or undefined if there is no choice between pools.
  *
  * 1. The incumbent is the source of the replicas that bear the name. Of several or none, `byPrecedence` takes one.
- * 2. If it is missing, `findHeir` says which original follows it.
+ * 2. If it is missing, `findReplacement` says which original follows it.
  * 3. An original that `displaces` it, or a copy of it made by hand, becomes current.
  */
 export function chooseCurrentOriginal<Item extends Namesake>(namesakes: readonly Item[]): Item | undefined {
   const ranked = namesakes.toSorted(byPrecedence);
   const available = ranked.filter(isAvailable);
-  const bearers = ranked.filter(({ bearsName }) => bearsName);
-  const claimants =
-    bearers.length > 0 ? bearers : ranked.filter((item) => isAvailable(item) || isAwaited(item, available));
-  const [first] = claimants;
-  if (!first || claimants.some(({ pool }) => pool !== first.pool)) return undefined;
-  const incumbent = first.missing ? findHeir(first, available) : first;
-  if (!incumbent) return first;
-  const equals = [incumbent, ...available.filter((item) => areHandMade(item, incumbent))];
-  return available.find((item) => equals.some((other) => displaces(item, other))) ?? incumbent;
+  const named = ranked.filter(({ holdsName }) => holdsName);
+  const candidates =
+    named.length > 0
+      ? named
+      : ranked.filter((item) => isAvailable(item) || isAwaitingRebuild(item, available));
+  const [first] = candidates;
+  if (!first || candidates.some(({ pool }) => pool !== first.pool)) return undefined;
+  const previous = first.missing ? findReplacement(first, available) : first;
+  if (!previous) return first;
+  const equivalents = [previous, ...available.filter((item) => areManualCopies(item, previous))];
+  return available.find((item) => equivalents.some((other) => displaces(item, other))) ?? previous;
 }
 
 /** Returns an original's standing, given the result of `chooseCurrentOriginal`. */
@@ -67,7 +69,7 @@ export function getStanding(
   if (item.pool !== current.pool) return 'OTHER_POOL';
   const copies = current.missing
     ? []
-    : namesakes.filter((other) => isAvailable(other) && areHandMade(other, current));
+    : namesakes.filter((other) => isAvailable(other) && areManualCopies(other, current));
   const onNode = copies.toSorted(byPrecedence).find(({ node }) => node === item.node);
   return item === current || item === onNode ? 'CURRENT' : 'DISPLACED';
 }
@@ -81,14 +83,14 @@ export function isAvailable({ missing, isTrusted, isSelected, hasMissingDisk }: 
  * Returns whether a missing original keeps its claim for now, although no replica bears the name. Otherwise, a rebuild
  * would give the name to another pool, or to an older image on another node.
  */
-function isAwaited(item: Namesake, available: readonly Namesake[]): boolean {
+function isAwaitingRebuild(item: Namesake, available: readonly Namesake[]): boolean {
   if (item.missing !== 'WAITING') return false;
   return item.hasReplicas || available.some((other) => other.node !== item.node && displaces(item, other));
 }
 
 /** Returns the rebuild of a missing original, or a stand-in. One without replicas must wait for the waiting period. */
-function findHeir<Item extends Namesake>(lost: Item, available: readonly Item[]): Item | undefined {
-  const standIns = available.filter((item) => standsIn(item, lost));
+function findReplacement<Item extends Namesake>(lost: Item, available: readonly Item[]): Item | undefined {
+  const standIns = available.filter((item) => canStandInWithinPool(item, lost));
   const fallback = lost.missing === 'WAITING' ? undefined : standIns[0];
   return findRebuild(lost, standIns) ?? standIns.find(({ hasReplicas }) => hasReplicas) ?? fallback;
 }
@@ -96,21 +98,25 @@ function findHeir<Item extends Namesake>(lost: Item, available: readonly Item[])
 function displaces(item: Namesake, other: Namesake): boolean {
   // A new database discovers all originals at once. The replicas then know better than `ctime`, which clones inherit.
   if (item === other || (hasLostName(item) && item.discoveredAt === other.discoveredAt)) return false;
-  return standsIn(item, other) && supersedes(item, other) && !areHandMade(item, other);
+  return canStandInWithinPool(item, other) && supersedes(item, other) && !areManualCopies(item, other);
 }
 
 /** Returns whether two originals are copies made by hand, which count as one. */
-function areHandMade(a: Namesake, b: Namesake): boolean {
+function areManualCopies(a: Namesake, b: Namesake): boolean {
   if (a.node === null || b.node === null || a.node === b.node) return false;
   if (a.history === 'RECOVERED' || b.history === 'RECOVERED') return false;
   if (wasDisplacedBy(a, b) || wasDisplacedBy(b, a)) return false;
-  const isClose = Math.abs(a.discoveredAt - b.discoveredAt) <= handMadeWindowMs;
-  return (isClose || Boolean(a.isImported && b.isImported)) && standsIn(a, b) && standsIn(b, a);
+  const isClose = Math.abs(a.discoveredAt - b.discoveredAt) <= manualCopyWindowMs;
+  return (
+    (isClose || Boolean(a.isImported && b.isImported)) &&
+    canStandInWithinPool(a, b) &&
+    canStandInWithinPool(b, a)
+  );
 }
 
 /** The pools are compared even for an estimate, so that losing the database gives no name to another pool. */
-function standsIn(item: Namesake, other: Namesake): boolean {
-  return item.pool === other.pool && findStandInObstacle(item, other, false) === undefined;
+function canStandInWithinPool(item: Namesake, other: Namesake): boolean {
+  return item.pool === other.pool && findStandInBlocker(item, other, false) === undefined;
 }
 
 /** Returns whether the replicas record that one original has displaced another, which a new database would not know. */
@@ -118,8 +124,8 @@ function wasDisplacedBy(item: Namesake, other: Namesake): boolean {
   return hasLostName(item) && !other.hasYielded && !supersedes(item, other);
 }
 
-function hasLostName({ hasYielded, bearsName }: Namesake): boolean {
-  return hasYielded && !bearsName;
+function hasLostName({ hasYielded, holdsName }: Namesake): boolean {
+  return hasYielded && !holdsName;
 }
 
 /**

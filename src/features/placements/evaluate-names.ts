@@ -4,7 +4,7 @@ import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { expandAlias, type AliasPlacement } from './aliases/alias.ts';
 import {
-  inheritObstacle,
+  inheritBlocker,
   listVersionAliases,
   placeAlias,
   type ClusterAlias,
@@ -13,7 +13,7 @@ import {
 import type { Standing } from './current-original.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
 import type { NodePlacement } from './placement.ts';
-import type { findYields } from './shared-names.ts';
+import type { findYieldingCopies } from './shared-names.ts';
 import type { Catalog, ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
 
 export interface NameEvaluation {
@@ -35,7 +35,7 @@ interface PlacedOriginal extends SnapshotTemplate {
   readonly placements: readonly NodePlacement[];
 }
 
-interface NameFacts extends ReturnType<typeof findYields> {
+interface NameFacts extends ReturnType<typeof findYieldingCopies> {
   readonly aliases: readonly ClusterAlias[];
   readonly originals: readonly PlacedOriginal[];
   /** The IDs of the copies whose update or replacement is running or about to start. */
@@ -48,7 +48,7 @@ export function evaluateNames(
   { built, revoked }: Catalog,
   facts: NameFacts,
 ): NameEvaluation {
-  const { aliases, originals, updating, yieldedNames, yielding } = facts;
+  const { aliases, originals, updating, yieldingNodes, yieldingIds } = facts;
   const expand = (some: readonly ClusterAlias[]) =>
     new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
   const reserved = expand(aliases);
@@ -59,7 +59,7 @@ export function evaluateNames(
     const source = inheritsVersion(row) ? sources.get(row.sourceVmid ?? 0) : undefined;
     const versionId = (source ?? row).versionId;
     const pattern =
-      source && yieldedNames.get(source.vmid)?.includes(node) ? namesakePattern : policy.namePattern;
+      source && yieldingNodes.get(source.vmid)?.includes(node) ? namesakePattern : policy.namePattern;
     // A previous image takes its original's name as its regular one, so that its notes record that name.
     const formerName = row.state === 'PREVIOUS' ? profiles?.get(row.id)?.name : undefined;
     const guest: NamedGuest = {
@@ -69,7 +69,7 @@ export function evaluateNames(
       policyName: source ? avoidAliases(pattern, { ...source, node }, reserved) : formerName,
       isRevoked: revoked.has(getBuildKey(source ?? row)),
       aliases: listVersionAliases(aliases, versionId),
-      mustYield: yielding.has(row.id),
+      mustYield: yieldingIds.has(row.id),
       hasSharedName: source?.standing !== undefined,
       isUpdating: updating.has(row.id),
       isRecorded: recorded.has(`${row.vmid} ${row.generation}`),
@@ -80,7 +80,7 @@ export function evaluateNames(
     guests.map(({ guest }) => guest),
     {
       reserved,
-      followed: expand(
+      activeAliases: expand(
         aliases.filter(
           ({ pointer, family, channel }) => pointer ?? !family.confirmedChannels?.includes(channel),
         ),
@@ -118,7 +118,7 @@ export function evaluateNames(
             }) ?? [],
         ),
       )
-      .map(inheritObstacle),
+      .map(inheritBlocker),
   };
 }
 

@@ -25,8 +25,8 @@ import { findUnknownPolicyNames } from './policy/validation.ts';
 import { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
 import { findRequirement, findSupersedingVersion, type RequiredOriginal } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
-import { groupSameNames, listOwnStandIns } from './same-names.ts';
-import { decideSharedNames, findYields, type SharedName } from './shared-names.ts';
+import { groupSameNames, listLocalStandIns } from './same-names.ts';
+import { decideSharedNames, findYieldingCopies, type SharedName } from './shared-names.ts';
 import type {
   Catalog,
   ClusterSnapshot,
@@ -104,7 +104,7 @@ export interface ClusterEvaluation
   readonly replaced: readonly SnapshotTemplate[];
   readonly sharedNames: readonly SharedName[];
   /** The nodes on which an original's replicas yield their name, by its VMID (see `mustYield`). */
-  readonly yieldedNames: ReadonlyMap<number, readonly string[]>;
+  readonly yieldingNodes: ReadonlyMap<number, readonly string[]>;
   readonly aliases: readonly ClusterAlias[];
   /** The new value for the cluster's `usedAliases` column. Undefined unless an alias is used for the first time. */
   readonly newUsedAliases: readonly string[] | undefined;
@@ -164,7 +164,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
   ]);
   const updating = listUpdatingCopies(cluster, originals, catalog.links);
-  const yields = findYields(sharedNames, originals);
+  const yields = findYieldingCopies(sharedNames, originals);
   const names = evaluateNames(cluster, catalog, { aliases, originals, updating, ...yields });
   const orphans = templates.filter(({ state }) => state === 'ORPHANED');
   const storageNames = [
@@ -193,7 +193,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     aliases,
     ...names,
     sharedNames,
-    yieldedNames: yields.yieldedNames,
+    yieldingNodes: yields.yieldingNodes,
     firstScanAt: cluster.firstScanAt,
     changesAt: cluster.changesAt ?? Infinity,
     newUsedAliases: used.size > usedAliases.length ? [...used].sort() : undefined,
@@ -339,7 +339,7 @@ function evaluateOriginals(
       ...context,
       sameNames,
       hasYielded,
-      ownStandIns: listOwnStandIns(original, all, policy),
+      localStandIns: listLocalStandIns(original, all, policy),
     };
     // Ignore the failures of an earlier template that had the same VMID. Such a template had another generation.
     const isOwn = ({ sourceGeneration }: Pick<FailedAttempt, 'sourceGeneration'>) =>

@@ -80,7 +80,7 @@ export {
 } from './aliases/conflicts.ts';
 export { listOutstandingWork, type OutstandingWork } from './outstanding.ts';
 export {
-  findObstacle,
+  findPlacementBlocker,
   needsRepair,
   needsReplica,
   permitsUpdate,
@@ -168,7 +168,7 @@ export {
   canStandIn,
   groupMergedOriginals,
   groupSameNames,
-  listOwnStandIns,
+  listLocalStandIns,
   toCandidate,
 } from './same-names.ts';
 export type { SnapshotTemplate } from './snapshot.ts';

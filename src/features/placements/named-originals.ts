@@ -27,7 +27,7 @@ export async function findNamedOriginals(
   { name, clusterId }: { name: string; clusterId?: string },
 ): Promise<NamedOriginal[]> {
   const where = { ...whereListed, ...whereActsAsOriginal, clusterId, OR: [{ name }, { proxmoxName: name }] };
-  const mayAnswer = await loadClusterPreference(store.prisma, where);
+  const isPreferredCluster = await loadClusterPreference(store.prisma, where);
   const rows = await store.prisma.template.findMany({
     where,
     orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }],
@@ -36,7 +36,7 @@ export async function findNamedOriginals(
   const { clusters } = await readEvaluation({ store: store.unscoped ?? store, clock });
   return chooseNamedOriginals(
     rows
-      .filter(mayAnswer)
+      .filter(isPreferredCluster)
       .map((row) => addStanding(row, clusters.find(({ id }) => id === row.clusterId)?.sharedNames ?? [])),
   );
 }
@@ -55,11 +55,11 @@ function addStanding(template: Template, sharedNames: readonly SharedName[]): Te
  * the current original is missing. Deleted and untrusted ones count only if no other is left.
  */
 export function chooseNamedOriginals<Row extends Candidate>(rows: readonly Row[]): NamedOriginal<Row>[] {
-  const claimants = rows.filter(({ standing }) => standing !== 'DISPLACED' && standing !== 'OTHER_POOL');
-  const usable = claimants.filter(
+  const candidates = rows.filter(({ standing }) => standing !== 'DISPLACED' && standing !== 'OTHER_POOL');
+  const usable = candidates.filter(
     ({ state, integrity }) => state !== 'MISSING' && integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED',
   );
-  const groups = Map.groupBy(usable.length > 0 ? usable : claimants, (row) =>
+  const groups = Map.groupBy(usable.length > 0 ? usable : candidates, (row) =>
     row.standing === 'CURRENT' ? `${row.clusterId} ${row.kind}` : row,
   );
   return [...groups.values()].flatMap((group) => {

@@ -15,7 +15,7 @@
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
-import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import { findUnusableReason } from '../../inventory/cloneable.ts';
 import { expandAlias } from './aliases/alias.ts';
 import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
 
@@ -63,7 +63,7 @@ export interface NameContext {
   /** The names of the cluster's aliases on all nodes. */
   readonly reserved: ReadonlySet<string>;
   /** The `reserved` names, except those of aliases whose channel someone has removed. */
-  readonly followed: ReadonlySet<string>;
+  readonly activeAliases: ReadonlySet<string>;
   /** Returns whether a node needs no holder of its own for a name, because it clones from shared storage. */
   readonly isShared: (name: string, node: string) => boolean;
   /** Whether a replication run is in progress. */
@@ -157,17 +157,17 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
  */
 function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]): string | undefined {
   if (guest.creator === 'other') return undefined; // Not ours
-  const isCarrier = guest.isReplica && guest.versionId !== null;
+  const hasOwnVersion = guest.isReplica && guest.versionId !== null;
   const hasAliases = guest.aliases.length > 0;
-  const refusal = findCloneRefusal({ ...guest, isCarrier });
-  if (refusal === 'REVOKED') return 'revoked'; // Revoked
+  const unusableReason = findUnusableReason({ ...guest, allowOutdated: hasOwnVersion });
+  if (unusableReason === 'REVOKED') return 'revoked'; // Revoked
   if (guest.creator === 'legacy' && guest.assignedName === null && !hasAliases) return undefined; // Legacy
-  if (refusal) return refusalLabels[refusal]; // Refused
+  if (unusableReason) return withdrawalPrefixes[unusableReason]; // Refused
   if (guest.mustYield) return 'namesake'; // Displaced
   if (guest.state === 'ORPHANED' && !hasAliases && hasLostName(guest, onNode)) return 'outdated'; // Old orphan
   if (!hasAliases && wasReplacedWhileDamaged(guest, onNode)) return 'damaged'; // Too late
   if (guest.state !== 'OUTDATED') return undefined; // Current
-  if (isCarrier && hasAliases) return undefined; // In channel
+  if (hasOwnVersion && hasAliases) return undefined; // In channel
   if (onNode.some((other) => replaces(other, guest))) return 'outdated'; // Replaced
   return undefined; // Last copy
 }
@@ -181,12 +181,12 @@ function hasLostName(orphan: NamedGuest, onNode: readonly NamedGuest[]): boolean
   const wasWithdrawn = assignedName !== null && !isAliasName(assignedName, vmid);
   return onNode
     .filter((other) => other.isReplica && getProxmoxName(other) === name)
-    .some((other) => wasWithdrawn || isCurrentBearer(other, orphan));
+    .some((other) => wasWithdrawn || isCurrentHolder(other, orphan));
 }
 
 /** Returns whether a replica is current and keeps an orphan's name. Another pool's replica may belong to a tenant. */
-function isCurrentBearer(other: NamedGuest, { name, kind, pool }: NamedGuest): boolean {
-  const isCurrent = other.state === 'PRESENT' && !findCloneRefusal(other);
+function isCurrentHolder(other: NamedGuest, { name, kind, pool }: NamedGuest): boolean {
+  const isCurrent = other.state === 'PRESENT' && !findUnusableReason(other);
   return isCurrent && other.policyName === name && other.kind === kind && (other.pool ?? pool) === pool;
 }
 
@@ -194,7 +194,7 @@ function isCurrentBearer(other: NamedGuest, { name, kind, pool }: NamedGuest): b
 function wasReplacedWhileDamaged(guest: NamedGuest, onNode: readonly NamedGuest[]): boolean {
   return (
     hasDamagedName(guest) &&
-    onNode.some((other) => other.assignedName === null && isCurrentBearer(other, guest))
+    onNode.some((other) => other.assignedName === null && isCurrentHolder(other, guest))
   );
 }
 
@@ -206,10 +206,10 @@ export function hasDamagedName({
   vmid: number;
   assignedName?: string | null;
 }): boolean {
-  return assignedName?.startsWith(`${refusalLabels.DISK_MISSING}-${vmid}-`) ?? false;
+  return assignedName?.startsWith(`${withdrawalPrefixes.DISK_MISSING}-${vmid}-`) ?? false;
 }
 
-const refusalLabels: Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string> = {
+const withdrawalPrefixes: Record<NonNullable<ReturnType<typeof findUnusableReason>>, string> = {
   MISSING: 'missing',
   PREVIOUS: 'previous',
   REVOKED: 'revoked',
@@ -313,14 +313,14 @@ function decideTiming(plan: NamePlan, onNode: readonly NamePlan[], context: Timi
  * | Case       | Condition                                    | Example                                | Timing |
  * | ---------- | -------------------------------------------- | -------------------------------------- | ------ |
  * | Shared     | Its node gets the alias from shared storage  | The new `deb` is on Ceph               | rename |
- * | Behind     | The alias is `followed`                      | The node has no room for the new `deb` | keep   |
+ * | Behind     | The alias is `activeAliases`                      | The node has no room for the new `deb` | keep   |
  * | New alias  | It should have another alias                 | `deb` was changed to `debian`          | rename |
  * | Unrecorded | Not `isRecorded`, so its channel may be lost | The database was deleted               | keep   |
  * | Removed    | Otherwise                                    | Someone removed the channel of `deb`   | rename |
  */
 function decideLastHolderTiming({ guest, wanted, current }: NamePlan, context: TimingContext): Timing {
   if (context.sharedAliases.has(current) && context.isShared(current, guest.node)) return 'rename'; // Shared
-  if (context.followed.has(current)) return 'keep'; // Behind
+  if (context.activeAliases.has(current)) return 'keep'; // Behind
   if (wanted.role === 'alias') return 'rename'; // New alias
   if (!guest.isRecorded) return 'keep'; // Unrecorded
   return 'rename'; // Removed
@@ -419,7 +419,7 @@ export function avoidAliases(
  * that VMID: `deb-1-copy-900`, and `deb-1-revoked-900` from release 0.7.0 and earlier.
  */
 export function isAliasName(assigned: string, vmid: number): boolean {
-  const isWithdrawn = [...Object.values(refusalLabels), 'namesake'].some((reason) =>
+  const isWithdrawn = [...Object.values(withdrawalPrefixes), 'namesake'].some((reason) =>
     assigned.startsWith(`${reason}-${vmid}-`),
   );
   return !isWithdrawn && !assigned.endsWith(`-${vmid}`);

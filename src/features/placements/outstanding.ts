@@ -74,11 +74,11 @@ function fingerprintChannels({ versionId }: EvaluatedOriginal, families: Evaluat
  * @param now - In epoch milliseconds.
  */
 export function assessWork(
-  findings: readonly Pick<Blocker, 'kind'>[],
+  planBlockers: readonly Pick<Blocker, 'kind'>[],
   failure: FailedAttempt | undefined,
   now: number,
 ): Pick<OutstandingWork, 'isPossible' | 'retryAt'> {
-  const kinds = new Set(findings.map(({ kind }) => kind));
+  const kinds = new Set(planBlockers.map(({ kind }) => kind));
   const canRetryEarly = kinds.has('PENDING');
   if (kinds.has('BLOCKED')) return { isPossible: false };
   if (failure === undefined) return { isPossible: canRetryEarly || !kinds.has('FAILED') };
@@ -129,10 +129,10 @@ function describeCopy(
       ? findFailure(failures, { kind: 'REPLICA', sourceVmid: vmid, node })
       : undefined);
   const isEligible = missingReplica.isFailure ? failure !== undefined : awaitsRun(missingReplica, exclusion);
-  const findings = blockers.filter(
+  const planBlockers = blockers.filter(
     (item) => item.subject === 'replicas' && item.vmid === vmid && item.node === node,
   );
-  const { isPossible, retryAt } = assessWork(findings, failure, now);
+  const { isPossible, retryAt } = assessWork(planBlockers, failure, now);
   // If the node can already clone the template, the copy is for an alias that has moved.
   const isForAlias = isUsable && hasCurrentReplica(original);
   return {
@@ -195,7 +195,7 @@ export function listTransfers(
     gaps.flatMap(({ kind, templateId }) => (kind === 'ORPHANED' ? [] : templateId)),
   );
   const broken = to.originals.filter((copy) => copy.sourceClusterId === from.id && needsRepair(copy));
-  const findings = from.blockers.filter(({ linkTo }) => linkTo === to.id);
+  const planBlockers = from.blockers.filter(({ linkTo }) => linkTo === to.id);
   // A link with a schedule starts no run. Its transfers are part of the first run after the scheduled time.
   const isEligible =
     from.isAvailable && to.isAvailable && !to.isPaused && !link.paused && link.schedule === undefined;
@@ -204,9 +204,9 @@ export function listTransfers(
     const copy = broken.find((row) => row.buildId === buildId);
     if (original.withdrawal || !(copy ?? untransferred.has(id))) return [];
     // A finding without a template concerns the whole link.
-    const ownFindings = findings.filter(({ templateId }) => (templateId ?? id) === id);
+    const ownBlockers = planBlockers.filter(({ templateId }) => (templateId ?? id) === id);
     const failure = failures.find(({ linkTo }) => linkTo === to.id);
-    const { isPossible, retryAt } = assessWork(ownFindings, failure, now);
+    const { isPossible, retryAt } = assessWork(ownBlockers, failure, now);
     return {
       target: { vmid, linkTo: to.id },
       fingerprint: fingerprintWork(original),

@@ -20,10 +20,10 @@ import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.t
 import { parseCause, type Cause, type Reason } from '../../domain/reason.ts';
 import { nameState } from '../../domain/state-names.ts';
 import {
-  findCloneObstacle,
-  findCloneRefusal,
+  findCloneBlocker,
+  findUnusableReason,
   type Availability,
-  type CloneObstacle,
+  type CloneBlocker,
   type TemplateLocation,
 } from '../../inventory/cloneable.ts';
 import type { Blocker } from './blockers.ts';
@@ -96,11 +96,11 @@ export interface MissingReplica extends StatusWithReason {
 export interface NodePlacement extends Placement {
   /**
    * Whether the node has an intact template to clone, or can use one on shared storage. Unlike `cloneable`, this
-   * ignores revocations, the node's state and `cloneObstacle`.
+   * ignores revocations, the node's state and `cloneBlocker`.
    */
   readonly isUsable: boolean;
   /** Why Proxmox cannot clone a usable template on the node at present. */
-  readonly cloneObstacle: CloneObstacle | undefined;
+  readonly cloneBlocker: CloneBlocker | undefined;
   /** Why the node gets no new replica automatically, such as shared storage or the policy. */
   readonly exclusion: Requirement['exclusion'];
   readonly servedBy?: Requirement['servedBy'];
@@ -150,7 +150,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const upToDate = replicas.filter(isUpToDate);
   const stale = replicas.filter((replica) => !isUpToDate(replica));
   const unusable = stale.find(({ state }) => state === 'PRESENT') ?? stale[0];
-  const bestReplica = upToDate.find((replica) => !findCloneRefusal(replica)) ?? upToDate[0] ?? unusable;
+  const bestReplica = upToDate.find((replica) => !findUnusableReason(replica)) ?? upToDate[0] ?? unusable;
   const guest = hasOriginal ? original : bestReplica;
 
   // A node that has the template may still lack a replica for an alias. That does not change its status.
@@ -162,10 +162,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const { status, reasonCode, reason } = absence && !hasTemplate ? absence : describePresence(node, guest);
 
   const canUseOriginal = hasOriginal || (exclusion?.code === 'SHARED_STORAGE' && facts.isShared);
-  const { isUsable, cloneObstacle } = checkCloning(
-    canUseOriginal ? [...upToDate, original] : upToDate,
-    facts,
-  );
+  const { isUsable, cloneBlocker } = checkCloning(canUseOriginal ? [...upToDate, original] : upToDate, facts);
   const isOffered =
     !original.isRevoked && original.integrity !== 'UNVERIFIED' && original.integrity !== 'UNTRUSTED';
   const isInRun = missingReplica?.status === 'WAITING' || missingReplica?.status === 'IN_PROGRESS';
@@ -175,7 +172,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     reasonCode,
     reason,
     cloneable:
-      isUsable && !cloneObstacle && !original.isRevoked && node.state === 'ONLINE' && status !== 'UNKNOWN',
+      isUsable && !cloneBlocker && !original.isRevoked && node.state === 'ONLINE' && status !== 'UNKNOWN',
     required: isOffered && status !== 'EXCLUDED',
     original: hasOriginal,
     vmid: guest?.vmid ?? step?.vmid ?? null,
@@ -185,7 +182,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     nodeState: node.state,
     integrity: guest?.integrity,
     isUsable,
-    cloneObstacle,
+    cloneBlocker,
     exclusion,
     servedBy: requirement.servedBy,
     missingReplica,
@@ -193,14 +190,14 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   };
 }
 
-/** Checks the templates that a node could clone. An obstacle is reported only if every usable template has one. */
+/** Checks the templates that a node could clone. A blocker is reported only if every usable template has one. */
 function checkCloning(
   templates: readonly PlacementGuest[],
   { node, availability }: PlacementFacts,
-): Pick<NodePlacement, 'isUsable' | 'cloneObstacle'> {
-  const usable = templates.filter((template) => !findCloneRefusal({ ...template, isRevoked: false }));
-  const obstacles = usable.map((template) => findCloneObstacle(template, node.name, availability));
-  return { isUsable: usable.length > 0, cloneObstacle: obstacles.every(Boolean) ? obstacles[0] : undefined };
+): Pick<NodePlacement, 'isUsable' | 'cloneBlocker'> {
+  const usable = templates.filter((template) => !findUnusableReason({ ...template, isRevoked: false }));
+  const blockers = usable.map((template) => findCloneBlocker(template, node.name, availability));
+  return { isUsable: usable.length > 0, cloneBlocker: blockers.every(Boolean) ? blockers[0] : undefined };
 }
 
 /** Applies rule 1. */
@@ -220,7 +217,7 @@ function describeMissingReplica(facts: PlacementFacts, unusable: PlacementGuest 
   }
   if (!isObserved(node)) return { ...explain('UNKNOWN', describeNode(node)), ...unblocked };
 
-  const { status, reason } = findWhyNotCopied(facts, unusable);
+  const { status, reason } = explainMissingCopy(facts, unusable);
   const isOnlyDelayed = reason !== undefined && isSourceDelay(reason.code);
   return {
     ...explain(unusable ? 'OUTDATED' : status, reason),
@@ -231,7 +228,7 @@ function describeMissingReplica(facts: PlacementFacts, unusable: PlacementGuest 
 }
 
 /** Applies rules 4 to 7. */
-function findWhyNotCopied(
+function explainMissingCopy(
   facts: PlacementFacts,
   unusable: PlacementGuest | undefined,
 ): { status: PlacementStatus; reason?: Reason } {
@@ -246,21 +243,21 @@ function findWhyNotCopied(
   // A plan has found that the cause of the last failure is gone, so rule 6 no longer applies.
   if (blocker?.kind === 'PENDING') return { status: 'MISSING' };
 
-  // A current obstacle takes precedence over an earlier failure, unless the copy only waits for its retry, or the
+  // A current blocker takes precedence over an earlier failure, unless the copy only waits for its retry, or the
   // failed step has left a guest behind, which only its error reports.
-  const obstacle = findCopyObstacle(facts, unusable);
+  const copyBlocker = findCopyBlocker(facts, unusable);
   const awaitsRetry = blocker?.kind === 'FAILED';
   const hasLeftGuest = Boolean(step?.vmid);
-  if (hasFailed && (!obstacle || awaitsRetry || hasLeftGuest)) {
+  if (hasFailed && (!copyBlocker || awaitsRetry || hasLeftGuest)) {
     const reason = readStepError(facts) ?? { code: 'STEP_FAILED', message: 'The copy failed' };
     return { status: 'FAILED', reason };
   }
-  if (obstacle) return { status: awaitsRetry ? 'FAILED' : 'BLOCKED', reason: obstacle };
+  if (copyBlocker) return { status: awaitsRetry ? 'FAILED' : 'BLOCKED', reason: copyBlocker };
   return { status: 'MISSING' };
 }
 
 /** Returns what prevents a copy: a modified replica, the plan's blocker, or a policy that keeps outdated replicas. */
-function findCopyObstacle(
+function findCopyBlocker(
   { blocker, outdated }: PlacementFacts,
   unusable: PlacementGuest | undefined,
 ): Reason | undefined {
@@ -356,9 +353,9 @@ export function isWanted(missingReplica: MissingReplica, exclusion: Requirement[
 export function awaitsRun(missingReplica: MissingReplica, exclusion: Requirement['exclusion']): boolean {
   const { status, reasonCode } = missingReplica;
   const isLacking = status === 'MISSING' || status === 'OUTDATED';
-  // Any reason other than the exclusion, which `isWanted` checks, is a failure or an obstacle.
-  const isUnhindered = exclusion ? reasonCode === exclusion.code : reasonCode === null;
-  return isLacking && isUnhindered && isWanted(missingReplica, exclusion);
+  // Any reason other than the exclusion, which `isWanted` checks, is a failure or a blocker.
+  const isUnblocked = exclusion ? reasonCode === exclusion.code : reasonCode === null;
+  return isLacking && isUnblocked && isWanted(missingReplica, exclusion);
 }
 
 /** Returns whether a node is known to lack a replica that it should have. */
@@ -373,7 +370,7 @@ export function needsReplica({ missingReplica, exclusion, required }: NodePlacem
  * Returns why a node cannot get a usable template, or an additional replica for an alias. Returns undefined if
  * nothing is lacking, or if the copy is merely pending.
  */
-export function findObstacle({
+export function findPlacementBlocker({
   missingReplica,
   isUsable,
   integrity,

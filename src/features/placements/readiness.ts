@@ -5,7 +5,7 @@ import { isSelectedByLink } from '../../domain/template-selector.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
-import { findObstacle, isSourceDelay, type NodePlacement } from './placement.ts';
+import { findPlacementBlocker, isSourceDelay, type NodePlacement } from './placement.ts';
 import { describeFailure } from './retries.ts';
 import type { SnapshotLink } from './snapshot.ts';
 
@@ -87,8 +87,8 @@ function findNodeGap(
     return { kind: 'UNKNOWN', reason: 'The last scan could not list the templates on the node' };
   if (nodeState === 'OFFLINE') return { kind: 'OFFLINE', reason: 'The node is not online' };
   if (isUsable) return undefined;
-  const obstacle = findObstacle(placement);
-  if (obstacle) return { kind: 'BLOCKED', reason: obstacle.message };
+  const blocker = findPlacementBlocker(placement);
+  if (blocker) return { kind: 'BLOCKED', reason: blocker.message };
   if (exclusion) return undefined;
   return {
     kind: 'PENDING',

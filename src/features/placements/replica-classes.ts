@@ -50,11 +50,11 @@ export function classifyReplicas<Item extends Replica>(
   const isServed = usable.length > 0 || facts.isServedByCopy || countNeededReplicas(facts) === 0;
   const classes = Object.groupBy(replicas, (replica): ReplicaClass => {
     const isEdited = replica.state === 'PRESENT' && replica.integrity === 'MODIFIED';
-    const mayGo = facts.integrity === 'VERIFIED' && !isEdited;
-    if (isUpToDate(replica)) return mayGo && surplus.includes(replica) ? 'surplus' : 'current';
+    const isRemovable = facts.integrity === 'VERIFIED' && !isEdited;
+    if (isUpToDate(replica)) return isRemovable && surplus.includes(replica) ? 'surplus' : 'current';
     // A replica of the present build is updated in place instead.
     const isRebuiltShared = facts.reachesSharedOriginal && replica.state === 'OUTDATED';
-    return mayGo && (isServed || isRebuiltShared) ? 'replaced' : 'outdated';
+    return isRemovable && (isServed || isRebuiltShared) ? 'replaced' : 'outdated';
   });
   return { current: [], outdated: [], replaced: [], surplus: [], ...classes };
 }

@@ -59,8 +59,8 @@ export interface RequirementContext {
   readonly sameNames: readonly RequiredOriginal[];
   /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
   readonly firstScanAt?: number;
-  /** See `listOwnStandIns`. */
-  readonly ownStandIns: readonly ProfiledOriginal[];
+  /** See `listLocalStandIns`. */
+  readonly localStandIns: readonly ProfiledOriginal[];
 }
 
 export interface Requirement {
@@ -198,11 +198,13 @@ function findServingOriginal(
   node: string,
   context: RequirementContext,
 ): ProfiledOriginal | undefined {
-  const { policy, sameNames, ownStandIns, hasReplica, hasYielded } = context;
-  if (policy.sameName !== 'merge' || sameNames.length + ownStandIns.length === 0) return original;
-  const equals = [original, ...sameNames].filter(({ withdrawal }) => !withdrawal).sort(bySourcePreference);
-  const selected = equals.filter((item) => !findSelectionExclusion(item, node, policy));
-  const onNode = [original, ...equals].filter((item) => item.node === node);
+  const { policy, sameNames, localStandIns, hasReplica, hasYielded } = context;
+  if (policy.sameName !== 'merge' || sameNames.length + localStandIns.length === 0) return original;
+  const equivalents = [original, ...sameNames]
+    .filter(({ withdrawal }) => !withdrawal)
+    .sort(bySourcePreference);
+  const selected = equivalents.filter((item) => !findSelectionExclusion(item, node, policy));
+  const onNode = [original, ...equivalents].filter((item) => item.node === node);
   const copied = selected.filter(
     (source) =>
       hasReplica(source.vmid, node) && !onNode.some((item) => canReplaceReplica(item, source, policy)),
@@ -211,7 +213,7 @@ function findServingOriginal(
     ...copied.filter(({ vmid }) => !hasYielded(vmid, node)),
     ...onNode,
     ...copied,
-    ...ownStandIns.filter((item) => item.node === node),
+    ...localStandIns.filter((item) => item.node === node),
   ];
   return present ?? chooseSource(selected, node, context);
 }
@@ -228,10 +230,10 @@ function byVersionFirst(a: RequiredOriginal, b: RequiredOriginal): number {
 }
 
 /** Chooses the newest that can reach a node among originals that count as one. */
-function chooseSource(equals: readonly RequiredOriginal[], node: string, context: RequirementContext) {
+function chooseSource(equivalents: readonly RequiredOriginal[], node: string, context: RequirementContext) {
   const { policy, isRequested, isOnline, canCopy } = context;
   const byDate = byNewestBuild(context.firstScanAt);
-  const wanted = equals
+  const wanted = equivalents
     .filter(({ vmid }) => policy.mode !== 'ON_DEMAND' || isRequested(vmid, node))
     .sort((a, b) => byVersionFirst(a, b) || byDate(a, b));
   const shared = wanted.filter((item) => findSharedStorages(item, node, context));

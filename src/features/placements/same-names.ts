@@ -3,7 +3,7 @@
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { SelectableTemplate } from '../../domain/template-selector.ts';
 import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
-import { findStandInObstacle, type StandInCandidate } from '../../inventory/lineage/successors.ts';
+import { findStandInBlocker, type StandInCandidate } from '../../inventory/lineage/successors.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Standing } from './current-original.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
@@ -39,10 +39,10 @@ export function canStandIn(
     ...toCandidateFacts(integrity),
     isSelected: isSelectedTemplate(policy, original),
   };
-  return findStandInObstacle(candidate, other.profile, Boolean(other.versionId)) === undefined;
+  return findStandInBlocker(candidate, other.profile, Boolean(other.versionId)) === undefined;
 }
 
-/** Describes a recorded original or link copy for `findStandInObstacle`, under the policy of its cluster. */
+/** Describes a recorded original or link copy for `findStandInBlocker`, under the policy of its cluster. */
 export function toCandidate(
   { profile, integrity, vmid, name, tags, pool }: SnapshotTemplate & Pick<ProfiledOriginal, 'profile'>,
   policy: ReplicationPolicy,
@@ -89,7 +89,7 @@ export function groupMergedOriginals<Item extends Pick<ProfiledOriginal, 'name' 
 }
 
 /** Lists the displaced originals that serve their own nodes instead of a current one, the last discovered first. */
-export function listOwnStandIns<Item extends ProfiledOriginal>(
+export function listLocalStandIns<Item extends ProfiledOriginal>(
   original: Item,
   originals: readonly Item[],
   policy: ReplicationPolicy,

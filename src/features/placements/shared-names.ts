@@ -28,7 +28,7 @@ export interface RecordedNamesake extends Namesake {
   readonly row?: Original;
   readonly replicas: readonly SnapshotTemplate[];
   /** The replicas that bear the name. */
-  readonly bearers: readonly SnapshotTemplate[];
+  readonly nameHolders: readonly SnapshotTemplate[];
 }
 
 export interface SharedName {
@@ -47,32 +47,32 @@ export function decideSharedNames(cluster: ClusterSnapshot, originals: readonly 
   );
   const trusted = listNamesakes(cluster, known.filter(actsAsOriginal)).filter(({ isTrusted }) => isTrusted);
   return [...Map.groupBy(trusted, ({ kind, name }) => `${kind} ${name}`).values()].flatMap((group) => {
-    const claimant = group.find((item) => isAvailable(item) || item.bearsName);
-    if (group.length === 1 || !claimant) return [];
-    const current = isDivided(group) ? undefined : chooseCurrentOriginal(group);
-    const mayDisplace = cluster.policy.mode !== 'ON_DEMAND' && !group.some(isVersion);
+    const candidate = group.find((item) => isAvailable(item) || item.holdsName);
+    if (group.length === 1 || !candidate) return [];
+    const current = isSplitBetweenPools(group) ? undefined : chooseCurrentOriginal(group);
+    const mayDisplace = cluster.policy.mode !== 'ON_DEMAND' && !group.some(belongsToFamily);
     const namesakes = group.map((item) => {
       const standing = getStanding(item, current, group);
       const applies =
-        !isVersion(item) && (mayDisplace || standing === 'OTHER_POOL' || standing === 'CONTESTED');
+        !belongsToFamily(item) && (mayDisplace || standing === 'OTHER_POOL' || standing === 'CONTESTED');
       return { ...item, standing: applies ? standing : undefined };
     });
-    return { name: claimant.name, current, namesakes };
+    return { name: candidate.name, current, namesakes };
   });
 }
 
-function isVersion({ row, replicas }: RecordedNamesake): boolean {
+function belongsToFamily({ row, replicas }: RecordedNamesake): boolean {
   return row?.withdrawal !== undefined || [row, ...replicas].some((template) => template?.versionId);
 }
 
 /** Returns whether the incumbent has left the name on some node to another pool's original, as release 0.8.0 did. */
-function isDivided(group: readonly RecordedNamesake[]): boolean {
-  const served = new Set(group.flatMap(({ bearers }) => bearers.map(({ node }) => node)));
+function isSplitBetweenPools(group: readonly RecordedNamesake[]): boolean {
+  const served = new Set(group.flatMap(({ nameHolders }) => nameHolders.map(({ node }) => node)));
   const hasOtherPool = (node: string | null, pool: string | undefined) =>
     group.some((other) => (other.row ?? other).node === node && other.pool !== pool);
   return group.some(
-    ({ bearsName, replicas, pool, name }) =>
-      bearsName &&
+    ({ holdsName, replicas, pool, name }) =>
+      holdsName &&
       replicas.some(
         (replica) =>
           hasYieldedName(replica.name, name) && !served.has(replica.node) && hasOtherPool(replica.node, pool),
@@ -123,8 +123,8 @@ function describeOriginal(
     isImported: imported?.has(row.id),
     hasReplicas: facts.hasReplicas || isLinkCopy || isShared,
     // An adopted original is itself a replica that an administrator has given the name.
-    bearsName:
-      facts.bearsName ||
+    holdsName:
+      facts.holdsName ||
       (isAdoptedOriginal(row) && !facts.hasYielded) ||
       (isLinkCopy && hadNameFirst(row, cluster)),
     hasYielded: facts.hasYielded || (isLinkCopy && hasYieldedName(getProxmoxName(row), row.name)),
@@ -162,7 +162,7 @@ function describeReplicas(
   replicas: readonly SnapshotTemplate[],
   { policy }: ClusterSnapshot,
 ) {
-  const bearers = replicas.filter((replica) => {
+  const nameHolders = replicas.filter((replica) => {
     const own = replica.state === 'ORPHANED' ? getProxmoxName(replica) : replica.name;
     const parts = { name, vmid, node: replica.node ?? '' };
     return stripReplicaSuffix(own) === name || own === formatReplicaName(policy.namePattern, parts);
@@ -170,40 +170,40 @@ function describeReplicas(
   const present = replicas.filter(({ state }) => state === 'PRESENT');
   return {
     replicas,
-    bearers,
+    nameHolders,
     hasReplicas: replicas.some(({ state }) => state !== 'OUTDATED'),
-    bearsName: bearers.length > 0,
+    holdsName: nameHolders.length > 0,
     hasYielded: present.some((replica) => hasYieldedName(replica.name, name)),
   };
 }
 
 /**
- * Applies `mustYield`. Returns `yieldedNames`, the nodes on which an original's present or future replicas yield, by its
- * VMID, and `yielding`, the IDs of the orphans and link copies that yield.
+ * Applies `mustYield`. Returns `yieldingNodes`, the nodes on which an original's present or future replicas yield, by its
+ * VMID, and `yieldingIds`, the IDs of the orphans and link copies that yield.
  */
-export function findYields(
+export function findYieldingCopies(
   sharedNames: readonly SharedName[],
   originals: readonly { vmid: number; placements: readonly NodePlacement[] }[],
 ) {
   const placements = new Map(originals.map((original) => [original.vmid, original.placements]));
   const findPlacement: FindPlacement = (vmid, node) =>
     placements.get(vmid ?? 0)?.find((placement) => placement.node === node);
-  const yieldedNames = new Map<number, string[]>();
-  const yielding = new Set<number>();
+  const yieldingNodes = new Map<number, string[]>();
+  const yieldingIds = new Set<number>();
   for (const shared of sharedNames)
     for (const namesake of shared.namesakes) {
       const { row, replicas } = namesake;
       const yields = ({ node }: { node: string | null }) =>
         mustYield(namesake, node, { ...shared, findPlacement });
       if (row)
-        yieldedNames.set(
+        yieldingNodes.set(
           row.vmid,
           (placements.get(row.vmid) ?? []).filter(yields).map(({ node }) => node),
         );
       const copies = row ? [row] : replicas.filter(({ name }) => !hasYieldedName(name, shared.name));
-      for (const { id } of copies.filter(yields)) yielding.add(id);
+      for (const { id } of copies.filter(yields)) yieldingIds.add(id);
     }
-  return { yieldedNames, yielding };
+  return { yieldingNodes, yieldingIds };
 }
 
 type FindPlacement = (vmid: number | undefined, node: string | null) => NodePlacement | undefined;
@@ -213,21 +213,21 @@ type FindPlacement = (vmid: number | undefined, node: string | null) => NodePlac
  * only once the node has the current image under that name.
  */
 function mustYield(
-  { row, standing, replicas, bearers }: SharedName['namesakes'][number],
+  { row, standing, replicas, nameHolders }: SharedName['namesakes'][number],
   node: string | null,
   { namesakes, findPlacement }: SharedName & { findPlacement: FindPlacement },
 ): boolean {
   const isOnNode = (template: SnapshotTemplate | undefined) => template?.node === node;
-  const hasName = bearers.some(isOnNode) || (isOnNode(row) && row?.assignedName === null);
+  const hasName = nameHolders.some(isOnNode) || (isOnNode(row) && row?.assignedName === null);
   const holder = namesakes.find((other) => {
     const placement = findPlacement(other.row?.vmid, node);
     if (other.standing !== 'CURRENT' || !placement?.isUsable || placement.servedBy !== undefined)
       return false;
-    return placement.original || placement.status === 'SHARED' || other.bearers.some(isOnNode);
+    return placement.original || placement.status === 'SHARED' || other.nameHolders.some(isOnNode);
   });
   if (standing === 'OTHER_POOL') return true;
   if (standing === 'DISPLACED' || standing === 'CONTESTED') return !hasName || holder !== undefined;
   // Of the replicas of originals that count as one, only the one that serves the node has the name.
   const isSpare = replicas.some(isOnNode) && findPlacement(row?.vmid, node)?.servedBy !== undefined;
-  return isSpare && (!hasName || holder?.bearers.some(isOnNode) === true);
+  return isSpare && (!hasName || holder?.nameHolders.some(isOnNode) === true);
 }

@@ -361,7 +361,7 @@ function describeProfiledRows(
   const waiting = losses.filter(({ isWaiting }) => isWaiting);
   return {
     profiles: new Map(rows.map((row) => [row.id, row.isReplica ? readLostProfile(row) : readProfile(row)])),
-    missing: new Map(losses.map(({ row, isWaiting }) => [row.id, isWaiting ? 'WAITING' : 'GIVEN_UP'])),
+    missing: new Map(losses.map(({ row, isWaiting }) => [row.id, isWaiting ? 'WAITING' : 'TIMED_OUT'])),
     deleted: waiting.flatMap(({ row }) =>
       row.state === 'MISSING' ? { ...row, profile: readProfile(row) } : [],
     ),

@@ -3,7 +3,7 @@ import { isCode } from '../../domain/problem-codes.ts';
 import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
-import { findStandInObstacle, supersedes } from '../../inventory/lineage/successors.ts';
+import { findStandInBlocker, supersedes } from '../../inventory/lineage/successors.ts';
 import { findLinkedSuccessor, readLinkedOriginals, toLinkCopy } from '../../inventory/link-originals.ts';
 import { hasExpired } from '../../inventory/previous-images.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
@@ -152,12 +152,12 @@ function describeCandidate(
     isKeptImage: row.state === 'PREVIOUS' && !hasExpired(row, facts.now),
     lacksPreviousImage: lacksPreviousImage(row, source, facts),
     isLastCopy: isLast,
-    isGivenUp: !facts.existingBuilds.has(build) && !version?.family.removesOriginals,
+    isOriginalDeleted: !facts.existingBuilds.has(build) && !version?.family.removesOriginals,
     ...listChannels(awaitedBuild && cause !== 'REPLACED' ? [build, awaitedBuild] : [build], version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
     isDiscarded: facts.abandoned?.get(vmid)?.isDiscarded,
-    isRecovered: facts.databaseLoss.includes(build),
-    previous: findPreviousDecision(facts.pending.get(vmid), fingerprint),
+    predatesDatabaseLoss: facts.databaseLoss.includes(build),
+    previousDecision: findPreviousDecision(facts.pending.get(vmid), fingerprint),
   };
 }
 
@@ -218,7 +218,7 @@ function fingerprintRemoval(
 function findPreviousDecision(
   pending: PendingRemoval | undefined,
   fingerprint: string,
-): RemovalCandidate['previous'] {
+): RemovalCandidate['previousDecision'] {
   if (pending?.approvedBasis === fingerprint) return 'APPROVED';
   if (pending?.basis !== fingerprint) return undefined;
   if (isCode(pending.reasonCode, 'MANY_BUILDS')) return 'MANY_BUILDS';
@@ -254,7 +254,7 @@ function listSuccessors(
           // A ready version is selected somewhere, perhaps only in the target cluster of a link.
           const isSelected = later.readySince !== null || !unselected.has(other.vmid);
           const candidate = { ...readProfile(other), ...toCandidateFacts(other.integrity), isSelected };
-          return !findStandInObstacle(candidate, profile, true);
+          return !findStandInBlocker(candidate, profile, true);
         });
       return isUsable ? { name: later.name, templates } : [];
     });

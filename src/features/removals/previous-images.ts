@@ -31,7 +31,7 @@ import {
   findKeptCopy,
   findReplacementVmid,
   hasLostOriginal,
-  isFailedAttempt,
+  isShortLived,
   listCountedImages,
   listCurrentTemplates,
   readFormerProfile,
@@ -63,17 +63,17 @@ export async function keepPreviousImages(
   { inputs, store, clock }: RemovalContext,
   input: PreviousImageInput,
 ): Promise<boolean> {
-  const hasReleased = await releaseRevokedImages(inputs, input);
-  if (input.vmids.length === 0) return hasReleased;
+  const hasExpiredAny = await expireRevokedImages(inputs, input);
+  if (input.vmids.length === 0) return hasExpiredAny;
   const { clusters } = await readEvaluation({ store, clock });
   const cluster = clusters.find(({ id }) => id === input.observation.clusterId);
-  if (!cluster) return hasReleased;
+  if (!cluster) return hasExpiredAny;
   const findFamily = await inputs.loadFamilyLookup(store.prisma, cluster.id);
-  return (await chooseImages({ ...input, findFamily, cluster })) || hasReleased;
+  return (await chooseImages({ ...input, findFamily, cluster })) || hasExpiredAny;
 }
 
 /** Expires the previous images whose build an administrator has revoked. An operator may not delete them. */
-async function releaseRevokedImages(
+async function expireRevokedImages(
   inputs: GateInputs,
   { store, observation: { clusterId, at } }: PreviousImageInput,
 ): Promise<boolean> {
@@ -130,13 +130,13 @@ async function describeImage(
   const replacementVmid = findReplacementVmid(replica, input.cluster, input.findFamily);
   const replacement = rows.find((row) => row.vmid === replacementVmid);
   // An orphan's replacement may be several versions later, so it does not date the image.
-  const followed = replica.state === 'OUTDATED' ? replacement : undefined;
-  const profile = readFormerProfile(replica, followed);
+  const directReplacement = replica.state === 'OUTDATED' ? replacement : undefined;
+  const profile = readFormerProfile(replica, directReplacement);
   const siblings = rows.filter((row) => hasLostOriginal(row) && getImageKey(row) === getImageKey(replica));
   const previous = listCountedImages(profile, rows, { now: at, findFamily: input.findFamily });
   const { currentSince, replacedAt } = dateImage({
     original: profile,
-    replacement: followed && readProfile(followed),
+    replacement: directReplacement && readProfile(directReplacement),
     orphanedAt: replica.orphanedAt?.getTime(),
     earlier: previous.map(readLostProfile),
     namesakes: await readNamesakes(input, profile),
@@ -185,14 +185,14 @@ async function choose(
     vmids.includes(vmid) && details?.marker ? { vmid, node, sourceVmid: details.marker.source } : [],
   );
   const { keep } = await partitionPlannedRemovals({ client, signal }, targets);
-  const lasting = keep.filter(
+  const undeletable = keep.filter(
     ({ reason }) => reason.code === 'HAS_LINKED_CLONES' || reason.code === 'PROTECTED',
   );
   const describe = ({ vmid, currentSince, replacedAt }: TemplateRow): ImageCopy => ({
     vmid,
     currentSince: Number(currentSince),
     replacedAt: Number(replacedAt),
-    mustStay: lasting.some((target) => target.vmid === vmid),
+    mustStay: undeletable.some((target) => target.vmid === vmid),
     bytes: measureDisks(observation, [vmid]),
   });
   const free = observation.storages.flatMap(({ available, total = 0, ...storage }) =>
@@ -203,9 +203,12 @@ async function choose(
   const sizes = observation.storages.flatMap(({ total, ...storage }) =>
     total ? [[getStorageKey(storage), total] as const] : [],
   );
-  const doubtful = await listDoubtfulCopies(input, replicas);
+  const possiblyModified = await listPossiblyModified(input, replicas);
   return choosePreviousImage(
-    replicas.map((row) => ({ ...describe({ ...row, ...times }), isDoubtful: doubtful.has(row.vmid) })),
+    replicas.map((row) => ({
+      ...describe({ ...row, ...times }),
+      mayBeModified: possiblyModified.has(row.vmid),
+    })),
     {
       previous: previous.map(describe),
       free: new Map(free),
@@ -218,16 +221,16 @@ async function choose(
 }
 
 /** Returns the VMIDs of the replicas that fail a recovery's checks for changes, or whose tasks cannot be read. */
-async function listDoubtfulCopies(
+async function listPossiblyModified(
   input: PreviousImageInput,
   replicas: readonly TemplateRow[],
 ): Promise<Set<number>> {
-  const doubtful = new Set(replicas.flatMap((row) => (isUnchangedCopy(row) ? [] : row.vmid)));
+  const possiblyModified = new Set(replicas.flatMap((row) => (isUnchangedCopy(row) ? [] : row.vmid)));
   for (const { vmid, node } of replicas) {
     const check = hasForeignTask(input, input.observation, { vmid, node: node ?? '' });
-    if ((await ignoreProxmoxError(check)) ?? true) doubtful.add(vmid);
+    if ((await ignoreProxmoxError(check)) ?? true) possiblyModified.add(vmid);
   }
-  return doubtful;
+  return possiblyModified;
 }
 
 /**
@@ -265,7 +268,7 @@ function storeChoice(
   const whereSibling = { id: { in: siblings.map(({ id }) => id) } };
   const whereDeleted = { clusterId, vmid: profile.vmid, state: 'MISSING' } as const;
   return store.transaction(async ({ template }) => {
-    if (replacement || !isFailedAttempt(times))
+    if (replacement || !isShortLived(times))
       await template.updateMany({
         where: replacement ? { id: replacement.id } : whereDeleted,
         data: { previousLostAt: choice ? null : now },
@@ -297,7 +300,7 @@ function storeChoice(
     // Siblings that linked clones or an outage have kept must not bring the image back.
     for (const { buildId, replacedAt } of dropped)
       await template.updateMany({ where: { clusterId, buildId, replacedAt }, data: { keptUntil: now } });
-    const deadlines = dropped.flatMap((row) => (isFailedAttempt(row) ? [] : Number(row.keptUntil)));
+    const deadlines = dropped.flatMap((row) => (isShortLived(row) ? [] : Number(row.keptUntil)));
     if (deadlines.length === 0) return;
     // A displaced image loses its row, so the other images of its name record the start of its retention period.
     await template.updateMany({

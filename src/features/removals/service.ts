@@ -11,10 +11,15 @@ import {
 import { JobError, StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { ApprovalRequest, DeferralCode, GateDecision, SelectedRemoval } from '../replication/index.ts';
+import type {
+  ApprovalRequest,
+  GateBlockerCode,
+  GateDecision,
+  SelectedRemoval,
+} from '../replication/index.ts';
 import { readCandidates, type RemovalContext } from './candidates.ts';
 import { assertNotLastCopy } from './last-copies.ts';
-import { findHolds, findRoutineRemovals } from './plan/gate.ts';
+import { findGateBlockers, findRoutineRemovals } from './plan/gate.ts';
 import { checkKeptCopy } from './previous-images.ts';
 
 /**
@@ -27,13 +32,13 @@ export async function gateRemovals(
   removals: readonly SelectedRemoval[],
 ): Promise<GateDecision> {
   const candidates = await readCandidates(context, clusterId, removals);
-  const holds = findHolds(candidates);
+  const blockers = findGateBlockers(candidates);
   const routine = findRoutineRemovals(candidates);
   const reasons = new Map(removals.map(({ vmid }) => [vmid, describeUnrecorded(vmid)]));
   const rows: Decision[] = [];
   for (const { vmid, node, cause, fingerprint, selection } of candidates) {
-    const hold = holds.get(vmid);
-    const reason = hold ?? selection.reason ?? (await findDependent(context, { clusterId, vmid, cause }));
+    const blocker = blockers.get(vmid);
+    const reason = blocker ?? selection.reason ?? (await findDependent(context, { clusterId, vmid, cause }));
     if (reason) reasons.set(vmid, reason);
     else reasons.delete(vmid);
     rows.push({
@@ -43,8 +48,8 @@ export async function gateRemovals(
       node,
       cause,
       basis: fingerprint,
-      passedGate: hold === undefined || routine.has(vmid),
-      needsApproval: hold?.needsApproval ?? false,
+      passedGate: blocker === undefined || routine.has(vmid),
+      needsApproval: blocker?.needsApproval ?? false,
       reasonCode: reason?.code ?? null,
       reason: reason?.message ?? null,
     });
@@ -52,7 +57,7 @@ export async function gateRemovals(
   return { reasons, save: (store) => saveDecisions(store, clusterId, rows) };
 }
 
-function describeUnrecorded(vmid: number): Reason<DeferralCode> {
+function describeUnrecorded(vmid: number): Reason<GateBlockerCode> {
   return {
     code: 'UNVERIFIED',
     message: `Template ${vmid} is kept because no cluster scan has recorded the template yet.`,
@@ -66,7 +71,7 @@ function describeUnrecorded(vmid: number): Reason<DeferralCode> {
 async function findDependent(
   { store: { prisma } }: RemovalContext,
   { cause, ...key }: Pick<PendingRemoval, 'clusterId' | 'vmid' | 'cause'>,
-): Promise<Reason<DeferralCode> | undefined> {
+): Promise<Reason<GateBlockerCode> | undefined> {
   if (cause !== 'RETIRED') return undefined;
   const linkCopy = await prisma.template.findFirst({
     where: { ...key, sourceClusterId: { not: null } },
@@ -120,7 +125,8 @@ export async function authorizeRemoval(
   const reason =
     candidates.length === 0
       ? describeUnrecorded(vmid)
-      : (findHolds(candidates).get(vmid) ?? (await findDependent(context, { clusterId, vmid, cause })));
+      : (findGateBlockers(candidates).get(vmid) ??
+        (await findDependent(context, { clusterId, vmid, cause })));
   if (reason?.code === 'PREVIOUS_IMAGE_PENDING') throw new StepFailure('replan', reason);
   if (reason) throw new StepFailure('leave', { code: 'STILL_WANTED', message: reason.message });
   await checkKeptCopy(context, { clusterId, vmid });

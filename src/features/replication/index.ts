@@ -26,7 +26,7 @@ export { explainRecoveryBlocker, findRecoveryBlocker } from './plan/recoverable.
 export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
-  DeferralCode,
+  GateBlockerCode,
   PendingOriginalRemoval,
   Plan,
   PlanInput,

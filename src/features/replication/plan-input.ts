@@ -61,7 +61,7 @@ export async function readVersionFacts(
   clusterId: string,
 ) {
   const evaluation = await readClusterEvaluation(context, clusterId);
-  const { originals = [], yieldedNames, firstScanAt } = evaluation ?? {};
+  const { originals = [], yieldingNodes, firstScanAt } = evaluation ?? {};
   const { retiredOrphans, abandoned, reservedNames, aliasHolders } = evaluation ?? withoutFamilies;
   return {
     retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
@@ -74,7 +74,7 @@ export async function readVersionFacts(
     retiredOrphans,
     abandoned,
     reservedNames,
-    yieldedNames,
+    yieldingNodes,
     firstScanAt,
     aliasHolders,
   };

@@ -196,13 +196,13 @@ async function checkBuild(engine: ReplicationRuntime, image: KeptImage): Promise
     original: { name },
     copy,
   } = image;
-  const obstacle = findRecoveryBlocker(image, await readEvaluation(engine));
-  if (obstacle === 'REVOKED')
-    throw refuseRecovery(name, explainRecoveryBlocker(obstacle, image), 'from').suggest(
+  const blocker = findRecoveryBlocker(image, await readEvaluation(engine));
+  if (blocker === 'REVOKED')
+    throw refuseRecovery(name, explainRecoveryBlocker(blocker, image), 'from').suggest(
       'template-hub family unrevoke',
     );
-  if (obstacle === 'NEEDS_ADOPTION')
-    throw refuseRecovery(name, explainRecoveryBlocker(obstacle, image)).suggest(
+  if (blocker === 'NEEDS_ADOPTION')
+    throw refuseRecovery(name, explainRecoveryBlocker(blocker, image)).suggest(
       `template-hub template adopt ${copy.vmid} --cluster ${copy.clusterId} --as-original`,
     );
 }

@@ -11,7 +11,7 @@ import {
 } from '../../guests/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import type { DeferredRemoval, RemovalDeferralCode, ReplicaRemoval } from './types.ts';
+import type { DeferredRemoval, RemovalBlockerCode, ReplicaRemoval } from './types.ts';
 
 export interface GuestToRemove {
   vmid: number;
@@ -23,7 +23,7 @@ export interface GuestToRemove {
 
 export interface PartitionedRemovals<Target> {
   remove: Target[];
-  keep: (Target & { reason: Reason<RemovalDeferralCode> })[];
+  keep: (Target & { reason: Reason<RemovalBlockerCode> })[];
 }
 
 /**
@@ -72,7 +72,7 @@ export function partitionPlannedRemovals<Target extends GuestToRemove & { node: 
 async function checkTarget(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
   { vmid, sourceVmid, original }: GuestToRemove,
-): Promise<'REMOVABLE' | 'GONE' | Reason<RemovalDeferralCode>> {
+): Promise<'REMOVABLE' | 'GONE' | Reason<RemovalBlockerCode>> {
   try {
     const guest = await inspectVmid(client, vmid, signal);
     if (guest.state === 'absent') return 'GONE';

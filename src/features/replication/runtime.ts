@@ -23,7 +23,7 @@ import type { Store } from '../../store/store.ts';
 import type { UpcomingWork, FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
 import type { TrackedWork } from './plan/run-start.ts';
 import type {
-  DeferralCode,
+  GateBlockerCode,
   PendingOriginalRemoval,
   Plan,
   PlanRequest,
@@ -61,7 +61,7 @@ export interface PlanningInputs {
   /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */
   listOriginalRemovals(
     clusterId: string,
-  ): Promise<readonly (PendingOriginalRemoval & { blocker?: Reason<DeferralCode> })[]>;
+  ): Promise<readonly (PendingOriginalRemoval & { blocker?: Reason<GateBlockerCode> })[]>;
   /** Decides which of the removals that a cluster's plan has selected must wait. */
   gateRemovals(clusterId: string, removals: readonly SelectedRemoval[]): Promise<GateDecision>;
   /** Chooses and stores a previous image for each image whose replicas wait for that. Returns whether it stored any. */
@@ -79,7 +79,7 @@ export interface PreviousImageInput extends Pick<PlannerContext, 'store' | 'clie
 
 export interface GateDecision {
   /** The reasons to keep templates, by VMID. */
-  readonly reasons: ReadonlyMap<number, Reason<DeferralCode>>;
+  readonly reasons: ReadonlyMap<number, Reason<GateBlockerCode>>;
   /** Stores the decision as the cluster's list of pending removals. */
   save(store: Store): Promise<void>;
 }

@@ -5,7 +5,7 @@ import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { ClusterScanned, GuestKind, RunRow, RunTrigger } from '../../jobs/index.ts';
 import type { EffectivePolicy, PlacementStatus } from '../placements/index.ts';
-import type { DeferralCode, PlannedRemoval, PlanRequest } from './plan/types.ts';
+import type { GateBlockerCode, PlannedRemoval, PlanRequest } from './plan/types.ts';
 
 /** A replication request. Without filters, it covers all templates and nodes that the policies select. */
 export interface ReplicationRequest extends PlanRequest {
@@ -78,7 +78,7 @@ export interface ApprovalRequest {
 
 /** A removal that is currently blocked. */
 export interface DeferredRemoval extends ReplicaRemoval {
-  reasonCode: RemovalDeferralCode;
+  reasonCode: RemovalBlockerCode;
   reason: string;
 }
 
@@ -226,9 +226,9 @@ export interface Replicator {
 }
 
 /** The reason a removal is deferred. */
-export type RemovalDeferralCode =
+export type RemovalBlockerCode =
   | OriginalBlockerCode
-  | DeferralCode
+  | GateBlockerCode
   | 'NODE_UNREACHABLE'
   | 'BEING_CLONED'
   | 'CHECK_FAILED';

@@ -63,10 +63,10 @@ const temporaryCodes: ReadonlySet<ProblemCode> = new Set([offline.code, 'NODE_IN
 export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: ClusterEvaluation): Problem[] {
   const states = new Map(nodes.map(({ name, state }) => [name, state]));
   const behind = aliasPlacements
-    .filter(({ wanted, isCurrent, obstacle }) => (wanted ? !isCurrent : obstacle?.code === 'NO_CHANNEL'))
+    .filter(({ wanted, isCurrent, blocker }) => (wanted ? !isCurrent : blocker?.code === 'NO_CHANNEL'))
     .flatMap((placement) => {
       const state = states.get(placement.node);
-      if (state === 'OFFLINE' && placement.holder) return { ...placement, obstacle: offline };
+      if (state === 'OFFLINE' && placement.holder) return { ...placement, blocker: offline };
       return state === 'ONLINE' ? placement : [];
     });
   const groups = Map.groupBy(
@@ -77,8 +77,8 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
     const [first] = group;
     if (!first) return [];
     const { family, channel, name, wanted, holder } = first;
-    const waitsFor = group.flatMap(({ node, obstacle }) =>
-      obstacle && !temporaryCodes.has(obstacle.code) ? { ...obstacle, node } : [],
+    const waitsFor = group.flatMap(({ node, blocker }) =>
+      blocker && !temporaryCodes.has(blocker.code) ? { ...blocker, node } : [],
     );
     const isBlocked = waitsFor.length > 0;
     return createProblem(

@@ -65,12 +65,12 @@ export async function readSourceHealth(
 /** Reports each family whose builds are on hold or failed, or whose image is stale. */
 const readSourceProblems: ProblemSource = async (store, clusterIds, clock) =>
   (await readSourceHealth(store, clusterIds, clock)).flatMap((source) => [
-    ...describeHold(source),
+    ...describeUnconfirmedBuild(source),
     ...describeFailure(source),
     ...describeStaleness(source),
   ]);
 
-function describeHold({ family, clusterId, unconfirmedVersion }: SourceHealth): Problem[] {
+function describeUnconfirmedBuild({ family, clusterId, unconfirmedVersion }: SourceHealth): Problem[] {
   if (unconfirmedVersion === undefined) return [];
   const problem = createProblem(
     { clusterId },

@@ -3,7 +3,7 @@ import type { ChannelMove } from '../../../prisma/generated/sqlite/client.ts';
 import { findPreviousVersion } from '../../domain/channel-history.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { cliStep, createRemedy, mutationStep } from '../../domain/remedy.ts';
-import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import { findUnusableReason } from '../../inventory/cloneable.ts';
 import { latestChannel } from '../families/index.ts';
 import {
   listExpectingNodes,
@@ -163,7 +163,7 @@ function findOutages(version: Version | undefined, facts: ChannelFacts, index: I
       (gap) => gap.clusterId === clusterId && gap.versionId === version.id,
     );
     if (local.length === 0 && !hasLost && !isAwaited) return [];
-    const carriers = local.filter((row) => !findCloneRefusal({ ...row, isRevoked, isCarrier: true }));
+    const carriers = local.filter((row) => !findUnusableReason({ ...row, isRevoked, allowOutdated: true }));
     const expecting = listExpectingNodes(cluster, version.id);
     const failing = nodes
       .filter(({ name, state }) => state === 'ONLINE' && expecting.includes(name))
@@ -188,13 +188,13 @@ function findFailures({ id, originals, updating }: ClusterEvaluation, version: V
           vmid,
           required,
           cloneable,
-          cloneObstacle,
+          cloneBlocker,
           missingReplica,
           isImminent,
           templateId,
         }) => {
           // Like an offline node, these outages have a problem of their own.
-          if (cloneObstacle?.code === 'NO_QUORUM' || cloneObstacle?.code === 'STORAGE_INACTIVE') return [];
+          if (cloneBlocker?.code === 'NO_QUORUM' || cloneBlocker?.code === 'STORAGE_INACTIVE') return [];
           const isAvailable = nodeState === 'ONLINE' && missingReplica?.reasonCode !== 'NODE_IN_MAINTENANCE';
           if (cloneable || !required || !isAvailable || isImminent || status === 'UNKNOWN') return [];
           if (updating.has(templateId ?? 0)) return [];

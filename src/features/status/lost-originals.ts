@@ -10,7 +10,7 @@ import {
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { readLostName, readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns } from '../../inventory/lineage/profile.ts';
-import { findStandInObstacle, type StandInObstacle } from '../../inventory/lineage/successors.ts';
+import { findStandInBlocker, type StandInBlocker } from '../../inventory/lineage/successors.ts';
 import { isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { isInWaitingPeriod, waitingPeriodMs } from '../../inventory/waiting-period.ts';
@@ -72,7 +72,7 @@ interface LostBuild {
 /** An original that has the name of a lost one, but has not taken its place. */
 interface FailedSuccessor {
   /** Undefined if it could stand in, but is an earlier template or another version. */
-  readonly obstacle: StandInObstacle | undefined;
+  readonly blocker: StandInBlocker | undefined;
   readonly isIntact: boolean;
   readonly explanation: string;
 }
@@ -236,7 +236,7 @@ function suggestRemedies(build: LostBuild, facts: Facts): Suggestion {
     };
   }
   // An attempt to rebuild the template shows that it is still wanted.
-  if (rebuildObstacles.has(failedSuccessor?.obstacle)) return { remedies: [wayBack] };
+  if (rebuildBlockers.has(failedSuccessor?.blocker)) return { remedies: [wayBack] };
   return { remedies: [wayBack, remove] };
 }
 
@@ -268,15 +268,15 @@ function findCurrentNamesake({ clusterId, vmid }: Orphan, { clusters }: Evaluati
   return current && isAvailable(current) ? current.row : undefined;
 }
 
-/** The obstacles that a failed or unfinished rebuild can have. */
-const rebuildObstacles: ReadonlySet<StandInObstacle | undefined> = new Set([
+/** The blockers that a failed or unfinished rebuild can have. */
+const rebuildBlockers: ReadonlySet<StandInBlocker | undefined> = new Set([
   'NO_DATA_DISK',
   'DISK_MISSING',
   'UNTRUSTED',
   'NOT_SELECTED',
 ] as const);
 
-const obstacleReasons: Record<StandInObstacle, string> = {
+const blockerReasons: Record<StandInBlocker, string> = {
   OTHER_NAME: 'it copies a template with another name',
   OTHER_GUEST_TYPE: 'one is a VM and the other a container',
   NO_DATA_DISK: 'it has no data disk',
@@ -297,10 +297,10 @@ function describeFailedSuccessor(
   const original = findFailedSuccessor({ name: lost.name, family }, cluster?.originals ?? []);
   if (!cluster || !original) return undefined;
   const areVersions = original.versionId !== null && orphan.versionId !== null;
-  const obstacle = findStandInObstacle(toCandidate(original, cluster.policy), lost, areVersions);
-  const reason = obstacle ? obstacleReasons[obstacle] : 'it is an earlier template or another version';
+  const blocker = findStandInBlocker(toCandidate(original, cluster.policy), lost, areVersions);
+  const reason = blocker ? blockerReasons[blocker] : 'it is an earlier template or another version';
   return {
-    obstacle,
+    blocker,
     isIntact: original.integrity === 'VERIFIED',
     explanation: `${formatGuest(original)} does not replace it, because ${reason}`,
   };

@@ -166,7 +166,7 @@ const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
 };
 
 /** Reasons for deferring a removal that are part of routine retention. A missing successor has its own problem. */
-const routineDeferrals: ReadonlySet<ProblemCode> = new Set([
+const routineBlockers: ReadonlySet<ProblemCode> = new Set([
   'IN_GRACE_PERIOD',
   'BEING_COPIED',
   'SUCCESSOR_NOT_READY',
@@ -186,7 +186,7 @@ const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
     const statement = `${formatGuest(guest)} has not been removed yet`;
     const message = `${statement}: ${reason ?? code}`;
     const common = { code, subject: 'removals', summary: addCause(statement, { code }), message };
-    return routineDeferrals.has(code)
+    return routineBlockers.has(code)
       ? createProblem(guest, { ...common, kind: 'PENDING', title: 'Removal pending' })
       : createProblem(guest, {
           ...common,

@@ -12,7 +12,7 @@ import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import {
   describeFailure,
   findFailure,
-  findObstacle,
+  findPlacementBlocker,
   isDerivable,
   listLinkGaps,
   type Blocker,
@@ -28,7 +28,7 @@ import { identifyCause, isCauseOf, markDestructive } from './causes.ts';
 import { addCause, requireFix } from './explanations.ts';
 import { planNextAttempt } from './failures.ts';
 import { describeInUse } from './in-use.ts';
-import { addSentence, advise, onItsWay, type Topic } from './problem.ts';
+import { addSentence, advise, updatePending, type Topic } from './problem.ts';
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
@@ -51,7 +51,9 @@ export function listCopyProblems({
           if (!described) return [];
           const problem = addBlockedTemplate(described, original);
           const isBlocked = ({ placements }: EvaluatedOriginal) =>
-            placements.some((item) => item.node === placement.node && !item.isUsable && findObstacle(item));
+            placements.some(
+              (item) => item.node === placement.node && !item.isUsable && findPlacementBlocker(item),
+            );
           return isReplaced(original, originals, isBlocked) ? excuse(problem) : problem;
         })
         .map((problem) =>
@@ -230,9 +232,9 @@ function describeCopy(
     },
   );
   // The replicas of a link copy are replaced just after it.
-  const isOnItsWay = placement.isImminent || updating.has(original.id);
-  if (!failure && status === 'OUTDATED' && isOnItsWay)
-    return { ...described, ...onItsWay, message: addSentence(message, placement.reason ?? undefined) };
+  const isUpdatePending = placement.isImminent || updating.has(original.id);
+  if (!failure && status === 'OUTDATED' && isUpdatePending)
+    return { ...described, ...updatePending, message: addSentence(message, placement.reason ?? undefined) };
   if (!failure) return described;
   if (exclusion && failure.kind === 'REPLICA')
     return { ...described, message: addSentence(message, 'It is tried again only on request') };

@@ -50,4 +50,4 @@ export function advise(
 }
 
 /** Turns the problem of an outdated copy into a note, because the server is about to repair it. */
-export const onItsWay = { severity: 'INFO', title: 'Copy being updated', remedies: [] } as const;
+export const updatePending = { severity: 'INFO', title: 'Copy being updated', remedies: [] } as const;

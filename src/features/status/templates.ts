@@ -3,7 +3,7 @@
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { cliStep, createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
-import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import { findUnusableReason } from '../../inventory/cloneable.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -25,7 +25,7 @@ import { readLostOriginals } from './lost-originals.ts';
 import { readStorageSuggestions } from './lost-storages.ts';
 import { readMergedOriginals } from './merged-originals.ts';
 import { readUnkeptImages, readUnrecoverableImages } from './previous-images.ts';
-import { addSentence, formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
+import { addSentence, formatGuest, updatePending, type ProblemSource, type Topic } from './problem.ts';
 import { readImagesOf, suggestReplacement } from './recoveries.ts';
 import { readSharedNames } from './shared-names.ts';
 import {
@@ -108,7 +108,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       // All copies drift when their original changes.
       discriminator: (code === 'OUTDATED' ? guest.sourceVmid : null) ?? guest.vmid,
       ...suggestion,
-      ...(cluster?.updating.has(guest.id) && onItsWay),
+      ...(cluster?.updating.has(guest.id) && updatePending),
     });
   });
 };
@@ -180,7 +180,7 @@ function suggestForUnverified(
     : [asOriginal];
   // The copies of a build share a creation time.
   const isSpare = others.some(
-    (row) => row.builtAt && row.builtAt.getTime() === builtAt?.getTime() && !findCloneRefusal(row),
+    (row) => row.builtAt && row.builtAt.getTime() === builtAt?.getTime() && !findUnusableReason(row),
   );
   const choices = isNameTaken ? [inspection, ...adoptions] : adoptions;
   if (integrityCode !== 'RESTORED' || !isSpare) return [...choices, deletion];

@@ -40,7 +40,7 @@ export function isAcknowledged(problem: Problem, record: ProblemRecord, now: num
 
 /**
  * Returns whether a problem is part of an incident that another problem reports, and so needs no message of its own:
- * either all its nodes are down, or each obstacle that it waits for is an error or warning that needs action.
+ * either all its nodes are down, or each blocker that it waits for is an error or warning that needs action.
  */
 export function isConsequence(
   { clusterId, subject, kind, nodes, waitsFor = [] }: Problem,

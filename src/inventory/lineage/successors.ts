@@ -1,7 +1,7 @@
 /**
  * Decides whether one template may take the place of another. A name is no proof, because another tenant's template,
  * the result of a failed script and an old backup have the right name too. Rebuilds, links, `sameName: merge`, surplus
- * replicas and families therefore ask two questions: `findStandInObstacle` and `isNewer`. Everything here is pure.
+ * replicas and families therefore ask two questions: `findStandInBlocker` and `isNewer`. Everything here is pure.
  *
  * | The template                                  | Effect on the other one's copies                             |
  * | --------------------------------------------- | ------------------------------------------------------------ |
@@ -36,7 +36,7 @@ export interface StandInCandidate extends TemplateProfile {
   readonly hasMissingDisk: boolean;
 }
 
-export type StandInObstacle =
+export type StandInBlocker =
   | 'OTHER_NAME'
   | 'OTHER_GUEST_TYPE'
   | 'NO_DATA_DISK'
@@ -50,11 +50,11 @@ export type StandInObstacle =
  *
  * @param isSameFamily - Whether both are versions of one family (see `shareFamily`).
  */
-export function findStandInObstacle(
+export function findStandInBlocker(
   candidate: StandInCandidate,
   other: TemplateProfile,
   isSameFamily: boolean,
-): StandInObstacle | undefined {
+): StandInBlocker | undefined {
   if (!isSameFamily && candidate.name !== other.name) return 'OTHER_NAME';
   if (candidate.kind !== other.kind) return 'OTHER_GUEST_TYPE';
   if (other.dataDisks > 0 && candidate.dataDisks === 0) return 'NO_DATA_DISK';
@@ -143,7 +143,7 @@ export function findAnyRebuild<Item extends StandInCandidate>(
     .filter(
       (item) => hasSameVmid(item, lost) || (item.name === lost.name && compareDiscovery(item, lost) > 0),
     )
-    .filter((item) => !findStandInObstacle(item, lost, shareFamily(item, lost, findFamily)))
+    .filter((item) => !findStandInBlocker(item, lost, shareFamily(item, lost, findFamily)))
     .toSorted(
       (a, b) =>
         Number(hasSameVmid(a, lost)) - Number(hasSameVmid(b, lost)) ||

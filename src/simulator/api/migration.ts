@@ -59,7 +59,7 @@ export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest
   return map;
 }
 
-/** Handles `GET …/qemu/{vmid}/migrate`, which checks the configuration for obstacles to migration. */
+/** Handles `GET …/qemu/{vmid}/migrate`, which checks the configuration for blockers to migration. */
 export function precheckMigration({ cluster, node, parameters }: ApiCall): object {
   cluster.requireQuorum(node);
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });

@@ -46,7 +46,7 @@ test.each(['local-lvm', 'local-zfs'] as const)(
     expect(await apply(service.rollback(request))).toEqual([9000, 9001]);
     const { instance } = await lookUpTemplate(
       { store, channels: familyChannels, now: clock.now() },
-      { ...request, node: 'pve1' },
+      { name: request.family, channel: request.channel, node: 'pve1' },
     );
     expect(instance?.vmid).toBe(9000);
 

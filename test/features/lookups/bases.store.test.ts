@@ -189,7 +189,7 @@ test('a name of several classes is ambiguous, except for teachers, who see only 
   const resolve = (ownerId: string) =>
     lookUpTemplate(
       { store: scope(ownerId), channels: familyChannels, now: 0 },
-      { family: 'base', channel: 'latest', node: 'pve1' },
+      { name: 'base', channel: 'latest', node: 'pve1' },
     );
   expect(await resolve('teacher2')).toMatchObject({ instance: { vmid: 102 } });
   expect(await resolve('teacher3')).toMatchObject({ reasonCode: 'FAMILY_NOT_FOUND' });

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { isRenameOverdue, readTagState } from '../../../src/features/names/drift.ts';
+import { isRenameOverdue, readSyncState } from '../../../src/features/names/drift.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 
@@ -43,7 +43,7 @@ afterAll(() => close());
 test('channel tags are assigned only to originals and their up-to-date replicas', async () => {
   const stable = ['channel-stable'];
   const tags = { family: 'ubuntu', own: stable, byVersion: new Map([[versionId, stable]]) };
-  const { guests, gone } = await readTagState(store.prisma, 'lab', (id) =>
+  const { guests, gone } = await readSyncState(store.prisma, 'lab', (id) =>
     id === versionId ? tags : undefined,
   );
   const seen = guests.map(({ row, channels, originalTags, last }) => [

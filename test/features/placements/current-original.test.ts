@@ -21,16 +21,16 @@ const base: Namesake = {
   isSelected: true,
   hasMissingDisk: false,
   hasReplicas: false,
-  bearsName: false,
+  holdsName: false,
   hasYielded: false,
 };
 
-const named = { hasReplicas: true, bearsName: true };
+const named = { hasReplicas: true, holdsName: true };
 const yielded = { hasReplicas: true, hasYielded: true };
 const beside = { discoveredAt: hour };
 const soon = { node: 'pve2', discoveredAt: 12 * hour };
 const later = { node: 'pve2', discoveredAt: 24 * hour };
-const deleted = { ...later, bearsName: true, missing: 'WAITING' } as const;
+const deleted = { ...later, holdsName: true, missing: 'WAITING' } as const;
 const tenant = { pool: 'tenant' };
 
 const first: Standing[] = ['CURRENT', 'DISPLACED'];
@@ -68,7 +68,7 @@ test.each<[string, Partial<Namesake>[], Standing[]]>([
   ['a stand-in with replicas follows a missing original at once', [yielded, deleted], first],
   ['any other waits', [{}, deleted], second],
   ['also if no node has a replica', [{}, { ...later, missing: 'WAITING' }], second],
-  ['until the waiting period ends', [{}, { ...deleted, missing: 'GIVEN_UP' }], first],
+  ['until the waiting period ends', [{}, { ...deleted, missing: 'TIMED_OUT' }], first],
   [
     'a rebuild comes first',
     [yielded, deleted, { discoveredAt: 25 * hour, history: 'UNKNOWN' }],
@@ -78,7 +78,7 @@ test.each<[string, Partial<Namesake>[], Standing[]]>([
   [
     'not even after the loss of the original and its record',
     [
-      { ...deleted, missing: 'GIVEN_UP', isEstimate: true },
+      { ...deleted, missing: 'TIMED_OUT', isEstimate: true },
       { ...yielded, ...tenant },
     ],
     ['CURRENT', 'OTHER_POOL'],

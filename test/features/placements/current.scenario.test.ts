@@ -172,7 +172,7 @@ async function readViews(world: World) {
   for (const { name: node } of cluster?.nodes.filter(({ state }) => state === 'ONLINE') ?? []) {
     const { instance } = await lookUpTemplate(
       { store, channels: familyChannels, now: clock.now() },
-      { family: 'deb', channel: 'stable', node },
+      { name: 'deb', channel: 'stable', node },
     );
     views.push({
       found: world.templates.find(({ id }) => id === instance?.id),

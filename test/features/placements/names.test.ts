@@ -164,7 +164,7 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
 ])('%s', (_title, changes, expected, isReplicating = false) => {
   const guests = changes.map((change, index) => ({ ...replica, vmid: 100 + index, ...change }));
   const aliases = new Set(guests.flatMap((guest) => guest.aliases));
-  const context = { reserved: aliases, followed: aliases, isShared: () => false, isReplicating };
+  const context = { reserved: aliases, activeAliases: aliases, isShared: () => false, isReplicating };
   const names = computeNames(guests, context);
   expect(guests.map(({ vmid }) => names.get(vmid)).map((name) => name && toProxmoxName(name))).toEqual(
     expected,

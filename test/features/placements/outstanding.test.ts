@@ -23,8 +23,8 @@ test.each<[Blocker['kind'][], number, boolean]>([
   [['BLOCKED'], 5, true],
   [['BLOCKED', 'PENDING'], 5, true],
 ])('work with the findings %j is held back %i minutes after its failure: %s', (kinds, minutes, expected) => {
-  const findings = kinds.map((kind) => ({ kind }));
+  const planBlockers = kinds.map((kind) => ({ kind }));
   const now = minutes * 60_000;
-  const { isPossible, retryAt = now } = assessWork(findings, failure, now);
+  const { isPossible, retryAt = now } = assessWork(planBlockers, failure, now);
   expect(!isPossible || retryAt > now).toBe(expected);
 });

@@ -93,7 +93,7 @@ test("a replica stays orphaned if an unrelated replica reuses its original's VMI
   expect(await listReplicas(lab)).toEqual(['debian-1-replica ORPHANED', 'rocky-9-replica PRESENT']);
   const { instances } = await readResolutionFacts(
     { store: lab.store, channels: familyChannels, now: lab.clock.now() },
-    { family: 'rocky', channel: 'latest' },
+    { name: 'rocky', channel: 'latest' },
   );
   expect(instances.filter(({ node }) => node === 'pve2')).toMatchObject([{ name: 'rocky-9-replica' }]);
 });

@@ -49,8 +49,12 @@ const change = (vmid: number, data: Parameters<Store['prisma']['template']['upda
 const retire = (name: string) =>
   store.prisma.familyVersion.updateMany({ where: { name }, data: { retiredAt: new Date(0) } });
 const resolves = async (node: string) =>
-  (await lookUpTemplate({ store, channels: familyChannels, now: clock.now() }, { ...stable, node }))
-    .instance !== null;
+  (
+    await lookUpTemplate(
+      { store, channels: familyChannels, now: clock.now() },
+      { name: 'deb', channel: 'stable', node },
+    )
+  ).instance !== null;
 const listErrors = async () =>
   (await listProblems(store, clock)).filter(({ severity }) => severity === 'ERROR').map(withFirstRemedy);
 const readClusters = async () => (await readEvaluation({ store, clock })).clusters;

@@ -101,7 +101,7 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
   const [day, setDay] = useState('');
   const { href, label } = locateProblem(problem);
   const canAct = canActAs('OPERATOR');
-  // Repeating a blocked copy helps only once someone has removed the obstacle.
+  // Repeating a blocked copy helps only once someone has removed the blocker.
   const preferred = isBlockedCopy(problem) ? undefined : remedies[0];
   // Without a time, the date would be read as UTC.
   const acknowledge = () =>

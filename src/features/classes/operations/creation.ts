@@ -123,7 +123,7 @@ async function resolveSource(
     });
   const [family = '', channel = ''] = source.split('@');
   // The class keeps this VMID, so an outage must not turn a replica into its source.
-  const request = { family, channel, clusterId, ignoreObstacles: true };
+  const request = { name: family, channel, clusterId, ignoreOutages: true };
   const { instance, reasonCode } = await lookUpTemplate({ store, channels, now: clock.now() }, request);
   if (instance) return instance.vmid;
   // The lookup's own message is not used, because it can describe clusters that the caller may not access.

@@ -164,7 +164,7 @@ export async function planMachines(
     plan = planDeployment(facts, { students: teacherOnly ? 0 : students, removed, teacher: teacherMachine });
   } catch (error) {
     if (!(error instanceof ClassError)) throw error;
-    // Missing privileges are reported too, so that one attempt shows both obstacles.
+    // Missing privileges are reported too, so that one attempt shows both blockers.
     const create = [{ number: 1 }, ...facts.roster].map(
       ({ number }) => ({ number, role: 'STUDENT' }) as const,
     );

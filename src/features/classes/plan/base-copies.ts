@@ -43,7 +43,7 @@ export function planBaseCopies(classFacts: ClassFacts, request: BaseCopyRequest)
   const gaps = listAllowedNodes(facts).filter(
     (node) => !request.holders.some((holder) => isWithinReach(holder, node, request.availability)),
   );
-  const skipped = gaps.flatMap((node) => findObstacle(facts, capabilities, node) ?? []);
+  const skipped = gaps.flatMap((node) => findBaseCopyBlocker(facts, capabilities, node) ?? []);
   const targets = gaps.filter((gap) => !skipped.some(({ node }) => node === gap));
   const create = planCopies(facts, capabilities, targets);
   assertCloneable(facts, create);
@@ -54,7 +54,7 @@ export function planBaseCopies(classFacts: ClassFacts, request: BaseCopyRequest)
   return { ...describeCopies(facts, capabilities), create, remove, attempt: [], keep, warnings, skipped };
 }
 
-function findObstacle(
+function findBaseCopyBlocker(
   facts: ClassFacts,
   capabilities: StorageCapabilities,
   node: string,

@@ -110,10 +110,10 @@ export function planCopy(source: SourceFacts, capabilities: StorageCapabilities,
   const localReplica = source.replicas.find((replica) => replica.node === node);
   if (localReplica !== undefined && source.node !== node)
     return { transfer: 'SAME_NODE', copy: localReplica };
-  if (source.obstacle)
+  if (source.blocker)
     throw new ClassError(
       'COPY_NOT_POSSIBLE',
-      `Template ${source.vmid} cannot be cloned. ${source.obstacle.message}.`,
+      `Template ${source.vmid} cannot be cloned. ${source.blocker.message}.`,
     );
   if (source.node === node) return { transfer: 'SAME_NODE', copy: source.substitute };
   return { transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE', copy: source.substitute };

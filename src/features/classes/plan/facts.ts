@@ -1,5 +1,5 @@
 import type { InheritedContent, SpacePolicy } from '../../../guests/index.ts';
-import type { CloneObstacle } from '../../../inventory/cloneable.ts';
+import type { CloneBlocker } from '../../../inventory/cloneable.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { ObservedNodeState, ObservedStorage } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
@@ -68,7 +68,7 @@ export interface SourceFacts extends SourceTemplate {
    */
   substitute?: SourceTemplate;
   /** Why the original cannot be cloned at present, if it has no substitute. Existing bases can still be used. */
-  obstacle?: CloneObstacle;
+  blocker?: CloneBlocker;
   /**
    * Set if the content is the class's own. `substitute` is then the teacher VM (NEW) or a published base
    * (EXISTING), `replicas` are the published bases, and only `vmid` refers to the original.

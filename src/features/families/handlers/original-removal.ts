@@ -15,7 +15,7 @@ import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';
 import { readClusterEvaluation } from '../../placements/index.ts';
-import type { DeferralCode, PendingOriginalRemoval, PlanInput } from '../../replication/index.ts';
+import type { GateBlockerCode, PendingOriginalRemoval, PlanInput } from '../../replication/index.ts';
 import { computeRemovalDate } from '../plan/retention.ts';
 import { reconcileFamilies } from '../reconciler.ts';
 import { lockFamilies } from '../repository.ts';
@@ -140,7 +140,7 @@ export async function listOriginalRemovals(
 function findGracePeriodBlocker(
   { vmid, family, version, removeAfter }: PendingOriginalRemoval,
   now: number,
-): Reason<DeferralCode> | undefined {
+): Reason<GateBlockerCode> | undefined {
   if (removeAfter.getTime() <= now) return undefined;
   const day = removeAfter.toISOString().slice(0, 10);
   const message = `Original template ${vmid} will be removed on ${day} because family ${family} has retired version ${version}. To keep the template, point a channel to ${version}, after undoing any revocation.`;

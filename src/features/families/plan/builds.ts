@@ -58,7 +58,7 @@ export function assignBuilds<T extends BuildOriginal>(input: BuildInput<T>): Ver
     if (version === undefined) return { family, version, members: claims, builds: noBuilds, conflicts: [] };
     const stored = byName.get(key);
     const facts = collectFacts(stored, input.replacing);
-    const judged = judgeCandidates(listCandidates(claims, stored, input.findObstacle), facts);
+    const judged = judgeCandidates(listCandidates(claims, stored, input.checkStandIn), facts);
     return {
       family,
       version,
@@ -104,7 +104,7 @@ interface ClaimingBuild<T extends BuildOriginal = BuildOriginal> {
 function listCandidates<T extends BuildOriginal>(
   all: readonly BuildClaim<T>[],
   stored: KnownVersion | undefined,
-  findObstacle: StandInCheck | undefined,
+  checkStandIn: StandInCheck | undefined,
 ): ClaimingBuild<T>[] {
   return [...Map.groupBy(all, ({ original }) => getBuildKey(original)).values()].flatMap((claims) => {
     const templates = claims.map(({ original }) => original);
@@ -115,7 +115,7 @@ function listCandidates<T extends BuildOriginal>(
       templates.flatMap((item) => [item.clusterId, item.sourceClusterId ?? item.clusterId]),
     );
     const isAccepted = stored !== undefined && hasAccepted(stored, template);
-    const canStandIn = !findObstacle?.([getBuildKey(template)], stored?.accepted);
+    const canStandIn = !checkStandIn?.([getBuildKey(template)], stored?.accepted);
     return { claims, hasOriginal: original !== undefined, template, clusters, isAccepted, canStandIn };
   });
 }

@@ -70,7 +70,7 @@ export interface BuildInput<T> {
   /** The ID of a promoted version that may accept a new build in place of a build whose original is gone. */
   readonly replacing?: number;
   /** If omitted, every build can stand in for every other. */
-  readonly findObstacle?: StandInCheck;
+  readonly checkStandIn?: StandInCheck;
 }
 
 /** Lists the stored versions. Pinned versions come last, so that they take precedence when indexed. */

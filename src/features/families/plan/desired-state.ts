@@ -1,6 +1,6 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
-import { findCloneRefusal } from '../../../inventory/cloneable.ts';
-import type { StandInObstacle } from '../../../inventory/lineage/successors.ts';
+import { findUnusableReason } from '../../../inventory/cloneable.ts';
+import type { StandInBlocker } from '../../../inventory/lineage/successors.ts';
 import {
   findEarliest,
   getBuildKey,
@@ -41,7 +41,7 @@ export interface DesiredFamily {
 export interface Coverage {
   /** Decides the readiness of the version that consists of the originals with these template IDs. */
   readonly findReadiness: (templateIds: readonly number[]) => Readiness;
-  readonly findObstacle?: StandInCheck;
+  readonly checkStandIn?: StandInCheck;
   /** IDs of the link copies whose version no longer exists in the link's source cluster. */
   readonly orphaned: ReadonlySet<number>;
   /** IDs of the versions that a node serves under an alias, with no successor there, or that may have been promoted. */
@@ -75,7 +75,7 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
       const memberGaps = ids.flatMap((id) => byTemplate.get(id) ?? []);
       return isChecked ? computeReadiness(members, memberGaps) : 'UNKNOWN';
     },
-    findObstacle: createStandInCheck(evaluation),
+    checkStandIn: createStandInCheck(evaluation),
     orphaned: new Set(gaps.flatMap(({ kind, templateId }) => (kind === 'ORPHANED' ? templateId : []))),
     served: new Set([
       ...aliases.flatMap(({ holder, isCurrent, hasSuccessor }) =>
@@ -89,7 +89,7 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
       evaluation.clusters
         .flatMap(({ orphans, carriers }) => [...orphans, ...carriers])
         .filter((row) => getTemplateRole(row) !== 'class-base')
-        .filter((row) => !findCloneRefusal({ ...row, isCarrier: true }))
+        .filter((row) => !findUnusableReason({ ...row, allowOutdated: true }))
         .map(getBuildKey),
     ).intersection(evaluation.built),
   };
@@ -119,8 +119,8 @@ const maxWarnings = 20;
 export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyInput): DesiredFamily {
   const { decisions, coverage, orphanedBuilds, now } = input;
   const { spec, channels } = family;
-  const obstacles = findObstacles(family, input);
-  const versions = listVersions(family, input, obstacles);
+  const standInBlockers = findVersionStandInBlockers(family, input);
+  const versions = listVersions(family, input, standInBlockers);
   const orphaned = listOrphanedVersions(input);
   const latest = computeLatest(family, input, { versions, orphaned });
   const pinned = channels.flatMap(({ name }) =>
@@ -139,7 +139,7 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
     versions,
     pointedTo: new Set([...pointedTo, ...served.map(({ name }) => name)]),
     orphaned,
-    obstacles,
+    standInBlockers,
     deleted,
     now,
   });
@@ -161,7 +161,7 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
       ...warn('order', listRetirementWarnings({ family: spec, versions, now }, members, retired)),
       ...members.flatMap((member) => {
         const { clusterId, vmid } = member.original;
-        return warn(`${clusterId}/${vmid}`, listMemberWarnings(member, spec, obstacles));
+        return warn(`${clusterId}/${vmid}`, listMemberWarnings(member, spec, standInBlockers));
       }),
     ].slice(0, maxWarnings),
   };
@@ -211,10 +211,10 @@ function warn(about: string, messages: readonly string[]): FamilyWarning[] {
  * Finds the versions that cannot stand in for the one in use: `latest`, or else the oldest that is kept in replicas.
  * They are not ready, so they neither become `latest` nor displace an intact version.
  */
-function findObstacles(
+function findVersionStandInBlockers(
   family: StoredFamily,
   { decisions, coverage, orphanedBuilds, now }: DesiredFamilyInput,
-): Map<string, StandInObstacle> {
+): Map<string, StandInBlocker> {
   const latest = findChannelVersion(family, latestChannel);
   const inUse = family.versions
     .filter((version) => version.retiredAt === null && !isRevoked(version, now))
@@ -226,19 +226,19 @@ function findObstacles(
     .flatMap((version) =>
       parseVersionBuilds(version).accepted.filter((id) => version === latest || orphanedBuilds?.has(id)),
     );
-  const obstacles = new Map<string, StandInObstacle>();
+  const standInBlockers = new Map<string, StandInBlocker>();
   for (const { version, members } of decisions) {
     const builds = members.map(({ original }) => getBuildKey(original));
-    const obstacle = coverage.findObstacle?.(builds, inUse);
-    if (version !== undefined && obstacle) obstacles.set(version, obstacle);
+    const blocker = coverage.checkStandIn?.(builds, inUse);
+    if (version !== undefined && blocker) standInBlockers.set(version, blocker);
   }
-  return obstacles;
+  return standInBlockers;
 }
 
 function listVersions(
   family: StoredFamily,
   { decisions, coverage, revocations, now }: DesiredFamilyInput,
-  obstacles: ReadonlyMap<string, StandInObstacle>,
+  standInBlockers: ReadonlyMap<string, StandInBlocker>,
 ): DesiredVersion[] {
   const decided = new Map(decisions.map((decision) => [decision.version, decision]));
   const claimed = decisions.flatMap(({ version }) => version ?? []).sort(compareStrings);
@@ -248,7 +248,7 @@ function listVersions(
     const decision = decided.get(name);
     const ids = decision?.members.map(({ original }) => original.id) ?? [];
     const stored = storedByName.get(name);
-    const readiness = obstacles.has(name) ? 'NOT_READY' : coverage.findReadiness(ids);
+    const readiness = standInBlockers.has(name) ? 'NOT_READY' : coverage.findReadiness(ids);
     const recorded = isInFuture(Number(stored?.readySince), now) ? new Date(now) : stored?.readySince;
     const since = recorded ?? (readiness === 'READY' ? new Date(now) : null);
     const builds = decision ? JSON.stringify(decision.builds) : (stored?.builds ?? '{}');
@@ -284,7 +284,7 @@ function describeInvalidPattern({ version: { from, pattern = '' } }: FamilySpec)
 function listMemberWarnings(
   { original, family, version, others, heldAs }: BuildClaim<StoredOriginal>,
   { version: { order } }: FamilySpec,
-  obstacles: ReadonlyMap<string, StandInObstacle>,
+  standInBlockers: ReadonlyMap<string, StandInBlocker>,
 ): string[] {
   const name = describeOriginal(original);
   if (heldAs === 'predecessor')
@@ -299,8 +299,8 @@ function listMemberWarnings(
   const warnings = others.length > 0 ? [overlap] : [];
   if (version === undefined)
     return [...warnings, `${name} has no version because version.pattern does not match the template`];
-  // The other obstacles are intended, or are reported for the template itself.
-  if (obstacles.get(version) === 'OTHER_GUEST_TYPE')
+  // The other blockers are intended, or are reported for the template itself.
+  if (standInBlockers.get(version) === 'OTHER_GUEST_TYPE')
     warnings.push(
       `${name} is not ready, because its guest type differs from that of the version in use. Keep VMs and containers in separate families`,
     );

@@ -1,5 +1,5 @@
 import type { PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
-import type { StandInObstacle } from '../../../inventory/lineage/successors.ts';
+import type { StandInBlocker } from '../../../inventory/lineage/successors.ts';
 import { isRevoked } from '../../../inventory/revocations.ts';
 import { digest } from '../../../lib/digest.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
@@ -18,7 +18,7 @@ interface RetiredSearch {
   /** The versions of which only link copies are left, so that the source cluster cannot get them back. */
   readonly orphaned?: ReadonlySet<string>;
   /** The versions that cannot stand in for the others, such as one without a disk, with the reason. */
-  readonly obstacles?: ReadonlyMap<string, StandInObstacle>;
+  readonly standInBlockers?: ReadonlyMap<string, StandInBlocker>;
   /** The versions whose original was deleted, and of which replicas are left. */
   readonly deleted?: ReadonlySet<string>;
   /** The current time, in epoch milliseconds. */
@@ -72,13 +72,13 @@ function isDisplaced(version: VersionFacts, newer: readonly VersionFacts[], sear
 function isSuccessor(
   newer: VersionFacts,
   version: VersionFacts,
-  { orphaned, obstacles }: RetiredSearch,
+  { orphaned, standInBlockers }: RetiredSearch,
 ): boolean {
   const isLost = ({ name, hasOriginal }: VersionFacts) =>
-    !hasOriginal || obstacles?.get(name) === 'DISK_MISSING';
+    !hasOriginal || standInBlockers?.get(name) === 'DISK_MISSING';
   if (isLost(newer)) return isLost(version);
   if (version.retiredAt === null) return newer.readySince !== null;
-  return !orphaned?.has(newer.name) && !obstacles?.has(newer.name);
+  return !orphaned?.has(newer.name) && !standInBlockers?.has(newer.name);
 }
 
 /** Returns a fingerprint of the family settings that determine which templates are removed. */

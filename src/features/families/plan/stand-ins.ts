@@ -1,7 +1,7 @@
-/** Applies `findStandInObstacle` to the builds in a family. Everything here is pure. */
+/** Applies `findStandInBlocker` to the builds in a family. Everything here is pure. */
 import { actsAsOriginal } from '../../../domain/template-role.ts';
 import { readProfile } from '../../../inventory/lineage/profile.ts';
-import { findStandInObstacle, type StandInObstacle } from '../../../inventory/lineage/successors.ts';
+import { findStandInBlocker, type StandInBlocker } from '../../../inventory/lineage/successors.ts';
 import { getBuildKey } from '../../../inventory/revocations.ts';
 import { toCandidate, type Evaluation } from '../../placements/index.ts';
 
@@ -12,7 +12,7 @@ import { toCandidate, type Evaluation } from '../../placements/index.ts';
 export type StandInCheck = (
   builds: readonly string[],
   others?: readonly string[],
-) => StandInObstacle | undefined;
+) => StandInBlocker | undefined;
 
 export function createStandInCheck({ clusters }: Evaluation): StandInCheck {
   const originals = Map.groupBy(
@@ -31,9 +31,9 @@ export function createStandInCheck({ clusters }: Evaluation): StandInCheck {
   };
   return (builds, others = []) => {
     const [other] = others.flatMap((build) => findProfile(build) ?? []);
-    const obstacles = builds
+    const standInBlockers = builds
       .flatMap((build) => originals.get(build) ?? [])
-      .map(({ row, policy }) => findStandInObstacle(toCandidate(row, policy), other ?? row.profile, true));
-    return obstacles.includes(undefined) ? undefined : obstacles[0];
+      .map(({ row, policy }) => findStandInBlocker(toCandidate(row, policy), other ?? row.profile, true));
+    return standInBlockers.includes(undefined) ? undefined : standInBlockers[0];
   };
 }

@@ -60,7 +60,7 @@ export async function inspectTransferTarget({
 }
 
 /** The delay before a postponed transfer is checked again if the link's quiet hours never end. */
-const maxDeferralMs = 24 * 60 * 60_000;
+const maxWaitMs = 24 * 60 * 60_000;
 
 /**
  * Runs the PLANNED phase: defers the step during the link's quiet hours, and otherwise ensures that the
@@ -73,7 +73,7 @@ export async function startTransfer(
   { target, link }: { target: TransferTarget; link: Link },
 ): Promise<StepRow> {
   const now = context.clock.now();
-  const opensAt = findQuietEnd(link, now) ?? now + maxDeferralMs;
+  const opensAt = findQuietEnd(link, now) ?? now + maxWaitMs;
   if (opensAt > now) {
     const errorMessage = `Waiting for the quiet hours of the link to cluster ${link.to} to end`;
     const notBefore = new Date(opensAt);

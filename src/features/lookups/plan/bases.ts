@@ -9,7 +9,7 @@ export interface ClassBase extends ServableTemplate {
   /** For a copy, the ID of its base, or null if it no longer matches that base. For any other base, its own ID. */
   readonly baseId: number | null;
   /** Whether Template Hub made the base. Otherwise it was registered or imported. */
-  readonly isMade: boolean;
+  readonly isManaged: boolean;
   /** 0 for a copy of the original, and 1 for the first publication. */
   readonly revision: number;
   /** The revision that is in force for the class. */
@@ -30,8 +30,9 @@ export function getClassKey({ id, classId, clusterId, clusterIp }: ClassBase): s
  */
 function hasSameContent(a: ClassBase, b: ClassBase): boolean {
   if (a.isBaseCopy || b.isBaseCopy) return (a.baseId ?? a.id) === (b.baseId ?? b.id);
-  if (getClassKey(a) !== getClassKey(b) || a.isMade !== b.isMade || a.buildId !== b.buildId) return false;
-  return a.isMade ? a.revision === b.revision : a.name === b.name;
+  if (getClassKey(a) !== getClassKey(b) || a.isManaged !== b.isManaged || a.buildId !== b.buildId)
+    return false;
+  return a.isManaged ? a.revision === b.revision : a.name === b.name;
 }
 
 /**
@@ -40,9 +41,11 @@ function hasSameContent(a: ClassBase, b: ClassBase): boolean {
  */
 export function isCurrent(base: ClassBase, bases: readonly ClassBase[]): boolean {
   if (base.isBaseCopy) return bases.some((other) => other.id === base.baseId && isCurrent(other, bases));
-  if (!base.isMade) return true;
+  if (!base.isManaged) return true;
   const isReplaced = bases
-    .filter((other) => other.isMade && other.name === base.name && getClassKey(other) === getClassKey(base))
+    .filter(
+      (other) => other.isManaged && other.name === base.name && getClassKey(other) === getClassKey(base),
+    )
     .some(
       (other) =>
         other.revision === base.revision && other.buildId !== base.buildId && other.addedAt > base.addedAt,

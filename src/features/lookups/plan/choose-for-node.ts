@@ -1,9 +1,9 @@
 /** The second step of every lookup: which of an image's templates a node clones. */
 import {
-  findCloneObstacle,
+  findCloneBlocker,
   isWithinReach,
   type Availability,
-  type CloneObstacle,
+  type CloneBlocker,
 } from '../../../inventory/cloneable.ts';
 import type { EvaluatedOriginal } from '../../placements/index.ts';
 import type { Candidates, ServableTemplate } from './types.ts';
@@ -11,7 +11,7 @@ import type { Candidates, ServableTemplate } from './types.ts';
 interface Choice {
   readonly template: ServableTemplate;
   /** Set if Proxmox can clone none of the candidates to the node at present. */
-  readonly obstacle: CloneObstacle | undefined;
+  readonly blocker: CloneBlocker | undefined;
 }
 
 /**
@@ -29,13 +29,13 @@ export function chooseForNode(
     const target = node ?? template.node;
     if (target === null || !isWithinReach(template, target, availability)) return [];
     if (template.node !== target && sharedIds && !sharedIds.includes(template.id)) return [];
-    return [{ template, obstacle: findCloneObstacle(template, target, availability) }];
+    return [{ template, blocker: findCloneBlocker(template, target, availability) }];
   });
   const preferences: ((choice: Choice) => boolean)[] = [
-    ({ obstacle }) => !obstacle,
+    ({ blocker }) => !blocker,
     ({ template }) => preferredIds.includes(template.id),
     ({ template }) => template.node === node,
-    // A node whose state is unknown is no obstacle, but it may be off.
+    // A node whose state is unknown is no blocker, but it may be off.
     ({ template }) =>
       availability.nodes.some(({ name, state }) => name === template.node && state === 'ONLINE'),
     ({ template }) => !template.isReplica && !template.isClassTemplate,

@@ -13,7 +13,7 @@ export function getOriginalVmid({ isReplica, sourceVmid, vmid }: ServableTemplat
  *
  * @param node - Without it, only the current original counts.
  */
-export function listPassedOver(
+export function listSkippedIds(
   { originals, sharedNames }: ClusterEvaluation,
   name: string,
   node: string | null | undefined,
@@ -25,14 +25,14 @@ export function listPassedOver(
       const current = rows.flatMap(({ standing, placements }) =>
         standing === 'CURRENT' ? placements.filter((item) => item.node === node) : [],
       );
-      const isOwnStandIn = (vmid: number | undefined) =>
+      const isLocalStandIn = (vmid: number | undefined) =>
         current.some(({ servedBy }) => servedBy && servedBy === vmid);
       const displaced = namesakes.filter(({ standing }) => standing === 'DISPLACED');
-      const ownStandIn = displaced.find(({ row }) => isOwnStandIn(row?.vmid));
-      const isServed = !node || ownStandIn !== undefined || current.some(({ isUsable }) => isUsable);
+      const localStandIn = displaced.find(({ row }) => isLocalStandIn(row?.vmid));
+      const isServed = !node || localStandIn !== undefined || current.some(({ isUsable }) => isUsable);
       const others = [
         ...namesakes.filter(({ standing }) => standing === 'OTHER_POOL'),
-        ...displaced.filter((item) => isServed && item !== ownStandIn),
+        ...displaced.filter((item) => isServed && item !== localStandIn),
       ].flatMap(({ row, replicas }) => [row, ...replicas]);
       // Shared storage must not give a contested name to further nodes either.
       const contested = rows.filter((row) => row.standing === 'CONTESTED' && node && row.node !== node);
@@ -48,14 +48,14 @@ interface NameFacts {
 }
 
 /** Lists the VMIDs of the originals that a name can mean on a node, given the templates that match the name. */
-export function listMeanings(matches: readonly ServableTemplate[], facts: NameFacts): number[] {
-  const vmids = [...new Set(listClosest(matches, facts).map(getOriginalVmid))];
+export function listMatchingOriginals(matches: readonly ServableTemplate[], facts: NameFacts): number[] {
+  const vmids = [...new Set(listNearestMatches(matches, facts).map(getOriginalVmid))];
   const merged = findMergedOriginal(vmids, facts);
   return merged === undefined ? vmids : [merged];
 }
 
 /** A name means what the node has, or else what the policy lets it use on shared storage. */
-function listClosest(matches: readonly ServableTemplate[], { node, sharedIds }: NameFacts) {
+function listNearestMatches(matches: readonly ServableTemplate[], { node, sharedIds }: NameFacts) {
   if (typeof node !== 'string') return matches;
   const own = matches.filter((template) => template.node === node);
   return own.length > 0 ? own : matches.filter(({ id }) => sharedIds.includes(id));

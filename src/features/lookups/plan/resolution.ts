@@ -1,6 +1,6 @@
 /** Turns the facts of a lookup into its answer: a template, or the reason why there is none. */
 import { describeUnknownCluster } from '../../../domain/unknown-cluster.ts';
-import { findCloneObstacle, type Availability } from '../../../inventory/cloneable.ts';
+import { findCloneBlocker, type Availability } from '../../../inventory/cloneable.ts';
 import { suggestAlternatives } from '../../../lib/suggestions.ts';
 import { chooseForNode } from './choose-for-node.ts';
 import type {
@@ -15,18 +15,18 @@ import type {
 
 /** Selects the template to clone for a name or a channel. `now` is in epoch milliseconds. */
 export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFacts, now: number): Resolution {
-  const { family } = request;
+  const { name } = request;
   const version = facts.pointer?.version ?? null;
   const rejection =
-    checkPointer(request, facts, now) ?? checkLocation(request, facts) ?? checkName(family, facts);
-  if (rejection) return { family, version, instance: null, reasonCode: rejection[0], reason: rejection[1] };
+    checkPointer(request, facts, now) ?? checkLocation(request, facts) ?? checkName(name, facts);
+  if (rejection) return { name, version, instance: null, reasonCode: rejection[0], reason: rejection[1] };
   const instances = facts.instances.filter(({ clusterId }) => clusterId === facts.clusterIds[0]);
   return selectTemplate({ ...request, version }, { ...facts, instances }, facts.availability);
 }
 
 /** Selects the template to clone for a VMID. */
 export function resolveVmid(request: VmidRequest, facts: VmidFacts): Resolution {
-  const subject = { family: String(request.vmid), version: null };
+  const subject = { name: String(request.vmid), version: null };
   const rejection = checkVmid(request, facts);
   if (rejection) return { ...subject, instance: null, reasonCode: rejection[0], reason: rejection[1] };
   return selectTemplate({ ...request, ...subject }, facts.image ?? { instances: [] }, facts.availability);
@@ -34,19 +34,19 @@ export function resolveVmid(request: VmidRequest, facts: VmidFacts): Resolution 
 
 /** Chooses among the templates of one cluster, or explains why the requested location can clone none of them. */
 function selectTemplate(
-  request: Pick<Resolution, 'family' | 'version'> & Pick<ResolutionRequest, 'node' | 'clusterId'>,
+  request: Pick<Resolution, 'name' | 'version'> & Pick<ResolutionRequest, 'node' | 'clusterId'>,
   candidates: Candidates,
   availability: Availability,
 ): Resolution {
-  const { family, version } = request;
+  const { name, version } = request;
   const choice = chooseForNode(candidates, request.node, availability);
-  if (choice?.obstacle) {
-    const reason = `${describe(family, version)} cannot be cloned. ${choice.obstacle.message}.`;
-    return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
+  if (choice?.blocker) {
+    const reason = `${describe(name, version)} cannot be cloned. ${choice.blocker.message}.`;
+    return { name, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
   }
-  if (choice) return { family, version, instance: choice.template, reasonCode: null, reason: null };
+  if (choice) return { name, version, instance: choice.template, reasonCode: null, reason: null };
   const others = candidates.instances.filter(
-    (row) => row.node !== null && !findCloneObstacle(row, row.node, availability),
+    (row) => row.node !== null && !findCloneBlocker(row, row.node, availability),
   );
   const where = others.map(({ node, vmid }) => `${node} (${vmid})`).join(', ');
   const elsewhere =
@@ -55,14 +55,14 @@ function selectTemplate(
     typeof request.node === 'string'
       ? (['NOT_ON_NODE', `node ${request.node}`] as const)
       : (['NOT_IN_CLUSTER', `cluster ${request.clusterId}`] as const);
-  const reason = `${describe(family, version)} is not on ${location}: ${elsewhere}.`;
-  return { family, version, instance: null, reasonCode, reason };
+  const reason = `${describe(name, version)} is not on ${location}: ${elsewhere}.`;
+  return { name, version, instance: null, reasonCode, reason };
 }
 
 /** Tells the client to repeat a failed lookup. `wait` is a sentence that says what the lookup waits for. */
-export function postpone({ family, version }: Resolution, wait: string): Resolution {
-  const reason = `${describe(family, version)} cannot be cloned yet. ${wait} Try again later.`;
-  return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
+export function toRetryLater({ name, version }: Resolution, wait: string): Resolution {
+  const reason = `${describe(name, version)} cannot be cloned yet. ${wait} Try again later.`;
+  return { name, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
 }
 
 type ResolutionFailure = readonly [ResolutionReason, string];
@@ -85,19 +85,19 @@ function checkVmid({ vmid, node, clusterId }: VmidRequest, facts: VmidFacts): Re
 }
 
 function checkPointer(
-  { family, channel }: ResolutionRequest,
+  { name, channel }: ResolutionRequest,
   { pointer }: ResolutionFacts,
   now: number,
 ): ResolutionFailure | undefined {
   const kind = channel === 'latest' ? 'family or template' : 'family';
-  if (!pointer) return ['FAMILY_NOT_FOUND', `No ${kind} is named ${family}.`];
+  if (!pointer) return ['FAMILY_NOT_FOUND', `No ${kind} is named ${name}.`];
   const { version, isChannel, revokedFrom, revokedReason } = pointer;
   if (version === null && isChannel)
-    return ['CHANNEL_EMPTY', `Channel ${family}@${channel} does not point to a version yet.`];
-  if (version === null && !pointer.meanings)
-    return ['CHANNEL_NOT_FOUND', `Family ${family} has no channel or version named ${channel}.`];
+    return ['CHANNEL_EMPTY', `Channel ${name}@${channel} does not point to a version yet.`];
+  if (version === null && !pointer.matchingVmids)
+    return ['CHANNEL_NOT_FOUND', `Family ${name} has no channel or version named ${channel}.`];
   if (revokedFrom === null || revokedFrom.getTime() > now) return undefined;
-  return ['REVOKED', `${describe(family, version)} was revoked: ${revokedReason}`];
+  return ['REVOKED', `${describe(name, version)} was revoked: ${revokedReason}`];
 }
 
 function describe(name: string, version: string | null): string {
@@ -105,8 +105,8 @@ function describe(name: string, version: string | null): string {
 }
 
 function checkName(name: string, { pointer }: ResolutionFacts): ResolutionFailure | undefined {
-  if (!pointer?.meanings || pointer.meanings.length <= 1) return undefined;
-  const vmids = pointer.meanings.join(', ');
+  if (!pointer?.matchingVmids || pointer.matchingVmids.length <= 1) return undefined;
+  const vmids = pointer.matchingVmids.join(', ');
   return [
     'NAME_AMBIGUOUS',
     `Several templates are named ${name} (${vmids}). Rename all but one, or look one up by its VMID.`,

@@ -4,14 +4,14 @@ import type { Availability } from '../../../inventory/cloneable.ts';
 /** A request to find the template to clone for a given family, channel and location. */
 export interface ResolutionRequest {
   /** A family name, an alias in the cluster or, if it is neither and the channel is `latest`, a template name. */
-  readonly family: string;
+  readonly name: string;
   /** A channel name or a version name. If both exist with this name, the channel is used. */
   readonly channel: string;
   /** The node on which the clone will be created. Defaults to any node of the cluster. */
   readonly node?: string | null;
   readonly clusterId?: string | null;
   /** Whether the template is chosen for later use, so that a present outage must not change the choice. */
-  readonly ignoreObstacles?: boolean;
+  readonly ignoreOutages?: boolean;
 }
 
 /** A request to find the template to clone for the VMID of an original, a replica or a class base. */
@@ -75,7 +75,7 @@ export interface ImagePointer {
   readonly revokedFrom: Date | null;
   readonly revokedReason: string | null;
   /** Only for a template name: a VMID for each original or class that it can mean at the requested location. */
-  readonly meanings?: readonly number[];
+  readonly matchingVmids?: readonly number[];
   /** Only for the name of a class base: the class, if it is known. */
   readonly classId?: number | null;
 }
@@ -114,7 +114,7 @@ export interface VmidFacts {
 /** The template to clone, or the reason why none is available. */
 export interface Resolution {
   /** The requested name, or the requested VMID as a string. */
-  readonly family: string;
+  readonly name: string;
   readonly version: string | null;
   readonly instance: ServableTemplate | null;
   readonly reasonCode: ResolutionReason | null;

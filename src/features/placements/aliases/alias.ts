@@ -76,5 +76,5 @@ export interface AliasPlacement {
   /**
    * Why the alias is not current. Set only if the cause needs action, and not if a copy or rename is just pending.
    */
-  readonly obstacle: Reason | undefined;
+  readonly blocker: Reason | undefined;
 }

@@ -9,7 +9,7 @@ import type { Reason } from '../../../domain/reason.ts';
 import { isAdoptedOriginal } from '../../../inventory/lineage/adoption.ts';
 import { getBuildKey } from '../../../inventory/revocations.ts';
 import { findCreator, toProxmoxName, type DesiredName } from '../names.ts';
-import { findObstacle, type NodePlacement } from '../placement.ts';
+import { findPlacementBlocker, type NodePlacement } from '../placement.ts';
 import type {
   Catalog,
   ClusterSnapshot,
@@ -218,7 +218,7 @@ export function placeAlias(
     holder: holder && { vmid: holder.row.vmid, versionId: holder.versionId, version },
     isCurrent,
     hasSuccessor: successor !== undefined,
-    obstacle: successor || isCurrent ? undefined : pointer ? explainAbsence(placement) : noChannel,
+    blocker: successor || isCurrent ? undefined : pointer ? explainAbsence(placement) : noChannel,
   };
 }
 
@@ -228,27 +228,27 @@ function isOriginalOf(row: SnapshotTemplate, version: SnapshotVersion | undefine
 }
 
 /**
- * Gives an alias the obstacle of another alias that it has to wait for. This is a callback for `Array.map`.
+ * Gives an alias the blocker of another alias that it has to wait for. This is a callback for `Array.map`.
  *
  * For example, `stable` moves to version 12, but the node's template of version 12 still has the alias of
- * `testing`, because version 13 does not fit on the node. The lack of space is then the obstacle for `stable` too.
+ * `testing`, because version 13 does not fit on the node. The lack of space is then the blocker for `stable` too.
  */
-export function inheritObstacle(
+export function inheritBlocker(
   placement: AliasPlacement,
   _index: number,
   all: readonly AliasPlacement[],
 ): AliasPlacement {
-  const { family, node, wanted, hasSuccessor, obstacle } = placement;
-  if (hasSuccessor || obstacle || wanted === undefined) return placement;
+  const { family, node, wanted, hasSuccessor, blocker } = placement;
+  if (hasSuccessor || blocker || wanted === undefined) return placement;
   const blocking = all.find(
     (other) => other.node === node && other.family === family && other.holder?.version === wanted,
   );
-  return { ...placement, obstacle: blocking?.obstacle };
+  return { ...placement, blocker: blocking?.blocker };
 }
 
 const noChannel: Reason = { code: 'NO_CHANNEL', message: 'Promote a version to the channel' };
 
 function explainAbsence(placement: NodePlacement | undefined): Reason | undefined {
   if (!placement) return { code: 'NOT_IN_CLUSTER', message: 'The cluster has no original of that version' };
-  return placement.exclusion ?? findObstacle(placement);
+  return placement.exclusion ?? findPlacementBlocker(placement);
 }

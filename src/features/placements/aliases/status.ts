@@ -28,18 +28,18 @@ export function listAliasStatuses({ id, nodes, aliases, aliasPlacements }: Clust
     }));
   });
   const placed = aliasPlacements.map((placement): AliasStatus => {
-    const { isCurrent, hasSuccessor, obstacle, node } = placement;
+    const { isCurrent, hasSuccessor, blocker, node } = placement;
     const located = { ...placement, clusterId: id };
     if (isCurrent) return { ...located, status: 'CURRENT', reason: undefined };
     if (!online.has(node)) return { ...located, status: 'OFFLINE', reason: 'The node is not online' };
-    const status = hasSuccessor ? 'RENAMING' : obstacle ? 'BLOCKED' : 'PENDING';
+    const status = hasSuccessor ? 'RENAMING' : blocker ? 'BLOCKED' : 'PENDING';
     return { ...located, status, reason: explainAliasDelay(placement) };
   });
   return [...placed, ...withheld];
 }
 
 /** Says why an alias does not serve its channel's version on a node, without a final period. */
-export function explainAliasDelay({ hasSuccessor, obstacle }: AliasPlacement): string {
+export function explainAliasDelay({ hasSuccessor, blocker }: AliasPlacement): string {
   const waiting = hasSuccessor ? 'The new template is about to be renamed' : 'The copy is pending';
-  return obstacle?.message.replace(/\.$/, '') ?? waiting;
+  return blocker?.message.replace(/\.$/, '') ?? waiting;
 }

@@ -1,11 +1,11 @@
 import type { Reason } from '../../../domain/reason.ts';
-import type { DeferralCode } from '../../replication/index.ts';
+import type { GateBlockerCode } from '../../replication/index.ts';
 import {
   approvalRules,
   expiryRules,
   isPruning,
   protections,
-  type Hold,
+  type KeepReason,
   type RemovalCandidate,
 } from './keep-rules.ts';
 
@@ -15,14 +15,14 @@ import {
  */
 const maxRoutineBuilds = 2;
 
-const pendingPreviousImage: Hold = {
+const pendingPreviousImage: KeepReason = {
   code: 'PREVIOUS_IMAGE_PENDING',
   because:
     'a run has yet to choose or check the one replica that stays as the previous image. That run removes the others',
 };
 
 /** The reason why the removal gate defers a template's removal. */
-interface Deferral extends Reason<DeferralCode> {
+interface GateBlocker extends Reason<GateBlockerCode> {
   /** Whether the removal can proceed once an administrator approves it. */
   readonly needsApproval: boolean;
 }
@@ -32,29 +32,30 @@ interface Deferral extends Reason<DeferralCode> {
  * approvals, and the bulk rule applies to the candidates that both have released. The previous image comes last, so
  * that it covers every removal that would otherwise proceed.
  */
-export function findHolds(candidates: readonly RemovalCandidate[]): ReadonlyMap<number, Deferral> {
-  const holds = new Map<number, Deferral>();
+export function findGateBlockers(candidates: readonly RemovalCandidate[]): ReadonlyMap<number, GateBlocker> {
+  const blockers = new Map<number, GateBlocker>();
   for (const candidate of candidates) {
-    const { vmid, cause, previous } = candidate;
+    const { vmid, cause, previousDecision } = candidate;
     const apply = (rules: typeof protections) => rules.flatMap((rule) => rule(candidate) ?? []);
     const [protection] = apply(cause === 'EXPIRED' ? expiryRules : protections);
-    const [doubt] = cause === 'EXPIRED' ? [] : apply(approvalRules);
-    if (protection) holds.set(vmid, protect(vmid, protection));
-    else if (doubt && previous !== 'APPROVED') holds.set(vmid, requireApproval(vmid, doubt));
+    const [approvalReason] = cause === 'EXPIRED' ? [] : apply(approvalRules);
+    if (protection) blockers.set(vmid, protect(vmid, protection));
+    else if (approvalReason && previousDecision !== 'APPROVED')
+      blockers.set(vmid, requireApproval(vmid, approvalReason));
   }
   const because = `more than ${maxRoutineBuilds} versions or unrelated templates were selected for removal at once`;
-  for (const { vmid } of listBulkRemovals(candidates, holds))
-    holds.set(vmid, requireApproval(vmid, { code: 'MANY_BUILDS', because }));
+  for (const { vmid } of listBulkRemovals(candidates, blockers))
+    blockers.set(vmid, requireApproval(vmid, { code: 'MANY_BUILDS', because }));
   for (const { vmid, lacksPreviousImage } of candidates)
-    if (lacksPreviousImage && !holds.has(vmid)) holds.set(vmid, protect(vmid, pendingPreviousImage));
-  return holds;
+    if (lacksPreviousImage && !blockers.has(vmid)) blockers.set(vmid, protect(vmid, pendingPreviousImage));
+  return blockers;
 }
 
-function protect(vmid: number, { code, because }: Hold): Deferral {
+function protect(vmid: number, { code, because }: KeepReason): GateBlocker {
   return { code, message: `Template ${vmid} is kept because ${because}.`, needsApproval: false };
 }
 
-function requireApproval(vmid: number, { code, because }: Hold): Deferral {
+function requireApproval(vmid: number, { code, because }: KeepReason): GateBlocker {
   const message = `The removal of template ${vmid} needs approval because ${because}.`;
   return { code, message, needsApproval: true };
 }
@@ -64,27 +65,32 @@ function requireApproval(vmid: number, { code, because }: Hold): Deferral {
  * is a delay like a grace period: builds that were retired one by one must not become a bulk removal when it ends.
  */
 export function findRoutineRemovals(candidates: readonly RemovalCandidate[]): ReadonlySet<number> {
-  const holds = findHolds(
+  const blockers = findGateBlockers(
     candidates.map(({ version, ...rest }) => ({
       ...rest,
       lacksPreviousImage: false,
       version: version && { ...version, missingSuccessors: 0 },
     })),
   );
-  return new Set(candidates.flatMap(({ vmid }) => (holds.has(vmid) ? [] : vmid)));
+  return new Set(candidates.flatMap(({ vmid }) => (blockers.has(vmid) ? [] : vmid)));
 }
 
 /**
  * Lists the candidates of families that would lose unusually many builds at once. Builds that passed the gate
  * earlier do not count, because linked clones and grace periods can delay their removal for weeks.
  */
-function listBulkRemovals(candidates: readonly RemovalCandidate[], holds: ReadonlyMap<number, Deferral>) {
-  const passed = new Set(candidates.flatMap(({ previous, build }) => (previous === 'ALLOWED' ? build : [])));
-  const released = candidates.filter((candidate) => isPruning(candidate) && !holds.has(candidate.vmid));
-  const added = released.filter(({ build, previous }) => !previous && !passed.has(build));
+function listBulkRemovals(
+  candidates: readonly RemovalCandidate[],
+  blockers: ReadonlyMap<number, GateBlocker>,
+) {
+  const passed = new Set(
+    candidates.flatMap(({ previousDecision, build }) => (previousDecision === 'ALLOWED' ? build : [])),
+  );
+  const unblocked = candidates.filter((candidate) => isPruning(candidate) && !blockers.has(candidate.vmid));
+  const added = unblocked.filter(({ build, previousDecision }) => !previousDecision && !passed.has(build));
   const families = [...Map.groupBy(added, ({ version }) => version?.family).values()];
   return [
-    ...released.filter(({ previous }) => previous === 'MANY_BUILDS'),
+    ...unblocked.filter(({ previousDecision }) => previousDecision === 'MANY_BUILDS'),
     ...families.filter((group) => new Set(group.map(({ build }) => build)).size > maxRoutineBuilds).flat(),
   ];
 }

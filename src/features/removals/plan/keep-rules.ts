@@ -6,7 +6,7 @@
  * holds. For example, the orphans of three builds need approval, but if a rule holds those of one build, the others are
  * removed without it.
  */
-import type { DeferralCode, PlannedRemoval } from '../../replication/index.ts';
+import type { GateBlockerCode, PlannedRemoval } from '../../replication/index.ts';
 
 /** The family version that a removal candidate belongs to. */
 export interface CandidateVersion {
@@ -49,7 +49,7 @@ export interface RemovalCandidate extends Pick<PlannedRemoval, 'vmid' | 'node' |
   /** Whether no intact original of the build would remain. */
   readonly isLastCopy: boolean;
   /** Whether someone has deleted the build's original, in a family that has no grace period for originals. */
-  readonly isGivenUp?: boolean;
+  readonly isOriginalDeleted?: boolean;
   /** The channels that point to the build, as `family@channel`. */
   readonly channels: readonly string[];
   /** The channels that pointed to the build in families that were renamed or removed from the clusters file. */
@@ -59,20 +59,20 @@ export interface RemovalCandidate extends Pick<PlannedRemoval, 'vmid' | 'node' |
   /**
    * Whether records that protect the build may have been lost because the database was recreated or restored.
    */
-  readonly isRecovered: boolean;
+  readonly predatesDatabaseLoss: boolean;
   /** Whether an administrator removed the family that made the build, and chose to delete its templates. */
   readonly isDiscarded?: boolean;
   /** The earlier decision about this removal, if its circumstances have not changed. */
-  readonly previous: 'APPROVED' | 'ALLOWED' | 'MANY_BUILDS' | undefined;
+  readonly previousDecision: 'APPROVED' | 'ALLOWED' | 'MANY_BUILDS' | undefined;
 }
 
 /** Why a rule keeps a template. `because` completes a sentence such as "Template 100 is kept because". */
-export interface Hold {
-  readonly code: DeferralCode;
+export interface KeepReason {
+  readonly code: GateBlockerCode;
   readonly because: string;
 }
 
-type KeepRule = (candidate: RemovalCandidate) => Hold | undefined;
+type KeepRule = (candidate: RemovalCandidate) => KeepReason | undefined;
 
 /** The rules that apply even to an approved removal. In both lists, the order only decides which hold is reported. */
 export const protections: readonly KeepRule[] = [
@@ -90,7 +90,7 @@ export const protections: readonly KeepRule[] = [
 
 /** The rules that keep a template until an administrator approves its removal. */
 export const approvalRules: readonly KeepRule[] = [
-  keepAfterRecovery,
+  keepAfterDatabaseLoss,
   keepFormerChannelVersion,
   keepPossiblyNewer,
   keepRevokedByOperator,
@@ -121,45 +121,45 @@ function isRetirement(candidate: RemovalCandidate): boolean {
   return isPruning(candidate) && candidate.cause !== 'ORPHANED';
 }
 
-function keepUnverified({ isVerified }: RemovalCandidate): Hold | undefined {
+function keepUnverified({ isVerified }: RemovalCandidate): KeepReason | undefined {
   if (isVerified) return undefined;
   return { code: 'UNVERIFIED', because: 'it is unverified, untrusted or was edited manually' };
 }
 
-function keepAliasHolder({ alias, node }: RemovalCandidate): Hold | undefined {
+function keepAliasHolder({ alias, node }: RemovalCandidate): KeepReason | undefined {
   if (!alias) return undefined;
   return { code: 'STILL_WANTED', because: `it is the only template named ${alias} on ${node}` };
 }
 
-function keepChannelVersion(candidate: RemovalCandidate): Hold | undefined {
+function keepChannelVersion(candidate: RemovalCandidate): KeepReason | undefined {
   if (isRecopied(candidate) || candidate.channels.length === 0) return undefined;
   return { code: 'STILL_WANTED', because: `its version is in use by ${candidate.channels.join(', ')}` };
 }
 
-function keepWithoutReplacement({ hasLostReplacement }: RemovalCandidate): Hold | undefined {
+function keepWithoutReplacement({ hasLostReplacement }: RemovalCandidate): KeepReason | undefined {
   if (!hasLostReplacement) return undefined;
   return { code: 'SUCCESSOR_NOT_READY', because: 'no intact template replaces it' };
 }
 
-function keepAfterFailedSuccessor({ failedSuccessor }: RemovalCandidate): Hold | undefined {
+function keepAfterFailedSuccessor({ failedSuccessor }: RemovalCandidate): KeepReason | undefined {
   if (failedSuccessor === undefined) return undefined;
   const because = `template ${failedSuccessor} has the name or family of its original, but does not replace it`;
   return { code: 'SUCCESSOR_NOT_READY', because };
 }
 
 /** A discarded build is exempt, because its channels were removed with its family. */
-function keepUnknownChannel(candidate: RemovalCandidate): Hold | undefined {
+function keepUnknownChannel(candidate: RemovalCandidate): KeepReason | undefined {
   if (isRecopied(candidate) || candidate.isDiscarded || candidate.unknownTags.length === 0) return undefined;
   const because = `it, its original or a copy is tagged ${candidate.unknownTags.join(', ')} and the database has no such channel. Promote a version to that channel or remove the tag`;
   return { code: 'UNKNOWN_CHANNEL_TAG', because };
 }
 
-function keepUnretiredVersion(candidate: RemovalCandidate): Hold | undefined {
+function keepUnretiredVersion(candidate: RemovalCandidate): KeepReason | undefined {
   if (!isRetirement(candidate) || candidate.version?.isRetired) return undefined;
   return { code: 'STILL_WANTED', because: 'its version is no longer retired' };
 }
 
-function keepUntilSuccessorsAreUsable(candidate: RemovalCandidate): Hold | undefined {
+function keepUntilSuccessorsAreUsable(candidate: RemovalCandidate): KeepReason | undefined {
   const { version, node } = candidate;
   if (!isRetirement(candidate) || !version?.missingSuccessors || version.revokedBy) return undefined;
   const because = `the versions that replace ${version.family} ${version.name} are not usable on ${node} yet`;
@@ -167,10 +167,11 @@ function keepUntilSuccessorsAreUsable(candidate: RemovalCandidate): Hold | undef
 }
 
 /** A grace period ends by itself, so it has a code of its own, which status reports only as a note. */
-function keepLastCopy(candidate: RemovalCandidate): Hold | undefined {
-  const { cause, version, isLastCopy, isGivenUp, isDiscarded } = candidate;
+function keepLastCopy(candidate: RemovalCandidate): KeepReason | undefined {
+  const { cause, version, isLastCopy, isOriginalDeleted, isDiscarded } = candidate;
   if (cause !== 'RETIRED' || isDiscarded || !isLastCopy || !version) return undefined;
-  if (version.gracePeriod === 'ENDED' || (isGivenUp && version.missingSuccessors === 0)) return undefined;
+  if (version.gracePeriod === 'ENDED' || (isOriginalDeleted && version.missingSuccessors === 0))
+    return undefined;
   if (version.gracePeriod === 'RUNNING')
     return {
       code: 'IN_GRACE_PERIOD',
@@ -181,45 +182,45 @@ function keepLastCopy(candidate: RemovalCandidate): Hold | undefined {
   return { code: 'LAST_COPY', because };
 }
 
-function keepPreviousImage({ isKeptImage }: RemovalCandidate): Hold | undefined {
+function keepPreviousImage({ isKeptImage }: RemovalCandidate): KeepReason | undefined {
   if (!isKeptImage) return undefined;
   return { code: 'STILL_WANTED', because: 'its days as a previous image are not over' };
 }
 
-function keepAfterRecovery(candidate: RemovalCandidate): Hold | undefined {
-  if (keepsBuild(candidate) || !candidate.isRecovered) return undefined;
+function keepAfterDatabaseLoss(candidate: RemovalCandidate): KeepReason | undefined {
+  if (keepsBuild(candidate) || !candidate.predatesDatabaseLoss) return undefined;
   const because = 'the database was empty or restored, so promotions may have been lost';
   return { code: 'DATABASE_RECOVERED', because };
 }
 
-function keepFormerChannelVersion(candidate: RemovalCandidate): Hold | undefined {
+function keepFormerChannelVersion(candidate: RemovalCandidate): KeepReason | undefined {
   if (keepsBuild(candidate) || candidate.formerChannels.length === 0) return undefined;
   const because = `its version was in use by ${candidate.formerChannels.join(', ')} until that family was renamed or removed`;
   return { code: 'RULES_CHANGED', because };
 }
 
-function keepPossiblyNewer({ mayBeNewer }: RemovalCandidate): Hold | undefined {
+function keepPossiblyNewer({ mayBeNewer }: RemovalCandidate): KeepReason | undefined {
   if (!mayBeNewer) return undefined;
   const because =
     'the template that replaces it was restored from a backup, has fewer disks, or is not known to be a newer build';
   return { code: 'MAY_BE_NEWER', because };
 }
 
-function keepRevokedByOperator(candidate: RemovalCandidate): Hold | undefined {
+function keepRevokedByOperator(candidate: RemovalCandidate): KeepReason | undefined {
   const { version } = candidate;
   if (!isPruning(candidate) || version?.revokedBy !== 'OPERATOR') return undefined;
   const because = `no administrator has confirmed the revocation of ${version.family} ${version.name}`;
   return { code: 'REVOKED_BY_OPERATOR', because };
 }
 
-function keepAfterRuleChange(candidate: RemovalCandidate): Hold | undefined {
+function keepAfterRuleChange(candidate: RemovalCandidate): KeepReason | undefined {
   const { version } = candidate;
   if (!isPruning(candidate) || !version?.isRetired || version.wasKeptByRules) return undefined;
   const because = `the current rules of family ${version.family} never kept version ${version.name}. Either the rules are new, or a template was added or renamed with an old version`;
   return { code: 'RULES_CHANGED', because };
 }
 
-function keepRetiredByOperator(candidate: RemovalCandidate): Hold | undefined {
+function keepRetiredByOperator(candidate: RemovalCandidate): KeepReason | undefined {
   const { version } = candidate;
   if (!isPruning(candidate) || !version?.isRetired) return undefined;
   if (!version.isRetiredByOperator || version.revokedBy) return undefined;

@@ -17,11 +17,11 @@ import { toCandidate, type ClusterEvaluation, type Evaluation } from '../../plac
 /** The most previous images that a name keeps: a week of nightly builds, and the repairs. */
 export const maxPreviousImages = 10;
 
-/** A name keeps more images than this only on a storage with ample room (see `hasAmpleRoom`). */
-const basicPreviousImages = 3;
+/** A name keeps more images than this only on a storage with ample room (see `hasSpareCapacity`). */
+const basePreviousImageLimit = 3;
 
 /** A storage with this share of its size free above the reserve always has ample room. */
-const ampleShare = 1 / 4;
+const spareCapacityRatio = 1 / 4;
 
 /** An image that was replaced sooner than this was probably a failed attempt. */
 const minCurrentMs = 12 * 3_600_000;
@@ -171,7 +171,7 @@ export interface ImageCopy {
   /** Whether it cannot be deleted anyway, for example because linked clones depend on it. */
   readonly mustStay: boolean;
   /** Whether another user may have changed it, although it counts as intact, so that a recovery would refuse it. */
-  readonly isDoubtful?: boolean;
+  readonly mayBeModified?: boolean;
   /** The bytes that it occupies, by storage key. */
   readonly bytes: ReadonlyMap<string, number>;
 }
@@ -212,25 +212,25 @@ interface Choice {
  * | Was replaced after twelve hours or more | Any number       | Not needed | One more, for that space |
  */
 export function choosePreviousImage(replicas: readonly ImageCopy[], facts: ChoiceFacts): Choice | undefined {
-  const recoverable = replicas.filter(({ isDoubtful }) => !isDoubtful);
+  const recoverable = replicas.filter(({ mayBeModified }) => !mayBeModified);
   return chooseAmong(recoverable, facts) ?? chooseAmong(replicas, facts);
 }
 
 function chooseAmong(replicas: readonly ImageCopy[], facts: ChoiceFacts): Choice | undefined {
   const { previous, hasReplacement } = facts;
-  const isBasic = hasReplacement && previous.length < basicPreviousImages;
+  const isWithinBaseLimit = hasReplacement && previous.length < basePreviousImageLimit;
   if (previous.length < maxPreviousImages) {
     const eligible = replicas.filter(
-      (replica) => isBasic || replica.mustStay || hasAmpleRoom(replica, facts),
+      (replica) => isWithinBaseLimit || replica.mustStay || hasSpareCapacity(replica, facts),
     );
     const choice = chooseReplica(eligible, [], facts);
     if (choice) return choice;
   }
   // Deleting a bad build must not push out the good image.
   if (!hasReplacement) return undefined;
-  const expendable = sortByExpendability(previous);
-  const overLimit = isBasic ? [] : expendable.slice(0, 1);
-  const others = replicas.some(isFailedAttempt) ? [] : expendable.slice(overLimit.length);
+  const evictionOrder = sortForEviction(previous);
+  const overLimit = isWithinBaseLimit ? [] : evictionOrder.slice(0, 1);
+  const others = replicas.some(isShortLived) ? [] : evictionOrder.slice(overLimit.length);
   return [overLimit, ...others.map((other) => [...overLimit, other])]
     .map((dropped) => chooseReplica(replicas, dropped, facts))
     .find((choice) => choice !== undefined);
@@ -241,15 +241,15 @@ function chooseReplica(
   dropped: readonly ImageCopy[],
   facts: ChoiceFacts,
 ): Choice | undefined {
-  const room = (replica: ImageCopy) => measureRoom(replica, dropped, facts);
-  const ample = (replica: ImageCopy) => Number(hasAmpleRoom(replica, facts));
+  const headroom = (replica: ImageCopy) => measureHeadroom(replica, dropped, facts);
+  const spare = (replica: ImageCopy) => Number(hasSpareCapacity(replica, facts));
   const [kept] = replicas
-    .filter((replica) => replica.mustStay || room(replica) >= 0)
+    .filter((replica) => replica.mustStay || headroom(replica) >= 0)
     .toSorted(
       (a, b) =>
         Number(b.mustStay) - Number(a.mustStay) ||
-        ample(b) - ample(a) ||
-        room(b) - room(a) ||
+        spare(b) - spare(a) ||
+        headroom(b) - headroom(a) ||
         a.vmid - b.vmid,
     );
   return kept && { kept, dropped };
@@ -259,24 +259,27 @@ function chooseReplica(
  * Returns whether each storage of a replica has, above the reserve, a quarter of its size free, or room for all its current
  * templates twice more. The latter alone would ask too much of LVM-thin, where templates count with their nominal sizes.
  */
-function hasAmpleRoom({ bytes }: ImageCopy, { free, total, current }: ChoiceFacts): boolean {
+function hasSpareCapacity({ bytes }: ImageCopy, { free, total, current }: ChoiceFacts): boolean {
   return [...bytes.keys()].every((storage) => {
-    const room = free.get(storage) ?? Infinity;
-    return room >= ampleShare * (total.get(storage) ?? Infinity) || room >= 2 * (current.get(storage) ?? 0);
+    const headroom = free.get(storage) ?? Infinity;
+    return (
+      headroom >= spareCapacityRatio * (total.get(storage) ?? Infinity) ||
+      headroom >= 2 * (current.get(storage) ?? 0)
+    );
   });
 }
 
 /** Sorts the failed attempts first, from the newest, and then the other images, from the oldest. */
-function sortByExpendability(images: readonly ImageCopy[]): ImageCopy[] {
+function sortForEviction(images: readonly ImageCopy[]): ImageCopy[] {
   const oldestFirst = images.toSorted((a, b) => a.replacedAt - b.replacedAt || a.vmid - b.vmid);
   return [
-    ...oldestFirst.filter(isFailedAttempt).toReversed(),
-    ...oldestFirst.filter((image) => !isFailedAttempt(image)),
+    ...oldestFirst.filter(isShortLived).toReversed(),
+    ...oldestFirst.filter((image) => !isShortLived(image)),
   ];
 }
 
 /** Returns whether an image was current for under twelve hours. Numbers are epoch milliseconds. */
-export function isFailedAttempt({
+export function isShortLived({
   currentSince,
   replacedAt,
 }: Record<'currentSince' | 'replacedAt', Date | number | null>): boolean {
@@ -284,17 +287,17 @@ export function isFailedAttempt({
 }
 
 /** Returns the bytes that the next rebuild would leave on the fullest storage of a replica that stays. */
-function measureRoom(
+function measureHeadroom(
   { bytes }: ImageCopy,
   dropped: readonly ImageCopy[],
   { free, rebuildBytes }: ChoiceFacts,
 ): number {
   const growth = Math.max(1, rebuildBytes / (sum(bytes.values()) || 1));
-  const rooms = [...bytes].map(([storage, size]) => {
+  const headrooms = [...bytes].map(([storage, size]) => {
     const released = sum(dropped.map((image) => (image.mustStay ? 0 : (image.bytes.get(storage) ?? 0))));
     return (free.get(storage) ?? Infinity) + released - size * growth;
   });
-  return Math.min(...rooms);
+  return Math.min(...headrooms);
 }
 
 export function sum(numbers: Iterable<number>): number {

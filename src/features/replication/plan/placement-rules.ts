@@ -12,7 +12,7 @@ import {
   findSeparateBuilds,
   findSharedStorages,
   groupMergedOriginals,
-  listOwnStandIns,
+  listLocalStandIns,
   outdatedKept,
   permitsUpdate,
   type RequiredOriginal,
@@ -131,7 +131,7 @@ function toRequirementInput(
           .get(formatPlacementKey(vmid, target))
           ?.some(({ name }) => hasYieldedName(name, source.name)) ?? false,
       requestedVmids: input.request?.vmids ?? input.request?.places?.map(({ vmid }) => vmid),
-      ownStandIns: listOwnStandIns(source, model.sources, input.policy),
+      localStandIns: listLocalStandIns(source, model.sources, input.policy),
       isOnline: (name) => isOnline(model, name),
       canCopy: (vmid, target) => canCopy(vmid, target, { input, model }),
       sameNames: model.listSameNames(source).map((other) => toRequiredOriginal(other, input)),

@@ -130,7 +130,7 @@ function planCopy(
     model,
     replacesVmid: candidate.outdated?.vmid,
     reservedNames: input.reservedNames,
-    yieldsName: input.yieldedNames?.get(candidate.source.vmid)?.includes(candidate.node),
+    yieldsName: input.yieldingNodes?.get(candidate.source.vmid)?.includes(candidate.node),
   });
   const result = 'reason' in draft ? draft : admitDraft(draft, { input, model, ledger });
   if ('reason' in result) return { placement: blockPlacement(placement, result.reason) };

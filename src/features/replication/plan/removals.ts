@@ -17,7 +17,7 @@ import {
   type CopyCandidate,
 } from './placement-rules.ts';
 import type {
-  DeferralCode,
+  GateBlockerCode,
   DeferredPlannedRemoval,
   Plan,
   SelectedRemoval,
@@ -242,7 +242,7 @@ export function listSelectedRemovals({ removals, laterRemovals, deferredRemovals
 }
 
 /** Defers the removals for which `reasons`, keyed by VMID, has an entry. */
-export function deferRemovals(plan: Plan, reasons: ReadonlyMap<number, Reason<DeferralCode>>): Plan {
+export function deferRemovals(plan: Plan, reasons: ReadonlyMap<number, Reason<GateBlockerCode>>): Plan {
   return {
     ...plan,
     removals: plan.removals.filter(({ vmid }) => !reasons.has(vmid)),

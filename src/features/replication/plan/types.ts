@@ -145,14 +145,14 @@ export interface PlannedRemoval {
 }
 
 /** A removal that a plan has selected, with the reason if the plan itself defers it. */
-export type SelectedRemoval = PlannedRemoval & { reason?: Reason<DeferralCode> };
+export type SelectedRemoval = PlannedRemoval & { reason?: Reason<GateBlockerCode> };
 
 export interface DeferredPlannedRemoval extends PlannedRemoval {
-  reason: Reason<DeferralCode>;
+  reason: Reason<GateBlockerCode>;
 }
 
 /** The reason why a template cannot be removed yet, such as a dependent guest or the grace period. */
-export type DeferralCode =
+export type GateBlockerCode =
   | DependentCode
   | 'IN_GRACE_PERIOD'
   | 'UNVERIFIED'
@@ -249,7 +249,7 @@ interface FamilyPlanFacts {
   /** The names of aliases, which no replica gets as its regular name. */
   reservedNames: ReadonlySet<string>;
   /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
-  pendingRemovals: readonly (PendingOriginalRemoval & { readonly blocker?: Reason<DeferralCode> })[];
+  pendingRemovals: readonly (PendingOriginalRemoval & { readonly blocker?: Reason<GateBlockerCode> })[];
 }
 
 /** For a plan that has no database, such as the preview of a first run. */
@@ -277,7 +277,7 @@ export interface PlanInput extends FamilyPlanFacts {
   /** The standing of each original that shares its name, by VMID. */
   standings?: ReadonlyMap<number, Standing>;
   /** The nodes on which an original's replicas yield their name to a namesake, by the VMID of the original. */
-  yieldedNames?: ReadonlyMap<number, readonly string[]>;
+  yieldingNodes?: ReadonlyMap<number, readonly string[]>;
   /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */
   facts?: ClusterFacts;
   /** The copies, updates and transfers whose last attempt has failed. */

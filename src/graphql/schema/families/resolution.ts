@@ -27,7 +27,7 @@ const ResolutionReason = defineEnum('ResolutionReason', {
 const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').implement({
   description: 'The template to clone, or the reason why none is available.',
   fields: (t) => ({
-    family: t.exposeString('family', {
+    family: t.exposeString('name', {
       description: 'Name of the requested family or template, or the requested VMID.',
     }),
     version: t.exposeString('version', {
@@ -121,7 +121,7 @@ function readSelection({ name, family, vmid, channel }: Selection) {
   const [selected, ...others] = new Set([name, family, vmid].flatMap((value) => value ?? []));
   if (selected === undefined || others.length > 0)
     throw new RequestError('BAD_USER_INPUT', 'Specify the template with either "name" or "vmid".');
-  if (typeof selected === 'string') return { family: selected, channel };
+  if (typeof selected === 'string') return { name: selected, channel };
   if (channel !== 'latest')
     throw new RequestError('BAD_USER_INPUT', 'A VMID has no channels. Omit "channel", or use "name".');
   return { vmid: selected };

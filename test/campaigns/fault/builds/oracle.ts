@@ -135,7 +135,7 @@ export class BuildOracle {
 
   async #lookUp(channel: string): Promise<{ node: string; image?: string; defect?: string }[]> {
     const { store, clock } = this.#environment;
-    const request = { family, channel, clusterId };
+    const request = { name: family, channel, clusterId };
     const facts = await readResolutionFacts({ store, channels: familyChannels, now: clock.now() }, request);
     const cluster = readCluster(this.#environment);
     this.observe(cluster);

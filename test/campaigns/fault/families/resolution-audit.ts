@@ -103,7 +103,7 @@ export class ResolutionAuditor {
     const { store, clock } = this.#environment;
     const samples: ResolutionSample[] = [];
     for (const channel of channels) {
-      const request = { family: family.name, channel };
+      const request = { name: family.name, channel };
       for (const { id: clusterId, nodes } of clusters) {
         const facts = await readResolutionFacts(
           { store, channels: familyChannels, now: clock.now() },

@@ -162,7 +162,7 @@ export async function openBuildLab({
         state(clusterId).nodes.map(async ({ name: node }) => {
           const { instance } = await lookUpTemplate(
             { store: environment.store, channels: familyChannels, now: clock.now() },
-            { family: 'linux', channel, node, clusterId },
+            { name: 'linux', channel, node, clusterId },
           );
           return state(clusterId).volumes.find(
             ({ vmid, image }) => vmid === instance?.vmid && image && instance,

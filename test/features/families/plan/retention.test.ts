@@ -63,7 +63,7 @@ describe.each(['deleted', 'damaged'])('after the build node has lost its origina
     const losses =
       loss === 'deleted'
         ? { deleted: new Set(names) }
-        : { obstacles: new Map(names.map((name) => [name, 'DISK_MISSING' as const])) };
+        : { standInBlockers: new Map(names.map((name) => [name, 'DISK_MISSING' as const])) };
     const spec = { version: { ...family.version, order: 'NUMBER' }, keep: { versions: 2 } } as const;
     expect([
       ...findRetired({

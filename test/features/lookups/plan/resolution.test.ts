@@ -24,7 +24,7 @@ const instance = {
 const availability = { quorate: true, nodes: [], storages: [] };
 const pointer = { isChannel: true, version: '1', revokedFrom: new Date(1000), revokedReason: 'old' };
 const facts: ResolutionFacts = { pointer, clusterIds: ['lab'], availability, instances: [instance] };
-const request = { family: 'x', channel: 'stable', node: 'pve1' };
+const request = { name: 'x', channel: 'stable', node: 'pve1' };
 
 test('a version with a scheduled revocation can still be looked up until the revocation takes effect', () => {
   expect(resolveTemplate(request, facts, 999).instance).toEqual(instance);

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { findHolds, findRoutineRemovals } from '../../../../src/features/removals/plan/gate.ts';
+import { findGateBlockers, findRoutineRemovals } from '../../../../src/features/removals/plan/gate.ts';
 import type {
   CandidateVersion,
   RemovalCandidate,
 } from '../../../../src/features/removals/plan/keep-rules.ts';
-import type { DeferralCode } from '../../../../src/features/replication/index.ts';
+import type { GateBlockerCode } from '../../../../src/features/replication/index.ts';
 import type { DependentCode } from '../../../../src/guests/index.ts';
 
 type Change = Partial<Omit<RemovalCandidate, 'version'>> & { version?: Partial<CandidateVersion> | null };
@@ -33,24 +33,24 @@ function buildCandidate({ version, ...change }: Change = {}): RemovalCandidate {
     channels: [],
     formerChannels: [],
     unknownTags: [],
-    isRecovered: false,
-    previous: undefined,
+    predatesDatabaseLoss: false,
+    previousDecision: undefined,
     ...change,
   };
 }
 
-const findHold = (change: Change) => findHolds([buildCandidate(change)]).get(100);
+const findBlocker = (change: Change) => findGateBlockers([buildCandidate(change)]).get(100);
 
-/** The reasons that the gate gives. A new reason fails to compile until it has a row in `holds`. */
-type HoldCode = Exclude<DeferralCode, DependentCode>;
+/** The reasons that the gate gives. A new reason fails to compile until it has a row in `blockers`. */
+type HoldCode = Exclude<GateBlockerCode, DependentCode>;
 
-const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Change[]] }> = {
+const blockers: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Change[]] }> = {
   PREVIOUS_IMAGE_PENDING: {
     needsApproval: false,
     cases: [
-      { lacksPreviousImage: true, isLastCopy: true, isGivenUp: true },
+      { lacksPreviousImage: true, isLastCopy: true, isOriginalDeleted: true },
       { cause: 'ORPHANED', version: null, lacksPreviousImage: true },
-      { cause: 'REPLACED', lacksPreviousImage: true, mayBeNewer: true, previous: 'APPROVED' },
+      { cause: 'REPLACED', lacksPreviousImage: true, mayBeNewer: true, previousDecision: 'APPROVED' },
       { cause: 'REPLACED', version: null, lacksPreviousImage: true },
       { cause: 'REPLACED', version: null, lacksPreviousImage: true, isReplacedBySameBuild: true },
     ],
@@ -85,13 +85,13 @@ const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Chang
     needsApproval: false,
     cases: [
       { isLastCopy: true },
-      { isLastCopy: true, isGivenUp: true, version: { revokedBy: 'ADMIN', missingSuccessors: 1 } },
+      { isLastCopy: true, isOriginalDeleted: true, version: { revokedBy: 'ADMIN', missingSuccessors: 1 } },
     ],
   },
   MAY_BE_NEWER: { needsApproval: true, cases: [{ cause: 'REPLACED', mayBeNewer: true }] },
   DATABASE_RECOVERED: {
     needsApproval: true,
-    cases: [{ isRecovered: true }, { isRecovered: true, cause: 'REPLACED' }],
+    cases: [{ predatesDatabaseLoss: true }, { predatesDatabaseLoss: true, cause: 'REPLACED' }],
   },
   RULES_CHANGED: {
     needsApproval: true,
@@ -108,30 +108,37 @@ const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Chang
     needsApproval: true,
     cases: [
       { version: { isRetiredByOperator: true } },
-      { version: { isRetiredByOperator: true }, cause: 'RETIRED_ORIGINAL', previous: 'ALLOWED' },
+      { version: { isRetiredByOperator: true }, cause: 'RETIRED_ORIGINAL', previousDecision: 'ALLOWED' },
     ],
   },
-  MANY_BUILDS: { needsApproval: true, cases: [{ previous: 'MANY_BUILDS' }] },
+  MANY_BUILDS: { needsApproval: true, cases: [{ previousDecision: 'MANY_BUILDS' }] },
 };
 
-describe.each(Object.entries(holds))('%s', (code, { needsApproval, cases }) => {
+describe.each(Object.entries(blockers))('%s', (code, { needsApproval, cases }) => {
   test.each(cases)('holds %j', (change) => {
-    expect(findHold(change)).toMatchObject({ code, needsApproval });
-    expect(findHold({ ...change, previous: 'APPROVED' })?.code).toBe(needsApproval ? undefined : code);
+    expect(findBlocker(change)).toMatchObject({ code, needsApproval });
+    expect(findBlocker({ ...change, previousDecision: 'APPROVED' })?.code).toBe(
+      needsApproval ? undefined : code,
+    );
   });
 });
 
 test.each<Change>([
   {},
-  { cause: 'REPLACED', isReplacedBySameBuild: true, channels: ['debian@stable'], isRecovered: true },
+  { cause: 'REPLACED', isReplacedBySameBuild: true, channels: ['debian@stable'], predatesDatabaseLoss: true },
   { cause: 'REPLACED', isLastCopy: true, version: { isRetired: false, revokedBy: 'OPERATOR' } },
   { cause: 'ORPHANED', isLastCopy: true, version: null },
-  { cause: 'EXPIRED', channels: ['debian@stable'], formerChannels: ['old@stable'], isRecovered: true },
+  {
+    cause: 'EXPIRED',
+    channels: ['debian@stable'],
+    formerChannels: ['old@stable'],
+    predatesDatabaseLoss: true,
+  },
   { cause: 'RETIRED_ORIGINAL', isLastCopy: true },
   { isLastCopy: true, version: { gracePeriod: 'ENDED' } },
   { version: { revokedBy: 'ADMIN', missingSuccessors: 1, isRetiredByOperator: true } },
 ])('the gate passes %j', (change) => {
-  expect(findHold(change)).toBeUndefined();
+  expect(findBlocker(change)).toBeUndefined();
 });
 
 test.each<[string, Change, number[]]>([
@@ -140,36 +147,36 @@ test.each<[string, Change, number[]]>([
   ['another copy of one of them', { build: 'a' }, []],
   ['a build of another family', { version: { family: 'ubuntu' } }, []],
   ['a replaced replica', { cause: 'REPLACED' }, []],
-  ['a build that passed the gate earlier', { previous: 'ALLOWED' }, []],
+  ['a build that passed the gate earlier', { previousDecision: 'ALLOWED' }, []],
   ['a build that is kept anyway', { isVerified: false }, []],
-  ['a build that needs approval anyway', { isRecovered: true }, []],
+  ['a build that needs approval anyway', { predatesDatabaseLoss: true }, []],
 ])('MANY_BUILDS for two builds and %s', (_name, third, vmids) => {
   const changes = [{}, { vmid: 101, build: 'b' }, { vmid: 102, build: 'c', ...third }];
-  const found = [...findHolds(changes.map((change) => buildCandidate(change)))];
+  const found = [...findGateBlockers(changes.map((change) => buildCandidate(change)))];
   expect(found.flatMap(([vmid, { code }]) => (code === 'MANY_BUILDS' ? vmid : []))).toEqual(vmids);
 });
 
 test('the last copies of a retired version go if someone has deleted its original, and newer versions are usable', () => {
-  const orphan = { isLastCopy: true, isGivenUp: true };
-  expect(findHold(orphan)).toBeUndefined();
-  expect(findHold({ ...orphan, version: { missingSuccessors: 1 } })?.code).toBe('SUCCESSOR_NOT_READY');
+  const orphan = { isLastCopy: true, isOriginalDeleted: true };
+  expect(findBlocker(orphan)).toBeUndefined();
+  expect(findBlocker({ ...orphan, version: { missingSuccessors: 1 } })?.code).toBe('SUCCESSOR_NOT_READY');
 });
 
 test('an approval comes before the choice of a previous image, and that wait is routine', () => {
-  expect(findHold({ lacksPreviousImage: true, mayBeNewer: true })?.code).toBe('MAY_BE_NEWER');
+  expect(findBlocker({ lacksPreviousImage: true, mayBeNewer: true })?.code).toBe('MAY_BE_NEWER');
   expect([...findRoutineRemovals([buildCandidate({ lacksPreviousImage: true })])]).toEqual([100]);
 });
 
 test('a new copy of a build that passed the gate earlier does not count towards MANY_BUILDS', () => {
-  const changes: Change[] = [{}, { build: 'b' }, { build: 'c' }, { build: 'c', previous: 'ALLOWED' }];
-  expect(findHolds(changes.map((change, vmid) => buildCandidate({ ...change, vmid }))).size).toBe(0);
+  const changes: Change[] = [{}, { build: 'b' }, { build: 'c' }, { build: 'c', previousDecision: 'ALLOWED' }];
+  expect(findGateBlockers(changes.map((change, vmid) => buildCandidate({ ...change, vmid }))).size).toBe(0);
 });
 
 test.each([
   [{ isLastCopy: true, unknownTags: ['channel-stable'] }, undefined],
   [{ isVerified: false }, 'UNVERIFIED'],
   [{ channels: ['other@stable'] }, 'STILL_WANTED'],
-  [{ isRecovered: true }, 'DATABASE_RECOVERED'],
+  [{ predatesDatabaseLoss: true }, 'DATABASE_RECOVERED'],
 ])('a build that was discarded with its family and has %o is held as %s', (change, code) => {
-  expect(findHold({ version: null, isDiscarded: true, ...change })?.code).toBe(code);
+  expect(findBlocker({ version: null, isDiscarded: true, ...change })?.code).toBe(code);
 });

@@ -23,50 +23,65 @@ function copy(vmid: number, storage = 'a', change: Partial<ImageCopy> = {}): Ima
 }
 
 const attempt = (vmid: number) => copy(vmid, 'a', { currentSince: vmid * day - 60_000 });
-const room = (a: number, b: number) => ({ free: new Map(Object.entries({ a, b })) });
+const headroom = (a: number, b: number) => ({ free: new Map(Object.entries({ a, b })) });
 const sizes = (a: number, b: number) => ({ total: new Map(Object.entries({ a, b })) });
 const pair = [copy(10), copy(11, 'b')];
 const nights = (count: number) => Array.from({ length: count }, (_, index) => copy(index));
 /** The current templates take 300 bytes on each storage, so they fit twice more on `b` only. */
-const ample = room(599, 600);
+const spare = headroom(599, 600);
 const deleted = { hasReplacement: false };
 const held = { mustStay: true };
 
 test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped: number[]] | undefined]>([
-  ['the storage with the most room is chosen', pair, room(200, 300), [11]],
-  ['a replica that must stay needs no room', [copy(10, 'a', held), copy(11, 'b')], room(0, 300), [10]],
-  ['a doubtful replica is passed over', [copy(10, 'a', { ...held, isDoubtful: true }), copy(11)], {}, [11]],
-  ['unless no other has room', [copy(10, 'a', { isDoubtful: true }), copy(11, 'b')], room(100, 0), [10]],
-  ['the next rebuild may just fit', pair, room(100, 99), [10]],
-  ['nothing is kept if it would not', pair, room(99, 99), undefined],
-  ['a larger rebuild needs more', pair, { ...room(150, 150), rebuildBytes: 200 }, undefined],
-  ['a smaller rebuild does not need less', pair, { ...room(99, 99), rebuildBytes: 1 }, undefined],
+  ['the storage with the most room is chosen', pair, headroom(200, 300), [11]],
+  ['a replica that must stay needs no room', [copy(10, 'a', held), copy(11, 'b')], headroom(0, 300), [10]],
+  [
+    'a doubtful replica is passed over',
+    [copy(10, 'a', { ...held, mayBeModified: true }), copy(11)],
+    {},
+    [11],
+  ],
+  [
+    'unless no other has room',
+    [copy(10, 'a', { mayBeModified: true }), copy(11, 'b')],
+    headroom(100, 0),
+    [10],
+  ],
+  ['the next rebuild may just fit', pair, headroom(100, 99), [10]],
+  ['nothing is kept if it would not', pair, headroom(99, 99), undefined],
+  ['a larger rebuild needs more', pair, { ...headroom(150, 150), rebuildBytes: 200 }, undefined],
+  ['a smaller rebuild does not need less', pair, { ...headroom(99, 99), rebuildBytes: 1 }, undefined],
   ['a third image displaces none', pair, { previous: [copy(1), attempt(2)] }, [10]],
-  ['nor does a fourth with ample room', pair, { ...ample, previous: nights(3) }, [11]],
-  ['nor a tenth', pair, { ...ample, previous: nights(9) }, [11]],
-  ['an eleventh displaces one', pair, { ...ample, previous: nights(10) }, [11, 0]],
-  ['an eighth without ample room displaces only one', [copy(10)], { ...ample, previous: nights(7) }, [10, 0]],
+  ['nor does a fourth with ample room', pair, { ...spare, previous: nights(3) }, [11]],
+  ['nor a tenth', pair, { ...spare, previous: nights(9) }, [11]],
+  ['an eleventh displaces one', pair, { ...spare, previous: nights(10) }, [11, 0]],
+  ['an eighth without ample room displaces only one', [copy(10)], { ...spare, previous: nights(7) }, [10, 0]],
   ['unless it must stay anyway', [copy(10, 'a', held)], { previous: nights(7) }, [10]],
   [
     'ample room outranks the most room',
     pair,
-    { ...room(500, 200), current: room(300, 100).free, previous: nights(3) },
+    { ...headroom(500, 200), current: headroom(300, 100).free, previous: nights(3) },
     [11],
   ],
-  ['also for the first image', pair, { ...room(500, 200), current: room(300, 100).free }, [11]],
+  ['also for the first image', pair, { ...headroom(500, 200), current: headroom(300, 100).free }, [11]],
   [
     'each storage of a replica needs ample room',
-    [copy(10, 'a', { bytes: room(50, 50).free })],
-    { ...ample, previous: nights(3) },
+    [copy(10, 'a', { bytes: headroom(50, 50).free })],
+    { ...spare, previous: nights(3) },
     [10, 0],
   ],
   ['a quarter of a storage is ample room', pair, { ...sizes(2001, 2000), previous: nights(3) }, [11]],
   ['less is not', pair, { ...sizes(2001, 2001), previous: nights(3) }, [10, 0]],
-  ['the next rebuild must fit into that quarter', pair, { ...room(99, 99), ...sizes(300, 300) }, undefined],
-  ['a deleted image stays with ample room', pair, { ...deleted, ...ample, previous: nights(9) }, [11]],
-  ['it needs that room even as the first', [copy(10)], { ...deleted, ...ample }, undefined],
+  [
+    'the next rebuild must fit into that quarter',
+    pair,
+    { ...headroom(99, 99), ...sizes(300, 300) },
+    undefined,
+  ],
+  ['a deleted image stays with ample room', pair, { ...deleted, ...spare, previous: nights(9) }, [11]],
+  ['it needs that room even as the first', [copy(10)], { ...deleted, ...spare }, undefined],
   ['it displaces none for space', pair, { ...deleted, previous: nights(3) }, undefined],
-  ['it displaces none at the limit', pair, { ...deleted, ...ample, previous: nights(10) }, undefined],
+  ['it displaces none at the limit', pair, { ...deleted, ...spare, previous: nights(10) }, undefined],
   [
     'a fourth without ample room displaces the oldest',
     pair,
@@ -77,15 +92,15 @@ test.each<[string, ImageCopy[], Partial<ChoiceFacts>, [kept: number, ...dropped:
   [
     'an image takes the space of an older one',
     pair,
-    { ...room(0, 0), previous: [copy(1, 'b'), copy(2)] },
+    { ...headroom(0, 0), previous: [copy(1, 'b'), copy(2)] },
     [11, 1],
   ],
-  ['but not of one that must stay', pair, { ...room(0, 0), previous: [copy(1, 'b', held)] }, undefined],
-  ['a failed attempt does not', [attempt(10)], { ...room(0, 0), previous: [copy(1)] }, undefined],
+  ['but not of one that must stay', pair, { ...headroom(0, 0), previous: [copy(1, 'b', held)] }, undefined],
+  ['a failed attempt does not', [attempt(10)], { ...headroom(0, 0), previous: [copy(1)] }, undefined],
 ])('%s', (_title, replicas, facts, expected) => {
   const choice = choosePreviousImage(replicas, {
     previous: [],
-    ...room(500, 500),
+    ...headroom(500, 500),
     ...sizes(10_000, 10_000),
     current: new Map(Object.entries({ a: 300, b: 300 })),
     hasReplacement: true,
