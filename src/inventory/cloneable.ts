@@ -1,7 +1,7 @@
 /**
  * The rules that decide whether a template can be cloned. There are two kinds:
  *
- * - A refusal (`findUnusableReason`) concerns the template itself, for example because it is revoked or modified. Naming,
+ * - A template is unusable (`findUnusableReason`) if it must not be cloned anywhere, as when it is revoked. Naming,
  *   planning and removal all depend on it.
  * - A blocker (`findCloneBlocker`) means that Proxmox cannot clone the template on a certain node right now, for
  *   example because a node is offline. Blockers may be temporary, so they affect only what lookups return and what is

@@ -52,6 +52,6 @@ test.each<[string, TemplateLocation, target: string, Situation, code: string | u
   ['shared storage that is inactive on the host', shared, 'b', { inactive: 'a nas' }, 'STORAGE_INACTIVE'],
   ['shared storage that is inactive on the target', shared, 'b', { inactive: 'b nas' }, 'STORAGE_INACTIVE'],
   ['shared storage that is inactive on a third node', shared, 'b', { inactive: 'c nas' }, undefined],
-])('the obstacle to a clone is correct for %s', (_name, ...[template, target, situation, code]) => {
+])('the blocker to a clone is correct for %s', (_name, ...[template, target, situation, code]) => {
   expect(findCloneBlocker(template, target, describeCluster(situation))?.code).toBe(code);
 });

@@ -1,5 +1,6 @@
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 /** Reads class bases for the first step of a lookup. The rules are in `plan/bases.ts`. */
+
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { findMatchingBase, isBaseCopyToken } from '../../inventory/lineage/base-copies.ts';
 import { parsePublishedRevision } from '../../inventory/lineage/publication.ts';
@@ -39,7 +40,7 @@ export async function readClassBases(
       classId !== null && classId === row.classId;
     const revision = getBaseRevision(row);
     const isManaged = revision > 0 || baseSteps.some((step) => isOfClass(step) && step.vmid === row.vmid);
-    // A publication is in force from its first base on. Its step proves that even if the base was deleted.
+    // A revision takes effect when its first base is finished. The steps count too, because that base may be deleted.
     const latestRevision = Math.max(revision, ...[...rows, ...steps].filter(isOfClass).map(getBaseRevision));
     const addedAt = ((isManaged ? row.copiedAt : row.discoveredAt) ?? row.createdAt).getTime();
     const baseId = findMatchingBase(row, rows)?.id ?? null;
@@ -48,7 +49,7 @@ export async function readClassBases(
   return { matches: all.filter(({ id }) => ids.includes(id)), all };
 }
 
-/** Leaves out the copies that no longer match their base, because those answer only to their own VMIDs. */
+/** Omits the base copies that no longer match their base. They can be looked up only by their own VMIDs. */
 export async function omitUnmatchedCopies(
   prisma: Database,
   templates: ServableTemplate[],
@@ -59,7 +60,7 @@ export async function omitUnmatchedCopies(
   return templates.filter(({ id }) => !matches.some((copy) => copy.id === id && copy.baseId === null));
 }
 
-/** Returns the publication that a base holds, or 0 if it was not published from a teacher VM. */
+/** Returns the revision number of a base, or 0 if it was not published from a teacher VM. */
 export function getBaseRevision({ sourceGeneration }: { sourceGeneration: string | null }): number {
   return parsePublishedRevision(sourceGeneration) ?? 0;
 }

@@ -1,4 +1,4 @@
-/** The first step of a lookup by channel, version or alias. Only families know what those mean. */
+/** The first step of a lookup by channel, version or alias. The families feature resolves those through `ChannelSource`. */
 import { isWithinReach } from '../../inventory/cloneable.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { Evaluation } from '../placements/index.ts';
@@ -15,7 +15,10 @@ import type {
 import type { LookupSubject } from './plan/wait.ts';
 import { findServableWithReplicas } from './servable.ts';
 
-/** What families tell a lookup. The first two methods find the image, and the others explain a failure. */
+/**
+ * The queries that the families feature implements for lookups. The first two find the image, and the rest explain a
+ * failure.
+ */
 export interface ChannelSource {
   /** Replaces an alias with its family and channel. Undefined if the request names no alias in those clusters. */
   followAlias(
@@ -30,7 +33,7 @@ export interface ChannelSource {
   ): Promise<{ pointer: ImagePointer; versionId: number | undefined } | undefined>;
   /** Returns the reason that was given for revoking one of these builds, if any. */
   findRevocationReason(context: LookupContext, buildIds: string[]): Promise<string | undefined>;
-  /** Finds the versions whose arrival would answer a request. Undefined if there can be none. */
+  /** Finds the versions that would satisfy a request once they are replicated. Undefined if no version could. */
   findAwaitedVersions(
     context: LookupContext,
     request: ResolutionRequest,
@@ -38,7 +41,7 @@ export interface ChannelSource {
   ): Promise<LookupSubject | undefined>;
   /** Returns a function that tells which family a template of the cluster belongs to. */
   loadFamilyLookup(context: LookupContext, clusterId: string): Promise<FamilyLookup>;
-  /** Returns sentences that say what holds back the requested version. */
+  /** Returns sentences that say why the requested version is unavailable. */
   explainUnavailable(
     context: LookupContext & { evaluation: Evaluation },
     request: ResolutionRequest,

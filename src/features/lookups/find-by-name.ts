@@ -142,8 +142,8 @@ async function findBaseImage(
 }
 
 /**
- * Returns whether some bases share their name with an original or its replicas. Their own original keeps the name after
- * its deletion, or else everybody would get a class's base during a rebuild.
+ * Returns whether some bases share their name with an original or its replicas. The bases' own original counts even
+ * after its deletion. Otherwise, lookups of that name would return a class base during a rebuild.
  */
 async function isNameOfOriginal(
   prisma: Database,
@@ -161,7 +161,10 @@ async function isNameOfOriginal(
   return hasOwner || (await prisma.class.count({ where: { id, sourceName: name } })) > 0;
 }
 
-/** Reads the revocation of a name's image. A revoked build does not hide a usable build of the same name. */
+/**
+ * Builds the pointer for a template name. Revocations are read from the usable templates if there are any, so that a
+ * revoked build does not fail the lookup of another build with the same name.
+ */
 async function readPointer(
   context: ChannelContext,
   usable: readonly Build[],

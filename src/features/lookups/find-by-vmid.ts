@@ -156,7 +156,7 @@ function whereRequested(filter: OriginalFilter): Prisma.TemplateWhereInput {
   return { ...whereCluster(filter), vmid: filter.vmid };
 }
 
-/** Among the clusters that may answer for a VMID, prefers those with the node, whatever role the VMID has in each. */
+/** Narrows `loadClusterPreference` to the clusters that have the requested node, if any. The template's role is ignored. */
 async function loadVmidPreference(prisma: Database, filter: OriginalFilter): Promise<ClusterPreference> {
   const isPreferredCluster = await loadClusterPreference(prisma, whereRequested(filter));
   if (typeof filter.node !== 'string') return isPreferredCluster;

@@ -1,4 +1,4 @@
-/** Joins the two steps of a lookup, and reads what the second one needs. */
+/** Runs the two steps of a lookup (see `index.ts`), and explains a failure. */
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { readAvailability, type Availability } from '../../inventory/cloneable.ts';
@@ -24,7 +24,7 @@ import type {
 } from './plan/types.ts';
 import { explainPendingCopy, explainWait } from './plan/wait.ts';
 
-/** The reasons that may end by themselves, or that the placements can explain. */
+/** The failure reasons that may be temporary, or for which the placements give more detail. */
 const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
   'FAMILY_NOT_FOUND',
   'CHANNEL_EMPTY',
@@ -58,7 +58,8 @@ export async function lookUpTemplate(
   if (!unavailableReasons.has(first.resolution.reasonCode)) return first.resolution;
   const explained = await first.explain();
   if (explained.reasonCode === 'NOT_CLONEABLE') return explained;
-  // A copy that has finished since the first attempt was neither found nor awaited, and the client would give up.
+  // Look again, because a copy may have finished between the first attempt and its explanation. The client would
+  // otherwise get a permanent failure for a template that exists.
   const { resolution } = await attempt();
   return resolution.instance ? resolution : explained;
 }
@@ -111,7 +112,7 @@ async function readVmidWait(
   return explainPendingCopy(cluster?.originals.find(({ id }) => id === original?.id)?.placements ?? [], node);
 }
 
-/** The first step. The name of a family takes precedence over that of a template, which has only `latest`. */
+/** Runs the first step for a name. A family takes precedence over a template, which matches only the channel `latest`. */
 export async function readResolutionFacts(
   context: ChannelContext,
   request: ResolutionRequest,

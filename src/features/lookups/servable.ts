@@ -1,5 +1,6 @@
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 /** Reads the templates that a lookup may return, which are those that are safe to clone. */
+
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { findUnusableReason, readRevocations } from '../../inventory/cloneable.ts';

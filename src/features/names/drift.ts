@@ -52,13 +52,13 @@ export interface SyncPlan {
   readonly tagCountChange: number | undefined;
 }
 
-/** A template whose tags differ from the desired tags. */
+/** A template whose name or tags differ from the desired ones. */
 export interface DriftedGuest extends SyncPlan {
   /** Whether the template's node is online. */
   readonly isReachable: boolean;
 }
 
-/** The pending tag updates of a cluster. */
+/** The pending name and tag updates of a cluster. */
 export interface Drift {
   /** VMIDs of deleted guests whose applied tags are still recorded in the database. */
   readonly gone: readonly number[];
@@ -96,7 +96,7 @@ export async function planNamesAndTags(
   return { plans, gone };
 }
 
-/** Returns the pending tag updates of a cluster. `now` is in epoch milliseconds. */
+/** Returns the pending name and tag updates of a cluster. `now` is in epoch milliseconds. */
 export async function findDrift(database: SyncTables, cluster: ManagedCluster, now: number): Promise<Drift> {
   const { id: clusterId, newUsedAliases } = cluster.evaluation;
   const { plans, gone } = await planNamesAndTags(database, cluster);
@@ -142,10 +142,10 @@ async function selectActionable(
     .sort((a, b) => rank(b) - rank(a) || (b.tagCountChange ?? 0) - (a.tagCountChange ?? 0));
 }
 
-/** The delays between attempts to update a guest's tags. */
+/** The delays between attempts to update a template's name and tags. */
 export const syncBackoff = { firstMs: 60_000, maxMs: 3_600_000 };
 
-/** Returns whether a failed tag update must wait for its node to come online or for its retry time. */
+/** Returns whether a failed update must wait for its node to come online or for its retry time. */
 function isWaiting({ guest: { record }, isReachable }: DriftedGuest, now: number): boolean {
   if (!isReachable) return isCode(record?.errorCode, 'NODE_OFFLINE');
   return isWaitingUntil(record?.retryAt, now, syncBackoff.maxMs);
@@ -167,7 +167,11 @@ export function isRenameOverdue(
   return isAliasName(assignedName, vmid) && assignedName !== toProxmoxName(wanted);
 }
 
-/** Returns whether a template holds the alias of a lost channel. It must get no record, which would release the alias. */
+/**
+ * Returns whether a template has an alias that the database has no record of, as after a database loss. No
+ * `AppliedTags` row may be written for it, because a recorded alias without a channel is removed (see
+ * `decideLastHolderTiming`).
+ */
 export function hasUnknownAlias({ guest: { record }, name }: SyncPlan): boolean {
   return name.role === 'kept' && name.assigned !== null && record === undefined;
 }

@@ -118,9 +118,9 @@ export function createNameReconciler(
 
 interface ReconcileContext extends NameReconcilerOptions {
   readonly signal: AbortSignal;
-  /** The evaluations whose names and tags Proxmox has. A cluster is skipped until its evaluation changes. */
+  /** The evaluations that are fully applied in Proxmox. A cluster is skipped until its evaluation changes. */
   readonly inSync: WeakSet<ClusterEvaluation>;
-  /** The IDs of the clusters in which an update waits for a gap between clones. */
+  /** The IDs of the clusters in which a running clone blocks an update. */
   readonly inUse: Set<string>;
   readonly comparisons: Limiter;
 }

@@ -65,7 +65,7 @@ export async function syncNamesAndTags(
   }
 }
 
-/** Dependencies for updating tags. Valid only while this server holds the cluster's tag lease. */
+/** Dependencies for updating names and tags. Valid only while this server holds the cluster's tag lease. */
 export interface SyncContext {
   readonly client: ProxmoxClient;
   readonly store: Pick<Store, 'prisma' | 'transaction'>;
@@ -77,7 +77,7 @@ export interface SyncContext {
   readonly onInUse: () => void;
 }
 
-/** Error codes that affect the whole cluster and stop the tag sync until the next successful scan. */
+/** Error codes that affect the whole cluster and stop the sync until the next successful scan. */
 const clusterErrorCodes: readonly ProxmoxErrorCode[] = [
   'UNREACHABLE',
   'TLS_UNTRUSTED',
@@ -88,7 +88,7 @@ const clusterErrorCodes: readonly ProxmoxErrorCode[] = [
 ];
 
 /**
- * Updates a template's tags or records the failure. After a concurrent modification or a lost response, recomputes the
+ * Updates a template or records the failure. After a concurrent modification or a lost response, recomputes the
  * plan and retries once. That is safe because each attempt reads the configuration and writes only what differs.
  *
  * @returns False after a cluster-wide error, which would make the remaining updates fail too.
@@ -152,7 +152,10 @@ async function applyPlan(context: SyncContext, plan: SyncPlan): Promise<void> {
   else logger.info({ clusterId, vmid, before: guest.tags, ...data }, 'Updated template name and tags');
 }
 
-/** Records that an update waits for a gap between clones. It gets no backoff, and no message until it is overdue. */
+/**
+ * Records that a running clone blocks an update. The retry has no backoff, and a message is stored only once it is
+ * overdue.
+ */
 async function recordInUse(
   { store, client: { clusterId }, clock, onInUse }: SyncContext,
   { guest, name }: SyncPlan,

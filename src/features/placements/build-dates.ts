@@ -1,6 +1,6 @@
 /**
- * Dates the originals that count as one template. Their disks cannot be compared, so only the dates tell whether they
- * are one build, and which is the newest. They have no bearing on `current-original.ts`. Everything here is pure.
+ * Estimates when merged originals were built. Their disks cannot be compared, so only these dates show whether they are
+ * the same build, and which is the newest. The dates do not affect `current-original.ts`. Everything here is pure.
  */
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import type { TemplateProfile } from '../../inventory/lineage/profile.ts';
@@ -51,8 +51,8 @@ export function hasBuildDate(
 }
 
 /**
- * Returns undefined unless one of the originals was made over two hours after the one before it. Six builds in turn, of
- * 40 minutes each, are therefore one build.
+ * Detects separate builds: a gap of over two hours between the dates of two consecutive originals. Returns undefined if
+ * there is no such gap. For example, six originals that were made 40 minutes apart count as one build.
  */
 export function findSeparateBuilds<Item extends Original>(
   originals: readonly Item[],

@@ -1,6 +1,8 @@
 /**
  * Chooses the current original among namesakes: the originals of one cluster that have the same name and guest type.
- * The choice decides names, and deletes nothing. It is not stored, because the names of the replicas record it.
+ *
+ * The replicas of the current original hold the name, such as `deb-replica`. The replicas of the others yield it: they
+ * are renamed to `namesake-<vmid>-deb`. Nothing is deleted. The choice is not stored, because those names record it.
  */
 import {
   findRebuild,
@@ -11,37 +13,40 @@ import {
 
 /** An original that exists, or that is missing and may be rebuilt. */
 export interface Namesake extends StandInCandidate {
-  /** Null if it cannot be a copy made by hand, as with a link copy or an adopted replica. */
+  /**
+   * The original's node, for `areManualCopies`. Null for a link copy or an adopted replica, which is never a manual
+   * copy.
+   */
   readonly node: string | null;
-  /** Set if it is missing. `WAITING` lasts for the waiting period. */
+  /** Set if the original is missing: `WAITING` during the waiting period for a rebuild, and `TIMED_OUT` after it. */
   readonly missing?: 'WAITING' | 'TIMED_OUT';
   /** Whether other nodes can clone its image already. */
   readonly hasReplicas: boolean;
-  /** Whether any of its replicas bears the name. */
+  /** Whether any of its replicas has the shared name. */
   readonly holdsName: boolean;
-  /** Whether any of its replicas has yielded the name. */
+  /** Whether any of its replicas was renamed to `namesake-<vmid>-<name>`. */
   readonly hasYielded: boolean;
-  /** Whether it was imported, so that `discoveredAt` is another application's time. */
+  /** Whether the original was imported, so that `discoveredAt` comes from the legacy application. */
   readonly isImported?: boolean;
 }
 
 /**
- * What a name means for one of its originals.
- * - CURRENT: it is the current original, or a copy of it that was made by hand.
+ * The status of an original among its namesakes.
+ * - CURRENT: it is the current original, or a manual copy of it (see `areManualCopies`).
  * - DISPLACED: another original of its pool is current.
  * - OTHER_POOL: an original of another pool is current.
- * - CONTESTED: several pools have an equal claim, so none is current.
+ * - CONTESTED: the candidates are in different pools, so none is current.
  */
 export type Standing = 'CURRENT' | 'DISPLACED' | 'OTHER_POOL' | 'CONTESTED';
 
 const manualCopyWindowMs = 12 * 3_600_000;
 
 /**
- * Returns the current original, which may be missing, or undefined if there is no choice between pools.
+ * Returns the current original, which may be missing, or undefined if the name is contested or has no candidate.
  *
- * 1. The incumbent is the source of the replicas that bear the name. Of several or none, `byPrecedence` takes one.
- * 2. If it is missing, `findReplacement` says which original follows it.
- * 3. An original that `displaces` it, or a copy of it made by hand, becomes current.
+ * 1. Start with the original whose replicas hold the name. If there are several or none, `byPrecedence` decides.
+ * 2. If that original is missing, continue with its replacement (`findReplacement`).
+ * 3. If a newer original `displaces` that original or one of its manual copies, choose the newer one.
  */
 export function chooseCurrentOriginal<Item extends Namesake>(namesakes: readonly Item[]): Item | undefined {
   const ranked = namesakes.toSorted(byPrecedence);
@@ -74,21 +79,24 @@ export function getStanding(
   return item === current || item === onNode ? 'CURRENT' : 'DISPLACED';
 }
 
-/** Returns whether an original can become current. One that is current already stays so while damaged or excluded. */
+/** Returns whether an original can become current. An original that is already current stays current without this check. */
 export function isAvailable({ missing, isTrusted, isSelected, hasMissingDisk }: Namesake): boolean {
   return !missing && isTrusted && isSelected && !hasMissingDisk;
 }
 
 /**
- * Returns whether a missing original keeps its claim for now, although no replica bears the name. Otherwise, a rebuild
- * would give the name to another pool, or to an older image on another node.
+ * Returns whether a missing original remains a candidate although no replica holds the name. Otherwise, deleting it for
+ * a rebuild would pass the name to another pool, or to an older image on another node.
  */
 function isAwaitingRebuild(item: Namesake, available: readonly Namesake[]): boolean {
   if (item.missing !== 'WAITING') return false;
   return item.hasReplicas || available.some((other) => other.node !== item.node && displaces(item, other));
 }
 
-/** Returns the rebuild of a missing original, or a stand-in. One without replicas must wait for the waiting period. */
+/**
+ * Returns the rebuild of a missing original, or else another original that can stand in for it. A stand-in without
+ * replicas is chosen only after the waiting period.
+ */
 function findReplacement<Item extends Namesake>(lost: Item, available: readonly Item[]): Item | undefined {
   const standIns = available.filter((item) => canStandInWithinPool(item, lost));
   const fallback = lost.missing === 'WAITING' ? undefined : standIns[0];
@@ -96,12 +104,16 @@ function findReplacement<Item extends Namesake>(lost: Item, available: readonly 
 }
 
 function displaces(item: Namesake, other: Namesake): boolean {
-  // A new database discovers all originals at once. The replicas then know better than `ctime`, which clones inherit.
+  // A new database gives all originals the same discovery time. The replicas' names are then more reliable than
+  // `ctime`, which clones inherit.
   if (item === other || (hasLostName(item) && item.discoveredAt === other.discoveredAt)) return false;
   return canStandInWithinPool(item, other) && supersedes(item, other) && !areManualCopies(item, other);
 }
 
-/** Returns whether two originals are copies made by hand, which count as one. */
+/**
+ * Returns whether two originals appear to be manual copies of one template: they are interchangeable, are on different
+ * nodes, and were either discovered within twelve hours of each other or both imported.
+ */
 function areManualCopies(a: Namesake, b: Namesake): boolean {
   if (a.node === null || b.node === null || a.node === b.node) return false;
   if (a.history === 'RECOVERED' || b.history === 'RECOVERED') return false;
@@ -114,12 +126,12 @@ function areManualCopies(a: Namesake, b: Namesake): boolean {
   );
 }
 
-/** The pools are compared even for an estimate, so that losing the database gives no name to another pool. */
+/** Compares the pools even if a profile is only estimated, so that a database loss cannot move a name to another pool. */
 function canStandInWithinPool(item: Namesake, other: Namesake): boolean {
   return item.pool === other.pool && findStandInBlocker(item, other, false) === undefined;
 }
 
-/** Returns whether the replicas record that one original has displaced another, which a new database would not know. */
+/** Returns whether the replicas' names show that `other` has displaced `item`. This evidence survives a database loss. */
 function wasDisplacedBy(item: Namesake, other: Namesake): boolean {
   return hasLostName(item) && !other.hasYielded && !supersedes(item, other);
 }
@@ -129,8 +141,8 @@ function hasLostName({ hasYielded, holdsName }: Namesake): boolean {
 }
 
 /**
- * Sorts the last discovered first, then the later `ctime`, then the lowest VMID. Discovery says nothing about the age of
- * a restored backup, or of an original that has lost the name before, so those come last.
+ * Sorts by latest discovery, then by latest `ctime`, then by lowest VMID. Restored backups and originals that have lost
+ * the name come last, because their images may be much older than their discovery.
  */
 function byPrecedence(a: Namesake, b: Namesake): number {
   const mayBeOld = (item: Namesake) => item.history === 'RESTORED' || hasLostName(item);

@@ -3,8 +3,8 @@
  * The matrix and the status show such work as planned rather than as a problem, and an outdated copy keeps its name
  * until it is replaced.
  *
- * The server stores in advance how it treats new work, so work is planned in the same state in which it first appears.
- * What the server stores about it afterwards only adds the start time, or makes an exception.
+ * The server stores a default for new work (`newWork`), so that work is shown as planned as soon as a scan finds it.
+ * The entry that the server later stores in `dueWork` adds the start time, or overrides that default.
  */
 import { z } from 'zod';
 import { parseJson } from '../../lib/json.ts';

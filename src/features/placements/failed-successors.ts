@@ -1,4 +1,4 @@
-/** Finds the template that appears to have taken a lost original's place, but has not. Everything here is pure. */
+/** Finds a failed successor: a template that looks like the rebuild of a lost original, but cannot replace it. */
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import type { EvaluatedOriginal } from './evaluate.ts';
 

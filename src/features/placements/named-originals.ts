@@ -9,7 +9,7 @@ import { readEvaluation } from './current.ts';
 import type { SharedName } from './shared-names.ts';
 
 type Candidate = Pick<Template, 'clusterId' | 'vmid' | 'kind' | 'state' | 'integrity'> & {
-  /** Undefined unless the current original decides between it and its namesakes. */
+  /** The original's status among its namesakes. Undefined if `shared-names.ts` gives it none. */
   readonly standing?: Standing;
   /** Whether it is the current original itself, and not a copy of it that was made by hand. */
   readonly isChosen?: boolean;
@@ -17,11 +17,11 @@ type Candidate = Pick<Template, 'clusterId' | 'vmid' | 'kind' | 'state' | 'integ
 
 export interface NamedOriginal<Row = Template> {
   readonly original: Row;
-  /** The VMIDs of the originals that count as one with it. */
+  /** The VMIDs of the original's manual copies. */
   readonly handMadeVmids: number[];
 }
 
-/** Lists the originals that a name can mean, by cluster and VMID. More than one means that it is ambiguous. */
+/** Lists the originals that a name refers to, sorted by cluster and VMID. The name is ambiguous if there are several. */
 export async function findNamedOriginals(
   { store, clock }: { store: Store; clock: Pick<Clock, 'now'> },
   { name, clusterId }: { name: string; clusterId?: string },
@@ -32,7 +32,7 @@ export async function findNamedOriginals(
     where,
     orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }],
   });
-  // A name means the same for a teacher, who has no evaluation. It only narrows the rows that the caller may read.
+  // A teacher's evaluation has no clusters, so the unscoped one is used. It only filters rows that the caller may read.
   const { clusters } = await readEvaluation({ store: store.unscoped ?? store, clock });
   return chooseNamedOriginals(
     rows
@@ -51,8 +51,8 @@ function addStanding(template: Template, sharedNames: readonly SharedName[]): Te
 }
 
 /**
- * Narrows the originals that have a name to those that it can mean. One that has lost the name never counts, even while
- * the current original is missing. Deleted and untrusted ones count only if no other is left.
+ * Selects the originals that a name refers to. An original that has lost the name is never selected, even while the
+ * current original is missing. Deleted and untrusted originals are selected only if there are no others.
  */
 export function chooseNamedOriginals<Row extends Candidate>(rows: readonly Row[]): NamedOriginal<Row>[] {
   const candidates = rows.filter(({ standing }) => standing !== 'DISPLACED' && standing !== 'OTHER_POOL');

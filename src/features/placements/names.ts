@@ -43,9 +43,9 @@ export interface NamedGuest extends Pick<
   readonly aliases: readonly string[];
   /** Whether the template is outdated, and its update or replacement is running or about to start. */
   readonly isUpdating?: boolean;
-  /** Whether an orphan or link copy must leave its name to a namesake. A replica does that by its `policyName`. */
+  /** Whether an orphan or link copy must yield its name to a namesake. For other replicas, `policyName` reflects this. */
   readonly mustYield?: boolean;
-  /** Whether `shared-names.ts` has decided its `policyName`, which includes when it changes. */
+  /** Whether its original has namesakes. If so, `shared-names.ts` decides both `policyName` and when to rename. */
   readonly hasSharedName?: boolean;
   /** Whether this database has set the template's name or tags. */
   readonly isRecorded: boolean;
@@ -141,7 +141,7 @@ function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): Na
  * | Not ours   | The creator is `other`                    | A user has adopted 900         | none       |
  * | Revoked    | `isRevoked`                               | Its version was revoked        | `revoked`  |
  * | Legacy     | `legacy`, no `assignedName`, no `aliases` | A script clones it by name     | none       |
- * | Refused    | Integrity DISK_MISSING                    | Its disk was deleted           | `damaged`  |
+ * | Unusable   | Integrity DISK_MISSING                    | Its disk was deleted           | `damaged`  |
  * |            | State PREVIOUS                            | It is kept after a rebuild     | `previous` |
  * |            | Integrity UNVERIFIED                      | It came from a backup          | `restored` |
  * |            | Integrity MODIFIED                        | Someone added memory to it     | `modified` |
@@ -162,7 +162,7 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   const unusableReason = findUnusableReason({ ...guest, allowOutdated: hasOwnVersion });
   if (unusableReason === 'REVOKED') return 'revoked'; // Revoked
   if (guest.creator === 'legacy' && guest.assignedName === null && !hasAliases) return undefined; // Legacy
-  if (unusableReason) return withdrawalPrefixes[unusableReason]; // Refused
+  if (unusableReason) return withdrawalPrefixes[unusableReason]; // Unusable
   if (guest.mustYield) return 'namesake'; // Displaced
   if (guest.state === 'ORPHANED' && !hasAliases && hasLostName(guest, onNode)) return 'outdated'; // Old orphan
   if (!hasAliases && wasReplacedWhileDamaged(guest, onNode)) return 'damaged'; // Too late
@@ -173,8 +173,8 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
 }
 
 /**
- * Returns whether an orphan must leave its regular name to another replica on its node. It yields the name to a current
- * replica, and does not take it back from any replica.
+ * Returns whether an orphan has lost its regular name to another replica on its node. Only a current replica can take
+ * the name from it. Once withdrawn, the orphan stays withdrawn while any replica has the name.
  */
 function hasLostName(orphan: NamedGuest, onNode: readonly NamedGuest[]): boolean {
   const { vmid, name, assignedName } = orphan;
@@ -184,13 +184,16 @@ function hasLostName(orphan: NamedGuest, onNode: readonly NamedGuest[]): boolean
     .some((other) => wasWithdrawn || isCurrentHolder(other, orphan));
 }
 
-/** Returns whether a replica is current and keeps an orphan's name. Another pool's replica may belong to a tenant. */
+/**
+ * Returns whether `other` is a current replica that should have a template's regular name. A replica in another pool
+ * does not count, because it may belong to another tenant.
+ */
 function isCurrentHolder(other: NamedGuest, { name, kind, pool }: NamedGuest): boolean {
   const isCurrent = other.state === 'PRESENT' && !findUnusableReason(other);
   return isCurrent && other.policyName === name && other.kind === kind && (other.pool ?? pool) === pool;
 }
 
-/** A replica whose disk returns does not take its name back from its replacement. It is the surplus one. */
+/** Returns whether a replica was replaced while its disk was missing. It stays withdrawn even if the disk reappears. */
 function wasReplacedWhileDamaged(guest: NamedGuest, onNode: readonly NamedGuest[]): boolean {
   return (
     hasDamagedName(guest) &&
@@ -313,7 +316,7 @@ function decideTiming(plan: NamePlan, onNode: readonly NamePlan[], context: Timi
  * | Case       | Condition                                    | Example                                | Timing |
  * | ---------- | -------------------------------------------- | -------------------------------------- | ------ |
  * | Shared     | Its node gets the alias from shared storage  | The new `deb` is on Ceph               | rename |
- * | Behind     | The alias is `activeAliases`                      | The node has no room for the new `deb` | keep   |
+ * | Behind     | The alias is in `activeAliases`              | The node has no room for the new `deb` | keep   |
  * | New alias  | It should have another alias                 | `deb` was changed to `debian`          | rename |
  * | Unrecorded | Not `isRecorded`, so its channel may be lost | The database was deleted               | keep   |
  * | Removed    | Otherwise                                    | Someone removed the channel of `deb`   | rename |

@@ -17,7 +17,7 @@ export interface OutstandingWork {
    * moves. A change restarts the debounce and resets the repetition backoff (see `run-start.ts`).
    */
   readonly fingerprint: string;
-  /** The row ID of the outdated or damaged copy, if any. Another copy resets only the repetition backoff. */
+  /** The row ID of the outdated or damaged copy, if any. A change resets the repetition backoff, but not the debounce. */
   readonly copyId?: number;
   /** Whether only the settings of an existing copy differ. */
   readonly isUpdate: boolean;
@@ -69,7 +69,7 @@ function fingerprintChannels({ versionId }: EvaluatedOriginal, families: Evaluat
  * Returns whether a copy, update or transfer is possible. If its last attempt has failed, also returns the earliest
  * time of the retry, or 0 if the retry need not wait.
  *
- * @param findings - The blockers that the last plan stored for the work. A blocker of kind PENDING means that the
+ * @param planBlockers - The blockers that the last plan stored for the work. A blocker of kind PENDING means that the
  *   cause of the last failure is gone.
  * @param now - In epoch milliseconds.
  */
@@ -203,7 +203,7 @@ export function listTransfers(
     const { id, vmid, buildId, failures } = original;
     const copy = broken.find((row) => row.buildId === buildId);
     if (original.withdrawal || !(copy ?? untransferred.has(id))) return [];
-    // A finding without a template concerns the whole link.
+    // A blocker without a template concerns the whole link.
     const ownBlockers = planBlockers.filter(({ templateId }) => (templateId ?? id) === id);
     const failure = failures.find(({ linkTo }) => linkTo === to.id);
     const { isPossible, retryAt } = assessWork(ownBlockers, failure, now);

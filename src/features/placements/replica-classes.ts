@@ -21,7 +21,7 @@ export interface NodeFacts {
    * an original that passes `canReplaceReplica` counts.
    */
   readonly hasOriginal: boolean;
-  /** Whether the original is current, and a copy of it made by hand serves the node. */
+  /** Whether the original is current, and the node uses a manual copy of it. */
   readonly isServedByCopy?: boolean;
   /** Whether the node clones the original from shared storage, and so gets no replica of a new build. */
   readonly reachesSharedOriginal?: boolean;
@@ -52,7 +52,7 @@ export function classifyReplicas<Item extends Replica>(
     const isEdited = replica.state === 'PRESENT' && replica.integrity === 'MODIFIED';
     const isRemovable = facts.integrity === 'VERIFIED' && !isEdited;
     if (isUpToDate(replica)) return isRemovable && surplus.includes(replica) ? 'surplus' : 'current';
-    // A replica of the present build is updated in place instead.
+    // This applies only after a rebuild. If only the settings differ, the replica is updated in place.
     const isRebuiltShared = facts.reachesSharedOriginal && replica.state === 'OUTDATED';
     return isRemovable && (isServed || isRebuiltShared) ? 'replaced' : 'outdated';
   });
@@ -92,10 +92,10 @@ export function countNeededReplicas({
 }
 
 /**
- * Lists the replicas that a node does not need. A replica that has an alias is never surplus, even if the database
- * has lost its family. If the node needs more replicas than those, the ones with the lowest VMIDs are kept, because
- * lookups prefer them. A replica whose disk has returned never displaces its replacement, because its storage may have
- * been added only so that it can be deleted.
+ * Lists the replicas that a node does not need. A replica that has an alias is never surplus, even if the database has
+ * lost its family. If the node needs more replicas than those, the ones with the lowest VMIDs are kept, because lookups
+ * prefer them. A replica whose missing disk has reappeared is the first to be surplus, because its storage may have
+ * been added again only to delete it.
  *
  * @param replicas - The node's intact and current replicas of one original, sorted by VMID.
  */

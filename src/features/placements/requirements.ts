@@ -190,8 +190,8 @@ export function findDisplacement(
 }
 
 /**
- * Returns the original that serves a node: `original`, one that counts as the same, or the node's own stand-in. A node
- * keeps what it has, so that neither a new copy made by hand nor an outage gives it the same template twice.
+ * Returns the original whose image a node uses: `original`, an original merged with it, or a local stand-in. Templates
+ * that the node already has are preferred, so that a new manual copy or an outage does not cause a duplicate replica.
  */
 function findServingOriginal(
   original: RequiredOriginal,
@@ -218,18 +218,18 @@ function findServingOriginal(
   return present ?? chooseSource(selected, node, context);
 }
 
-/** Decides among the templates that a node has already. A restored backup may be an old image. */
+/** Ranks the originals whose images a node may already have. Restored backups rank lower, because they may be old. */
 function bySourcePreference(a: RequiredOriginal, b: RequiredOriginal): number {
   const isRestored = ({ profile }: RequiredOriginal) => Number(profile.history === 'RESTORED');
   return byVersionFirst(a, b) || isRestored(a) - isRestored(b) || a.vmid - b.vmid;
 }
 
-/** A family's version has to be copied in any case. */
+/** Sorts family versions first, because they must be copied anyway. */
 function byVersionFirst(a: RequiredOriginal, b: RequiredOriginal): number {
   return Number(!a.versionId) - Number(!b.versionId);
 }
 
-/** Chooses the newest that can reach a node among originals that count as one. */
+/** Chooses the source for a node among merged originals, preferring the newest that is shared with it or can be copied. */
 function chooseSource(equivalents: readonly RequiredOriginal[], node: string, context: RequirementContext) {
   const { policy, isRequested, isOnline, canCopy } = context;
   const byDate = byNewestBuild(context.firstScanAt);

@@ -78,17 +78,20 @@ export function groupSameNames<Item extends ProfiledOriginal>(
   };
 }
 
-/** Splits originals that each count as one with some other into the groups that status and plans report. */
+/** Groups merged originals by the template that they represent, for the status and for plans. */
 export function groupMergedOriginals<Item extends Pick<ProfiledOriginal, 'name' | 'versionId' | 'profile'>>(
   merged: readonly Item[],
 ): Item[][] {
-  // Only the originals of a family's version count as one across pools.
+  // Originals in different pools are merged only if they belong to the same family version.
   const toKey = ({ name, versionId, profile }: Item) =>
     JSON.stringify([profile.kind, name, versionId ?? profile.pool]);
   return [...Map.groupBy(merged, toKey).values()];
 }
 
-/** Lists the displaced originals that serve their own nodes instead of a current one, the last discovered first. */
+/**
+ * Lists the local stand-ins of a current original: displaced originals that their own nodes keep using, so that those
+ * nodes need no replica. The most recently discovered comes first.
+ */
 export function listLocalStandIns<Item extends ProfiledOriginal>(
   original: Item,
   originals: readonly Item[],

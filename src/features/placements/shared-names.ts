@@ -27,7 +27,7 @@ export interface RecordedNamesake extends Namesake {
   /** The original or its link copy. Undefined if the cluster has only replicas of it. */
   readonly row?: Original;
   readonly replicas: readonly SnapshotTemplate[];
-  /** The replicas that bear the name. */
+  /** The replicas that have the shared name. */
   readonly nameHolders: readonly SnapshotTemplate[];
 }
 
@@ -38,7 +38,10 @@ export interface SharedName {
   readonly namesakes: readonly (RecordedNamesake & { readonly standing: Standing | undefined })[];
 }
 
-/** Decides each name that several originals have, including missing ones. `sameName: separate` decides none. */
+/**
+ * Chooses the current original for each name that several originals share, including missing originals. Returns an
+ * empty list under `sameName: separate`.
+ */
 export function decideSharedNames(cluster: ClusterSnapshot, originals: readonly Original[]): SharedName[] {
   if (cluster.policy.sameName !== 'merge') return [];
   // A link copy that has just arrived gets its original's pool and age only from the next scan.
@@ -65,7 +68,10 @@ function belongsToFamily({ row, replicas }: RecordedNamesake): boolean {
   return row?.withdrawal !== undefined || [row, ...replicas].some((template) => template?.versionId);
 }
 
-/** Returns whether the incumbent has left the name on some node to another pool's original, as release 0.8.0 did. */
+/**
+ * Returns whether an original's replicas hold the name on some nodes, but have yielded it to another pool's original on
+ * another node. Release 0.8.0 named replicas that way.
+ */
 function isSplitBetweenPools(group: readonly RecordedNamesake[]): boolean {
   const served = new Set(group.flatMap(({ nameHolders }) => nameHolders.map(({ node }) => node)));
   const hasOtherPool = (node: string | null, pool: string | undefined) =>
@@ -122,7 +128,7 @@ function describeOriginal(
     missing: missing?.get(row.id),
     isImported: imported?.has(row.id),
     hasReplicas: facts.hasReplicas || isLinkCopy || isShared,
-    // An adopted original is itself a replica that an administrator has given the name.
+    // An adopted original holds the name itself, because an administrator chose it from the replicas.
     holdsName:
       facts.holdsName ||
       (isAdoptedOriginal(row) && !facts.hasYielded) ||
@@ -131,7 +137,10 @@ function describeOriginal(
   };
 }
 
-/** A link copy records the choice as a replica does. However, it arrives under the name even if that is taken. */
+/**
+ * Returns whether a link copy has its regular name, and no template that was recorded earlier has that name. Having the
+ * name is not enough, because a new link copy gets it even if it is taken.
+ */
 function hadNameFirst({ id, name, kind, assignedName }: Original, { templates }: ClusterSnapshot): boolean {
   const isEarlier = (other: SnapshotTemplate) =>
     other.id < id && other.kind === kind && stripReplicaSuffix(getProxmoxName(other)) === name;
@@ -156,7 +165,10 @@ function describeAbsentOriginal(
   };
 }
 
-/** A replica that is withdrawn until its repair still bears the name. An orphan gets no repair. */
+/**
+ * Summarizes the names of an original's replicas. A replica counts by its regular name, because it gets that name back
+ * after a repair. An orphan is never repaired, so it counts by its name in Proxmox.
+ */
 function describeReplicas(
   { name, vmid }: Pick<TemplateProfile, 'name' | 'vmid'>,
   replicas: readonly SnapshotTemplate[],
@@ -178,8 +190,10 @@ function describeReplicas(
 }
 
 /**
- * Applies `mustYield`. Returns `yieldingNodes`, the nodes on which an original's present or future replicas yield, by its
- * VMID, and `yieldingIds`, the IDs of the orphans and link copies that yield.
+ * Finds the copies that must yield a shared name (see `mustYield`).
+ *
+ * @returns `yieldingNodes`, which maps an original's VMID to the nodes on which its existing and future replicas must
+ *   yield, and `yieldingIds`, the IDs of the orphans and link copies that must yield.
  */
 export function findYieldingCopies(
   sharedNames: readonly SharedName[],
@@ -209,8 +223,8 @@ export function findYieldingCopies(
 type FindPlacement = (vmid: number | undefined, node: string | null) => NodePlacement | undefined;
 
 /**
- * Returns whether the copies of an original must do without a shared name on a node. A copy that has the name gives it up
- * only once the node has the current image under that name.
+ * Returns whether an original's copies on a node must yield a shared name. Within a pool, a copy that has the name
+ * keeps it until the node has the current image under that name.
  */
 function mustYield(
   { row, standing, replicas, nameHolders }: SharedName['namesakes'][number],
@@ -227,7 +241,7 @@ function mustYield(
   });
   if (standing === 'OTHER_POOL') return true;
   if (standing === 'DISPLACED' || standing === 'CONTESTED') return !hasName || holder !== undefined;
-  // Of the replicas of originals that count as one, only the one that serves the node has the name.
+  // If a node has replicas of several merged originals, only the replica that the node uses gets the name.
   const isSpare = replicas.some(isOnNode) && findPlacement(row?.vmid, node)?.servedBy !== undefined;
   return isSpare && (!hasName || holder?.nameHolders.some(isOnNode) === true);
 }

@@ -138,7 +138,7 @@ export interface ClusterSnapshot extends OpenSteps, Availability, UpcomingWork {
   readonly templates: readonly SnapshotTemplate[];
   /** The profiles of the originals and link copies, by template ID. An orphan has that of its lost original. */
   readonly profiles?: ReadonlyMap<number, TemplateProfile>;
-  /** The state of the missing original of each orphan or link copy, by template ID. */
+  /** For each orphan or link copy whose original is missing: whether the waiting period has ended, by template ID. */
   readonly missing?: ReadonlyMap<number, Namesake['missing']>;
   /** The originals that went missing within the waiting period. */
   readonly deleted?: readonly (SnapshotTemplate & { readonly profile: TemplateProfile })[];

@@ -1,4 +1,4 @@
-/** Derives which transfers and updates over links are on their way. That takes the evaluations of both clusters. */
+/** Derives which transfers and updates over links are planned or running, from the evaluations of both clusters. */
 import { createDueFinder, type DueWork } from './due-work.ts';
 import type { Evaluation } from './evaluate.ts';
 import { listTransfers } from './outstanding.ts';

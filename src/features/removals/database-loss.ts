@@ -52,7 +52,8 @@ export async function recordDatabaseLoss({ store, observation }: FirstScan, now:
     await recoveryState.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
     if (!wasLost) return;
     await pendingRemoval.deleteMany({ where: { clusterId } });
-    // The next scan starts the days of the previous images again. An empty database has just done that.
+    // The next scan restarts the retention periods of the previous images. In an empty database, they have just
+    // started.
     if (!wasEmpty)
       await template.updateMany({ where: { clusterId, state: 'PREVIOUS' }, data: { keptUntil: null } });
     await pendingOriginalRemoval.updateMany({ where: { template: { clusterId } }, data: { since: now } });
@@ -69,7 +70,7 @@ export async function readDatabaseLoss(store: Store, clusterId: string): Promise
   const databaseId = await readDatabaseId(store);
   const states = await store.prisma.recoveryState.findMany();
   const state = states.find((other) => other.clusterId === clusterId);
-  // A lost promotion concerns the build, also in a cluster that a link brings it to afterwards.
+  // Use the builds of all clusters, because a link may later transfer a build whose promotion was lost.
   const builds = new Set(states.flatMap((other) => z.array(z.string()).parse(JSON.parse(other.builds))));
   return { databaseId, includes: (build) => state?.databaseId !== databaseId || builds.has(build) };
 }

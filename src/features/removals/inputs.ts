@@ -2,7 +2,7 @@ import type { FamilyChannel, FamilyVersion } from '../../../prisma/generated/sql
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { Database } from '../../store/database.ts';
 
-/** What families and builds tell the gate. Nothing has a default, because a missing fact could allow a removal. */
+/** The gate's inputs from families and builds. All are required, because a missing input could allow a removal. */
 export interface GateInputs {
   /** Reads all families, including dormant ones. */
   readGateFamilies(database: Database): Promise<readonly GateFamily[]>;
@@ -29,7 +29,7 @@ export interface GateFamily {
 
 interface GateVersion extends FamilyVersion {
   readonly acceptedBuilds: readonly string[];
-  /** Whether the version is retired only because an operator took a channel from it. */
+  /** Whether the version is retired only because an operator moved or removed its channel. */
   readonly isUnpinned: boolean;
   /** When its originals may be removed. Null unless it is retired and its family removes originals. */
   readonly graceEndsAt: Date | null;

@@ -22,7 +22,7 @@ async function readImageFacts({ store: { prisma } }: StepContext, step: StepRow)
   const removals = await prisma.replicationStep.findMany({
     where: { clusterId, kind: 'REMOVE', phase: { notIn: [...finalPhases] } },
   });
-  // These steps will not spare their templates, which therefore count as gone.
+  // A template counts as gone if its deletion has started, or if its step skips the last-copy check.
   const gone = removals
     .filter((other) => other.vmid !== step.vmid)
     .filter((other) => other.upid !== null || !readRemoveOptions(other).keepsLastCopy)

@@ -54,7 +54,7 @@ interface OutgoingImage {
   /** All of its replicas, including those whose nodes still need them or are off. */
   readonly siblings: readonly TemplateRow[];
   readonly times: { readonly currentSince: Date; readonly replacedAt: Date; readonly keptUntil: Date };
-  /** The previous images that it may displace. */
+  /** The existing previous images that may be evicted to keep this one. */
   readonly previous: readonly TemplateRow[];
 }
 
@@ -96,8 +96,9 @@ async function expireRevokedImages(
 }
 
 /**
- * Chooses one replica of each image among `input.vmids`, and stores it as a previous image. If none has room, stores that
- * instead. Either releases the others. Returns whether anything was stored.
+ * Chooses one replica of each image among `input.vmids`, and stores it as a previous image. If there is no space for
+ * any, records that the image is not kept. In both cases, the other replicas can then be removed. Returns whether
+ * anything was stored.
  */
 async function chooseImages(input: ChoiceInput): Promise<boolean> {
   const { store, client, signal, observation, vmids } = input;
@@ -105,7 +106,7 @@ async function chooseImages(input: ChoiceInput): Promise<boolean> {
   const decided = new Set<number>();
   for (const vmid of vmids) {
     if (decided.has(vmid)) continue;
-    // The rows are read for each image, because the choice for one can change those of another with its name.
+    // Reload the rows for each image, because keeping one image can evict another with the same name.
     const rows = await store.prisma.template.findMany({
       where: { clusterId: observation.clusterId, state: { not: 'MISSING' } },
     });
@@ -118,7 +119,10 @@ async function chooseImages(input: ChoiceInput): Promise<boolean> {
   return decided.size > 0;
 }
 
-/** Returns undefined if the image has its kept copy. If that was lost, the next one inherits its deadline. */
+/**
+ * Describes the image of a replica that is about to be removed. Returns undefined if a copy of that image is already
+ * kept. If the kept copy was lost, the original retention period still applies.
+ */
 async function describeImage(
   vmid: number,
   rows: readonly TemplateRow[],
@@ -129,7 +133,7 @@ async function describeImage(
   if (!replica || !hasLostOriginal(replica) || findKeptCopy(replica, rows)) return undefined;
   const replacementVmid = findReplacementVmid(replica, input.cluster, input.findFamily);
   const replacement = rows.find((row) => row.vmid === replacementVmid);
-  // An orphan's replacement may be several versions later, so it does not date the image.
+  // An orphan's replacement may be several versions later, so its discovery does not show when the image was replaced.
   const directReplacement = replica.state === 'OUTDATED' ? replacement : undefined;
   const profile = readFormerProfile(replica, directReplacement);
   const siblings = rows.filter((row) => hasLostOriginal(row) && getImageKey(row) === getImageKey(replica));
@@ -234,8 +238,8 @@ async function listPossiblyModified(
 }
 
 /**
- * Returns the bytes of some templates' disks by storage key. LVM-thin does not report the data of a template, which is then
- * at most its size, and at most what the storage holds.
+ * Returns the space that some templates' disks use, in bytes by storage key. LVM-thin does not report a template's
+ * usage, so the nominal disk size is used instead, capped at the storage's total usage.
  */
 function measureDisks(
   { templates, storages }: ClusterObservation,
@@ -275,7 +279,8 @@ function storeChoice(
       });
     await template.updateMany({ where: whereSibling, data: times });
     if (!choice) {
-      // A replica that is replaced later may have more room, so only these are released.
+      // Expire only the replicas that are being removed now. One that is replaced later may be on a storage with more
+      // space.
       await template.updateMany({
         where: { ...whereSibling, vmid: { in: [...vmids] } },
         data: { keptUntil: now },
@@ -297,12 +302,13 @@ function storeChoice(
       },
     });
     const dropped = previous.filter((row) => choice.dropped.some(({ vmid }) => vmid === row.vmid));
-    // Siblings that linked clones or an outage have kept must not bring the image back.
+    // Expire all replicas of an evicted image. Otherwise, one that survived because of linked clones or an outage would
+    // be chosen as the previous image again.
     for (const { buildId, replacedAt } of dropped)
       await template.updateMany({ where: { clusterId, buildId, replacedAt }, data: { keptUntil: now } });
     const deadlines = dropped.flatMap((row) => (isShortLived(row) ? [] : Number(row.keptUntil)));
     if (deadlines.length === 0) return;
-    // A displaced image loses its row, so the other images of its name record the start of its retention period.
+    // An evicted image's row is not kept, so its retention start is recorded on the other images with the same name.
     await template.updateMany({
       where: { clusterId, vmid: { in: [choice.kept, ...previous].map(({ vmid }) => vmid) } },
       data: { previousLostAt: computeKeptUntil(Math.max(...deadlines), -policy.keepPreviousDays) },

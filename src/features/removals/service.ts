@@ -65,8 +65,8 @@ function describeUnrecorded(vmid: number): Reason<GateBlockerCode> {
 }
 
 /**
- * Checks whether replicas, classes or running copies depend on a retired link copy. It does not wait for the copies of
- * an earlier build from the same source VMID, which may be kept for good as the last of that build.
+ * Checks whether replicas, classes or running copies depend on a retired link copy. Copies of an earlier build from the
+ * same source VMID are ignored, because they may be kept permanently as that build's last copies.
  */
 async function findDependent(
   { store: { prisma } }: RemovalContext,
@@ -92,7 +92,8 @@ async function saveDecisions(store: Store, clusterId: string, rows: readonly Dec
   const changed = rows.filter((row) => !isDeepStrictEqual(row, obsolete.get(row.vmid)));
   for (const { vmid } of rows) obsolete.delete(vmid);
   if (obsolete.size > 0) {
-    // A plan selects nothing on a node that is off. What had passed there must not count as new when it returns.
+    // A plan selects nothing on an offline node. Keep the removals that had passed the gate there, so that the bulk
+    // rule does not count them as new when the node returns.
     const off = await store.prisma.node.findMany({ where: { clusterId, state: { not: 'ONLINE' } } });
     for (const { vmid, node, passedGate } of stored)
       if (passedGate && off.some(({ name }) => name === node)) obsolete.delete(vmid);

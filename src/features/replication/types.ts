@@ -56,7 +56,7 @@ export interface PlanLine {
 export interface ReplicaRemoval extends Pick<PlannedRemoval, 'vmid' | 'name' | 'node' | 'sourceVmid'> {
   /**
    * Why the guest is being removed: a newer replica replaces it (REPLACED), its source is gone (ORPHANED),
-   * its days as a previous image are over (EXPIRED), its version is retired (RETIRED, RETIRED_ORIGINAL),
+   * its retention period has ended (EXPIRED), its version is retired (RETIRED, RETIRED_ORIGINAL),
    * or a user asked (REQUESTED).
    */
   cause: 'REPLACED' | 'ORPHANED' | 'EXPIRED' | 'RETIRED' | 'RETIRED_ORIGINAL' | 'REQUESTED';

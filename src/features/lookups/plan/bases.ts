@@ -12,7 +12,7 @@ export interface ClassBase extends ServableTemplate {
   readonly isManaged: boolean;
   /** 0 for a copy of the original, and 1 for the first publication. */
   readonly revision: number;
-  /** The revision that is in force for the class. */
+  /** The class's current revision. */
   readonly latestRevision: number;
   /** When the base was made, or else discovered, in epoch milliseconds. */
   readonly addedAt: number;
@@ -25,8 +25,9 @@ export function getClassKey({ id, classId, clusterId, clusterIp }: ClassBase): s
 }
 
 /**
- * A copy matches only its base and that base's other copies. Other bases match by their build. A registered base has
- * the build ID of its original, whatever was changed in it, so its name must match too.
+ * Returns whether two bases have the same content. A copy matches only its base and that base's other copies. Other
+ * bases are compared by build ID. Registered bases must also have the same name, because they keep their original's
+ * build ID even if their disks were changed.
  */
 function hasSameContent(a: ClassBase, b: ClassBase): boolean {
   if (a.isBaseCopy || b.isBaseCopy) return (a.baseId ?? a.id) === (b.baseId ?? b.id);
@@ -36,8 +37,9 @@ function hasSameContent(a: ClassBase, b: ClassBase): boolean {
 }
 
 /**
- * A base that Template Hub made is current until the next publication, or until it is made again under its name from
- * a rebuilt original. Registered and imported bases are always current. A copy is current if it matches a current base.
+ * Returns whether a base is current. A managed base is current until the next publication, or until a base with the
+ * same name is made from a rebuilt original. Registered and imported bases are always current. A copy is current if it
+ * matches a current base.
  */
 export function isCurrent(base: ClassBase, bases: readonly ClassBase[]): boolean {
   if (base.isBaseCopy) return bases.some((other) => other.id === base.baseId && isCurrent(other, bases));
@@ -58,7 +60,8 @@ export function isCurrent(base: ClassBase, bases: readonly ClassBase[]): boolean
  * whose content is only inferred from their name or revision. Otherwise the newest comes first.
  */
 export function listBaseCandidates(requested: readonly ClassBase[], bases: readonly ClassBase[]): Candidates {
-  // The content of a base that has lost a disk is still known, unlike that of one that is not verified.
+  // A base with a missing disk still identifies its content, so equivalent bases can be found. An unverified base does
+  // not.
   const known = requested.filter(({ isServable, integrity }) => isServable || integrity === 'DISK_MISSING');
   const isRecorded = ({ baseId }: ClassBase) => known.some((other) => other.baseId === baseId);
   return {

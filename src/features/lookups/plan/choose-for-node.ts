@@ -45,8 +45,9 @@ export function chooseForNode(
 }
 
 /**
- * Lists the IDs of the originals that a node uses instead of a copy (`sharedStorage: skip`). A name or a channel gives
- * no other template of another node, so that it agrees with the placements, and clients that read only the VMID work.
+ * Lists the IDs of the originals that a node clones from shared storage (`sharedStorage: skip`). A lookup by name or
+ * channel returns no other template from another node. This keeps it consistent with the placements, and supports
+ * clients that read only the VMID of the result.
  */
 export function listSharedIds(
   originals: readonly EvaluatedOriginal[],

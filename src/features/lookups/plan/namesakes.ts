@@ -8,10 +8,10 @@ export function getOriginalVmid({ isReplica, sourceVmid, vmid }: ServableTemplat
 }
 
 /**
- * Lists the IDs of the originals and replicas that a lookup by name passes over. A node uses the current
- * original, or else its own stand-in, or else the displaced image until the current one has arrived.
+ * Lists the IDs of the originals and replicas that a lookup by name must skip. Displaced originals are skipped once the
+ * node can use the current original or has a local stand-in. The local stand-in itself is not skipped.
  *
- * @param node - Without it, only the current original counts.
+ * @param node - If omitted, all displaced originals are skipped.
  */
 export function listSkippedIds(
   { originals, sharedNames }: ClusterEvaluation,
@@ -34,7 +34,7 @@ export function listSkippedIds(
         ...namesakes.filter(({ standing }) => standing === 'OTHER_POOL'),
         ...displaced.filter((item) => isServed && item !== localStandIn),
       ].flatMap(({ row, replicas }) => [row, ...replicas]);
-      // Shared storage must not give a contested name to further nodes either.
+      // A contested original is used only on its own node, even if it is on shared storage.
       const contested = rows.filter((row) => row.standing === 'CONTESTED' && node && row.node !== node);
       return [...others, ...contested].flatMap((template) => template?.id ?? []);
     });
@@ -47,14 +47,14 @@ interface NameFacts {
   readonly sharedIds: readonly number[];
 }
 
-/** Lists the VMIDs of the originals that a name can mean on a node, given the templates that match the name. */
+/** Lists the VMIDs of the originals that a name refers to on a node, given the templates that match the name. */
 export function listMatchingOriginals(matches: readonly ServableTemplate[], facts: NameFacts): number[] {
   const vmids = [...new Set(listNearestMatches(matches, facts).map(getOriginalVmid))];
   const merged = findMergedOriginal(vmids, facts);
   return merged === undefined ? vmids : [merged];
 }
 
-/** A name means what the node has, or else what the policy lets it use on shared storage. */
+/** Returns the matches on the node or, if there are none, those that the policy lets it use on shared storage. */
 function listNearestMatches(matches: readonly ServableTemplate[], { node, sharedIds }: NameFacts) {
   if (typeof node !== 'string') return matches;
   const own = matches.filter((template) => template.node === node);
@@ -62,8 +62,8 @@ function listNearestMatches(matches: readonly ServableTemplate[], { node, shared
 }
 
 /**
- * Finds the original that takes the place of all others: the one that serves the node or, among those that count as
- * one, preferably one that is online and selected.
+ * Finds a single original that represents all of `vmids`: the one that the node uses instead of the others, or else one
+ * that is merged with all others. Cloneable and selected originals are preferred.
  */
 function findMergedOriginal(vmids: readonly number[], { originals, node }: NameFacts): number | undefined {
   const placements = originals
@@ -82,7 +82,7 @@ function findMergedOriginal(vmids: readonly number[], { originals, node }: NameF
   );
 }
 
-/** Lists the IDs of a node's templates, without those in whose place another original serves the node. */
+/** Lists the IDs of a node's templates, except those for which the node uses another original instead. */
 export function listServingIds(
   own: readonly ServableTemplate[],
   originals: readonly EvaluatedOriginal[],
@@ -94,8 +94,8 @@ export function listServingIds(
 }
 
 /**
- * Moves the replicas of displaced originals to the end, followed by those originals. That includes an original which
- * leaves the name to another pool's.
+ * Moves the replicas of displaced originals to the end, followed by those originals. An original with the standing
+ * OTHER_POOL counts as displaced.
  */
 export function sortDisplacedLast(
   templates: readonly ServableTemplate[],

@@ -1,7 +1,7 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
 import type { Availability } from '../../../inventory/cloneable.ts';
 
-/** A request to find the template to clone for a given family, channel and location. */
+/** A request to find the template to clone for a given name, channel and location. */
 export interface ResolutionRequest {
   /** A family name, an alias in the cluster or, if it is neither and the channel is `latest`, a template name. */
   readonly name: string;
@@ -74,7 +74,7 @@ export interface ImagePointer {
   readonly version: string | null;
   readonly revokedFrom: Date | null;
   readonly revokedReason: string | null;
-  /** Only for a template name: a VMID for each original or class that it can mean at the requested location. */
+  /** Only for a template name: a VMID for each original or class that matches at the requested location. */
   readonly matchingVmids?: readonly number[];
   /** Only for the name of a class base: the class, if it is known. */
   readonly classId?: number | null;
@@ -105,7 +105,7 @@ export interface VmidFacts {
   readonly clusterIds: readonly string[];
   /** Null if no template that may be served has the VMID. */
   readonly image: (Candidates & Pick<Template, 'clusterId'>) | null;
-  /** Whether the VMID gives nothing because its build is revoked. */
+  /** Whether the lookup fails because its build is revoked. */
   readonly isRevoked: boolean;
   /** The availability of the image's cluster. */
   readonly availability: Availability;

@@ -78,7 +78,10 @@ function hasTransfer(subject: LookupSubject, facts: WaitFacts): boolean {
   });
 }
 
-/** Finds the work elsewhere that holds back a version which the requested location already has. */
+/**
+ * Describes the work in other locations that keeps a version from being ready, if the requested location has it
+ * already.
+ */
 function explainReadiness(subject: LookupSubject, facts: WaitFacts): string | undefined {
   if ('name' in subject || !subject.needsReadiness) return undefined;
   if (!listPlacements(subject, facts).some(({ isUsable }) => isUsable)) return undefined;
@@ -95,7 +98,7 @@ function explainMissingOriginal(subject: LookupSubject, facts: WaitFacts): strin
     .find((row) => {
       const lost = readLostProfile(row);
       if ('name' in subject) return lost.name === subject.name;
-      // Any version can fill an empty `latest`, including one that the family has forgotten with its original.
+      // An empty `latest` can move to any version, including one whose record was deleted with its original.
       if (subject.needsReadiness && findFamily?.(lost)?.family === subject.family) return true;
       return subject.buildIds.includes(getBuildKey(row));
     });

@@ -69,7 +69,7 @@ export function findAliasConflict(
   return found.length > 0 ? { code: 'GUEST', message: found.join(', and ') } : undefined;
 }
 
-/** Returns the first variant of a taken alias that has no blocker, such as `debian-13-cloud`. */
+/** Returns the first variant of a taken alias that has no conflict, such as `debian-13-cloud`. */
 export function suggestAlias(alias: string, findConflict: (alias: string) => unknown): string {
   for (let count = 1; ; count += 1) {
     const other = alias.replace(/(-<node>)?$/, `-cloud${count > 1 ? count : ''}$1`);

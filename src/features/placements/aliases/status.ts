@@ -1,5 +1,6 @@
-import type { ClusterEvaluation } from '../evaluate.ts';
 /** Reports for each alias and node whether the alias already names its channel's version, and why not otherwise. */
+
+import type { ClusterEvaluation } from '../evaluate.ts';
 import { expandAlias, type AliasPlacement } from './alias.ts';
 
 export interface AliasStatus extends Pick<AliasPlacement, 'family' | 'channel' | 'name' | 'node' | 'holder'> {

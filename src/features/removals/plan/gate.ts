@@ -21,16 +21,16 @@ const pendingPreviousImage: KeepReason = {
     'a run has yet to choose or check the one replica that stays as the previous image. That run removes the others',
 };
 
-/** The reason why the removal gate defers a template's removal. */
+/** The reason why the removal gate blocks a template's removal. */
 interface GateBlocker extends Reason<GateBlockerCode> {
   /** Whether the removal can proceed once an administrator approves it. */
   readonly needsApproval: boolean;
 }
 
 /**
- * Decides which of a cluster's removal candidates must be kept, and returns the reasons by VMID. Protections outrank
- * approvals, and the bulk rule applies to the candidates that both have released. The previous image comes last, so
- * that it covers every removal that would otherwise proceed.
+ * Decides which of a cluster's removal candidates must be kept, and returns the blockers by VMID. The checks run in
+ * this order: protections, approval rules, the bulk rule, and the previous image. The first blocker wins. The previous
+ * image comes last, so that it covers every removal that would otherwise proceed.
  */
 export function findGateBlockers(candidates: readonly RemovalCandidate[]): ReadonlyMap<number, GateBlocker> {
   const blockers = new Map<number, GateBlocker>();
@@ -61,8 +61,9 @@ function requireApproval(vmid: number, { code, because }: KeepReason): GateBlock
 }
 
 /**
- * Returns the VMIDs that the gate allows once their successors are usable and their previous image is chosen. That wait
- * is a delay like a grace period: builds that were retired one by one must not become a bulk removal when it ends.
+ * Returns the VMIDs that the gate allows, ignoring the waits for usable successors and for a previous image. These
+ * count as having passed the gate, so that builds that were retired one by one do not become a bulk removal when a wait
+ * ends.
  */
 export function findRoutineRemovals(candidates: readonly RemovalCandidate[]): ReadonlySet<number> {
   const blockers = findGateBlockers(

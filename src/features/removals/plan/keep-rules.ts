@@ -1,10 +1,10 @@
 /**
- * The rules by which the removal gate keeps a template. Each is a pure function that returns a hold or nothing, and
- * states its own exemptions. One hold is enough to keep a template.
+ * The rules by which the removal gate keeps a template. Each is a pure function that returns a reason or undefined, and
+ * states its own exemptions. One reason is enough to block a removal.
  *
  * A new rule can still lead to more removals, because the bulk rule in `gate.ts` counts only the templates that no rule
- * holds. For example, the orphans of three builds need approval, but if a rule holds those of one build, the others are
- * removed without it.
+ * keeps. For example, the orphans of three builds need approval, but if a rule keeps those of one build, the others are
+ * removed without approval.
  */
 import type { GateBlockerCode, PlannedRemoval } from '../../replication/index.ts';
 
@@ -42,9 +42,9 @@ export interface RemovalCandidate extends Pick<PlannedRemoval, 'vmid' | 'node' |
   readonly mayBeNewer?: boolean;
   /** For an orphan, the VMID of a template that has the name or family of the lost original, but does not replace it. */
   readonly failedSuccessor?: number;
-  /** Whether the template is a previous image whose days are not over. */
+  /** Whether the template is a previous image whose retention period has not ended. */
   readonly isKeptImage?: boolean;
-  /** Whether the policy keeps a copy of the replica's image, and no intact one is known to stay. */
+  /** Whether the policy requires a previous image for this replica, and no intact one is confirmed yet. */
   readonly lacksPreviousImage?: boolean;
   /** Whether no intact original of the build would remain. */
   readonly isLastCopy: boolean;
@@ -74,7 +74,7 @@ export interface KeepReason {
 
 type KeepRule = (candidate: RemovalCandidate) => KeepReason | undefined;
 
-/** The rules that apply even to an approved removal. In both lists, the order only decides which hold is reported. */
+/** The rules that apply even to an approved removal. In both lists, the order only decides which reason is reported. */
 export const protections: readonly KeepRule[] = [
   keepUnverified,
   keepAliasHolder,
@@ -98,10 +98,10 @@ export const approvalRules: readonly KeepRule[] = [
   keepRetiredByOperator,
 ];
 
-/** The only rules for a previous image, which passed the others before it was chosen and belongs to no version. */
+/** The only rules for an expired previous image. It passed the other rules before it was chosen, and has no version. */
 export const expiryRules: readonly KeepRule[] = [keepUnverified, keepPreviousImage];
 
-/** Returns whether a copy gives way to a new copy of the same build, whose original is intact. */
+/** Returns whether a copy is replaced by a new copy of the same build, whose original is intact. */
 function isRecopied({ isReplacedBySameBuild, hasLostReplacement }: RemovalCandidate): boolean {
   return isReplacedBySameBuild && !hasLostReplacement;
 }
@@ -111,7 +111,7 @@ function keepsBuild({ isReplacedBySameBuild, mayBeNewer }: RemovalCandidate): bo
   return isReplacedBySameBuild && !mayBeNewer;
 }
 
-/** Returns whether a removal ends a version or an orphan, without an administrator's order to discard it. */
+/** Returns whether a removal deletes a retired version or an orphan that no administrator has explicitly discarded. */
 export function isPruning({ cause, isDiscarded }: RemovalCandidate): boolean {
   return cause !== 'REPLACED' && cause !== 'EXPIRED' && !isDiscarded;
 }
@@ -166,7 +166,7 @@ function keepUntilSuccessorsAreUsable(candidate: RemovalCandidate): KeepReason |
   return { code: 'SUCCESSOR_NOT_READY', because };
 }
 
-/** A grace period ends by itself, so it has a code of its own, which status reports only as a note. */
+/** Keeps the last copies of a retired version. A running grace period has its own code, because it needs no action. */
 function keepLastCopy(candidate: RemovalCandidate): KeepReason | undefined {
   const { cause, version, isLastCopy, isOriginalDeleted, isDiscarded } = candidate;
   if (cause !== 'RETIRED' || isDiscarded || !isLastCopy || !version) return undefined;
@@ -184,7 +184,7 @@ function keepLastCopy(candidate: RemovalCandidate): KeepReason | undefined {
 
 function keepPreviousImage({ isKeptImage }: RemovalCandidate): KeepReason | undefined {
   if (!isKeptImage) return undefined;
-  return { code: 'STILL_WANTED', because: 'its days as a previous image are not over' };
+  return { code: 'STILL_WANTED', because: 'its retention period has not ended' };
 }
 
 function keepAfterDatabaseLoss(candidate: RemovalCandidate): KeepReason | undefined {

@@ -1,4 +1,4 @@
-/** Decides which images keep a copy, which replica that is, and which earlier ones give way. It is pure. */
+/** Decides which images are kept, which replica is kept for each, and which earlier images are evicted. It is pure. */
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
 import { parseProfile, readProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
@@ -14,13 +14,13 @@ import { getBuildKey } from '../../../inventory/revocations.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { toCandidate, type ClusterEvaluation, type Evaluation } from '../../placements/index.ts';
 
-/** The most previous images that a name keeps: a week of nightly builds, and the repairs. */
+/** The maximum number of previous images per name: enough for a week of nightly builds and three extra rebuilds. */
 export const maxPreviousImages = 10;
 
-/** A name keeps more images than this only on a storage with ample room (see `hasSpareCapacity`). */
+/** Previous images beyond this number per name are kept only on storage that passes `hasSpareCapacity`. */
 const basePreviousImageLimit = 3;
 
-/** A storage with this share of its size free above the reserve always has ample room. */
+/** A storage has spare capacity if this fraction of its size is free, in addition to the reserve. */
 const spareCapacityRatio = 1 / 4;
 
 /** An image that was replaced sooner than this was probably a failed attempt. */
@@ -32,11 +32,11 @@ export function hasLostOriginal({ state }: Pick<TemplateRow, 'state'>): boolean 
 }
 
 /**
- * Returns whether one copy of a replica's image must stay, whatever the cause of its removal. Classes and cloud images keep
- * their own versions, and a link's target can get an image from its source again. An original that Template Hub deletes
- * needs no exemption, because its replicas go first.
+ * Returns whether one copy of a replica's image must be kept, regardless of why the replica is removed. Classes and
+ * cloud images are exempt because they keep their own versions, and linked images because they can be transferred
+ * again. If Template Hub deletes an original, it removes the replicas first, so this rule never applies to them.
  *
- * @param replacement - The template that an outdated replica follows. An orphan has none.
+ * @param replacement - The rebuilt original of an outdated replica. Undefined for an orphan.
  */
 export function needsPreviousImage(
   replica: TemplateRow,
@@ -50,7 +50,10 @@ export function needsPreviousImage(
   return readFormerProfile(replica, replacement).clusterId === undefined;
 }
 
-/** Returns the profile of the original that a replica was copied from. One that was reopened has no earlier profile. */
+/**
+ * Returns the profile of the original that a replica was copied from. An original that was changed in place has no
+ * earlier profile, so its current one is used.
+ */
 export function readFormerProfile(
   replica: TemplateRow,
   replacement: TemplateRow | undefined,
@@ -84,8 +87,8 @@ export function findKeptCopy(replica: TemplateRow, rows: readonly TemplateRow[])
 }
 
 /**
- * Returns whether two images count towards one limit, and can displace each other. A family counts as one name. Another
- * pool's template with the same name is unrelated, so its rebuilds must not push an image out.
+ * Returns whether two images count towards one limit, and can evict each other. A family counts as one name. Another
+ * pool's template with the same name is unrelated, so its rebuilds must not evict an image.
  */
 export function sharesLimit(
   later: TemplateProfile,
@@ -98,7 +101,7 @@ export function sharesLimit(
 
 /**
  * Lists the previous images that count towards the limit of an original's name at `now`, in epoch milliseconds. Images
- * whose dates were lost with the database do not, because any of them may be the good one.
+ * whose dates were lost with the database are omitted and so never evicted, because any may be the last working image.
  */
 export function listCountedImages(
   original: TemplateProfile,
@@ -111,8 +114,8 @@ export function listCountedImages(
 }
 
 /**
- * Lists the templates whose next builds need room. An outdated replica counts until its replacement is on its node, and an
- * orphan counts because most rebuilds begin with a deletion, unless its version is retired.
+ * Lists the templates for whose next rebuild space must be left. An outdated replica counts until its replacement is on
+ * its node. An orphan counts unless its version is retired, because most rebuilds begin by deleting the original.
  */
 export function listCurrentTemplates<Row extends Pick<TemplateRow, 'vmid' | 'node' | 'state' | 'sourceVmid'>>(
   rows: readonly Row[],
@@ -128,7 +131,7 @@ export function listCurrentTemplates<Row extends Pick<TemplateRow, 'vmid' | 'nod
 export interface ImageHistory {
   readonly original: TemplateProfile;
   readonly replacement: TemplateProfile | undefined;
-  /** When its original was found deleted. This ends an image that has no replacement. */
+  /** When the original was found deleted. Used as `replacedAt` if there is no replacement. */
   readonly orphanedAt?: number;
   /** The originals of the name's previous images. */
   readonly earlier: readonly TemplateProfile[];
@@ -140,9 +143,9 @@ export interface ImageHistory {
 }
 
 /**
- * Returns when an image was current: from the discovery of its original to the last moment at which no later build
- * existed. Replicas are a poor measure, because they are made late, made again and removed late. If the disks were changed in
- * place, no new original is discovered, so the times of the first copy and of this call are used instead.
+ * Returns the period in which an image was current: from the discovery of its original until a later build took over.
+ * The originals' times are preferred, because replicas can be delayed or recreated. A change in place creates no new
+ * original, so the period then runs from the first copy until `now`.
  */
 export function dateImage({
   original,
@@ -170,7 +173,7 @@ export interface ImageCopy {
   readonly replacedAt: number;
   /** Whether it cannot be deleted anyway, for example because linked clones depend on it. */
   readonly mustStay: boolean;
-  /** Whether another user may have changed it, although it counts as intact, so that a recovery would refuse it. */
+  /** Whether another user may have changed the replica. It passes the integrity check, but a recovery would reject it. */
   readonly mayBeModified?: boolean;
   /** The bytes that it occupies, by storage key. */
   readonly bytes: ReadonlyMap<string, number>;
@@ -197,19 +200,19 @@ interface Choice {
 }
 
 /**
- * Chooses the replica of an image that stays, and the previous images that it displaces. A replica that must stay anyway
- * is preferred, then one with ample room, and then the one with the most room. Returns undefined if none can stay.
+ * Chooses the replica of an image that stays, and the previous images that it evicts. A replica that must stay anyway
+ * is preferred, then one with spare capacity, then the one with the most headroom. Undefined if none can stay.
  *
- * A doubtful replica stays only if no other can, because it can still be cloned by hand.
+ * A replica that may be modified is the last resort: it cannot be recovered, but can still be cloned manually.
  *
  * Any replica that stays must leave room for the next rebuild. The first row that one of them satisfies applies:
  *
- * | The image                               | Its name has     | Ample room | It displaces             |
+ * | The image                               | Previous images  | Spare room | It evicts                |
  * | --------------------------------------- | ---------------- | ---------- | ------------------------ |
  * | Was replaced                            | Fewer than three | Not needed | None                     |
  * | Was replaced or deleted                 | Fewer than ten   | Needed     | None                     |
- * | Was replaced                            | Three or more    | Not needed | The most expendable      |
- * | Was replaced after twelve hours or more | Any number       | Not needed | One more, for that space |
+ * | Was replaced                            | Three or more    | Not needed | One (`sortForEviction`)  |
+ * | Was replaced after twelve hours or more | Any number       | Not needed | One more, to free space  |
  */
 export function choosePreviousImage(replicas: readonly ImageCopy[], facts: ChoiceFacts): Choice | undefined {
   const recoverable = replicas.filter(({ mayBeModified }) => !mayBeModified);
@@ -226,7 +229,7 @@ function chooseAmong(replicas: readonly ImageCopy[], facts: ChoiceFacts): Choice
     const choice = chooseReplica(eligible, [], facts);
     if (choice) return choice;
   }
-  // Deleting a bad build must not push out the good image.
+  // Deleting a bad build must not evict a working image.
   if (!hasReplacement) return undefined;
   const evictionOrder = sortForEviction(previous);
   const overLimit = isWithinBaseLimit ? [] : evictionOrder.slice(0, 1);
@@ -256,8 +259,9 @@ function chooseReplica(
 }
 
 /**
- * Returns whether each storage of a replica has, above the reserve, a quarter of its size free, or room for all its current
- * templates twice more. The latter alone would ask too much of LVM-thin, where templates count with their nominal sizes.
+ * Returns whether each storage of a replica has spare capacity: its free space above the reserve is at least a quarter
+ * of its size, or twice the size of its current templates. The second test alone would be too strict for LVM-thin,
+ * where templates count with their nominal sizes.
  */
 function hasSpareCapacity({ bytes }: ImageCopy, { free, total, current }: ChoiceFacts): boolean {
   return [...bytes.keys()].every((storage) => {
@@ -269,7 +273,7 @@ function hasSpareCapacity({ bytes }: ImageCopy, { free, total, current }: Choice
   });
 }
 
-/** Sorts the failed attempts first, from the newest, and then the other images, from the oldest. */
+/** Sorts images in eviction order: short-lived images, newest first, and then the others, oldest first. */
 function sortForEviction(images: readonly ImageCopy[]): ImageCopy[] {
   const oldestFirst = images.toSorted((a, b) => a.replacedAt - b.replacedAt || a.vmid - b.vmid);
   return [
@@ -286,7 +290,10 @@ export function isShortLived({
   return Number(replacedAt) - Number(currentSince) < minCurrentMs;
 }
 
-/** Returns the bytes that the next rebuild would leave on the fullest storage of a replica that stays. */
+/**
+ * Returns the free bytes that would remain on a replica's fullest storage after the next rebuild, if the replica is
+ * kept.
+ */
 function measureHeadroom(
   { bytes }: ImageCopy,
   dropped: readonly ImageCopy[],

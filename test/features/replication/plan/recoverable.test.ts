@@ -23,6 +23,6 @@ test.each<
   ['is promoted', 'NEEDS_ADOPTION', { copies: [{ ...copy, versionId: 1 }] }],
   ['has a promoted, damaged original', 'NEEDS_ADOPTION', { damagedOriginal: templateRow({ versionId: 1 }) }],
   ['was built from a cloud image', 'NEEDS_ADOPTION', { copies: [{ ...copy, buildId: 'cloud' }] }],
-])('an image that %s has the obstacle %s', (_title, expected, change) => {
+])('an image that %s has the blocker %s', (_title, expected, change) => {
   expect(findRecoveryBlocker({ copies: [copy], ...change }, catalog)).toBe(expected);
 });
