@@ -98,3 +98,11 @@ export function groupCommands(commands: readonly HostCommand[], isRemote = false
 export function groupByHost(commands: readonly string[]) {
   return groupCommands(commands.map(parseHostMark));
 }
+
+/**
+ * Returns the only command of a user error if it is one of Template Hub's CLI. That is a hint for CLI users, whereas
+ * any other list is a procedure that every client must show in full.
+ */
+export function findCliHint([first, ...others]: readonly string[]): string | undefined {
+  return others.length === 0 && first?.startsWith('template-hub ') ? first : undefined;
+}

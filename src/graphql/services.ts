@@ -231,7 +231,7 @@ function guardClasses(inner: ClassService, access: Access, guard: AccessGuard): 
     deployClass: async (input) => inner.deployClass(await requireClass(input)),
     publishClass: async (input) => inner.publishClass(await requireClass(input)),
     addStudents: async (input) => inner.addStudents(await requireClass(input)),
-    resetStudent: async (input) => inner.resetStudent(await requireClass(input)),
+    resetStudents: async (input) => inner.resetStudents(await requireClass(input)),
     deleteClass: async (input) => inner.deleteClass(await requireClass(input)),
     registerClassTemplate: async (input) => {
       const { classId, clusterId } = parseClassInput(registerClassTemplateSchema, input);

@@ -35,7 +35,7 @@ export const documents = {
   }`,
   channel: `query RestChannel($family: String!, $channel: String!, $node: String, $clusterId: String) {
     resolveTemplate(name: $family, channel: $channel, node: $node, clusterId: $clusterId) {
-      family
+      family: requested
       version
       template {
         vmid

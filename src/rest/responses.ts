@@ -218,7 +218,8 @@ const statusByReason: Readonly<Record<string, number>> = {
 export function readChannel(data: unknown): ChannelLookup {
   const { family, version, template, reason, reasonCode } = channelResult.parse(data).resolveTemplate;
   if (template) return { found: { family, version, ...template } };
-  const code = reasonCode ?? 'NOT_ON_NODE';
+  // The route addresses every name as a family.
+  const code = reasonCode === 'TEMPLATE_NOT_FOUND' ? 'FAMILY_NOT_FOUND' : (reasonCode ?? 'NOT_ON_NODE');
   return {
     status: statusByReason[code] ?? 404,
     error:

@@ -74,7 +74,7 @@ async function expectServed(cluster: FollowedCluster, image: string): Promise<vo
   const templates = cluster.listTemplates(original.name);
   expect(templates).toMatchObject(nodes.map((node) => ({ node, image: `${image}/scsi0` })));
   for (const { node, vmid } of templates) {
-    const lookup = `{ result: resolveTemplate(family: "${original.name}", node: "${node}") { vmid } }`;
+    const lookup = `{ result: resolveTemplate(name: "${original.name}", node: "${node}") { vmid } }`;
     expect(await cluster.query(lookup, z.unknown())).toEqual({ vmid });
   }
   expect(await cluster.readWarnings()).toEqual([]);

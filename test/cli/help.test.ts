@@ -33,15 +33,6 @@ describe('the CLI', () => {
     );
   });
 
-  it.each(['template --help', 'completion bash'])(
-    'omits the former name of discard-edits from `%s`',
-    async (command) => {
-      const { stdout } = await runHubInProcess(command.split(' '), { folder: '/' });
-      expect(stdout).toContain('discard-edits');
-      expect(stdout).not.toMatch(/^ {2}restore |template restore/m);
-    },
-  );
-
   it.each([
     ['serve', ['template-hub demo']],
     ['template list', ['--server']],

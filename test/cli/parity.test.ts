@@ -20,8 +20,5 @@ test('every GraphQL mutation is used by a CLI command', () => {
   // `template-hub doctor` calls the diagnosis directly, because it must work without a database.
   expect(source).toMatch(/\bdiagnose\w*\(/);
   sent.add('diagnoseCluster');
-  const current = Object.values(schema.getMutationType()?.getFields() ?? {}).filter(
-    ({ deprecationReason }) => !deprecationReason,
-  );
-  expect(sent).toEqual(new Set(current.map(({ name }) => name)));
+  expect(sent).toEqual(new Set(Object.keys(schema.getMutationType()?.getFields() ?? {})));
 });

@@ -115,7 +115,7 @@ test('creates a family from a preset and follows its builds', async () => {
   await press('Delete family');
   await page.getByRole('dialog').getByText('the name debian-13').waitFor();
   await page.getByLabel('Also delete the templates').check();
-  const removal = page.waitForRequest((request) => request.postData()?.includes('removeFamily') ?? false);
+  const removal = page.waitForRequest((request) => request.postData()?.includes('deleteFamily') ?? false);
   await press('Delete family');
   expect((await removal).postData()).toContain('"deleteTemplates":true');
   expect(dashboard.violations).toEqual([]);

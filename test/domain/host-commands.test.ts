@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { groupByHost, inCluster, onNode } from '../../src/domain/host-commands.ts';
+import { findCliHint, groupByHost, inCluster, onNode } from '../../src/domain/host-commands.ts';
 import { quoteShell } from '../../src/lib/shell.ts';
 
 test('commands are grouped by where they run, in their order', () => {
@@ -11,4 +11,11 @@ test('commands are grouped by where they run, in their order', () => {
     { heading: expect.stringContaining('edge'), lines: ['pveum d'] },
     { heading: expect.stringContaining('Template Hub'), lines: [forged] },
   ]);
+});
+
+test('only a CLI command that stands alone is a hint', () => {
+  expect(findCliHint(['template-hub scan'])).toBe('template-hub scan');
+  expect(findCliHint(['template-hub scan', 'qm unlock 100'])).toBeUndefined();
+  expect(findCliHint(['qm unlock 100'])).toBeUndefined();
+  expect(findCliHint([])).toBeUndefined();
 });

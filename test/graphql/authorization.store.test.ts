@@ -267,7 +267,7 @@ describe('a family that spans clusters', () => {
   ])(
     'does not reveal a version in an inaccessible cluster when the caller resolves "%s"',
     async (channel, reasonCode) => {
-      const query = `{ resolveTemplate(family: "${name}", channel: "${channel}", clusterId: "cluster1") { version reasonCode reason } }`;
+      const query = `{ resolveTemplate(name: "${name}", channel: "${channel}", clusterId: "cluster1") { version reasonCode reason } }`;
       expect(await run(query, restricted)).toEqual({
         data: {
           resolveTemplate: { version: null, reasonCode, reason: expect.not.stringContaining('confidential') },

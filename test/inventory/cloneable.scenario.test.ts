@@ -37,7 +37,7 @@ async function openSite() {
     for (const node of nodes) {
       const { data } = await hub.query(`{
         nearest: nearestTemplate(vmid: 9000, node: "${node}") { node }
-        resolved: resolveTemplate(family: "debian", node: "${node}") { node reasonCode }
+        resolved: resolveTemplate(name: "debian", node: "${node}") { node reasonCode }
       }`);
       expect(data).toEqual(
         expected.includes(node)

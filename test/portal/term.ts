@@ -148,7 +148,7 @@ async function teachLinux(portal: Portal): Promise<string> {
 
   // The reset removes the older base, which the portal's linked clones would hold on ZFS.
   await portal.deleteStudents();
-  await portal.run('resetStudent', `classId: ${databaseId}, numbers: [2], confirm: "Linux"`);
+  await portal.run('resetStudents', `classId: ${databaseId}, numbers: [2], confirm: "Linux"`);
   expect.soft(await portal.readStudents(id)).toEqual([first.content, second.content]);
   return id;
 }

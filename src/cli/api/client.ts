@@ -1,6 +1,7 @@
 import { Kind, parse, print, type DocumentNode, type SelectionSetNode } from '@0no-co/graphql.web';
 import type { TadaDocumentNode } from 'gql.tada';
 import { z } from 'zod';
+import { findCliHint } from '../../domain/host-commands.ts';
 import { toSingleLine } from '../../telemetry/printable.ts';
 import { CommandFailed } from '../errors.ts';
 
@@ -100,9 +101,7 @@ export async function mutate<Payload, Input>(
   input: NoInfer<Input>,
 ): Promise<Payload> {
   const withErrors: TadaDocumentNode<{ payload: Payload & { userErrors: UserError[] } }, { input: Input }> =
-    parse(
-      print(document).replace(/payload:[^{]*\{/, '$& userErrors { code message field command commands }'),
-    );
+    parse(print(document).replace(/payload:[^{]*\{/, '$& userErrors { code message field commands }'));
   const { payload } = await api.request(withErrors, { input });
   throwOnUserErrors(payload.userErrors);
   return payload;
@@ -110,7 +109,6 @@ export async function mutate<Payload, Input>(
 
 type UserError = Readonly<Record<'code' | 'message', string>> & {
   readonly field?: readonly string[] | null;
-  readonly command?: string | null;
   readonly commands?: readonly string[];
 };
 
@@ -119,8 +117,9 @@ export function throwOnUserErrors(errors: readonly UserError[]): void {
   const [first] = errors;
   const message = joinMessages(errors);
   if (!first) return;
-  const error = new CommandFailed(first.code, message).suggest(first.command ?? undefined);
-  throw Object.assign(error, { commands: first.commands, field: first.field });
+  const hint = findCliHint(first.commands ?? []);
+  const error = new CommandFailed(first.code, message).suggest(hint);
+  throw Object.assign(error, { commands: hint ? [] : first.commands, field: first.field });
 }
 
 interface Page<Row> {

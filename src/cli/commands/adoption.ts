@@ -63,14 +63,10 @@ const copyDocument = graphql(`
 
 const discardEditsDocument = graphql(mutation('discardTemplateEdits', 'run { ...RunFields }'), [runFields]);
 
-/** Registers `template-hub template discard-edits`, and its former name `restore` for existing scripts. */
+/** Registers `template-hub template discard-edits`. */
 export function registerDiscardEdits(group: Command, context: CliContext): void {
-  defineDiscardEdits(group.command('discard-edits'), context);
-  defineDiscardEdits(group.command('restore', { hidden: true }), context);
-}
-
-function defineDiscardEdits(command: Command, context: CliContext): void {
-  command
+  const command = group
+    .command('discard-edits')
     .description('discard the edits to a copy, so that it matches its original again')
     .argument('<vmid>', 'VMID of the copy', parseCopyArgument)
     .option(...clusterOption)

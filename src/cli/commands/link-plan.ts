@@ -21,7 +21,7 @@ export const linkPlanFields = graphql(`
     lines {
       sourceVmid
       sourceName
-      state
+      state: status
       vmid
       node
       bytes

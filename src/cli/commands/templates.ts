@@ -237,7 +237,7 @@ async function printNodes(
 const resolveDocument = graphql(`
   query ($family: String!, $channel: String!, $node: String, $clusterId: String) {
     resolveTemplate(name: $family, channel: $channel, node: $node, clusterId: $clusterId) {
-      family
+      family: requested
       version
       vmid
       node

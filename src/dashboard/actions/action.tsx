@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { findCliHint } from '../../domain/host-commands.ts';
 import { Advice, Commands } from '../components/snippet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError, type FieldError } from '../live/client.ts';
@@ -86,7 +87,7 @@ export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
 }
 
 function ErrorCommands({ commands }: { commands: readonly string[] }) {
-  if (commands.length === 0) return null;
+  if (commands.length === 0 || findCliHint(commands)) return null;
   return (
     <details open>
       <summary>An administrator can fix this.</summary>

@@ -11,7 +11,7 @@ export const planFields = graphql(`
       sourceVmid
       sourceName
       targetNode
-      state
+      state: status
       method
       bytes
       spaceBytes

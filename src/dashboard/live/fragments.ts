@@ -135,7 +135,7 @@ export const templateFields = graphql(`
       status
       cloneable
       required
-      original
+      isOriginal
       vmid
       reasonCode
       reason

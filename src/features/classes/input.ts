@@ -155,7 +155,7 @@ export const addStudentsSchema = z
 /** The class name, required as confirmation if many guests would be removed. */
 const confirm = z.string().optional();
 
-export const resetStudentSchema = z
+export const resetStudentsSchema = z
   .strictObject({
     ...runFields,
     confirm,
@@ -253,7 +253,7 @@ export type RemoveStudentsInput = z.input<typeof removeStudentsSchema>;
 export type SetPowerInput = z.input<typeof setPowerSchema>;
 export type DeployClassInput = z.input<typeof deployClassSchema>;
 export type AddStudentsInput = z.input<typeof addStudentsSchema>;
-export type ResetStudentInput = z.input<typeof resetStudentSchema>;
+export type ResetStudentsInput = z.input<typeof resetStudentsSchema>;
 export type PublishClassInput = z.input<typeof publishClassSchema>;
 export type DeleteClassInput = z.input<typeof deleteClassSchema>;
 export type RegisterClassTemplateInput = z.input<typeof registerClassTemplateSchema>;

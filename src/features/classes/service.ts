@@ -11,7 +11,7 @@ import type {
   PublishClassInput,
   RegisterClassTemplateInput,
   RemoveStudentsInput,
-  ResetStudentInput,
+  ResetStudentsInput,
   SetPowerInput,
   UpdateClassInput,
   UpdateStudentInput,
@@ -23,7 +23,7 @@ import { attachMachine } from './operations/attachment.ts';
 import { copyBase, describeCopyFailure, type BaseCopyResult } from './operations/base-copies.ts';
 import { createClass, previewClass } from './operations/creation.ts';
 import { deleteClass, removeStudents } from './operations/deletion.ts';
-import { addStudents, deployClass, resetStudent } from './operations/deployment.ts';
+import { addStudents, deployClass, resetStudents } from './operations/deployment.ts';
 import { updateClass, updateStudent } from './operations/editing.ts';
 import { setPower, type PowerResult } from './operations/power.ts';
 import { publishClass } from './operations/publication.ts';
@@ -47,7 +47,7 @@ export interface ClassService {
   /** Deploys the class with additional students. */
   addStudents(input: AddStudentsInput): Promise<ClassResult>;
   /** Replaces the guests of the given students with fresh clones. */
-  resetStudent(input: ResetStudentInput): Promise<ClassResult>;
+  resetStudents(input: ResetStudentsInput): Promise<ClassResult>;
   /** Removes the guests created for the class. All other guests are kept and listed in `plan.keep`. */
   deleteClass(input: DeleteClassInput): Promise<ClassResult>;
   /**
@@ -90,7 +90,7 @@ export function createClassService(
     deployClass: (input) => mapProxmoxErrors(() => deployClass(requireOnline(context), input)),
     publishClass: (input) => mapProxmoxErrors(() => publishClass(requireOnline(context), input)),
     addStudents: (input) => mapProxmoxErrors(() => addStudents(requireOnline(context), input)),
-    resetStudent: (input) => mapProxmoxErrors(() => resetStudent(requireOnline(context), input)),
+    resetStudents: (input) => mapProxmoxErrors(() => resetStudents(requireOnline(context), input)),
     deleteClass: (input) => mapProxmoxErrors(() => deleteClass(requireOnline(context), input)),
     registerClassTemplate: (input) => registerAndCopy(context, input),
     updateClass: (input) => mapProxmoxErrors(() => updateClass(requireOnline(context), input)),

@@ -26,6 +26,7 @@ import { explainPendingCopy, explainWait } from './plan/wait.ts';
 
 /** The failure reasons that may be temporary, or for which the placements give more detail. */
 const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
+  'TEMPLATE_NOT_FOUND',
   'FAMILY_NOT_FOUND',
   'CHANNEL_EMPTY',
   'NOT_ON_NODE',

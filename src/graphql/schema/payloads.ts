@@ -112,10 +112,10 @@ export const UserError = builder.objectRef<UserErrorShape>('UserError').implemen
       description: 'Path to the invalid argument. Null if the error is not specific to one argument.',
     }),
     message: t.exposeString('message', { description: 'Description of the error and how to fix it.' }),
-    command: t.exposeString('command', { nullable: true, description: 'A related CLI command, if any.' }),
     commands: t.stringList({
-      description: 'Commands that fix the cause, to be run as root on a Proxmox node.',
-      resolve: ({ commands = [] }) => commands,
+      description:
+        'Commands that help to find or fix the cause. Run those that do not start with `template-hub` as root on a Proxmox node.',
+      resolve: ({ command, commands = [] }) => (command ? [...commands, command] : commands),
     }),
   }),
 });
@@ -190,7 +190,6 @@ interface MutationOptions<Args extends InputFieldMap, Result> {
   readonly type: OutputRef<MutationResult<Result>>;
   readonly args: Args;
   readonly description: string;
-  readonly deprecationReason?: string;
   run(args: InputShapeFromFields<Args>, context: GraphqlContext): Promise<NoInfer<Result>>;
   /** Returns the input path of an issue in a policy. Each issue becomes one user error. */
   readonly locateIssue?: (path: readonly string[], args: InputShapeFromFields<Args>) => readonly string[];

@@ -62,18 +62,23 @@ class BudgetPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
 export const budgetPlugin = 'budget';
 SchemaBuilder.registerPlugin(budgetPlugin, BudgetPlugin);
 
+/** The audit actions that differ from their mutation's name, so that one filter finds both old and new entries. */
+const storedActions: Readonly<Partial<Record<string, string>>> = {
+  deleteFamily: 'removeFamily',
+  resetStudents: 'resetStudent',
+};
+
 /** Records every mutation in the audit log, whether it arrives over HTTP or from the CLI. */
 class AuditPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
   override wrapResolve(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
     if (field.kind !== 'Mutation') return resolve;
+    const action = storedActions[field.name] ?? field.name;
     return (parent, args, context, info) => {
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Plugins are generic, but only our builder uses this one.
       const { audit, caller, clientAddress } = context as GraphqlContext;
       const input = 'input' in args ? args.input : undefined;
       const work = async (): Promise<unknown> => resolve(parent, args, context, info);
-      return audit
-        ? audit.record({ caller, clientAddress, action: field.name, input }, work, toOutcome)
-        : work();
+      return audit ? audit.record({ caller, clientAddress, action, input }, work, toOutcome) : work();
     };
   }
 }

@@ -7,7 +7,7 @@ import {
   type GraphQLNamedType,
 } from 'graphql';
 
-/** The order of the root fields, with one line for the core and one for each feature. Deprecated fields come last. */
+/** The order of the root fields, with one line for the core and one for each feature. */
 const rootFields = {
   Query: `templates template nodeDistribution stats
     resolveTemplate nearestTemplate templatesByName templateChanges templateClones keptImages currentOriginals
@@ -23,12 +23,11 @@ const rootFields = {
     removeReplicas approveRemovals adoptTemplate discardTemplateEdits recoverTemplate
     scanCluster diagnoseCluster forgetCluster acknowledgeProblem unacknowledgeProblem
     createClass updateClass deployClass publishClass setClassPower attachClassMachine deleteClass
-    addStudents updateStudent resetStudent removeStudents
-    saveFamily removeFamily buildFamily checkFamilySource
+    addStudents updateStudent resetStudents removeStudents
+    saveFamily deleteFamily buildFamily checkFamilySource
     promoteVersion rollbackChannel removeChannel revokeVersion unrevokeVersion
     planLinks pauseLink resumeLink
-    createToken rotateToken revokeToken createWebhook updateWebhook testWebhook deleteWebhook
-    restoreTemplate`,
+    createToken rotateToken revokeToken createWebhook updateWebhook testWebhook deleteWebhook`,
 };
 
 export const forOwnClients =

@@ -5,7 +5,7 @@ const teacherTypes = `Activity AddStudentsPayload CancelReplicationRunPayload Cl
   ClassFailure ClassMachine ClassPlan ClassRunPayload CreateClassPayload DeleteClassPayload DeployClassPayload
   IncompleteGuest KeptClassGuest LeftoverGuest Node PageInfo Placement PlannedClassGuest
   PlannedClassRemoval PowerResult PublishClassPayload RemoveStudentsPayload ReplicationRun ReplicationRunConnection
-  ReplicationRunEdge ReplicationStep ResetStudentPayload RetryReplicationRunPayload Roster RosterEntry RunWait
+  ReplicationRunEdge ReplicationStep ResetStudentsPayload RetryReplicationRunPayload Roster RosterEntry RunWait
   SetClassPowerPayload Template TemplateChange TemplateChangeConnection TemplateChangeEdge TemplateConnection
   TemplateEdge UpdateClassPayload UpdateStudentPayload UserError Viewer`.split(/\s+/);
 
@@ -14,7 +14,7 @@ const teacherFields: Readonly<Partial<Record<string, string>>> = {
   Query: `class classes cluster clusters currentOriginals families family node rosterPreview replicationRun
     replicationRuns server template templates viewer`,
   Mutation: `addStudents cancelReplicationRun createClass deleteClass deployClass publishClass removeStudents
-    resetStudent retryReplicationRun setClassPower updateClass updateStudent`,
+    resetStudents retryReplicationRun setClassPower updateClass updateStudent`,
   Subscription: 'activity replicationRun',
   Cluster: `clusterId configured host id lastErrorCode lastErrorMessage lastScanAt name nodes paused pausedAt port
     quorate scanOverdue status statusSince templateCount version`,

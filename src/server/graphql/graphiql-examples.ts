@@ -144,7 +144,7 @@ mutation Replicate {
     runs { id status }
     plans {
       clusterId
-      lines { sourceName targetNode state method bytes reason }
+      lines { sourceName targetNode status method bytes reason }
     }
     userErrors { code field message }
   }

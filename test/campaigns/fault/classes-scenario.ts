@@ -71,7 +71,7 @@ async function submitPendingWork(
     }
     if (!(await wasReset(server, first))) {
       await customizeStudent(server, first);
-      await finish(server, service.resetStudent({ classId: first.id, numbers: [1, 2], trigger: 'COMMAND' }));
+      await finish(server, service.resetStudents({ classId: first.id, numbers: [1, 2], trigger: 'COMMAND' }));
     }
     await finish(
       server,

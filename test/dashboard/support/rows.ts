@@ -134,7 +134,7 @@ export function createOriginal(
       status: 'PRESENT',
       cloneable: true,
       required: true,
-      original: false,
+      isOriginal: false,
       vmid: null,
       reasonCode: null,
       reason: null,

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { CreateClassInput, ResetStudentInput } from '../../../src/features/classes/input.ts';
+import type { CreateClassInput, ResetStudentsInput } from '../../../src/features/classes/input.ts';
 import { openClassEnvironment } from './support/class-environment.ts';
 import { clusterId, unmanagedVmid, user } from './support/class-world.ts';
 
@@ -40,7 +40,7 @@ async function openClass(input: Partial<CreateClassInput>, type: keyof typeof so
         .filter(({ path }) => path !== '/')
         .map(({ path, id }) => `${path} ${id}`)
         .sort(),
-    reset: (more: Partial<ResetStudentInput>) => finish(classes.resetStudent({ ...request, ...more })),
+    reset: (more: Partial<ResetStudentsInput>) => finish(classes.resetStudents({ ...request, ...more })),
     setAccess: (teacherAccess: string) => drive(classes.updateClass({ classId, teacherAccess })),
   };
 }

@@ -51,13 +51,13 @@ describe('a class run during a replication', () => {
     expect(counts()).toMatchObject({ fullClones: 5 + 1, linkedClones: 4 });
   });
 
-  it.each(['addStudents', 'resetStudent'] as const)('executes %s first', async (operation) => {
+  it.each(['addStudents', 'resetStudents'] as const)('executes %s first', async (operation) => {
     environment = await openClassEnvironment({ nodes: 6, bytes: 20 * 1024 ** 3 });
     const { classes, finish } = environment;
     const request = { classId: await deploy({ ...onFirstNode, students: 1 }), trigger: 'COMMAND' } as const;
     const submit = {
       addStudents: () => classes.addStudents({ ...request, count: 1 }),
-      resetStudent: () => classes.resetStudent({ ...request, numbers: [1] }),
+      resetStudents: () => classes.resetStudents({ ...request, numbers: [1] }),
     }[operation];
     await expectToOvertakeReplication(async () => {
       expect(await finish(submit())).toMatchObject({ outcome: 'SUCCEEDED' });

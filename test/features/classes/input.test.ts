@@ -6,7 +6,7 @@ import {
   deleteClassSchema,
   deployClassSchema,
   registerClassTemplateSchema,
-  resetStudentSchema,
+  resetStudentsSchema,
   updateClassSchema,
 } from '../../../src/features/classes/input.ts';
 
@@ -28,8 +28,8 @@ it.each([
   ['deployClass', deployClassSchema, baseInput, { dryRun: false, teacherOnly: false }],
   ['addStudents', addStudentsSchema, { ...baseInput, count: 1 }, { dryRun: false }],
   [
-    'resetStudent',
-    resetStudentSchema,
+    'resetStudents',
+    resetStudentsSchema,
     { ...baseInput, numbers: [1] },
     { dryRun: false, refreshBase: false, all: false, teacher: false, mustConfirm: false },
   ],

@@ -129,7 +129,7 @@ describe('class deployment', () => {
   });
 });
 
-describe('resetStudent', () => {
+describe('resetStudents', () => {
   it("replaces only the selected student's VM with a new linked clone", async () => {
     const found = await open('Linux', 3);
     const [first, second] = await listStudents(found);
@@ -137,7 +137,7 @@ describe('resetStudent', () => {
     const others = new Set(environment.guests().flatMap(({ vmid }) => (vmid === first?.vmid ? [] : [vmid])));
     const records = readRecordsFor(others);
     const run = await environment.finish(
-      environment.classes.resetStudent({ classId: found.id, numbers: [1], trigger: 'MUTATION' }),
+      environment.classes.resetStudents({ classId: found.id, numbers: [1], trigger: 'MUTATION' }),
     );
     expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 2 });
     expect(readRecordsFor(others)).toEqual(records);
@@ -161,7 +161,7 @@ describe('resetStudent', () => {
     const smbios1 = 'uuid=00000000-0000-4000-8000-ffffffffffff';
     await environment.simulator.control({ do: 'set-guest', vmid: original, config: { smbios1 } });
     const run = await environment.finish(
-      environment.classes.resetStudent({
+      environment.classes.resetStudents({
         classId: found.id,
         numbers: [1],
         refreshBase: true,
@@ -180,7 +180,7 @@ describe('resetStudent', () => {
     const uuid = 'uuid=00000000-0000-4000-8000-ffffffffffff';
     await environment.simulator.control({ do: 'set-guest', vmid: original, config: { smbios1: uuid } });
     for (const number of [1, 2]) {
-      const request = environment.classes.resetStudent({
+      const request = environment.classes.resetStudents({
         classId: found.id,
         numbers: [number],
         refreshBase: true,
@@ -228,7 +228,7 @@ describe('a class whose original was deleted', () => {
   it('can still reset and add student VMs by cloning its existing base templates', async () => {
     const found = await open('Linux', 3);
     await environment.simulator.control({ do: 'remove-guest', vmid: original });
-    const reset = environment.classes.resetStudent({ classId: found.id, numbers: [2], trigger: 'MUTATION' });
+    const reset = environment.classes.resetStudents({ classId: found.id, numbers: [2], trigger: 'MUTATION' });
     expect((await environment.finish(reset)).outcome).toBe('SUCCEEDED');
     const more = environment.classes.addStudents({ classId: found.id, count: 2, trigger: 'MUTATION' });
     expect((await environment.finish(more)).outcome).toBe('SUCCEEDED');

@@ -59,7 +59,7 @@ test('the limits apply to every request that creates VMs', async () => {
   await expect(drive(classes.publishClass(confirmed))).rejects.toMatchObject(refused('students'));
   await finish(room.classes.publishClass(confirmed));
 
-  const reset = () => classes.resetStudent({ ...confirmed, numbers: [1] });
+  const reset = () => classes.resetStudents({ ...confirmed, numbers: [1] });
   expect((await finish(reset())).outcome).toBe('SUCCEEDED');
   limit({ pools: ['other'] });
   await expect(drive(reset())).rejects.toMatchObject(refused('pool'));

@@ -23,7 +23,7 @@ beforeEach(async () => {
 afterEach(() => environment.close());
 
 const reset = (number: number) =>
-  environment.finish(environment.classes.resetStudent({ classId, numbers: [number], trigger: 'MUTATION' }));
+  environment.finish(environment.classes.resetStudents({ classId, numbers: [number], trigger: 'MUTATION' }));
 const deploy = () => environment.classes.deployClass({ classId, trigger: 'MUTATION' });
 /** Refreshes the class rows through a dry run. */
 const refresh = () =>

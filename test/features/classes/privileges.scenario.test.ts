@@ -32,7 +32,7 @@ test('a deployment reports all obstacles, and its commands grant everything that
   await drive(asRoot('POST', '/pools', { poolid: 'lab-pool' }));
 
   expect((await finish(classes.deployClass(request))).outcome).toBe('SUCCEEDED');
-  expect((await finish(classes.resetStudent({ ...request, numbers: [1] }))).outcome).toBe('SUCCEEDED');
+  expect((await finish(classes.resetStudents({ ...request, numbers: [1] }))).outcome).toBe('SUCCEEDED');
   expect(simulator.state().clusters[0]?.acl).toContainEqual(
     expect.objectContaining({ id: 'anna@pve', role: 'TemplateHubStudent' }),
   );
@@ -73,7 +73,7 @@ test('an account with PVEVMUser keeps working, and works without file access aft
   expect([await check(), listHolders('PVEVMUser')]).toEqual([[], []]);
 
   await simulator.control({ do: 'set-acl', acl: { path: `/vms/${vmid}`, id: 'ben@pve', role: 'PVEVMUser' } });
-  expect((await finish(classes.resetStudent({ ...request, numbers: [1] }))).outcome).toBe('SUCCEEDED');
+  expect((await finish(classes.resetStudents({ ...request, numbers: [1] }))).outcome).toBe('SUCCEEDED');
   expect(listHolders('TemplateHubStudent')).toEqual(['anna@pve', 'ben@pve', user]);
 });
 
@@ -107,7 +107,7 @@ test.each(['8.4.1', '9.2.11'])(
       config: { ipconfig0: config.ipconfig0 },
     });
     expect((await finish(classes.publishClass({ ...request, confirm: 'Linux' }))).outcome).toBe('SUCCEEDED');
-    expect((await finish(classes.resetStudent({ ...request, all: true, teacher: true }))).outcome).toBe(
+    expect((await finish(classes.resetStudents({ ...request, all: true, teacher: true }))).outcome).toBe(
       'SUCCEEDED',
     );
     expect(machines().map((guest) => guest.config['ipconfig0'])).toEqual(['ip=dhcp', 'ip=dhcp', 'ip=dhcp']);

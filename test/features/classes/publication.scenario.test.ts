@@ -174,16 +174,16 @@ describe('publishing the teacher VM', () => {
     await simulator.control({ do: 'remove-guest', vmid: 9001 });
     expect(await room.publish()).toBe('SUCCEEDED');
     expect(room.teacher()?.running).toBe(false);
-    expect(await room.finish(classes.resetStudent({ ...request, numbers: [1] }))).toBe('SUCCEEDED');
+    expect(await room.finish(classes.resetStudents({ ...request, numbers: [1] }))).toBe('SUCCEEDED');
     expect(await room.readContents()).toEqual(['2: week 2', '1: week 1', '1: week 1']);
     expect(room.bases()).toHaveLength(2 * perRevision);
 
-    expect(await room.finish(classes.resetStudent({ ...request, numbers: [2], teacher: true }))).toBe(
+    expect(await room.finish(classes.resetStudents({ ...request, numbers: [2], teacher: true }))).toBe(
       'SUCCEEDED',
     );
     expect(room.cluster()?.volumes.find((volume) => volume.vmid === vmid)?.image).toBe('week 2');
     expect(await room.publish()).toBe('SUCCEEDED');
-    await room.finish(classes.resetStudent({ ...request, numbers: [1, 2] }));
+    await room.finish(classes.resetStudents({ ...request, numbers: [1, 2] }));
     await room.finish(classes.removeStudents({ ...request, numbers: [3] }));
     expect(room.bases()).toHaveLength(perRevision);
     expect(await room.finish(classes.deleteClass(request))).toBe('SUCCEEDED');
@@ -266,7 +266,7 @@ describe('publishing the teacher VM', () => {
     expect(await room.publish()).toBe('SUCCEEDED');
     await room.simulator.control({ do: 'rescan' });
     await room.drive(room.replicator.scan(clusterId));
-    expect(await finish(classes.resetStudent({ ...request, all: true, teacher: true }))).toBe('SUCCEEDED');
+    expect(await finish(classes.resetStudents({ ...request, all: true, teacher: true }))).toBe('SUCCEEDED');
     expect(await room.readContents()).toEqual(firstRevision);
     expect(room.guests()).toHaveLength(6);
     for (const { vmid, config } of room.guests())

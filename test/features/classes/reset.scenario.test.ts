@@ -52,7 +52,7 @@ async function openClass({ type, key, storage, config }: (typeof sources)[number
     vmid,
     find,
     deploy,
-    reset: (...numbers: number[]) => room.finish(classes.resetStudent({ ...request, numbers })),
+    reset: (...numbers: number[]) => room.finish(classes.resetStudents({ ...request, numbers })),
     add: (count: number) => room.finish(classes.addStudents({ ...request, count })),
     listWarnings: (runId: number) =>
       store.prisma.replicationStep.findMany({ where: { runId, errorCode: { not: null } } }),

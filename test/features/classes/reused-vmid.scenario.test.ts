@@ -21,7 +21,7 @@ test.each([
     });
     await environment.drive(environment.clock.sleep(60 * 60_000));
     await environment.finish(
-      environment.classes.resetStudent({
+      environment.classes.resetStudents({
         trigger: 'COMMAND',
         classId,
         numbers: [1],

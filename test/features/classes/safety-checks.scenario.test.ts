@@ -14,7 +14,7 @@ type Lab = Awaited<ReturnType<typeof openClass>>;
 type Action = (lab: Lab) => Promise<unknown>;
 
 const operations = {
-  reset: ({ classes, request }) => classes.resetStudent({ ...request, numbers: [1] }),
+  reset: ({ classes, request }) => classes.resetStudents({ ...request, numbers: [1] }),
   deletion: ({ classes, request }) => classes.deleteClass(request),
   removal: ({ classes, request }) => classes.removeStudents({ ...request, numbers: [1] }),
   publication: ({ classes, request }) => classes.publishClass(request),
@@ -194,7 +194,9 @@ test('a dry run or a wrong confirmation queues nothing', async () => {
   await prisma.classMachine.create({ data: { classId, clusterId, role: 'STUDENT', number: 2 } });
 
   await expect(lab.drive(classes.publishClass(request))).rejects.toMatchObject(refusal);
-  await expect(lab.drive(classes.resetStudent({ ...request, teacher: true }))).rejects.toMatchObject(refusal);
+  await expect(lab.drive(classes.resetStudents({ ...request, teacher: true }))).rejects.toMatchObject(
+    refusal,
+  );
   await expect(lab.drive(classes.deleteClass(request))).rejects.toMatchObject(refusal);
   await expect(lab.drive(classes.removeStudents({ ...request, numbers: [2] }))).rejects.toMatchObject(
     refusal,
@@ -206,7 +208,7 @@ test('a dry run or a wrong confirmation queues nothing', async () => {
 test('a repeated reset request does not delete the new guest', async () => {
   const lab = await openClass();
   const reset = () =>
-    lab.drive(lab.classes.resetStudent({ ...lab.request, numbers: [1], idempotencyKey: 'once' }));
+    lab.drive(lab.classes.resetStudents({ ...lab.request, numbers: [1], idempotencyKey: 'once' }));
   const { run } = await reset();
   await lab.run();
 
@@ -399,7 +401,7 @@ test('an earlier base is removed only if it is unused, unprotected and was creat
   ).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
 
   await lab.set(baseVmid, { protection: '1' });
-  expect(await removesBase(classes.resetStudent({ ...preview, numbers: [1] }))).toBe(false);
+  expect(await removesBase(classes.resetStudents({ ...preview, numbers: [1] }))).toBe(false);
   await lab.control({ do: 'remove-guest', vmid });
   expect(await removesBase(deploy())).toBe(false);
   expect(await removesBase(classes.publishClass(preview))).toBe(false);
@@ -443,7 +445,7 @@ test('a reset keeps the guest and its base if the new base cannot be created', a
   await lab.set(original, { meta: 'ctime=1790000000' });
   await lab.drive(lab.clock.sleep(3_600_000));
   const { plan } = await lab.drive(
-    lab.classes.resetStudent({ ...lab.request, numbers: [1], refreshBase: true }),
+    lab.classes.resetStudents({ ...lab.request, numbers: [1], refreshBase: true }),
   );
   expect(plan.remove).toHaveLength(2);
   await lab.control({

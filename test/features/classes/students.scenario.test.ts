@@ -90,7 +90,7 @@ describe('a roster', () => {
     const { classId, second } = await deploy('Anna\nBen');
     await room.drive(room.classes.updateClass({ classId, name: 'rust' }));
     await room.drive(room.classes.updateStudent({ classId, number: 2, name: 'Benno' }));
-    await room.finish(room.classes.resetStudent({ classId, trigger, numbers: [1] }));
+    await room.finish(room.classes.resetStudents({ classId, trigger, numbers: [1] }));
     await room.simulator.control({ do: 'remove-guest', vmid: second });
     await room.finish(room.classes.deployClass({ classId, trigger }));
     expect(await students(classId)).toMatchObject([
@@ -114,7 +114,7 @@ describe('a roster', () => {
 
   it('cannot be previewed while VMs are being reset', async () => {
     const { classId } = await deploy('Anna');
-    const reset = await room.drive(room.classes.resetStudent({ classId, trigger, numbers: [1] }));
+    const reset = await room.drive(room.classes.resetStudents({ classId, trigger, numbers: [1] }));
     const preview = () => room.drive(room.classes.addStudents({ classId, trigger, count: 1, dryRun: true }));
     await expect(preview()).rejects.toMatchObject({ code: 'CLASS_BUSY' });
     await room.finish(Promise.resolve(reset));

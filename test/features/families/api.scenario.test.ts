@@ -104,23 +104,23 @@ test('the API reports the newest fully replicated version of a family as "latest
 });
 
 test.each([
-  ['family: "alpine", node: "pve2"', { vmid: 7102, node: 'pve2', reasonCode: null }],
-  ['family: "alpine", clusterId: "cluster1"', { vmid: 7002, node: 'pve1', reasonCode: null }],
-  ['family: "alpine", channel: "1.0", node: "pve2"', { reasonCode: 'NOT_ON_NODE' }],
-  ['family: "alpine", clusterId: "cluster2"', { reasonCode: 'NOT_IN_CLUSTER' }],
-  ['family: "alpine", node: "pve1"', { reasonCode: 'NODE_AMBIGUOUS' }],
-  ['family: "alpine", node: "pve9"', { reasonCode: 'NODE_NOT_FOUND' }],
-  ['family: "alpine", clusterId: "nowhere"', { reasonCode: 'CLUSTER_NOT_FOUND' }],
-  ['family: "alpine", channel: "stable", node: "pve2"', { reasonCode: 'CHANNEL_NOT_FOUND' }],
-  ['family: "arch", node: "pve2"', { reasonCode: 'FAMILY_NOT_FOUND' }],
-  ['family: "kali", node: "pve2"', { vmid: 7103, node: 'pve2', reasonCode: null }],
-  ['family: "kali", clusterId: "cluster1"', { vmid: 7003, node: 'pve1', reasonCode: null }],
-  ['family: "kali", clusterId: "cluster2"', { reasonCode: 'NOT_IN_CLUSTER' }],
-  ['family: "kali", node: "pve1"', { reasonCode: 'NODE_AMBIGUOUS' }],
-  ['family: "kali", node: "pve9"', { reasonCode: 'NODE_NOT_FOUND' }],
-  ['family: "kali", channel: "stable", node: "pve2"', { reasonCode: 'FAMILY_NOT_FOUND' }],
-  ['family: "twin", clusterId: "cluster1", node: "pve1"', { vmid: 7005, node: 'pve1', reasonCode: null }],
-  ['family: "edited", node: "pve2"', { reasonCode: 'NOT_ON_NODE' }],
+  ['name: "alpine", node: "pve2"', { vmid: 7102, node: 'pve2', reasonCode: null }],
+  ['name: "alpine", clusterId: "cluster1"', { vmid: 7002, node: 'pve1', reasonCode: null }],
+  ['name: "alpine", channel: "1.0", node: "pve2"', { reasonCode: 'NOT_ON_NODE' }],
+  ['name: "alpine", clusterId: "cluster2"', { reasonCode: 'NOT_IN_CLUSTER' }],
+  ['name: "alpine", node: "pve1"', { reasonCode: 'NODE_AMBIGUOUS' }],
+  ['name: "alpine", node: "pve9"', { reasonCode: 'NODE_NOT_FOUND' }],
+  ['name: "alpine", clusterId: "nowhere"', { reasonCode: 'CLUSTER_NOT_FOUND' }],
+  ['name: "alpine", channel: "stable", node: "pve2"', { reasonCode: 'CHANNEL_NOT_FOUND' }],
+  ['name: "arch", node: "pve2"', { reasonCode: 'TEMPLATE_NOT_FOUND' }],
+  ['name: "kali", node: "pve2"', { vmid: 7103, node: 'pve2', reasonCode: null }],
+  ['name: "kali", clusterId: "cluster1"', { vmid: 7003, node: 'pve1', reasonCode: null }],
+  ['name: "kali", clusterId: "cluster2"', { reasonCode: 'NOT_IN_CLUSTER' }],
+  ['name: "kali", node: "pve1"', { reasonCode: 'NODE_AMBIGUOUS' }],
+  ['name: "kali", node: "pve9"', { reasonCode: 'NODE_NOT_FOUND' }],
+  ['name: "kali", channel: "stable", node: "pve2"', { reasonCode: 'FAMILY_NOT_FOUND' }],
+  ['name: "twin", clusterId: "cluster1", node: "pve1"', { vmid: 7005, node: 'pve1', reasonCode: null }],
+  ['name: "edited", node: "pve2"', { reasonCode: 'NOT_ON_NODE' }],
 ])(
   'resolveTemplate(%s) returns the matching template or the reason why none matches',
   async (args, expected) => {
@@ -134,7 +134,7 @@ test.each([
 
 test('resolveTemplate fails if neither a cluster nor a node is specified', async () => {
   await saveFamily();
-  const { errors } = await hub.query('{ resolveTemplate(family: "alpine") { vmid } }');
+  const { errors } = await hub.query('{ resolveTemplate(name: "alpine") { vmid } }');
   expect(errors?.[0]?.extensions).toMatchObject({ code: 'BAD_USER_INPUT' });
   expect((await get('alpine/channels/latest')).status).toBe(400);
 });
@@ -194,7 +194,7 @@ test.each([
 test('a channel lookup does not return a template from a cluster that was removed from the configuration', async () => {
   await saveFamily();
   const document =
-    '{ resolveTemplate(family: "alpine", channel: "1.0", clusterId: "cluster1", node: "pve1") { vmid reasonCode } }';
+    '{ resolveTemplate(name: "alpine", channel: "1.0", clusterId: "cluster1", node: "pve1") { vmid reasonCode } }';
   const before = await hub.query(document);
   expect(before.data).toEqual({ resolveTemplate: { vmid: 7001, reasonCode: null } });
   await hub.store.prisma.cluster.updateMany({ data: { configured: false } });

@@ -160,7 +160,7 @@ describe('a class', () => {
     const { classId, copy } = await makeCopy();
     const { classes } = environment;
     const reset = () =>
-      environment.finish(classes.resetStudent({ classId, trigger, numbers: [1, 2], refreshBase: true }));
+      environment.finish(classes.resetStudents({ classId, trigger, numbers: [1, 2], refreshBase: true }));
     await environment.finish(classes.deployClass({ classId, trigger }));
     expect(await listStudentBases()).toEqual([base, copy]);
     expect(await reset()).toMatchObject({ outcome: 'SUCCEEDED' });

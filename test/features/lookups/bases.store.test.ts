@@ -192,7 +192,7 @@ test('a name of several classes is ambiguous, except for teachers, who see only 
       { name: 'base', channel: 'latest', node: 'pve1' },
     );
   expect(await resolve('teacher2')).toMatchObject({ instance: { vmid: 102 } });
-  expect(await resolve('teacher3')).toMatchObject({ reasonCode: 'FAMILY_NOT_FOUND' });
+  expect(await resolve('teacher3')).toMatchObject({ reasonCode: 'TEMPLATE_NOT_FOUND' });
   expect(
     await findImageByVmid({ store: scope('teacher2'), clock: { now: () => 0 } }, { vmid: 101 }),
   ).toBeNull();
@@ -231,8 +231,8 @@ test("a VMID means the template in the node's cluster, whatever it is in another
   expect(await lookUp(102)).toEqual([9000, 102, null]);
 });
 
-test.each(['', 'name: "debian", family: "rocky"'])(
-  'resolveTemplate needs one name, unlike (%s)',
+test.each(['', 'name: "debian", vmid: 9000'])(
+  'resolveTemplate needs either a name or a VMID, unlike (%s)',
   async (names) => {
     const { errors } = await hub.query(`{ resolveTemplate(node: "pve1", ${names}) { vmid } }`);
     expect(errors).toMatchObject([{ extensions: { code: 'BAD_USER_INPUT' } }]);

@@ -81,7 +81,7 @@ test('lookups wait from the deletion of an original until its rebuild has arrive
     ['www', 'pve2'],
   ] as const;
   for (const [name, node] of lookups) expect(await lookUp(cluster, name, node), name).toBe('NOT_CLONEABLE');
-  expect(await lookUp(cluster, 'wbe', 'pve2')).toBe('FAMILY_NOT_FOUND');
+  expect(await lookUp(cluster, 'wbe', 'pve2')).toBe('TEMPLATE_NOT_FOUND');
 
   await cluster.change({ do: 'add-guest', guest: buildTemplate({ ...first, vmid: 7002 }) });
   await expectWaits(cluster, lookups);

@@ -164,15 +164,6 @@ describe('a replica', () => {
     expect((await scenario.hub('status', '--json')).stdout).not.toContain('MODIFIED');
   });
 
-  test('is also repaired by `template restore`, the former name of the command', async () => {
-    const scenario = await openReplicated('one-template', { change: allowUpdates });
-    const vmid = (await scenario.served()) ?? 0;
-    await scenario.set(vmid, { memory: '512' });
-    expect(await scenario.hub('template', 'restore', String(vmid))).toMatchObject({ code: 0 });
-    expect(await scenario.served()).toBe(vmid);
-    expect(scenario.config(vmid)).not.toMatchObject({ memory: '512' });
-  });
-
   test('is restored from another cluster if it is a link copy', async () => {
     const scenario = await openReplicated('link', { links: [labToEdge] });
     await scenario.run();

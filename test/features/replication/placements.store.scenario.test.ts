@@ -116,17 +116,17 @@ test('placements on an unreachable cluster have the status UNKNOWN', async () =>
   const [failing] = (await environment.drive(server.replicator.request({ trigger: 'TIMER' }))) ?? [];
   await environment.drive(server.jobs.finished(failing?.id ?? 0));
   const data = await query(
-    `{ template(clusterId: "${clusterId}", vmid: 9000) { placements { status original vmid template { name state } step { phase } } } }`,
+    `{ template(clusterId: "${clusterId}", vmid: 9000) { placements { status isOriginal vmid template { name state } step { phase } } } }`,
   );
   const seen = (name: string, vmid: unknown) => ({
     status: 'UNKNOWN',
-    original: vmid === 9000,
+    isOriginal: vmid === 9000,
     vmid,
     template: { name, state: 'PRESENT' },
     step: null,
   });
   const replica = seen('template-9000-replica', expect.any(Number));
-  const nothing = { status: 'UNKNOWN', original: false, vmid: null, template: null, step: null };
+  const nothing = { status: 'UNKNOWN', isOriginal: false, vmid: null, template: null, step: null };
   expect(data).toEqual({
     template: { placements: [seen('template-9000', 9000), replica, replica, nothing] },
   });
@@ -138,7 +138,7 @@ test('placements on an unreachable cluster have the status UNKNOWN', async () =>
 const replicate = `mutation ($input: ReplicateInput!) {
   replicate(input: $input) {
     runs { databaseId }
-    plans { lines { sourceVmid targetNode state } }
+    plans { lines { sourceVmid targetNode status } }
     userErrors { code field }
   }
 }`;
@@ -152,7 +152,7 @@ test('a request for specific placements creates only the requested replicas', as
   const lines = placements.map(({ vmid, node }) => ({
     sourceVmid: vmid,
     targetNode: node,
-    state: 'WAITING',
+    status: 'WAITING',
   }));
   expect(await query(replicate, { input: { clusterId, placements, dryRun: true } })).toEqual({
     replicate: { runs: [], plans: [{ lines }], userErrors: [] },

@@ -355,7 +355,6 @@ test('rollback and discard-edits point to recover', async () => {
     'family rollback noble latest --yes',
     'template discard-edits 500',
     'template discard-edits noble',
-    'template restore noble',
   ])
     expect((await lab.hub(...command.split(' '))).stderr, command).toMatch(/template\s+recover/);
 });

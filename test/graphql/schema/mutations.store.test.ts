@@ -32,7 +32,7 @@ afterAll(() => hub.close());
 const replicate = `mutation ($input: ReplicateInput!) {
   replicate(input: $input) {
     runs { databaseId status clusterId }
-    plans { clusterId lines { sourceVmid targetNode state method bytes } }
+    plans { clusterId lines { sourceVmid targetNode status method bytes } }
     userErrors { code field message }
   }
 }`;
@@ -50,7 +50,7 @@ test('`replicate` with dryRun returns the plan and does not start replication', 
   const before = await hub.store.prisma.replicationRun.count();
   const { data } = await hub.query(replicate, { input: { dryRun: true } });
   const lines = [
-    { sourceVmid: 111, targetNode: 'pve4', state: 'WAITING', method: 'SHARED_TARGET', bytes: 5_000_000_000 },
+    { sourceVmid: 111, targetNode: 'pve4', status: 'WAITING', method: 'SHARED_TARGET', bytes: 5_000_000_000 },
   ];
   expect(data).toEqual({
     replicate: { runs: [], plans: [{ clusterId: 'cluster1', lines }], userErrors: [] },

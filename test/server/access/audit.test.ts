@@ -60,6 +60,16 @@ it('the audit entry of a mutation records the actor, client address, action, out
   expect(others).toEqual([]);
 });
 
+it('a renamed mutation keeps its action in the audit log', async () => {
+  const hub = await start();
+  const document = `mutation {
+    deleteFamily(input: { name: "debian" }) { __typename }
+    resetStudents(input: { classId: 1, all: true }) { __typename }
+  }`;
+  await hub.query(document, {}, bearer(apiToken));
+  expect(await readRows(hub)).toMatchObject([{ action: 'removeFamily' }, { action: 'resetStudent' }]);
+});
+
 it('the audit log records token creation and revocation but omits the token secret', async () => {
   const hub = await start();
   const input = { name: 'ci', role: 'VIEWER', expiresAt: '2999-01-01T00:00:00Z' };

@@ -47,7 +47,7 @@ export function createStubServices(): Services {
       registerClassTemplate: reach,
       readStatus: reach,
       removeStudents: reach,
-      resetStudent: reach,
+      resetStudents: reach,
       setPower: reach,
       updateClass: reach,
       updateStudent: reach,

@@ -121,7 +121,7 @@ export async function lookUp(
   node: string,
   key: string | number,
 ): Promise<string | undefined> {
-  const field = typeof key === 'number' ? `nearestTemplate(vmid: ${key}` : `resolveTemplate(family: "${key}"`;
+  const field = typeof key === 'number' ? `nearestTemplate(vmid: ${key}` : `resolveTemplate(name: "${key}"`;
   const answer = await lab.query(
     `{ result: ${field}, clusterId: "${cluster.id}", node: "${node}") { vmid } }`,
     vmidShape,

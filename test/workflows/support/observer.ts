@@ -120,7 +120,7 @@ export class Observer {
   }
 
   async resolve(name: string, node: string): Promise<number | undefined> {
-    const source = `{ result: resolveTemplate(family: "${name}", node: "${node}") { vmid } }`;
+    const source = `{ result: resolveTemplate(name: "${name}", node: "${node}") { vmid } }`;
     return (await this.#lab.query(source, vmidShape))?.vmid ?? undefined;
   }
 

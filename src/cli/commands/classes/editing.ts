@@ -63,7 +63,7 @@ const templateDocument = graphql(
     `registration { vmid name node }
     plan { ...ClassPlanFields }
     run { ...RunFields }
-    userErrors { code message field command commands }`,
+    userErrors { code message field commands }`,
   ),
   [classPlanFields, runFields],
 );

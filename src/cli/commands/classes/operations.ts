@@ -52,7 +52,7 @@ const classRunFields = graphql(
 const deployDocument = graphql(mutation('deployClass', '...ClassRunFields'), [classRunFields]);
 const publishDocument = graphql(mutation('publishClass', '...ClassRunFields'), [classRunFields]);
 const addDocument = graphql(mutation('addStudents', '...ClassRunFields'), [classRunFields]);
-const resetDocument = graphql(mutation('resetStudent', '...ClassRunFields'), [classRunFields]);
+const resetDocument = graphql(mutation('resetStudents', '...ClassRunFields'), [classRunFields]);
 const deleteDocument = graphql(mutation('deleteClass', '...ClassRunFields'), [classRunFields]);
 const removeDocument = graphql(mutation('removeStudents', '...ClassRunFields'), [classRunFields]);
 

@@ -24,7 +24,7 @@ export function registerRemoveCommand(group: Command, context: CliContext): void
   );
 }
 
-const removeDocument = graphql(mutation('removeFamily', 'name'));
+const removeDocument = graphql(mutation('deleteFamily', 'name'));
 const buildsDocument = graphql('query ($name: String!) { family(name: $name) { builds { state } } }');
 
 async function removeFamily(api: ApiClient, name: string, options: RemoveOptions, context: CliContext) {

@@ -89,7 +89,7 @@ export const planFields = graphql(
         sourceName
         sourceNode
         targetNode
-        state
+        state: status
         vmid
         method
         targetStorage

@@ -169,8 +169,8 @@ export const addDocument = graphql(
 
 export const resetDocument = graphql(
   `
-    mutation ResetStudents($input: ResetStudentInput!) {
-      payload: resetStudent(input: $input) {
+    mutation ResetStudents($input: ResetStudentsInput!) {
+      payload: resetStudents(input: $input) {
         ...ClassRunFields
       }
     }

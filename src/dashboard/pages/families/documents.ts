@@ -298,7 +298,7 @@ export const saveDocument = graphql(
 export type Definition = VariablesOf<typeof saveDocument>['input']['definition'];
 export type Member = NonNullable<ResultOf<typeof saveDocument>['payload']['members']>[number];
 
-export const removeFamilyDocument = graphql(mutation('removeFamily', '__typename'));
+export const deleteFamilyDocument = graphql(mutation('deleteFamily', '__typename'));
 
 /** Form values for promoting, rolling back or revoking a version. */
 export interface FamilyForm {

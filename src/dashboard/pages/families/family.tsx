@@ -17,7 +17,7 @@ import { BuildButtons, CheckStatus, SourceFacts } from './builds.tsx';
 import {
   buildRefreshOptions,
   familyDocument,
-  removeFamilyDocument,
+  deleteFamilyDocument,
   type Channel,
   type Family,
 } from './documents.ts';
@@ -125,7 +125,7 @@ function DeleteFamily({ family: { name, channels, builds } }: { family: Family }
   const [deleteTemplates, setDeleteTemplates] = useState(false);
   const [isOpen, setOpen] = useState(false);
   const remove = async () => {
-    const { userErrors } = await mutate(removeFamilyDocument, { name, deleteTemplates });
+    const { userErrors } = await mutate(deleteFamilyDocument, { name, deleteTemplates });
     if (userErrors.length === 0) route(withBasePath('/families'));
     return userErrors;
   };

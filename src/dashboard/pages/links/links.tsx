@@ -255,7 +255,7 @@ function renderTransfers({ transfers }: Link) {
 }
 
 const planLinksDocument = graphql(
-  mutation('planLinks', 'plans { errorMessage lines { sourceName state bytes reasonCode reason } }'),
+  mutation('planLinks', 'plans { errorMessage lines { sourceName state: status bytes reasonCode reason } }'),
 );
 
 type LinkClusters = Pick<Link, 'fromClusterId' | 'toClusterId'>;

@@ -12,7 +12,7 @@ export type Filter = Partial<Record<FilterName | 'text', string>>;
 
 /** Returns the state to show for a template on a node. Only what can be cloned is shown as in order. */
 export function getDisplayState(placement: Placement): DisplayState {
-  const { original, status, nodeState, integrity, cloneable, required } = placement;
+  const { isOriginal, status, nodeState, integrity, cloneable, required } = placement;
   if (isCode(placement.reasonCode, 'ORIGINAL_MISSING')) return 'DELETED';
   if (status === 'EXCLUDED') return isCode(placement.reasonCode, 'ON_DEMAND') ? 'ON_DEMAND' : status;
   if (nodeState === 'OFFLINE') return 'OFFLINE';
@@ -21,7 +21,7 @@ export function getDisplayState(placement: Placement): DisplayState {
   if (status === 'OUTDATED') return status;
   // Only a revocation makes an intact copy on an online node both unusable and unwanted.
   if (!cloneable) return status === 'PRESENT' && !required ? 'REVOKED' : 'UNUSABLE';
-  return original ? 'ORIGINAL' : status;
+  return isOriginal ? 'ORIGINAL' : status;
 }
 
 /** Returns the VMID of the original or replica on a node, but not one that is only reserved for a copy. */
@@ -30,9 +30,9 @@ export function findVmid({ vmid, integrity }: Placement): number | null {
 }
 
 /** Returns the VMID of a template's replica on a node, if the node has a replica. */
-export function findReplica({ original, vmid, status }: Placement): number | undefined {
+export function findReplica({ isOriginal, vmid, status }: Placement): number | undefined {
   const exists = status === 'PRESENT' || status === 'OUTDATED' || status === 'ORPHANED';
-  return exists && !original ? (vmid ?? undefined) : undefined;
+  return exists && !isOriginal ? (vmid ?? undefined) : undefined;
 }
 
 export function hasReplicas({ placements }: Pick<TemplateRow, 'placements'>): boolean {
@@ -42,7 +42,7 @@ export function hasReplicas({ placements }: Pick<TemplateRow, 'placements'>): bo
 /** Returns whether the policy has a template copied to another node, at least on request. */
 export function isCopied({ placements }: Pick<TemplateRow, 'placements'>): boolean {
   return placements.some(
-    ({ original, required, reasonCode }) => !original && (required || isCode(reasonCode, 'ON_DEMAND')),
+    ({ isOriginal, required, reasonCode }) => !isOriginal && (required || isCode(reasonCode, 'ON_DEMAND')),
   );
 }
 

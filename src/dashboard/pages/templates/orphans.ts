@@ -6,7 +6,7 @@ const noReplica = {
   integrity: null,
   cloneable: false,
   required: false,
-  original: false,
+  isOriginal: false,
   vmid: null,
   reasonCode: 'ORIGINAL_MISSING',
   reason: 'The original was deleted, so no copy can be created',

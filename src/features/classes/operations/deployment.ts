@@ -16,10 +16,10 @@ import {
   addStudentsSchema,
   deployClassSchema,
   parseClassInput,
-  resetStudentSchema,
+  resetStudentsSchema,
   type AddStudentsInput,
   type DeployClassInput,
-  type ResetStudentInput,
+  type ResetStudentsInput,
 } from '../input.ts';
 import { findLastNumber, readMachines } from '../machines.ts';
 import {
@@ -208,9 +208,9 @@ async function markDeployed(database: Database, { id }: DeployableClass): Promis
 }
 
 /** Replaces guests with fresh clones that keep the VMID, MAC addresses, permissions and power state. */
-export async function resetStudent(context: ClassContext, input: ResetStudentInput): Promise<ClassResult> {
+export async function resetStudents(context: ClassContext, input: ResetStudentsInput): Promise<ClassResult> {
   const { classId, numbers, all, teacher, refreshBase, confirm, mustConfirm, ...options } = parseClassInput(
-    resetStudentSchema,
+    resetStudentsSchema,
     input,
   );
   const classRow = await findDeployableClass(context.store.prisma, classId);

@@ -89,8 +89,10 @@ function checkPointer(
   { pointer }: ResolutionFacts,
   now: number,
 ): ResolutionFailure | undefined {
-  const kind = channel === 'latest' ? 'family or template' : 'family';
-  if (!pointer) return ['FAMILY_NOT_FOUND', `No ${kind} is named ${name}.`];
+  if (!pointer)
+    return channel === 'latest'
+      ? ['TEMPLATE_NOT_FOUND', `No family or template is named ${name}.`]
+      : ['FAMILY_NOT_FOUND', `No family is named ${name}.`];
   const { version, isChannel, revokedFrom, revokedReason } = pointer;
   if (version === null && isChannel)
     return ['CHANNEL_EMPTY', `Channel ${name}@${channel} does not point to a version yet.`];

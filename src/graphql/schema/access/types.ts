@@ -148,7 +148,7 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
     }),
     action: t.exposeString('action', {
       description:
-        'Name of the audited action. This is a mutation name, the name of a denied query field, or an HTTP method and path. If a retention rule removes an original template, the action is `removeOriginal`.',
+        'Name of the audited action. This is a mutation name, the name of a denied query field, or an HTTP method and path. If a retention rule removes an original template, the action is `removeOriginal`. `deleteFamily` is recorded as `removeFamily`, and `resetStudents` as `resetStudent`.',
     }),
     input: t.exposeString('input', {
       nullable: true,

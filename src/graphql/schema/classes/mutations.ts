@@ -11,6 +11,7 @@ import {
   inputArgument,
 } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
+import { VmidRange } from '../replication/policy.ts';
 import { ClassPlanRef } from './plan.ts';
 import { readRosterInput, rosterFields, RosterRef } from './roster.ts';
 import {
@@ -28,14 +29,6 @@ const teacherAccessDescription =
   'Proxmox user (`name@realm`) or group that gets the students’ role on the teacher VM and all student VMs.';
 const dhcpDescription =
   'Whether new and reset VMs use DHCP in place of the static addresses of their source.';
-
-const VmidRangeInput = builder.inputType('VmidRangeInput', {
-  description: 'An inclusive range of VMIDs.',
-  fields: (t) => ({
-    first: t.int({ required: true, description: 'The first VMID in the range. Must be at least 100.' }),
-    last: t.int({ required: true, description: 'The highest VMID.' }),
-  }),
-});
 
 const CreateClassInput = defineInput('createClass', (t) => ({
   name: t.string({ required: true, description: 'Name of the class.' }),
@@ -60,7 +53,7 @@ const CreateClassInput = defineInput('createClass', (t) => ({
       'Name pattern for student VMs. Use `<class>` for the class name, `<teacher>` for the teacher name, `<student>` for the student name, and `<n>`, `<nn>` or `<nnn>` for the student number.',
   }),
   vmids: t.field({
-    type: VmidRangeInput,
+    type: VmidRange.input,
     description:
       'VMID range to reserve for the class. Defaults to the first free range at or above VMID 10000. The size of the default range is a multiple of 100.',
   }),
@@ -235,7 +228,7 @@ defineMutation('addStudents', {
   },
 });
 
-const ResetStudentInput = defineInput('resetStudent', (t) => ({
+const ResetStudentsInput = defineInput('resetStudents', (t) => ({
   ...parentClassFields(t),
   numbers: t.intList({ description: 'The student numbers that identify which VMs to reset.' }),
   all: t.boolean({ description: 'Whether to reset every student VM, instead of those in `numbers`.' }),
@@ -257,16 +250,16 @@ const DeleteClassInput = defineInput('deleteClass', (t) => ({
   ...classRunFields(t),
 }));
 
-const ResetStudentPayload = defineClassPayload('ResetStudentPayload');
+const ResetStudentsPayload = defineClassPayload('ResetStudentsPayload');
 const DeleteClassPayload = defineClassPayload('DeleteClassPayload');
 
-defineMutation('resetStudent', {
-  type: ResetStudentPayload,
-  args: inputArgument(ResetStudentInput, 'The student VMs to reset.'),
+defineMutation('resetStudents', {
+  type: ResetStudentsPayload,
+  args: inputArgument(ResetStudentsInput, 'The student VMs to reset.'),
   description:
     'Replaces the selected VMs with fresh clones. Each old VM is deleted with all its data. The new VM keeps its VMID, MAC addresses, permissions and power state.',
   run: ({ input }, context) =>
-    requireService(context, 'classes').resetStudent({
+    requireService(context, 'classes').resetStudents({
       ...dropNulls(input),
       trigger: context.trigger,
       mustConfirm: context.caller.role === 'TEACHER',

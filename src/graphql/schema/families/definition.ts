@@ -10,7 +10,7 @@ import { dropAllNulls } from '../../../lib/validation.ts';
 import { builder } from '../builder.ts';
 import { defineOptionEnum, defineOptionTypes } from '../option-types.ts';
 import { MutationError } from '../payloads.ts';
-import { ReplicaVmidRange, selectorFields } from '../replication/policy.ts';
+import { VmidRange, selectorFields } from '../replication/policy.ts';
 import { readSpec } from './types.ts';
 
 const { shape } = familySchema.in;
@@ -70,7 +70,7 @@ const ImageSource = defineOptionTypes('ImageSource', imageSourceSchema, {
     storage: { description: "The storage for the template's disks." },
     importStorage: { description: 'The file-based storage for downloaded images and cloud-init seeds.' },
     pool: { description: 'Resource pool for the templates.' },
-    vmidRange: { type: ReplicaVmidRange, description: 'The VMIDs that builds may use.' },
+    vmidRange: { type: VmidRange, description: 'The VMIDs that builds may use.' },
     diskGiB: { description: 'Minimum disk size in GiB.' },
     options: { type: VmOptions, description: 'Hardware and cloud-init options.' },
     packages: { description: 'Packages to install in the template.' },

@@ -202,7 +202,7 @@ const SaveFamilyInput = defineInput('saveFamily', (t) => ({
   }),
 }));
 
-const RemoveFamilyInput = defineInput('removeFamily', (t) => ({
+const DeleteFamilyInput = defineInput('deleteFamily', (t) => ({
   name: t.string({ required: true, description: 'Name of the family.' }),
   deleteTemplates: t.boolean({
     description:
@@ -246,7 +246,7 @@ const SaveFamilyPayload = definePayload<SavedFamily>('SaveFamilyPayload', {
   }),
 });
 
-const RemoveFamilyPayload = defineNamePayload('RemoveFamilyPayload', 'removed family');
+const DeleteFamilyPayload = defineNamePayload('DeleteFamilyPayload', 'deleted family');
 
 defineMutation('saveFamily', {
   authScopes: { hubAdmin: true },
@@ -261,12 +261,12 @@ defineMutation('saveFamily', {
     }),
 });
 
-defineMutation('removeFamily', {
+defineMutation('deleteFamily', {
   authScopes: { hubAdmin: true },
-  type: RemoveFamilyPayload,
-  args: inputArgument(RemoveFamilyInput, 'The family to remove.'),
+  type: DeleteFamilyPayload,
+  args: inputArgument(DeleteFamilyInput, 'The family to delete.'),
   description:
-    'Removes a family, including its versions, channels, aliases and history. The templates that it built are no longer replicated. Other originals are never deleted.',
+    'Deletes a family, including its versions, channels, aliases and history. The templates that it built are no longer replicated. Other originals are never deleted.',
   run: ({ input }, context) =>
     requireFamilies(context).remove({
       name: input.name,

@@ -6,8 +6,8 @@ const ResolutionReason = defineEnum('ResolutionReason', {
   description: 'Reason why `resolveTemplate` found no template to clone.',
   values: {
     TEMPLATE_NOT_FOUND:
-      'No template that may be cloned has the requested VMID. It may be deleted, outdated, not verified, or a base of a deleted class.',
-    FAMILY_NOT_FOUND: 'No family or template has the requested name.',
+      'No template that may be cloned has the requested name or VMID. It may be deleted, outdated, not verified, or a base of a deleted class.',
+    FAMILY_NOT_FOUND: 'A channel or version other than `latest` was requested, and no family has the name.',
     CHANNEL_NOT_FOUND: 'The family has no channel or version with the requested name.',
     CHANNEL_EMPTY: 'The channel does not point to a version yet.',
     REVOKED: 'The version was revoked.',
@@ -27,7 +27,7 @@ const ResolutionReason = defineEnum('ResolutionReason', {
 const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').implement({
   description: 'The template to clone, or the reason why none is available.',
   fields: (t) => ({
-    family: t.exposeString('name', {
+    requested: t.exposeString('name', {
       description: 'Name of the requested family or template, or the requested VMID.',
     }),
     version: t.exposeString('version', {
@@ -82,10 +82,6 @@ builder.queryField('resolveTemplate', (t) =>
         description:
           'VMID of an original, a replica or a class base, instead of `name`. For an original or a replica, the candidates are those of `nodeDistribution`. A base gives itself if the node can clone it, or else its copy or a base of its class with the same content.',
       }),
-      family: t.arg.string({
-        description: 'The former spelling of `name`.',
-        deprecationReason: 'Use `name`.',
-      }),
       channel: t.arg.string({
         defaultValue: 'latest',
         required: true,
@@ -111,14 +107,13 @@ builder.queryField('resolveTemplate', (t) =>
 
 interface Selection {
   readonly name?: string | null;
-  readonly family?: string | null;
   readonly vmid?: number | null;
   readonly channel: string;
 }
 
 /** @throws {RequestError} `BAD_USER_INPUT` unless the arguments give exactly one name or VMID. */
-function readSelection({ name, family, vmid, channel }: Selection) {
-  const [selected, ...others] = new Set([name, family, vmid].flatMap((value) => value ?? []));
+function readSelection({ name, vmid, channel }: Selection) {
+  const [selected, ...others] = [name, vmid].flatMap((value) => value ?? []);
   if (selected === undefined || others.length > 0)
     throw new RequestError('BAD_USER_INPUT', 'Specify the template with either "name" or "vmid".');
   if (typeof selected === 'string') return { name: selected, channel };

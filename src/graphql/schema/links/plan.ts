@@ -15,9 +15,9 @@ const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement(
   fields: (t) => ({
     sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original template.' }),
     sourceName: t.exposeString('sourceName', { description: 'Name of the original template.' }),
-    state: t.expose('status', {
+    status: t.expose('status', {
       type: PlacementStatus,
-      description: 'Replication state of the original template in the target cluster.',
+      description: 'Placement status of the original template in the target cluster.',
     }),
     vmid: t.exposeInt('vmid', {
       nullable: true,

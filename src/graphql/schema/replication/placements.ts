@@ -52,7 +52,7 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
       description:
         'Whether the node should be able to clone the template. False if the status is `EXCLUDED` or `ORPHANED`, or if the original is revoked, unverified or untrusted.',
     }),
-    original: t.exposeBoolean('original', {
+    isOriginal: t.exposeBoolean('original', {
       description: 'Whether this is the node that hosts the original template.',
     }),
     vmid: t.exposeInt('vmid', {

@@ -110,7 +110,7 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
       description: 'Whether the original is a VM or a container.',
     }),
     targetNode: t.exposeString('targetNode', { description: 'Target node.' }),
-    state: t.expose('state', { type: PlacementStatus, description: 'Placement status.' }),
+    status: t.expose('state', { type: PlacementStatus, description: 'Placement status.' }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
       description: 'VMID of the existing template on the target node.',

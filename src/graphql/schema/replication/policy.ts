@@ -126,11 +126,23 @@ const NodeSelection = defineOptionTypes('NodeSelection', shape.nodes.unwrap(), {
   },
 });
 
-export const ReplicaVmidRange = defineOptionTypes('ReplicaVmidRange', shape.vmidRange.unwrap(), {
-  description: 'A VMID range. The lowest free VMID is allocated first.',
-  inputDescription: 'A range of VMIDs, 100 to 999999999.',
-  fields: { first: { description: 'The lowest VMID.' }, last: { description: 'The highest VMID.' } },
-});
+/** Not derived from the option's schema, because `createClass` needs the input's static type. */
+export const VmidRange = {
+  output: builder.objectRef<{ first: number; last: number }>('VmidRange').implement({
+    description: 'An inclusive range of VMIDs.',
+    fields: (t) => ({
+      first: t.exposeInt('first', { description: 'The lowest VMID.' }),
+      last: t.exposeInt('last', { description: 'The highest VMID.' }),
+    }),
+  }),
+  input: builder.inputType('VmidRangeInput', {
+    description: 'An inclusive range of VMIDs, 100 to 999999999.',
+    fields: (t) => ({
+      first: t.int({ required: true, description: 'The lowest VMID.' }),
+      last: t.int({ required: true, description: 'The highest VMID.' }),
+    }),
+  }),
+};
 
 const tagsDescription =
   'Controls which tags Template Hub sets on replicas. Manual changes to the tags of a replica are preserved.';
@@ -218,7 +230,7 @@ export const policyFields = {
     inputNote: 'By default, new replicas have no tags.',
   },
   vmidRange: {
-    type: ReplicaVmidRange,
+    type: VmidRange,
     description:
       "The range from which replica VMIDs are allocated. If null, the cluster's VMID range is used.",
     inputDescription:

@@ -30,32 +30,26 @@ defineMutation('retryReplicationRun', {
     requireService(context, 'jobs').retry(parseId('ReplicationRun', input.id), context.trigger),
 });
 
-defineDiscardEdits('discardTemplateEdits', 'DiscardTemplateEditsPayload');
-defineDiscardEdits('restoreTemplate', 'RestoreTemplatePayload', 'Use `discardTemplateEdits`.');
+const DiscardTemplateEditsInput = defineInput('discardTemplateEdits', (t) => ({
+  clusterId: t.string({ description: 'Cluster ID. Needed only if several clusters have the VMID.' }),
+  vmid: t.int({ required: true, description: 'VMID of the replica or link copy.' }),
+}));
 
-/** Each name has its own input and payload types, because the documents of existing clients name them. */
-function defineDiscardEdits(name: string, payload: string, deprecationReason?: string): void {
-  const Input = defineInput(name, (t) => ({
-    clusterId: t.string({ description: 'Cluster ID. Needed only if several clusters have the VMID.' }),
-    vmid: t.int({ required: true, description: 'VMID of the replica or link copy.' }),
-  }));
-  defineMutation(name, {
-    type: defineRunPayload(payload, 'The run that repairs the copy.'),
-    authScopes: { admin: true },
-    args: inputArgument(Input, 'The edited copy.'),
-    description:
-      'Discards the manual changes to a `MODIFIED` copy. A run resets its settings or, if that is not possible, replaces it. A replaced copy is kept while linked clones depend on it.',
-    deprecationReason,
-    run: async ({ input: { vmid, clusterId: given } }, context) => {
-      const clusterId = await locateTemplate(context.prisma, vmid, given);
-      return requireService(context, 'replicator').discardTemplateEdits({
-        clusterId,
-        vmid,
-        trigger: context.trigger,
-      });
-    },
-  });
-}
+defineMutation('discardTemplateEdits', {
+  type: defineRunPayload('DiscardTemplateEditsPayload', 'The run that repairs the copy.'),
+  authScopes: { admin: true },
+  args: inputArgument(DiscardTemplateEditsInput, 'The edited copy.'),
+  description:
+    'Discards the manual changes to a `MODIFIED` copy. A run resets its settings or, if that is not possible, replaces it. A replaced copy is kept while linked clones depend on it.',
+  run: async ({ input: { vmid, clusterId: given } }, context) => {
+    const clusterId = await locateTemplate(context.prisma, vmid, given);
+    return requireService(context, 'replicator').discardTemplateEdits({
+      clusterId,
+      vmid,
+      trigger: context.trigger,
+    });
+  },
+});
 
 function defineRunPayload(name: string, description: string) {
   return definePayload<ReplicationRun>(name, {

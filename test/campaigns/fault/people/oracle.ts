@@ -54,7 +54,7 @@ export interface Violation {
 }
 
 const resolveQuery = `query ($family: String!, $channel: String!, $clusterId: String, $node: String) {
-  result: resolveTemplate(family: $family, channel: $channel, clusterId: $clusterId, node: $node) { vmid version reason }
+  result: resolveTemplate(name: $family, channel: $channel, clusterId: $clusterId, node: $node) { vmid version reason }
 }`;
 const nearestQuery = `query ($clusterId: String, $vmid: Int!, $node: String!) {
   result: nearestTemplate(clusterId: $clusterId, vmid: $vmid, node: $node) { vmid }

@@ -79,6 +79,6 @@ function reset(
     request: (service, { id: classId }) =>
       isReplaced() || !isComplete()
         ? service.deployClass({ classId, trigger })
-        : service.resetStudent({ classId, ...selection, confirm, trigger }),
+        : service.resetStudents({ classId, ...selection, confirm, trigger }),
   };
 }

@@ -162,7 +162,7 @@ function recover(): Operation {
   const keptCopy = { clusterId: 'lab', vmid: defaultVmidRange.first };
   const resolve = (lab: Lab, node: string) =>
     lab.query(
-      `{ result: resolveTemplate(family: "${original.name}", clusterId: "lab", node: "${node}") { vmid } }`,
+      `{ result: resolveTemplate(name: "${original.name}", clusterId: "lab", node: "${node}") { vmid } }`,
       vmidShape,
     );
   const request = async (lab: Lab) => {
@@ -259,7 +259,7 @@ function build(): Operation {
   const source = { image, cluster: 'lab', node: 'pve1', packages: ['qemu-guest-agent'], bootTest: true };
   const resolve = (lab: Lab, node: string) =>
     lab.query(
-      `{ result: resolveTemplate(family: "debian", clusterId: "lab", node: "${node}") { vmid } }`,
+      `{ result: resolveTemplate(name: "debian", clusterId: "lab", node: "${node}") { vmid } }`,
       vmidShape,
     );
   return {

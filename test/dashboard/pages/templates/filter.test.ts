@@ -13,10 +13,10 @@ const createRow = (placement: Partial<Placement>) =>
 
 test.each<[Partial<Placement>, string]>([
   [{ cloneable: true }, 'PRESENT'],
-  [{ cloneable: true, original: true }, 'ORIGINAL'],
+  [{ cloneable: true, isOriginal: true }, 'ORIGINAL'],
   [{ required: false }, 'REVOKED'],
   [{ status: 'SHARED', integrity: null }, 'UNUSABLE'],
-  [{ nodeState: 'OFFLINE', original: true }, 'OFFLINE'],
+  [{ nodeState: 'OFFLINE', isOriginal: true }, 'OFFLINE'],
   [{ nodeState: 'OFFLINE', status: 'BLOCKED' }, 'OFFLINE'],
   [{ nodeState: 'OFFLINE', status: 'EXCLUDED' }, 'EXCLUDED'],
   [{ status: 'EXCLUDED', reasonCode: 'ON_DEMAND' }, 'ON_DEMAND'],

@@ -57,7 +57,7 @@ async function overtake(
 }
 
 const reset = () =>
-  environment.finish(environment.classes.resetStudent({ classId, numbers: [2], trigger: 'MUTATION' }));
+  environment.finish(environment.classes.resetStudents({ classId, numbers: [2], trigger: 'MUTATION' }));
 
 it('repeating a class request returns the same run', async () => {
   const params = { classId, trigger: 'MUTATION', idempotencyKey: 'one' } as const;
@@ -168,7 +168,7 @@ it('a retry does not delete a VM that a failed reset has spared', async () => {
     do: 'fault-on',
     fault: { kind: 'refuse', status: 403, reason: 'Permission check failed', method: 'DELETE', times: 1 },
   });
-  const reset = environment.classes.resetStudent({ classId, numbers: [1], trigger: 'MUTATION' });
+  const reset = environment.classes.resetStudents({ classId, numbers: [1], trigger: 'MUTATION' });
   const { id, outcome } = await environment.finish(reset);
   expect(outcome).toBe('FAILED');
   await expect(retry(id)).rejects.toMatchObject({ code: 'NOTHING_TO_RETRY' });

@@ -104,7 +104,7 @@ export async function openNamesakeSite(options: SiteOptions = {}) {
     lookUp: async (name = 'web', clusterId = 'lab') => {
       const images = [];
       for (const node of world.clusters.find(({ id }) => id === clusterId)?.nodes ?? []) {
-        const query = `{ result: resolveTemplate(family: "${name}", node: "${node.name}") { vmid } }`;
+        const query = `{ result: resolveTemplate(name: "${name}", node: "${node.name}") { vmid } }`;
         const { vmid } = await hub.query(query, {}, z.object({ vmid: z.int().nullable() }));
         images.push(vmid && readImage(vmid, clusterId));
       }

@@ -150,10 +150,10 @@ test('a class can be created, deployed, queried, modified and deleted through th
   );
   await finish(more['addStudents']);
   const reset = await query(
-    'mutation ($input: ResetStudentInput!) { resetStudent(input: $input) { run { databaseId } userErrors { code } } }',
+    'mutation ($input: ResetStudentsInput!) { resetStudents(input: $input) { run { databaseId } userErrors { code } } }',
     { input: { classId, numbers: [1] } },
   );
-  await finish(reset['resetStudent']);
+  await finish(reset['resetStudents']);
 
   const remove = `mutation ($input: DeleteClassInput!) {
     deleteClass(input: $input) {

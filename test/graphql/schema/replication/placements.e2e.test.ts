@@ -12,7 +12,7 @@ const document = `query ($after: String) {
     nodes {
       id databaseId clusterId vmid name node kind state tags diskBytes updatedAt
       placements {
-        node status original vmid reasonCode reason
+        node status isOriginal vmid reasonCode reason
         template { id databaseId vmid state }
         step { id phase percent bytesPerSecond estimatedEndAt }
       }
@@ -32,7 +32,7 @@ const responseSchema = z.object({
           z.object({
             node: z.string(),
             status: z.string(),
-            original: z.boolean(),
+            isOriginal: z.boolean(),
             vmid: z.int().nullable(),
             template: z.object({ vmid: z.int() }).nullable(),
             step: z.object({ phase: z.string(), percent: z.number() }).nullable(),
@@ -72,7 +72,7 @@ describe.each(['sqlite', 'postgresql'] as const)('the GraphQL API on %s', (provi
     const cells = found.flatMap(({ placements }) => placements);
     expect(cells).toHaveLength(matrix.clusters * matrix.nodes * matrix.originals);
     for (const { vmid, node, placements } of found) {
-      const [home, ...others] = placements.filter(({ original }) => original);
+      const [home, ...others] = placements.filter(({ isOriginal }) => isOriginal);
       expect([home, others]).toEqual([expect.objectContaining({ node, vmid, status: 'PRESENT' }), []]);
     }
     for (const { status, vmid, template, step } of cells) {
@@ -105,13 +105,13 @@ describe.each(['sqlite', 'postgresql'] as const)('the GraphQL API on %s', (provi
     const { data } = await hub.query(`{
       template(clusterId: "lab1", vmid: 9001) {
         placements { node }
-        replicas { vmid node placements { node vmid status original template { state } step { id } } }
+        replicas { vmid node placements { node vmid status isOriginal template { state } step { id } } }
       }
       placementCounts(clusterId: "lab1") { status count }
     }`);
     const replicas = await prisma.template.findMany({ where: copies, orderBy: { id: 'asc' } });
     expect(replicas).toHaveLength(4);
-    const orphan = { status: 'ORPHANED', original: false, template: { state: 'ORPHANED' }, step: null };
+    const orphan = { status: 'ORPHANED', isOriginal: false, template: { state: 'ORPHANED' }, step: null };
     expect(data?.['template']).toEqual({
       placements: [],
       replicas: replicas.map(({ vmid, node }) => ({ vmid, node, placements: [{ node, vmid, ...orphan }] })),
@@ -133,7 +133,7 @@ describe.each(['sqlite', 'postgresql'] as const)('the GraphQL API on %s', (provi
 
   test('rejects deeply nested placement queries as too complex', async () => {
     const cells = (below: string) => `placements { template { source { ${below} } } }`;
-    const nested = `{ ${cells(cells('placements { node status original cloneable required vmid reasonCode reason }'))} }`;
+    const nested = `{ ${cells(cells('placements { node status isOriginal cloneable required vmid reasonCode reason }'))} }`;
     const { errors } = await hub.query(`{ templates(first: 100, where: ${originals}) { nodes ${nested} } }`);
     expect(errors?.[0]?.extensions['code']).toBe('OPERATION_TOO_COMPLEX');
   });

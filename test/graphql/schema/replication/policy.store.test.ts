@@ -51,7 +51,7 @@ const policyFields = `source storedAt paused mode
 const set = `mutation ($input: SetReplicationPolicyInput!) {
   setReplicationPolicy(input: $input) {
     cluster { clusterId replicationPolicy { ${policyFields} } } policy { ${policyFields} }
-    plan { lines { sourceVmid targetNode state } }
+    plan { lines { sourceVmid targetNode status } }
     userErrors { code field message }
   }
 }`;
@@ -140,9 +140,9 @@ test('setReplicationPolicy replaces the whole policy and treats null fields as o
 test('a dry run returns the replication plan without storing the new policy', async () => {
   const { data } = await change({ dryRun: true }, { nodes: { exclude: ['pve3'] } });
   const lines = [
-    { sourceVmid: 9000, targetNode: 'pve1', state: 'PRESENT' },
-    { sourceVmid: 9000, targetNode: 'pve2', state: 'WAITING' },
-    { sourceVmid: 9000, targetNode: 'pve3', state: 'EXCLUDED' },
+    { sourceVmid: 9000, targetNode: 'pve1', status: 'PRESENT' },
+    { sourceVmid: 9000, targetNode: 'pve2', status: 'WAITING' },
+    { sourceVmid: 9000, targetNode: 'pve3', status: 'EXCLUDED' },
   ];
   expect(data).toMatchObject({
     setReplicationPolicy: {

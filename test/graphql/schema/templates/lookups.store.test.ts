@@ -46,7 +46,6 @@ test('template(vmid:) finds the only cluster that still has the template', async
 test.each([
   ['adoptTemplate', 'adoptTemplate'],
   ['discardTemplateEdits', 'discardTemplateEdits'],
-  ['restoreTemplate', 'discardTemplateEdits'],
 ] as const)('%s looks up the cluster of a VMID', async (name, method) => {
   const called = vi.spyOn(engine, method).mockClear();
   const send = (input: string) =>
