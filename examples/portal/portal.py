@@ -107,7 +107,7 @@ def main():
     # At the end of the term, the portal deletes what it made, and Template Hub its copies.
     for student in students:
         run_task("DELETE", student)
-    wait_for_run(mutate("deleteClass", "run { id outcome }", id=class_id, confirm=name)["run"])
+    wait_for_run(mutate("deleteClass", "run { id outcome }", classId=class_id, confirm=name)["run"])
     run_task("DELETE", base)
     print("Deleted the students, the class and its base")
 

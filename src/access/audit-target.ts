@@ -37,7 +37,7 @@ export function describeAuditTarget(action: string, input: unknown): string | nu
     ...fields,
   };
   // A database ID does not reveal its type, but the action does.
-  const id = /Class|Student/.test(action) ? 'class' : action.endsWith('Run') ? 'run' : '';
+  const id = action.endsWith('Run') ? 'run' : '';
   const parts = Object.entries({ ...labels, id }).flatMap(([key, label]) => {
     const values = valuesSchema.parse([named[key]].flat());
     if (values.length === 0) return [];

@@ -27,6 +27,8 @@ export interface ContextOptions {
    * because it records in the database that it does not scan.
    */
   readonly expectsNoScans?: boolean;
+  /** Set for REST, in which an unknown cluster matches nothing instead of raising `CLUSTER_NOT_FOUND`. */
+  readonly allowsUnknownClusters?: boolean;
   /** The origin (mutation or CLI command) to record on any run that this request starts. */
   readonly trigger: ManualTrigger;
   /** Identifies the request in logs and masked errors. */

@@ -17,6 +17,7 @@ import type {
   TemplateChange,
   VersionClone,
 } from '../../prisma/generated/sqlite/client.ts';
+import { describeUnknownCluster } from '../domain/unknown-cluster.ts';
 import {
   listBuilds,
   readSourceStatuses,
@@ -94,7 +95,7 @@ interface LineageKey {
 
 /**
  * Loads the rows that match `query` and have the column values in `parent`. Keys with the same query must name
- * the same columns.
+ * the same columns. The query's `take` applies to each parent, and needs a model with an `id`.
  */
 type ListLoader<Query, Row> = DataLoader<ListKey<Query, Row>, Row[]>;
 
@@ -121,6 +122,8 @@ export interface Loaders {
   readonly machineList: ListLoader<Prisma.ClassMachineFindManyArgs, ClassMachine>;
   readonly nodeList: ListLoader<Prisma.NodeFindManyArgs, Node>;
   readonly storageList: ListLoader<Prisma.StorageFindManyArgs, Storage>;
+  /** Loads the error message for a cluster ID, or null if the caller can see that cluster. */
+  readonly unknownCluster: DataLoader<string, string | null>;
   readonly scanOverdue: DataLoader<string, boolean>;
   /** Loads the status of a cluster, or of all clusters for ''. A DataLoader refuses null keys. */
   readonly status: DataLoader<string, Status | null>;
@@ -202,6 +205,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
     channelList: createListLoader(options, 'FamilyChannel'),
     cloneList: createListLoader(options, 'VersionClone'),
     appliedTagsList: createListLoader(options, 'AppliedTags'),
+    unknownCluster: createLoader<string, string | null>((ids) => describeUnknownClusters(store, ids), null),
     scanOverdue: createLoader<string, boolean>(async (ids) => {
       const overdue = await readOverdueScans(store, [...ids], clock);
       return new Map(overdue.map(({ clusterId }) => [clusterId ?? '', true]));
@@ -247,6 +251,13 @@ export function createLoaders(options: LoaderOptions): Loaders {
       null,
     ),
   };
+}
+
+async function describeUnknownClusters({ prisma }: Store, ids: readonly string[]) {
+  const clusters = await prisma.cluster.findMany({ select: { id: true }, orderBy: { id: 'asc' } });
+  const knownIds = clusters.map(({ id }) => id);
+  const unknownIds = ids.filter((id) => !knownIds.includes(id));
+  return new Map(unknownIds.map((id) => [id, describeUnknownCluster(id, knownIds)]));
 }
 
 async function readVisibleStatus(
@@ -359,7 +370,14 @@ function createRowLoader<Query extends object, Row extends { id: number }>(
   }, null);
 }
 
-function createListLoader<Query extends { where?: object; select?: object | null }, Row extends object>(
+interface ListQuery {
+  readonly where?: object;
+  readonly select?: object | null;
+  readonly orderBy?: object;
+  readonly take?: number;
+}
+
+function createListLoader<Query extends ListQuery, Row extends object>(
   options: LoaderOptions,
   model: Prisma.ModelName,
 ): ListLoader<Query, Row> {
@@ -369,11 +387,16 @@ function createListLoader<Query extends { where?: object; select?: object | null
     const ofParents = columns.map((column) => ({
       [column]: { in: [...new Set(keys.map(({ parent }): unknown => Reflect.get(parent, column)))] },
     }));
-    const where = { AND: [query.where ?? {}, ...ofParents] };
-    const select = query.select && {
-      ...query.select,
-      ...Object.fromEntries(columns.map((column) => [column, true])),
-    };
+    const parentColumns = Object.fromEntries(columns.map((column) => [column, true]));
+    let where: object = { AND: [query.where ?? {}, ...ofParents] };
+    if (query.take !== undefined) {
+      // Prisma cannot limit the rows of each parent, so the IDs are chosen first.
+      const idQuery = { where, orderBy: query.orderBy, select: { id: true, ...parentColumns } };
+      const groups = Map.groupBy(await findRows<{ id: number }>(options, model, idQuery), identify);
+      const chosen = [...groups.values()].flatMap((rows) => rows.slice(0, query.take));
+      where = { id: { in: chosen.map(({ id }) => id) } };
+    }
+    const select = query.select && { ...query.select, ...parentColumns };
     const byParent = Map.groupBy(await findRows<Row>(options, model, { ...query, select, where }), identify);
     return keys.map(({ parent }) => byParent.get(identify(parent)));
   }, []);

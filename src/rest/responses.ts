@@ -104,14 +104,6 @@ export const statsResult = z
     return { ...counts, templates_by_node: sumByNode(templatesByNode) };
   });
 
-export const emptyStats: z.output<typeof statsResponse> = {
-  total_templates: 0,
-  original_templates: 0,
-  replica_templates: 0,
-  class_templates: 0,
-  templates_by_node: {},
-};
-
 /**
  * Builds the response that maps each node to one template. If a node has several templates, the original is
  * preferred, followed by the replica with the lowest ID.

@@ -12,7 +12,6 @@ import {
   readText,
 } from './parameters.ts';
 import {
-  emptyStats,
   byNameResult,
   listResult,
   nodesResult,
@@ -159,11 +158,9 @@ async function showNodes(variables: Variables, execute: Execute): Promise<RestRe
   return jsonResponse(200, toNodesResponse(found), ambiguityWarning(found));
 }
 
-/** Returns template counts. For compatibility with the legacy API, an unknown cluster has zero counts. */
 async function showStats(variables: Variables, execute: Execute): Promise<RestResponse> {
   const result = await execute(documents.stats, variables);
-  const isUnknown = result.errors?.some(({ extensions }) => extensions['code'] === 'CLUSTER_NOT_FOUND');
-  return jsonResponse(200, isUnknown ? emptyStats : statsResult.parse(requireData(result)));
+  return jsonResponse(200, statsResult.parse(requireData(result)));
 }
 
 interface ChannelRequest {

@@ -67,7 +67,7 @@ async function expectNoLeftovers(portal: Portal): Promise<void> {
 
 interface Course {
   /** The class's ID. */
-  readonly id: string;
+  readonly id: number;
   readonly base: Template;
 }
 
@@ -77,12 +77,9 @@ async function startNetworks(
   source: Template,
   { vmid, material }: { vmid: number; material: string },
 ): Promise<Course> {
-  const { id, databaseId } = await portal.createClass(`name: "Networks", sourceVmid: ${source.vmid}`);
+  const { databaseId: id } = await portal.createClass(`name: "Networks", sourceVmid: ${source.vmid}`);
   const base = { vmid, name: 'networks-base', node: 'pve3', content: `${source.content} + ${material}` };
-  await portal.makeBase(
-    { classId: databaseId, sourceVmid: source.vmid },
-    { ...base, material, replicate: true },
-  );
+  await portal.makeBase({ classId: id, sourceVmid: source.vmid }, { ...base, material, replicate: true });
   await expectBase(portal, base, nodes);
   expect.soft(await portal.listWarnings(), `at the start of ${material}`).toEqual([]);
   return { id, base };
@@ -105,10 +102,10 @@ async function endNetworks(portal: Portal, { id, base }: Course): Promise<void> 
 
 /** The portal makes each of this class's bases itself: a client on two nodes, and a router on one of them. */
 async function startRouting(portal: Portal) {
-  const { id, databaseId } = await portal.createClass(`name: "Routing", sourceVmid: ${original.vmid}`);
+  const { databaseId: id } = await portal.createClass(`name: "Routing", sourceVmid: ${original.vmid}`);
   const make = async (vmid: number, material: string, node: string) => {
     const base = { vmid, node, name: `routing-${material}`, content: `${original.content} + ${material}` };
-    await portal.makeBase({ classId: databaseId, sourceVmid: original.vmid }, { ...base, material });
+    await portal.makeBase({ classId: id, sourceVmid: original.vmid }, { ...base, material });
     return base;
   };
   const router = await make(420, 'router', 'pve3');
@@ -122,15 +119,15 @@ async function startRouting(portal: Portal) {
 }
 
 /** Template Hub makes this class's bases, from a teacher VM that is published twice. Returns the class's ID. */
-async function teachLinux(portal: Portal): Promise<string> {
+async function teachLinux(portal: Portal): Promise<number> {
   const holders = ['pve1', 'pve2'];
-  const { id, databaseId } = await portal.createClass(
+  const { databaseId: id } = await portal.createClass(
     `name: "Linux", sourceVmid: ${rebuilt.vmid}, students: 2, nodes: ${JSON.stringify(holders)}`,
   );
-  await portal.run('deployClass', `id: "${id}", teacherOnly: true`);
+  await portal.run('deployClass', `classId: ${id}, teacherOnly: true`);
   const publish = async (material: string) => {
     await portal.install((await portal.readClass(id)).teacherMachine, material);
-    await portal.run('publishClass', `id: "${id}", confirm: "Linux"`);
+    await portal.run('publishClass', `classId: ${id}, confirm: "Linux"`);
     const [base] = (await portal.readClass(id)).baseTemplates;
     ok(base);
     return base;
@@ -148,7 +145,7 @@ async function teachLinux(portal: Portal): Promise<string> {
 
   // The reset removes the older base, which the portal's linked clones would hold on ZFS.
   await portal.deleteStudents();
-  await portal.run('resetStudents', `classId: ${databaseId}, numbers: [2], confirm: "Linux"`);
+  await portal.run('resetStudents', `classId: ${id}, numbers: [2], confirm: "Linux"`);
   expect.soft(await portal.readStudents(id)).toEqual([first.content, second.content]);
   return id;
 }
@@ -177,7 +174,7 @@ async function playAutumn(portal: Portal): Promise<void> {
   await routing.expectBases();
   await expectBase(portal, importedBase, ['pve1']);
 
-  await portal.run('deleteClass', `id: "${linuxId}", confirm: "Linux"`);
+  await portal.run('deleteClass', `classId: ${linuxId}, confirm: "Linux"`);
   await portal.deleteClass(routing.id, 'Routing');
   await endNetworks(portal, networks);
   for (const base of routing.bases) await expectBase(portal, base, []);

@@ -36,5 +36,5 @@ test.each([
   await site.delete(500);
   await site.make(500, 'new', { name });
   await site.settle();
-  expect(await site.hub.mutate('deployClass', { id: '1' })).toBe(error);
+  expect(await site.hub.mutate('deployClass', { classId: 1 })).toBe(error);
 });

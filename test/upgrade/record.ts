@@ -75,7 +75,7 @@ async function administer(site: Site): Promise<void> {
     source: `${family}@stable`,
     roster: 'Ada\nBen',
   });
-  await site.apply('deployClass', { id: '1', idempotencyKey: 'deployment' });
+  await site.apply('deployClass', { classId: 1, idempotencyKey: 'deployment' });
   for (const { key } of await site.listProblems()) await site.send('acknowledgeProblem', { key });
 }
 

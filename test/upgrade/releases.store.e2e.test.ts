@@ -97,7 +97,7 @@ test.each(releases)('a server continues the work of version %s', async (release)
   // The class's VMs are removed only if their markers are recognized.
   const listVms = () => listGuests(site).filter(({ template }) => !template);
   expect(listVms()).toHaveLength(3);
-  await apply('deleteClass', { id: '1', confirm: 'Linux' });
+  await apply('deleteClass', { classId: 1, confirm: 'Linux' });
   expect(listVms()).toEqual([]);
 
   await site.drive(site.clock.sleep(60_000));

@@ -84,7 +84,7 @@ async function teach(admin: Administrator, course: Course, term: string): Promis
   const { lab } = admin;
   const { original, students, firstVmid } = course;
   const label = lab.namePrefix + term;
-  const { id, databaseId } = await createClass(admin, {
+  const { databaseId } = await createClass(admin, {
     name: className,
     sourceVmid: original.vmid,
     firstVmid,
@@ -98,7 +98,7 @@ async function teach(admin: Administrator, course: Course, term: string): Promis
   await expectLabel(lab, students, label);
 
   // The portal deletes the class before its guests.
-  await mutate(admin, `deleteClass(input: { id: "${id}", confirm: "${className}" })`, '', {});
+  await mutate(admin, `deleteClass(input: { classId: ${databaseId}, confirm: "${className}" })`, '', {});
   await expectNoBase(lab, base);
   await admin.wait(replicationMs);
   await expectNoBase(lab, base);

@@ -45,10 +45,13 @@ async function printClones(
     return (await api.request(clonesDocument, { clusterId, vmid: original.vmid })).templateClones;
   });
   if (options.json) writeJson(context.stdout, report);
-  else writeBlocks(context, describeReport(report, context.clock.now()));
+  else if (report) writeBlocks(context, describeReport(report, context.clock.now()));
 }
 
-function describeReport(report: ResultOf<typeof clonesDocument>['templateClones'], now: number): Block[] {
+/** The field is null only with an error, which the client throws. */
+type Report = NonNullable<ResultOf<typeof clonesDocument>['templateClones']>;
+
+function describeReport(report: Report, now: number): Block[] {
   const groups = groupClones(report).flatMap(({ title, note, clones }) => [
     [styled('bold', title)],
     ...(note ? [note] : []),

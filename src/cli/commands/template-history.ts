@@ -11,7 +11,6 @@ import type { CliContext } from '../context.ts';
 import { getTemplateStateLabel } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
-import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { resolveOriginal } from './originals.ts';
 
 interface HistoryOptions extends ClusterOptions {
@@ -66,9 +65,7 @@ async function printHistory(
         ? { clusterId: cluster }
         : await resolveOriginal(api, reference, { cluster, includeDeleted: true });
     const variables = { ...filter, first: Math.min(limit, 100), since };
-    const { nodes } = (await api.request(historyDocument, variables)).templateChanges;
-    if (nodes.length === 0) await assertClusterAndNodeExist(api, options);
-    return nodes;
+    return (await api.request(historyDocument, variables)).templateChanges.nodes;
   });
   if (options.json) {
     writeJson(context.stdout, changes);

@@ -207,7 +207,6 @@ async function printNodes(
     const original = await resolveOriginal(api, reference, { cluster: options.cluster });
     const { nodeDistribution } = await api.request(distributionDocument, original);
     if (nodeDistribution) return nodeDistribution;
-    await assertClusterAndNodeExist(api, options);
     throw new CommandFailed('TEMPLATE_NOT_FOUND', `No original template found with VMID ${original.vmid}.`);
   });
   if (options.json) {

@@ -77,10 +77,8 @@ async function lookUpName(context: ChannelContext, requested: ResolutionRequest)
 async function lookUpVmid(context: LookupContext, request: VmidRequest): Promise<Attempt> {
   const { store, now } = context;
   const { prisma } = store;
-  const clusters = await prisma.cluster.findMany({ select: { id: true }, orderBy: { id: 'asc' } });
   const image = await findImageByVmid({ store, clock: { now: () => now } }, request);
   const resolution = resolveVmid(request, {
-    knownClusterIds: clusters.map(({ id }) => id),
     clusterIds: await listClustersWithVmid(prisma, request),
     image,
     isRevoked: !image?.instances.length && (await isVmidRevoked(prisma, request)),

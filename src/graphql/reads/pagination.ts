@@ -130,6 +130,16 @@ function checkPage(args: DefaultConnectionArguments, unlimited: boolean): void {
   }
 }
 
+/**
+ * Reads the `first` argument of a list that is not a connection.
+ * @throws {RequestError} `BAD_USER_INPUT` if it is negative.
+ */
+export function readFirst({ first }: { readonly first?: number | null }): number | undefined {
+  if (isDefined(first) && first < 0)
+    throw new RequestError('BAD_USER_INPUT', '"first" must not be negative.');
+  return first ?? undefined;
+}
+
 const exclusive = [
   ['first', 'last'],
   ['after', 'before'],

@@ -10,7 +10,14 @@ import { hasRole, isHubAdmin } from '../../access/caller.ts';
 import type { GraphqlContext } from '../context.ts';
 import { parseGlobalId } from '../ids.ts';
 import { pageSize } from '../reads/pagination.ts';
-import { auditPlugin, budgetPlugin, denyField, idempotencyPlugin, teacherPlugin } from './plugins.ts';
+import {
+  auditPlugin,
+  budgetPlugin,
+  clusterPlugin,
+  denyField,
+  idempotencyPlugin,
+  teacherPlugin,
+} from './plugins.ts';
 
 /** Assumed length of an unpaginated list in cost estimates. */
 const listCost = 5;
@@ -46,6 +53,7 @@ export const builder = new SchemaBuilder<{
     auditPlugin,
     teacherPlugin,
     ScopeAuthPlugin,
+    clusterPlugin,
     idempotencyPlugin,
     ComplexityPlugin,
     RelayPlugin,

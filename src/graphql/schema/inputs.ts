@@ -18,6 +18,11 @@ export function inputArgument<Type extends InputRef>(type: Type, description: st
   return builder.args((t) => ({ input: t.field({ type, required: true, description }) }));
 }
 
+/** Defines the `dryRun` field of a mutation's input. */
+export function dryRunField(t: InputFields, description: string) {
+  return t.boolean({ defaultValue: false, description });
+}
+
 export const idempotencyKeyDescription =
   'A unique client-chosen key of 1 to 200 characters. If a request is repeated with the same key within 30 days, the server returns the first result and does not run the mutation again.';
 

@@ -5,7 +5,6 @@ import type {
   ObjectFieldsShape,
   OutputRef,
 } from '@pothos/core';
-import { z } from 'zod';
 import { AccessError } from '../../access/errors.ts';
 import { ClassError, RosterError } from '../../features/classes/index.ts';
 import { FamilyError } from '../../features/families/index.ts';
@@ -204,7 +203,7 @@ export function defineMutation<Args extends InputFieldMap, Result>(
     t.field<OutputRef, unknown, unknown, false, Args>({
       ...options,
       resolve: (_parent, args, context) =>
-        runMutation(() => run(args, context), args).catch((error: unknown) => {
+        runMutation(() => run(args, context)).catch((error: unknown) => {
           if (!locateIssue || !(error instanceof InvalidPolicyError)) throw error;
           const userErrors = error.issues.map(({ path, message }): UserErrorShape => ({
             code: 'INVALID_INPUT',
@@ -236,22 +235,14 @@ const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
   TEMPLATE_NOT_FOUND: ['input', 'vmids'],
 };
 
-/** Matches a mutation that takes its object as `id`. The class service reports that field as `classId`. */
-const withId = z.object({ input: z.object({ id: z.string() }) });
-
 /** Runs a mutation and converts errors with a `UserErrorCode` to `userErrors`. Other errors are rethrown. */
-async function runMutation<Result>(
-  work: () => Promise<Result>,
-  args?: unknown,
-): Promise<MutationResult<Result>> {
+async function runMutation<Result>(work: () => Promise<Result>): Promise<MutationResult<Result>> {
   try {
     return { result: await work(), userErrors: [] };
   } catch (error) {
     if (!(error instanceof HubError) || !isUserErrorCode(error.code)) throw error;
     const { code, command, commands } = error;
-    const path = findField(error, code);
-    const isId = path?.[1] === 'classId' && withId.safeParse(args).success;
-    const field = isId ? ['input', 'id'] : path;
+    const field = findField(error, code);
     const messages = error instanceof RosterError ? error.issues : [error.message];
     return {
       result: null,

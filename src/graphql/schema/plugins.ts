@@ -34,6 +34,7 @@ declare global {
     interface Plugins<Types extends SchemaTypes> {
       audit: AuditPlugin<Types>;
       budget: BudgetPlugin<Types>;
+      cluster: ClusterPlugin<Types>;
       idempotency: IdempotencyPlugin<Types>;
       teacher: TeacherPlugin<Types>;
     }
@@ -129,6 +130,37 @@ class TeacherPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
 
 export const teacherPlugin = 'teacher';
 SchemaBuilder.registerPlugin(teacherPlugin, TeacherPlugin);
+
+/**
+ * Raises `CLUSTER_NOT_FOUND` for a `clusterId` argument that names no cluster that the caller can see. The exception is
+ * `Query.cluster`, with which a client asks whether a cluster exists.
+ */
+class ClusterPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
+  override wrapResolve(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
+    // A subscription is checked when it starts, and not for each event.
+    return field.kind === 'Subscription' ? resolve : this.#addCheck(resolve, field);
+  }
+
+  override wrapSubscribe(subscribe: Resolver<Types> | undefined, field: PothosOutputFieldConfig<Types>) {
+    return subscribe && this.#addCheck(subscribe, field);
+  }
+
+  #addCheck(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
+    if (!field.args['clusterId'] || (field.kind === 'Query' && field.name === 'cluster')) return resolve;
+    return async (parent, args, context, info) => {
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Plugins are generic, but only our builder uses this one.
+      const { loaders, allowsUnknownClusters } = context as GraphqlContext;
+      if ('clusterId' in args && typeof args.clusterId === 'string' && !allowsUnknownClusters) {
+        const message = await loaders.unknownCluster.load(args.clusterId);
+        if (message !== null) throw new RequestError('CLUSTER_NOT_FOUND', message);
+      }
+      return resolve(parent, args, context, info);
+    };
+  }
+}
+
+export const clusterPlugin = 'cluster';
+SchemaBuilder.registerPlugin(clusterPlugin, ClusterPlugin);
 
 const keyedArguments = z.object({
   input: z.looseObject({ idempotencyKey: z.string().refine(isValidIdempotencyKey) }),

@@ -40,7 +40,7 @@ function respond(route: RestRoute, request: FastifyRequest, options: RestRouteOp
   const { input, load } = route.read({ ...splitUrl(request.url), accept: request.headers.accept });
   // A client's disconnect does not cancel the load, because other requests may be waiting for it.
   const loadReply = async () => {
-    const context = options.createContext(request);
+    const context = { ...options.createContext(request), allowsUnknownClusters: true };
     return toReply(
       await load((source, variables) => executeDocument(options.yoga, { source, variables, context })),
     );

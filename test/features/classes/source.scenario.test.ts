@@ -19,7 +19,7 @@ test.each([
   if (pool) await site.setPool(pool, [500]);
   await site.settle();
 
-  expect(await site.hub.mutate('deployClass', { id: '1' })).toBe(error);
+  expect(await site.hub.mutate('deployClass', { classId: 1 })).toBe(error);
   const deployed = site.listGuests().filter(({ name }) => name?.startsWith('linux'));
   expect(new Set(deployed.map(({ image }) => image))).toEqual(new Set(error ? [] : ['new']));
 });

@@ -110,7 +110,6 @@ test.each([
   ['name: "alpine", clusterId: "cluster2"', { reasonCode: 'NOT_IN_CLUSTER' }],
   ['name: "alpine", node: "pve1"', { reasonCode: 'NODE_AMBIGUOUS' }],
   ['name: "alpine", node: "pve9"', { reasonCode: 'NODE_NOT_FOUND' }],
-  ['name: "alpine", clusterId: "nowhere"', { reasonCode: 'CLUSTER_NOT_FOUND' }],
   ['name: "alpine", channel: "stable", node: "pve2"', { reasonCode: 'CHANNEL_NOT_FOUND' }],
   ['name: "arch", node: "pve2"', { reasonCode: 'TEMPLATE_NOT_FOUND' }],
   ['name: "kali", node: "pve2"', { vmid: 7103, node: 'pve2', reasonCode: null }],

@@ -71,7 +71,7 @@ test.each([
   ['vmid: 400, node: "pve2"', refused('NOT_ON_NODE')],
   ['vmid: 4711, node: "pve2"', refused('TEMPLATE_NOT_FOUND')],
   ['vmid: 9000, node: "pve9"', refused('NODE_NOT_FOUND', 'BAD_USER_INPUT')],
-  ['vmid: 9000, node: "pve2", clusterId: "other"', refused('CLUSTER_NOT_FOUND', 'CLUSTER_NOT_FOUND')],
+  ['vmid: 9000, node: "pve2", clusterId: "other"', { error: 'CLUSTER_NOT_FOUND' }],
 ])('resolveTemplate and nearestTemplate agree on %s', async (args, expected) => {
   expect(await lookUp(args)).toEqual(expected);
 });

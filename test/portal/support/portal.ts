@@ -54,7 +54,7 @@ const classShape = z.object({
   students: z.array(z.object({ vmid: z.int().nullable(), node: z.string().nullable() })),
   baseTemplates: z.array(vmShape.extend({ name: z.string() })),
 });
-const classIds = z.object({ id: z.string(), databaseId: z.int() });
+const classIds = z.object({ databaseId: z.int() });
 
 const firstStudentVmid = 500;
 /** During a clone of this length, Proxmox and Template Hub both come to know the guest as a VM. */
@@ -130,21 +130,17 @@ export class Portal {
 
   /** @param input - The fields of `CreateClassInput` besides the cluster, in GraphQL's syntax. */
   async createClass(input: string): Promise<z.infer<typeof classIds>> {
-    const payload = await this.#mutate(
-      'createClass',
-      `clusterId: "lab", ${input}`,
-      'class { id databaseId }',
-    );
+    const payload = await this.#mutate('createClass', `clusterId: "lab", ${input}`, 'class { databaseId }');
     return classIds.parse(payload['class']);
   }
 
-  readClass(id: string): Promise<z.infer<typeof classShape>> {
+  readClass(id: number): Promise<z.infer<typeof classShape>> {
     const fields = 'teacherMachine { vmid node } students { vmid node } baseTemplates { vmid node name }';
     return this.#query(`{ result: class(id: "${id}") { ${fields} } }`, classShape);
   }
 
   /** Returns the content of each student VM that Template Hub has deployed. */
-  async readStudents(id: string): Promise<string[]> {
+  async readStudents(id: number): Promise<string[]> {
     const { students } = await this.readClass(id);
     return Promise.all(students.map((student) => this.#read(vmShape.parse(student))));
   }
@@ -191,8 +187,8 @@ export class Portal {
   }
 
   /** Returns as soon as the deletion is accepted. */
-  async deleteClass(id: string, name: string): Promise<void> {
-    await this.#mutate('deleteClass', `id: "${id}", confirm: "${name}"`);
+  async deleteClass(id: number, name: string): Promise<void> {
+    await this.#mutate('deleteClass', `classId: ${id}, confirm: "${name}"`);
   }
 
   /** Executes a mutation, and waits until the run that it has started, if any, has succeeded. */

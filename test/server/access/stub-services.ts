@@ -7,7 +7,7 @@ import { JobEvents } from '../../../src/jobs/events.ts';
 export const stubErrorCode = 'SHUTTING_DOWN';
 
 /** Creates services whose mutations all fail with `stubErrorCode`. */
-export function createStubServices(): Services {
+export function createStubServices(): Required<Services> {
   const reach = (): Promise<never> => Promise.reject(new JobError(stubErrorCode, 'reached'));
   return {
     channels: familyChannels,

@@ -88,7 +88,7 @@ export function registerClassEditing(group: Command, context: CliContext): void 
       withClass(reference, options, context, async (api, id) => {
         const { name, teacher, description, start, fullClones: allowFullClones, owner: ownerId } = options;
         const nodes = options.allNodes ? [] : options.node;
-        const input = { id: String(id), name, teacher, description, nodes, start, allowFullClones, ownerId };
+        const input = { classId: id, name, teacher, description, nodes, start, allowFullClones, ownerId };
         await mutate(api, classDocument, {
           ...input,
           teacherAccess: options.teacherAccess,

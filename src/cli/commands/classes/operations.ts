@@ -83,14 +83,14 @@ export function registerClassOperations(group: Command, context: CliContext): vo
         teacherOnly: options.teacherOnly,
       };
       const send: ClassOperation['send'] = (api, classId, flags) =>
-        mutate(api, deployDocument, { id: String(classId), ...input, ...flags });
+        mutate(api, deployDocument, { classId, ...input, ...flags });
       return runOperation({ reference, send }, options, context);
     });
   addOperation(group, 'publish', 'shut down the teacher VM and publish it to the students')
     .option(...yesOption)
     .action((reference: string, options: OperationOptions) => {
       const send: ClassOperation['send'] = (api, classId, flags) =>
-        mutate(api, publishDocument, { id: String(classId), ...flags });
+        mutate(api, publishDocument, { classId, ...flags });
       return runOperation({ reference, send, describe: describePublication }, options, context);
     });
   addRosterOptions(addOperation(group, 'add-students', 'add student VMs to a class'))
@@ -129,7 +129,7 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     .option(...yesOption)
     .action((reference: string, options: OperationOptions) => {
       const send: ClassOperation['send'] = (api, classId, flags) =>
-        mutate(api, deleteDocument, { id: String(classId), ...flags });
+        mutate(api, deleteDocument, { classId, ...flags });
       return runOperation({ reference, send, describe: describeDeletion }, options, context);
     });
 }

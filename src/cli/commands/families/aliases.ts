@@ -159,7 +159,11 @@ const listingDocument = graphql(`
 /** Lists the nodes on which tools do not see a rename or a moved tag yet. */
 async function fetchListingDelays(api: ApiClient, { family, channel }: Target): Promise<Delay[]> {
   const { listingDelays } = await api.request(listingDocument, { family, channel });
-  return listingDelays.map(({ reason, ...place }) => ({ ...place, status: 'RENAMING', text: `${reason}.` }));
+  return (listingDelays ?? []).map(({ reason, ...place }) => ({
+    ...place,
+    status: 'RENAMING',
+    text: `${reason}.`,
+  }));
 }
 
 /**

@@ -147,18 +147,16 @@ interface ClassRequest {
 
 function request(
   { kind, numbers = [], teacher }: ClassAction,
-  { classId, confirm, ...flags }: ClassRequest,
+  { confirm, ...base }: ClassRequest,
   { students, rosterOptions, refreshBase, allowFullClones }: Options,
 ) {
-  const base = { ...flags, id: String(classId) };
   if (kind === 'deploy')
     return mutate(deployDocument, { ...base, allowFullClones: allowFullClones || undefined });
   if (kind === 'deployTeacher') return mutate(deployDocument, { ...base, teacherOnly: true });
   if (kind === 'publish') return mutate(publishDocument, { ...base, confirm });
-  if (kind === 'add')
-    return mutate(addDocument, { ...flags, classId, ...parseStudents(students), rosterOptions });
+  if (kind === 'add') return mutate(addDocument, { ...base, ...parseStudents(students), rosterOptions });
   if (kind === 'delete') return mutate(deleteDocument, { ...base, confirm });
-  const input = { ...flags, classId, confirm, numbers: [...numbers] };
+  const input = { ...base, confirm, numbers: [...numbers] };
   return kind === 'remove'
     ? mutate(removeDocument, input)
     : mutate(resetDocument, { ...input, teacher, refreshBase });

@@ -7,7 +7,7 @@ import { classFieldTexts } from './class-form.ts';
 import { updateClassDocument, updateStudentDocument, type ClassView, type Machine } from './documents.ts';
 
 export function EditClassSheet({ classView, onClose }: { classView: ClassView; onClose: () => void }) {
-  const { id, name, teacher, teacherAccess, description, nodes, start, dhcp, allowFullClones } = classView;
+  const { name, teacher, teacherAccess, description, nodes, start, dhcp, allowFullClones } = classView;
   const [form, setForm] = useState({
     name,
     teacher: teacher ?? '',
@@ -22,7 +22,12 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
   const save = async () => {
     // Setting the access needs every VM's node to be online, which the other settings do not.
     const access = form.teacherAccess === (teacherAccess ?? '') ? null : form.teacherAccess.trim();
-    const input = { ...form, id, nodes: parseList(form.nodes), teacherAccess: access };
+    const input = {
+      ...form,
+      classId: classView.databaseId,
+      nodes: parseList(form.nodes),
+      teacherAccess: access,
+    };
     return (await mutate(updateClassDocument, input)).userErrors;
   };
   return (

@@ -16,7 +16,7 @@ import { canActAs, isReadOnly } from '../../live/session.ts';
 
 const clonesDocument = graphql(clonesQuery);
 
-type Report = ResultOf<typeof clonesDocument>['templateClones'];
+type Report = NonNullable<ResultOf<typeof clonesDocument>['templateClones']>;
 
 const columns: readonly Column<Report['possiblyRelated'][number]>[] = [
   { name: 'Guest', value: ({ name, vmid }) => `${name} (${vmid})` },
@@ -27,7 +27,7 @@ const columns: readonly Column<Report['possiblyRelated'][number]>[] = [
 
 /** Lists the guests that were cloned from a template. The query runs only on request, because it reads every guest. */
 export function Clones({ clusterId, vmid }: { clusterId: string; vmid: number }) {
-  const [report, setReport] = useState<Report>();
+  const [report, setReport] = useState<Report | null>(null);
   const { isBusy, errors, run } = useAction();
   if (!canActAs('OPERATOR'))
     return (
@@ -36,7 +36,7 @@ export function Clones({ clusterId, vmid }: { clusterId: string; vmid: number })
       </Card>
     );
   const find = async () => {
-    setReport(undefined);
+    setReport(null);
     setReport((await send(clonesDocument, { clusterId, vmid })).templateClones);
     return [];
   };

@@ -82,6 +82,7 @@ function TemplateLoader() {
   const result = useQuery(templateDocument, variables, {
     kinds: ['templates', 'changes', 'runs', 'families'],
   });
+  if (result.error?.code === 'CLUSTER_NOT_FOUND') return <NotFound text={`Cluster ${clusterId} not found`} />;
   return (
     <QueryResult result={result}>
       {(data) =>

@@ -1,5 +1,4 @@
 /** Turns the facts of a lookup into its answer: a template, or the reason why there is none. */
-import { describeUnknownCluster } from '../../../domain/unknown-cluster.ts';
 import { findCloneBlocker, type Availability } from '../../../inventory/cloneable.ts';
 import { suggestAlternatives } from '../../../lib/suggestions.ts';
 import { chooseForNode } from './choose-for-node.ts';
@@ -67,10 +66,8 @@ export function toRetryLater({ name, version }: Resolution, wait: string): Resol
 
 type ResolutionFailure = readonly [ResolutionReason, string];
 
-function checkVmid({ vmid, node, clusterId }: VmidRequest, facts: VmidFacts): ResolutionFailure | undefined {
-  const { knownClusterIds, clusterIds, image, availability } = facts;
-  if (typeof clusterId === 'string' && !knownClusterIds.includes(clusterId))
-    return ['CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, knownClusterIds)];
+function checkVmid({ vmid, node }: VmidRequest, facts: VmidFacts): ResolutionFailure | undefined {
+  const { clusterIds, image, availability } = facts;
   if (clusterIds.length > 1)
     return [
       'VMID_AMBIGUOUS',

@@ -99,8 +99,6 @@ export type ResolutionFacts = FoundImage & Destination;
 
 /** The input of the second step of a lookup by VMID. */
 export interface VmidFacts {
-  /** IDs of the clusters that the caller can see. */
-  readonly knownClusterIds: readonly string[];
   /** IDs of the configured clusters that have both the VMID and the node. */
   readonly clusterIds: readonly string[];
   /** Null if no template that may be served has the VMID. */

@@ -5,8 +5,9 @@ import { builder } from '../builder.ts';
 import { MachineRole } from '../enums.ts';
 import {
   confirmDescription,
-  dropNulls,
   defineInput,
+  dropNulls,
+  dryRunField,
   idempotencyKeyDescription,
   inputArgument,
 } from '../inputs.ts';
@@ -19,8 +20,6 @@ import {
   ClassRunPayload,
   classRunFields,
   defineClassPayload,
-  parentClassFields,
-  readClassInput,
   type WithRoster,
 } from './shared.ts';
 import { ClassMachineRef, ClassRef } from './types.ts';
@@ -75,10 +74,7 @@ const CreateClassInput = defineInput('createClass', (t) => ({
   teacherAccess: t.string({ description: teacherAccessDescription }),
   dhcp: t.boolean({ description: dhcpDescription }),
   idempotencyKey: t.string({ description: `${idempotencyKeyDescription} Deleting the class frees its key.` }),
-  dryRun: t.boolean({
-    defaultValue: false,
-    description: 'Whether to return the deployment plan without creating the class.',
-  }),
+  dryRun: dryRunField(t, 'Whether to return the deployment plan without creating the class.'),
 }));
 
 /** The result of `createClass`: the new class or, for a dry run, the deployment plan. */
@@ -161,7 +157,7 @@ defineMutation('updateClass', {
   args: inputArgument(UpdateClassInput, 'The class to update and its new settings.'),
   description:
     'Changes the settings or the owner of a class. On existing VMs, only the access of the teacher changes.',
-  run: ({ input }, context) => requireService(context, 'classes').updateClass(readClassInput(input)),
+  run: ({ input }, context) => requireService(context, 'classes').updateClass(dropNulls(input)),
 });
 
 const DeployClassInput = defineInput('deployClass', (t) => ({
@@ -179,7 +175,7 @@ const DeployClassInput = defineInput('deployClass', (t) => ({
 }));
 
 const AddStudentsInput = defineInput('addStudents', (t) => ({
-  ...parentClassFields(t),
+  ...classKeyFields(t),
   count: t.int({
     description: 'Number of unnamed students to add. Specify either this field or `roster`.',
   }),
@@ -199,7 +195,7 @@ defineMutation('deployClass', {
   description:
     'Creates the missing guests of a class: base templates, the teacher VM and student VMs. Student VMs are linked clones by default. Call this mutation again to repair a degraded class.',
   run: ({ input }, context) =>
-    requireService(context, 'classes').deployClass({ ...readClassInput(input), trigger: context.trigger }),
+    requireService(context, 'classes').deployClass({ ...dropNulls(input), trigger: context.trigger }),
 });
 
 const PublishClassInput = defineInput('publishClass', (t) => ({
@@ -214,7 +210,7 @@ defineMutation('publishClass', {
   description:
     'Makes the next revision of the base templates from the teacher VM, which is shut down for the copy, and creates the missing student VMs. Existing student VMs change only when they are reset.',
   run: ({ input }, context) =>
-    requireService(context, 'classes').publishClass({ ...readClassInput(input), trigger: context.trigger }),
+    requireService(context, 'classes').publishClass({ ...dropNulls(input), trigger: context.trigger }),
 });
 
 defineMutation('addStudents', {
@@ -229,7 +225,7 @@ defineMutation('addStudents', {
 });
 
 const ResetStudentsInput = defineInput('resetStudents', (t) => ({
-  ...parentClassFields(t),
+  ...classKeyFields(t),
   numbers: t.intList({ description: 'The student numbers that identify which VMs to reset.' }),
   all: t.boolean({ description: 'Whether to reset every student VM, instead of those in `numbers`.' }),
   teacher: t.boolean({
@@ -272,11 +268,11 @@ defineMutation('deleteClass', {
   description:
     'Removes the guests that were created for a class. Clones are removed before their base templates. The original template is kept, as are registered bases and VMs added with `attachClassMachine`. From the moment that the deletion is accepted, no lookup returns the bases of the class or their copies, and nothing copies them. A base that Template Hub created and that other linked clones hold is removed automatically after the last of them.',
   run: ({ input }, context) =>
-    requireService(context, 'classes').deleteClass({ ...readClassInput(input), trigger: context.trigger }),
+    requireService(context, 'classes').deleteClass({ ...dropNulls(input), trigger: context.trigger }),
 });
 
 const AttachClassMachineInput = defineInput('attachClassMachine', (t) => ({
-  ...parentClassFields(t),
+  ...classKeyFields(t),
   vmid: t.int({
     required: true,
     description: 'VMID of the VM to attach. The VM must be in the same cluster as the class.',

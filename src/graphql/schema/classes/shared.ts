@@ -1,35 +1,21 @@
 import type { ClassResult, Roster } from '../../../features/classes/index.ts';
-import { parseId } from '../../ids.ts';
 import { builder } from '../builder.ts';
-import { dropNulls, idempotencyKeyDescription, type InputFields } from '../inputs.ts';
+import { dryRunField, idempotencyKeyDescription, type InputFields } from '../inputs.ts';
 import { definePayload, UserError, type MutationResult } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { ClassPlanRef } from './plan.ts';
 import { ClassRef } from './types.ts';
 
-/** Identifies the class in a mutation that acts on the class itself. */
+/** Identifies the class in a mutation. */
 export function classKeyFields(t: InputFields) {
-  return { id: t.id({ required: true, description: 'Global ID or database ID of the class.' }) };
-}
-
-/** Identifies the class in a mutation on its students, VMs or templates, where `id` would be ambiguous. */
-export function parentClassFields(t: InputFields) {
   return { classId: t.int({ required: true, description: 'Database ID of the class.' }) };
 }
 
 export function classRunFields(t: InputFields) {
   return {
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to return the planned changes without applying them.',
-    }),
+    dryRun: dryRunField(t, 'Whether to return the planned changes without applying them.'),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   };
-}
-
-/** Converts an input with `classKeyFields` for the class service: resolves the class ID and drops nulls. */
-export function readClassInput<Input extends { readonly id: string }>({ id, ...input }: Input) {
-  return { ...dropNulls(input), classId: parseId('Class', id) };
 }
 
 export interface WithRoster {

@@ -3,13 +3,13 @@ import type { PowerResult } from '../../../features/classes/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { confirmDescription, defineInput, dropNulls, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
-import { classRunFields, defineClassPayload, parentClassFields } from './shared.ts';
+import { classRunFields, defineClassPayload, classKeyFields } from './shared.ts';
 import { ClassMachineRef } from './types.ts';
 
 const UpdateStudentInput = builder.inputType('UpdateStudentInput', {
   description: 'Input for `updateStudent`. Omitted fields keep their values.',
   fields: (t) => ({
-    ...parentClassFields(t),
+    ...classKeyFields(t),
     number: t.int({ required: true, description: 'Student number.' }),
     name: t.string({ description: 'Name of the student. An existing VM keeps its name in Proxmox.' }),
     proxmoxUser: t.string({
@@ -24,7 +24,7 @@ const UpdateStudentPayload = definePayload<ClassMachine>('UpdateStudentPayload',
 });
 
 const RemoveStudentsInput = defineInput('removeStudents', (t) => ({
-  ...parentClassFields(t),
+  ...classKeyFields(t),
   numbers: t.intList({
     required: true,
     description: 'The students to remove, identified by their student numbers.',
@@ -67,7 +67,7 @@ const SetClassPowerInput = builder.inputType('SetClassPowerInput', {
   description:
     'Input for `setClassPower`. If both `numbers` and `teacher` are omitted, the action applies to all VMs that were created for the class.',
   fields: (t) => ({
-    ...parentClassFields(t),
+    ...classKeyFields(t),
     action: t.field({ type: PowerAction, required: true, description: 'The action to perform.' }),
     numbers: t.intList({ description: 'Selects the VMs of the students with these numbers.' }),
     teacher: t.boolean({

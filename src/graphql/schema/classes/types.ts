@@ -6,7 +6,7 @@ import type { ClassFailure } from '../../../features/status/index.ts';
 import { parsePublishedRevision } from '../../../inventory/lineage/publication.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { parseId } from '../../ids.ts';
-import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
+import { pageComplexity, readFirst, resolvePage } from '../../reads/pagination.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { ClassState, MachineRole, MachineState } from '../enums.ts';
@@ -17,7 +17,7 @@ const teacherMachine = { where: { role: 'TEACHER' }, orderBy: { id: 'asc' }, tak
 
 const byNumber: Prisma.ClassMachineOrderByWithRelationInput[] = [{ number: 'asc' }, { id: 'asc' }];
 
-const maxRecentRuns = 20;
+const defaultRunCount = 20;
 
 const PowerState = defineEnum('PowerState', {
   description: 'Power state of a VM.',
@@ -263,14 +263,13 @@ builder.prismaObjectFields('Class', (t) => ({
   }),
   runs: t.prismaField({
     type: ['ReplicationRun'],
-    description: `The ${maxRecentRuns} most recent runs, newest first.`,
-    resolve: async (query, { id }, _args, { loaders }) => {
-      const runs = await loaders.runList.load({
+    args: { first: t.arg.int({ description: `Maximum number of runs. Defaults to ${defaultRunCount}.` }) },
+    description: 'The most recent runs, newest first.',
+    resolve: (query, { id }, args, { loaders }) =>
+      loaders.runList.load({
         parent: { classId: id },
-        query: { ...query, orderBy: { id: 'desc' } },
-      });
-      return runs.slice(0, maxRecentRuns);
-    },
+        query: { ...query, orderBy: { id: 'desc' }, take: readFirst(args) ?? defaultRunCount },
+      }),
   }),
 }));
 

@@ -1,27 +1,10 @@
 import type { Cluster, PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
-import { describeUnknownCluster } from '../../../domain/unknown-cluster.ts';
 import { explainUnknownCluster, loadClusterPreference, whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import { builder } from '../builder.ts';
 import { defineInput } from '../inputs.ts';
 import { MutationError } from '../payloads.ts';
-
-/**
- * Checks that the cluster exists, if a cluster ID is given.
- *
- * @throws {RequestError} `CLUSTER_NOT_FOUND`
- */
-export async function requireCluster(
-  { cluster }: PrismaClient,
-  { clusterId }: { readonly clusterId?: string | null },
-): Promise<void> {
-  if (clusterId === undefined || clusterId === null) return;
-  const clusters = await cluster.findMany({ select: { id: true }, orderBy: { id: 'asc' } });
-  const ids = clusters.map(({ id }) => id);
-  if (ids.includes(clusterId)) return;
-  throw new RequestError('CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, ids));
-}
 
 /**
  * Returns the ID of the cluster that has a template with this VMID, or undefined if there is none. Missing

@@ -1,7 +1,7 @@
 import type { ImportedRecord } from '../../../inventory/unmatched-records.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { builder, defineEnum } from '../builder.ts';
-import { defineInput, inputArgument } from '../inputs.ts';
+import { defineInput, dryRunField, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, MutationError, requireService } from '../payloads.ts';
 
 const ImportedRecordKind = defineEnum('ImportedRecordKind', {
@@ -32,7 +32,7 @@ const ImportedRecordRef = builder.objectRef<ImportedRecord>('ImportedRecord').im
 
 const ForgetInput = defineInput('forgetCluster', (t) => ({
   cluster: t.string({ required: true, description: 'Cluster ID or address of the imported records.' }),
-  dryRun: t.boolean({ description: 'Lists the records without deleting them.' }),
+  dryRun: dryRunField(t, 'Lists the records without deleting them.'),
   confirm: t.string({ description: 'Must repeat `cluster`, except in a dry run.' }),
 }));
 

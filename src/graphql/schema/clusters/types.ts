@@ -5,6 +5,7 @@ import { findMeasurement, type MeasuredResource } from '../../../inventory/measu
 import { holdsDisks } from '../../../proxmox/storage-types.ts';
 import { whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
+import { readFirst } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { toDate } from '../conversions.ts';
 import { ClusterStatus, GuestKind, LeftoverGuestRole, LeftoverGuestState, NodeState } from '../enums.ts';
@@ -34,7 +35,7 @@ export const ClusterRef = builder.prismaNode('Cluster', {
   select: {},
   findUnique: (id) => ({ id }),
   fields: (t) => ({
-    clusterId: t.exposeID('id', {
+    clusterId: t.exposeString('id', {
       description: 'Cluster ID, as defined in the clusters file.',
     }),
     name: t.exposeString('name', { description: 'Display name, as defined in the clusters file.' }),
@@ -140,11 +141,15 @@ builder.prismaObjectFields('Cluster', (t) => ({
   }),
   templates: t.prismaField({
     type: ['Template'],
+    args: { first: t.arg.int({ description: 'Maximum number of templates. Defaults to all.' }) },
     complexity: { field: 1, multiplier: 50 },
     description:
       'The templates that exist in the cluster, sorted by VMID. To filter them or to read them in pages, use `Query.templates`.',
-    resolve: (query, { id }, _args, { loaders }) =>
-      loaders.templateList.load({ parent: { clusterId: id }, query: { ...query, ...existingTemplates } }),
+    resolve: (query, { id }, args, { loaders }) =>
+      loaders.templateList.load({
+        parent: { clusterId: id },
+        query: { ...query, ...existingTemplates, take: readFirst(args) },
+      }),
   }),
   templateCount: t.relationCount('templates', {
     where: existingTemplates.where,

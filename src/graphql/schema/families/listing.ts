@@ -14,6 +14,7 @@ const ListingDelayRef = builder.objectRef<ListingDelay>('ListingDelay').implemen
 builder.queryField('listingDelays', (t) =>
   t.field({
     type: [ListingDelayRef],
+    nullable: true,
     authScopes: { hubOperator: true },
     args: {
       family: t.arg.string({ required: true, description: 'Exact name of the family.' }),

@@ -8,7 +8,7 @@ import type {
 } from '../../../features/families/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
-import { defineInput, inputArgument, dropNulls } from '../inputs.ts';
+import { defineInput, dropNulls, dryRunField, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, MutationError } from '../payloads.ts';
 import { FamilyDefinition, toFamilyConfig } from './definition.ts';
 
@@ -19,7 +19,7 @@ function requireFamilies({ services }: GraphqlContext): FamilyService {
 
 const descriptions = {
   family: 'Name of the family.',
-  dryRun: 'Whether to preview the result without applying it. Default false.',
+  dryRun: 'Whether to preview the result without applying it.',
 } as const;
 
 const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').implement({
@@ -59,7 +59,7 @@ const PromoteInput = defineInput('promoteVersion', (t) => ({
     description:
       'Whether to allow promoting a version that is not READY. Revoked versions are always rejected.',
   }),
-  dryRun: t.boolean({ description: descriptions.dryRun }),
+  dryRun: dryRunField(t, descriptions.dryRun),
 }));
 
 const RollbackInput = defineInput('rollbackChannel', (t) => ({
@@ -68,7 +68,7 @@ const RollbackInput = defineInput('rollbackChannel', (t) => ({
   reason: t.string({
     description: 'Reason for rolling back the channel. The reason is recorded in the channel history.',
   }),
-  dryRun: t.boolean({ description: descriptions.dryRun }),
+  dryRun: dryRunField(t, descriptions.dryRun),
 }));
 
 const RevokeInput = defineInput('revokeVersion', (t) => ({
@@ -80,7 +80,7 @@ const RevokeInput = defineInput('revokeVersion', (t) => ({
       'Reason for revoking the version. The reason is shown to clients that request the revoked version.',
   }),
   from: t.field({ type: 'DateTime', description: 'When the revocation takes effect. Defaults to now.' }),
-  dryRun: t.boolean({ description: descriptions.dryRun }),
+  dryRun: dryRunField(t, descriptions.dryRun),
 }));
 
 const RevocationRef = builder.objectRef<RevocationResult>('VersionRevocation').implement({
@@ -120,7 +120,7 @@ const RemoveChannelPayload = defineNamePayload('RemoveChannelPayload', 'removed 
 const UnrevokeInput = defineInput('unrevokeVersion', (t) => ({
   family: t.string({ required: true, description: descriptions.family }),
   version: t.string({ required: true, description: 'Name of the version.' }),
-  dryRun: t.boolean({ description: descriptions.dryRun }),
+  dryRun: dryRunField(t, descriptions.dryRun),
 }));
 
 const RemoveChannelInput = defineInput('removeChannel', (t) => ({
@@ -129,7 +129,7 @@ const RemoveChannelInput = defineInput('removeChannel', (t) => ({
   reason: t.string({
     description: 'Reason for removing the channel. The reason is recorded in the channel history.',
   }),
-  dryRun: t.boolean({ description: descriptions.dryRun }),
+  dryRun: dryRunField(t, descriptions.dryRun),
 }));
 
 defineMutation('unrevokeVersion', {
@@ -196,10 +196,10 @@ function readMove(input: typeof RollbackInput.$inferInput, { caller }: GraphqlCo
 
 const SaveFamilyInput = defineInput('saveFamily', (t) => ({
   definition: t.field({ type: FamilyDefinition.input, required: true, description: 'The complete family.' }),
-  dryRun: t.boolean({
-    description:
-      'If true, the family is not saved, and the mutation only returns the original templates that match its rules. Default false.',
-  }),
+  dryRun: dryRunField(
+    t,
+    'If true, the family is not saved, and the mutation only returns the original templates that match its rules.',
+  ),
 }));
 
 const DeleteFamilyInput = defineInput('deleteFamily', (t) => ({
@@ -208,9 +208,7 @@ const DeleteFamilyInput = defineInput('deleteFamily', (t) => ({
     description:
       'Whether the next replication runs delete the templates that the family built from cloud images, and their copies. Default false.',
   }),
-  dryRun: t.boolean({
-    description: 'Whether to validate the request without removing the family. Default false.',
-  }),
+  dryRun: dryRunField(t, 'Whether to validate the request without removing the family.'),
 }));
 
 const FamilyMemberRef = builder.objectRef<FamilyMember>('FamilyMember').implement({

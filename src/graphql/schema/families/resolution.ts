@@ -11,7 +11,7 @@ const ResolutionReason = defineEnum('ResolutionReason', {
     CHANNEL_NOT_FOUND: 'The family has no channel or version with the requested name.',
     CHANNEL_EMPTY: 'The channel does not point to a version yet.',
     REVOKED: 'The version was revoked.',
-    CLUSTER_NOT_FOUND: 'The cluster does not exist.',
+    CLUSTER_NOT_FOUND: 'The cluster is on record, but is not configured.',
     NODE_NOT_FOUND: 'The node does not exist.',
     NODE_AMBIGUOUS: 'Several clusters have a node with the requested name.',
     NAME_AMBIGUOUS:

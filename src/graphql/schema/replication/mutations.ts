@@ -2,7 +2,13 @@ import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.
 import type { PlanPreview, RemovalResult } from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
-import { confirmDescription, dropNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
+import {
+  confirmDescription,
+  dropNulls,
+  dryRunField,
+  idempotencyKeyDescription,
+  inputArgument,
+} from '../inputs.ts';
 import { defineMutation, definePayload, MutationError, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { DeferredRemovalRef, RemainingGroupRef, ReplicaRemovalRef, ReplicationPlan } from './plan.ts';
@@ -57,10 +63,7 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
       description:
         'Whether to repeat failed copies, updates and transfers now, without waiting for their next attempt.',
     }),
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to return the replication plan without making any changes.',
-    }),
+    dryRun: dryRunField(t, 'Whether to return the replication plan without making any changes.'),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });
@@ -151,10 +154,7 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
         'Whether to exclude the originals of the selected replicas from replication to all nodes. They are excluded by name, so their rebuilds and namesakes are too; a dry run lists the namesakes in `warnings`. This saves a replication policy, which overrides the policy in the clusters file. Unless the originals are excluded, the next run recreates the replicas that the policy requires.',
     }),
     confirm: t.string({ description: confirmDescription('the cluster') }),
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to preview the removal without removing anything.',
-    }),
+    dryRun: dryRunField(t, 'Whether to preview the removal without removing anything.'),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });

@@ -2,7 +2,7 @@ import type { PendingRemoval } from '../../../../prisma/generated/sqlite/client.
 import { listPendingRemovals } from '../../../features/removals/index.ts';
 import { removalCauseSchema } from '../../../guests/index.ts';
 import { builder } from '../builder.ts';
-import { confirmDescription, defineInput, inputArgument, dropNulls } from '../inputs.ts';
+import { confirmDescription, defineInput, dropNulls, dryRunField, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { RemovalCause } from './plan.ts';
 
@@ -48,10 +48,7 @@ const ApproveRemovalsInput = defineInput('approveRemovals', (t) => ({
     description: 'VMIDs of the templates. Defaults to all templates whose removal needs approval.',
   }),
   confirm: t.string({ description: confirmDescription('the cluster') }),
-  dryRun: t.boolean({
-    defaultValue: false,
-    description: 'Whether to list the removals without approving them.',
-  }),
+  dryRun: dryRunField(t, 'Whether to list the removals without approving them.'),
 }));
 
 const ApproveRemovalsPayload = definePayload<PendingRemoval[]>('ApproveRemovalsPayload', {

@@ -5,7 +5,6 @@ import {
   type PlacementCount,
 } from '../../../features/placements/index.ts';
 import { builder, defineEnum } from '../builder.ts';
-import { requireCluster } from '../clusters/arguments.ts';
 import { Integrity, NodeState } from '../enums.ts';
 
 export const PlacementStatus = defineEnum('PlacementStatus', {
@@ -131,8 +130,7 @@ builder.queryField('placementCounts', (t) =>
     args: { clusterId: t.arg.string({ description: 'Filter by cluster ID.' }) },
     description:
       'Counts placements (combinations of a template and a node), grouped by cluster and replication status. Includes original templates and the replicas of deleted originals, but not class templates.',
-    resolve: async (_parent, args, { prisma, store, clock }) => {
-      await requireCluster(prisma, args);
+    resolve: async (_parent, args, { store, clock }) => {
       const { clusters } = await readEvaluation({ store, clock });
       return clusters.filter(({ id }) => id === (args.clusterId ?? id)).flatMap(countPlacements);
     },

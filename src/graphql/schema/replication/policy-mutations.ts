@@ -2,7 +2,7 @@ import type { PolicyChangeResult } from '../../../features/replication/index.ts'
 import { dropAllNulls } from '../../../lib/validation.ts';
 import { defineClusterInput, readCluster } from '../clusters/arguments.ts';
 import { ClusterRef } from '../clusters/types.ts';
-import { idempotencyKeyDescription, defineInput, inputArgument } from '../inputs.ts';
+import { defineInput, dryRunField, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import { definePayload, MutationError, requireService, defineMutation } from '../payloads.ts';
 import { ReplicationPlan } from './plan.ts';
 import { ReplicationPolicyInput, ReplicationPolicyRef } from './policy.ts';
@@ -42,10 +42,10 @@ function toInputPath(path: readonly string[], { storage }: PolicyInput): string[
 const SetReplicationPolicyInput = defineInput('setReplicationPolicy', (t) => ({
   clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
   policy: t.field({ type: ReplicationPolicyInput, required: true, description: 'The complete policy.' }),
-  dryRun: t.boolean({
-    defaultValue: false,
-    description: 'Whether to preview the replication plan under the new policy without saving that policy.',
-  }),
+  dryRun: dryRunField(
+    t,
+    'Whether to preview the replication plan under the new policy without saving that policy.',
+  ),
   idempotencyKey: t.string({ description: idempotencyKeyDescription }),
 }));
 

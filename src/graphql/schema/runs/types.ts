@@ -1,7 +1,7 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { readRemoveOptions } from '../../../guests/index.ts';
 import { parseId, parseRowId } from '../../ids.ts';
-import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
+import { newestFirst, pageComplexity, readFirst, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { GuestKind, RunKind, RunOutcome, RunStatus, RunTrigger, StepKind, StepPhase } from '../enums.ts';
 import { crossClusterField, nodeOptions } from '../fields.ts';
@@ -71,9 +71,13 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
     }),
     steps: t.prismaField({
       type: ['ReplicationStep'],
+      args: { first: t.arg.int({ description: 'Maximum number of steps. Defaults to all.' }) },
       description: "The run's steps, one per guest.",
-      resolve: (query, { id }, _args, { loaders }) =>
-        loaders.stepList.load({ parent: { runId: id }, query: { ...query, orderBy: { id: 'asc' } } }),
+      resolve: (query, { id }, args, { loaders }) =>
+        loaders.stepList.load({
+          parent: { runId: id },
+          query: { ...query, orderBy: { id: 'asc' }, take: readFirst(args) },
+        }),
     }),
   }),
 });

@@ -2,7 +2,6 @@ import { isUnmatchedCluster } from '../../../domain/unmatched-records.ts';
 import { computeHeadline, type Headline } from '../../../features/status/index.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
-import { loadProblems } from './types.ts';
 
 const HeadlineState = defineEnum('HeadlineState', {
   description: 'What a headline is about.',
@@ -49,8 +48,7 @@ builder.queryField('headline', (t) =>
     complexity: expensiveFieldCost,
     resolve: async (_parent, args, context) => {
       const { prisma, clock, loaders } = context;
-      const [problems, status, runs, rows] = await Promise.all([
-        loadProblems(args, context),
+      const [status, runs, rows] = await Promise.all([
         loaders.status.load(args.clusterId ?? ''),
         prisma.replicationRun.findMany({ where: { kind: 'REPLICATION', status: 'RUNNING' } }),
         prisma.cluster.findMany({ select: { id: true, configured: true, lastScanAt: true } }),
@@ -59,7 +57,7 @@ builder.queryField('headline', (t) =>
       const unmatched = new Set(rows.filter(isUnmatchedCluster).map(({ id }) => id));
       const { clusters = [], links } = status?.evaluation ?? {};
       return computeHeadline({
-        problems,
+        problems: status?.problems ?? [],
         links,
         clusters: clusters.filter(({ id }) => id === (args.clusterId ?? id) && !unmatched.has(id)),
         runs: await Promise.all(

@@ -1,10 +1,8 @@
 import type { Problem } from '../../../domain/problem.ts';
 import { formatStep, listCommands, locateStep } from '../../../domain/remedy-commands.ts';
 import { isDestructive, type Remedy, type RemedyStep } from '../../../domain/remedy.ts';
-import type { GraphqlContext } from '../../context.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
-import { requireCluster } from '../clusters/arguments.ts';
 
 const ProblemKind = defineEnum('ProblemKind', {
   description: 'Category of a problem.',
@@ -185,23 +183,7 @@ builder.queryField('problems', (t) =>
     description:
       'Lists the problems found by the last scan and run, most severe first. Examples are blocked or pending operations and modified, unverified or duplicate templates.',
     complexity: expensiveFieldCost,
-    resolve: (_parent, args, context) => loadProblems(args, context),
+    resolve: async (_parent, { clusterId }, { loaders }) =>
+      (await loaders.status.load(clusterId ?? ''))?.problems ?? [],
   }),
 );
-
-/**
- * Loads the problems for a root field. The load starts before anything is awaited, so that `problems` and `headline`
- * in one request share a batch of the loader, and with it the same list.
- *
- * @throws {RequestError} `CLUSTER_NOT_FOUND`
- */
-export async function loadProblems(
-  args: { readonly clusterId?: string | null },
-  { prisma, loaders }: GraphqlContext,
-): Promise<Problem[]> {
-  const [status] = await Promise.all([
-    loaders.status.load(args.clusterId ?? ''),
-    requireCluster(prisma, args),
-  ]);
-  return status?.problems ?? [];
-}

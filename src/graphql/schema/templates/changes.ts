@@ -1,9 +1,8 @@
 import type { Prisma, Template, TemplateChange } from '../../../../prisma/generated/sqlite/client.ts';
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { RequestError } from '../../errors.ts';
 import { validateFilterValues } from '../../reads/filters.ts';
-import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
+import { newestFirst, pageComplexity, readFirst, resolvePage } from '../../reads/pagination.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 import { ChangeKind } from '../enums.ts';
@@ -107,8 +106,8 @@ builder.prismaObjectField('Template', 'changes', (t) =>
     },
     complexity: pageComplexity,
     description: 'The changes of the template and of the copies that were made of it, newest first.',
-    resolve: async (query, template, { first }, context) => {
-      if (first < 0) throw new RequestError('BAD_USER_INPUT', '"first" must not be negative.');
+    resolve: async (query, template, args, context) => {
+      const first = readFirst(args);
       const { changeList } = context.loaders;
       const [copies, steps] = await Promise.all([
         loadCopies(template, context),

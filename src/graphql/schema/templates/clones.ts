@@ -4,7 +4,7 @@ import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { RequestError } from '../../errors.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
-import { findClusterOfTemplate, requireCluster } from '../clusters/arguments.ts';
+import { findClusterOfTemplate } from '../clusters/arguments.ts';
 import { TemplateRef } from './types.ts';
 
 const EvidenceRef = defineEnum<Clone['evidence']>('CloneEvidence', {
@@ -85,6 +85,7 @@ const ReportRef = builder.objectRef<CloneReport>('TemplateClones').implement({
 builder.queryField('templateClones', (t) =>
   t.field({
     type: ReportRef,
+    nullable: true,
     authScopes: { writer: true },
     complexity: expensiveFieldCost,
     args: {
@@ -96,7 +97,6 @@ builder.queryField('templateClones', (t) =>
     description:
       'Lists the guests that were cloned from an original or its replicas, by image. It reads every guest from Proxmox, and reuses that reading for a minute. Requires the operator role for the cluster.',
     resolve: async (_parent, args, { prisma, services: { clones } }) => {
-      await requireCluster(prisma, args);
       const clusterId = args.clusterId ?? (await findClusterOfTemplate(prisma, args.vmid));
       if (!clusterId) throw new RequestError('TEMPLATE_NOT_FOUND', `No cluster has a template ${args.vmid}.`);
       if (!clones) throw new RequestError('NOT_AVAILABLE', 'Clones cannot be listed in offline mode.');

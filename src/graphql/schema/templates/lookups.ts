@@ -10,7 +10,7 @@ import { findNamedOriginals, type NamedOriginal } from '../../../features/placem
 import { RequestError } from '../../errors.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder } from '../builder.ts';
-import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
+import { clusterArguments } from '../clusters/arguments.ts';
 import { TemplateRef } from './types.ts';
 
 builder.queryFields((t) => ({
@@ -38,13 +38,12 @@ builder.queryFields((t) => ({
       ...clusterArguments,
     },
     description:
-      'Returns the `template` of `resolveTemplate(vmid:)`, or null if there is none. An unknown cluster or node is an error. So is an ambiguous VMID, which several configured clusters with that node have.',
+      'Returns the `template` of `resolveTemplate(vmid:)`, or null if there is none. An unknown node is an error. So is an ambiguous VMID, which several configured clusters with that node have.',
     resolve: async (query, _parent, args, { store, clock, loaders, services: { channels } }) => {
       const { instance, reasonCode, reason } = await lookUpTemplate(
         { store, channels, now: clock.now() },
         args,
       );
-      if (reasonCode === 'CLUSTER_NOT_FOUND') throw new RequestError(reasonCode, String(reason));
       if (reasonCode === 'NODE_NOT_FOUND' || reasonCode === 'VMID_AMBIGUOUS')
         throw new RequestError('BAD_USER_INPUT', String(reason));
       return instance && loaders.templates.load({ id: instance.id, query });
@@ -72,10 +71,8 @@ builder.queryField('currentOriginals', (t) =>
     },
     description:
       'Finds the original that a name means, for the fields that take a VMID. Several results mean that the name is ambiguous. Deleted and untrusted originals are listed only if there is no other. To find a template to clone, use `resolveTemplate`.',
-    resolve: async (_parent, { name, clusterId }, context) => {
-      await requireCluster(context.prisma, { clusterId });
-      return findNamedOriginals(context, { name, clusterId: clusterId ?? undefined });
-    },
+    resolve: (_parent, { name, clusterId }, context) =>
+      findNamedOriginals(context, { name, clusterId: clusterId ?? undefined }),
   }),
 );
 

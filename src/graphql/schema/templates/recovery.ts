@@ -10,8 +10,7 @@ import { readLostName } from '../../../inventory/lineage/adoption.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { isDefined } from '../../reads/filters.ts';
 import { builder } from '../builder.ts';
-import { requireCluster } from '../clusters/arguments.ts';
-import { defineInput, dropNulls, inputArgument } from '../inputs.ts';
+import { defineInput, dropNulls, dryRunField, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { TemplateRef } from './types.ts';
@@ -68,7 +67,6 @@ builder.queryField('keptImages', (t) =>
       'Lists the images from which `recoverTemplate` can make an original again, the newest first. Deleted builds come last. A previous image that cannot be recovered is listed with its `unrecoverableReason`.',
     resolve: async (_parent, { clusterId, name, vmid }, context) => {
       const { prisma } = context;
-      await requireCluster(prisma, { clusterId });
       const evaluation = await readEvaluation(context);
       const images = (await readKeptImages(prisma, clusterId))
         .flatMap((image): ListedImage | [] => {
@@ -108,7 +106,7 @@ const RecoverInput = defineInput('recoverTemplate', (t) => ({
   vmid: t.int({ description: 'A free VMID. Defaults to that of the former original.' }),
   node: t.string({ description: 'Defaults to the node of the former original.' }),
   pool: t.string({ description: 'Defaults to the pool of the former original. An empty string means none.' }),
-  dryRun: t.boolean({ description: 'Returns the plan without queuing a run. Defaults to false.' }),
+  dryRun: dryRunField(t, 'Returns the plan without queuing a run.'),
 }));
 
 const RecoverPayload = definePayload<RecoveryResult>('RecoverTemplatePayload', {

@@ -5,8 +5,8 @@ import type {
 } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
 import { ClassPlanRef } from '../classes/plan.ts';
-import { parentClassFields } from '../classes/shared.ts';
-import { dropNulls, inputArgument } from '../inputs.ts';
+import { classKeyFields } from '../classes/shared.ts';
+import { dropNulls, dryRunField, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { TemplateRef } from './types.ts';
@@ -14,7 +14,7 @@ import { TemplateRef } from './types.ts';
 const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput', {
   description: 'Input for `registerClassTemplate`. The mutation is idempotent.',
   fields: (t) => ({
-    ...parentClassFields(t),
+    ...classKeyFields(t),
     clusterId: t.string({ description: 'Cluster ID. Defaults to the cluster of the class.' }),
     vmid: t.int({ required: true, description: 'VMID of the base template.' }),
     sourceVmid: t.int({
@@ -37,10 +37,10 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
       description:
         'Whether to copy the template, as `<name>-replica`, to each node of the class that can clone neither it nor a base template with its content. Repeating the call fills only the gaps, and removes the copies that no longer match the template. The copies are deleted with the class.',
     }),
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to validate the input and return the `registration` without recording it.',
-    }),
+    dryRun: dryRunField(
+      t,
+      'Whether to validate the input and return the `registration` without recording it.',
+    ),
   }),
 });
 

@@ -3,7 +3,7 @@ import { getTemplateRole, type TemplateRole } from '../../../domain/template-rol
 import { whereCluster } from '../../../features/lookups/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { builder } from '../builder.ts';
-import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
+import { clusterArguments } from '../clusters/arguments.ts';
 import { TemplateState } from '../enums.ts';
 
 interface TemplateCount {
@@ -156,7 +156,6 @@ builder.queryField('stats', (t) =>
     args: clusterArguments,
     description: 'Returns template statistics for one or all clusters.',
     resolve: async (_parent, args, { prisma }) => {
-      await requireCluster(prisma, args);
       const rows = await prisma.template.groupBy({
         by: [...groupColumns],
         where: whereCluster(args),

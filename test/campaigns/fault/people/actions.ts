@@ -431,7 +431,7 @@ async function deployClass(session: Session, source: Guest): Promise<void> {
     teacherMachine: false,
   };
   if (!(await session.mutate('createClass', input))) return;
-  await session.mutate('deployClass', { id: (await read())?.databaseId });
+  await session.mutate('deployClass', { classId: (await read())?.databaseId });
   for (const { vmid } of (await read())?.machines ?? [])
     session.oracle.checkServed(
       `the student VM of ${name}`,

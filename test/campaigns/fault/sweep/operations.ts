@@ -207,7 +207,6 @@ const labEntry = configureCluster('lab', [original.name, 'machine-*']);
 
 function deployClass(): Operation {
   const classShape = z.object({
-    id: z.string(),
     failures: z.array(z.object({ message: z.string() })),
     state: z.string(),
     baseTemplates: z.array(vmidShape.extend({ state: z.string() })),
@@ -215,16 +214,16 @@ function deployClass(): Operation {
   });
   const readClass = async (lab: Lab) => {
     const query =
-      '{ result: classes { nodes { id state failures { message } baseTemplates { vmid state } students { vmid state } } } }';
+      '{ result: classes { nodes { state failures { message } baseTemplates { vmid state } students { vmid state } } } }';
     return (await lab.query(query, z.object({ nodes: z.tuple([classShape]) }))).nodes[0];
   };
   const deploy = async (lab: Lab) => {
-    const { id, state } = await readClass(lab);
+    const { state } = await readClass(lab);
     // A class is ready even if its VMs could not be started. It then tells the teacher to start them.
     const mutation =
       state === 'READY'
         ? 'setClassPower(input: { classId: 1, action: START })'
-        : `deployClass(input: { id: "${id}" })`;
+        : 'deployClass(input: { classId: 1 })';
     await lab.query(`mutation { result: ${mutation} { __typename } }`, z.unknown());
     await lab.settle();
   };

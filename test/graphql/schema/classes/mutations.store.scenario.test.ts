@@ -94,9 +94,9 @@ const deploy = `mutation ($input: DeployClassInput!) {
 
 test('a class can be created, deployed, queried, modified and deleted through the GraphQL API', async () => {
   const classId = await create('Linux');
-  const dry = await query(deploy, { input: { id: classId, dryRun: true } });
+  const dry = await query(deploy, { input: { classId, dryRun: true } });
   expect(dry).toMatchObject({ deployClass: { run: null, plan: { create: { length: 5 } } } });
-  const deployed = await query(deploy, { input: { id: classId } });
+  const deployed = await query(deploy, { input: { classId } });
   expect(deployed).toMatchObject({ deployClass: { run: { kind: 'CLASS_DEPLOY' } } });
   await finish(deployed['deployClass']);
 
@@ -160,16 +160,14 @@ test('a class can be created, deployed, queried, modified and deleted through th
       plan { remove { role vmid } keep { vmid reason message } } run { databaseId } userErrors { code }
     }
   }`;
-  const planned = await query(remove, { input: { id: classId, dryRun: true } });
-  for (const id of [String(classId), btoa(`Class:${classId}`)])
-    expect(await query(remove, { input: { id, dryRun: true } })).toEqual(planned);
+  const planned = await query(remove, { input: { classId, dryRun: true } });
   expect(planned).toMatchObject({
     deleteClass: {
       run: null,
       plan: { remove: { length: 6 }, keep: [{ vmid: unmanagedVmid, reason: 'NOT_MANAGED' }] },
     },
   });
-  await finish((await query(remove, { input: { id: classId } }))['deleteClass']);
+  await finish((await query(remove, { input: { classId } }))['deleteClass']);
   expect(
     environment
       .guests()
@@ -179,12 +177,12 @@ test('a class can be created, deployed, queried, modified and deleted through th
 });
 
 test('class mutations return user errors for an unknown class and for an invalid name pattern', async () => {
-  const unknown = await query(deploy, { input: { id: 4711 } });
+  const unknown = await query(deploy, { input: { classId: 4711 } });
   expect(unknown).toMatchObject({
     deployClass: {
       plan: null,
       run: null,
-      userErrors: [{ code: 'CLASS_NOT_FOUND', field: ['input', 'id'] }],
+      userErrors: [{ code: 'CLASS_NOT_FOUND', field: ['input', 'classId'] }],
     },
   });
   const { createClass } = await query(
@@ -230,7 +228,7 @@ test('createClass applies the roster options and reports how the roster was read
 test('a class follows a VM that was moved or deleted in Proxmox', async () => {
   const { store, simulator, replicator } = environment;
   const id = await create('Moved');
-  await finish((await query(deploy, { input: { id } }))['deployClass']);
+  await finish((await query(deploy, { input: { classId: id } }))['deployClass']);
   const read = async () =>
     (await query(`{ class(id: ${id}) { state csv students { node currentNode } } }`))['class'];
   await store.prisma.classMachine.updateMany({ where: { classId: id }, data: { node: 'former' } });
@@ -251,7 +249,7 @@ test('a class follows a VM that was moved or deleted in Proxmox', async () => {
 test('gives the reason why the power state of a VM is unknown', async () => {
   const id = await create('Offline');
   const { deployClass } = await query(
-    'mutation ($id: ID!) { deployClass(input: { id: $id }) { run { databaseId } userErrors { code } } }',
+    'mutation ($id: Int!) { deployClass(input: { classId: $id }) { run { databaseId } userErrors { code } } }',
     { id },
   );
   await finish(deployClass);
