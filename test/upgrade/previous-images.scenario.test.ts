@@ -1,13 +1,13 @@
+/** Continues from the three previous images that 0.10.0 has kept in `record-previous-images.ts`. */
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { querySql } from '../store/support/release-databases.ts';
-/** Continues from the three previous images that 0.9.0 has kept in `record-previous-images.ts`. */
 import { driveUntil } from '../support/environment/drive-until.ts';
 import { moveDisks } from '../support/storage-maintenance.ts';
 import { loadRelease } from './support/load-release.ts';
 import { upgradeSite } from './support/upgrade-site.ts';
 
-const release = 'previous-images-0.9.0';
+const release = 'previous-images-0.10.0';
 const date = z.union([z.string(), z.number()]).pipe(z.coerce.date());
 const datesSchema = z.array(z.object({ since: date, until: date, keptUntil: date }));
 

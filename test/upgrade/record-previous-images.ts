@@ -1,4 +1,4 @@
-/** Recorded `test/data/releases/previous-images-0.9.0`. To repeat that, copy this file into a checkout of 0.9.0, and run it there. */
+/** Recorded `test/data/releases/previous-images-0.10.0`. To repeat that, copy this file into a checkout of 0.10.0, and run it there. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openNamesakeSite } from '../features/placements/support/namesake-site.ts';
@@ -12,7 +12,7 @@ for (const night of [1, 2, 3, 4]) {
 }
 await site.hub.stop();
 
-const target = join(import.meta.dirname, '..', 'data', 'releases', 'previous-images-0.9.0');
+const target = join(import.meta.dirname, '..', 'data', 'releases', 'previous-images-0.10.0');
 const file = join(target, 'hub.db');
 const state = { now: site.clock.now(), world: site.simulator.snapshot() };
 mkdirSync(target, { recursive: true });

@@ -1,7 +1,4 @@
-/**
- * Records this version's upgrade fixtures in `test/data/releases/<version>/`. See docs/development/testing.md.
- * For 0.3.0 (3e34a67f) and 0.4.0 (f1232bb4), this folder was copied into a checkout of that commit.
- */
+/** Records this version's upgrade fixtures in `test/data/releases/<version>/`. See docs/development/testing.md. */
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

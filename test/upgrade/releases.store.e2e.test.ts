@@ -108,16 +108,28 @@ test.each(releases)('a server continues the work of version %s', async (release)
   expect(site.errors).toEqual([]);
 });
 
-test('a template that 0.7.0 withdrew is renamed once', async () => {
-  const { site } = await upgrade('0.7.0');
-  const readName = () => listGuests(site).find(({ vmid, node }) => vmid === 90_014 && node === 'lab1')?.name;
-  expect(readName()).toBe('debian-20261231.3-revoked-90014');
+test.each([
+  ['0.10.0', []],
+  // 0.10.0 has only migrated this database. Its own first run would also turn the old suffix into a prefix.
+  ['0.10.0-from-0.3.0', [['debian-20261229.3-revoked-90014', 'revoked-90014-debian-20261229.3']]],
+])('upgrading %s causes no copy, rename or warning of its own', async (release, pendingRenames) => {
+  const { site } = await upgrade(release);
+  // The interrupted run still has to distribute the fourth image, which takes over the alias debian-latest.
+  const listOlder = () => listGuests(site).filter(({ image }) => image !== 'image-4');
+  const before = listOlder();
+  expect((await site.listProblems()).filter(({ severity }) => severity !== 'INFO')).toEqual([]);
 
   await site.drive(site.hub.start());
   await site.settle();
-  expect(readName()).toBe('revoked-90014-debian-20261231.3');
-
   await site.apply('replicate', {});
-  expect(readName()).toBe('revoked-90014-debian-20261231.3');
+
+  const changes = listOlder().flatMap(({ node, vmid, generation, name }) => {
+    const old = before.find(
+      (guest) => guest.node === node && guest.vmid === vmid && guest.generation === generation,
+    );
+    const isExpected = old && [name, 'debian-latest'].includes(old.name);
+    return isExpected ? [] : [[old?.name, name]];
+  });
+  expect(changes).toEqual(pendingRenames);
   await expectServed(site, { latest: 4, stable: 2 });
 });

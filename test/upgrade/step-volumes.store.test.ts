@@ -17,9 +17,9 @@ async function upgrade(url: string) {
   return store.prisma;
 }
 
-test('the volumes that steps of 0.9.0 recorded are found until they are gone', async () => {
-  const { url } = await loadRelease('0.9.0');
-  // No step in the recording has such volumes, so two get them in the form that 0.9.0 wrote. A third is damaged.
+test('the volumes that steps of 0.10.0 recorded are found until they are gone', async () => {
+  const { url } = await loadRelease('0.10.0');
+  // No step in the recording has such volumes, so two get them in the form that 0.10.0 wrote. A third is damaged.
   const list = JSON.stringify([volume]);
   await executeSql(
     url,
@@ -39,7 +39,7 @@ test('the volumes that steps of 0.9.0 recorded are found until they are gone', a
 });
 
 test('the generated columns follow every change of the parameters', async () => {
-  const { url } = await loadRelease('0.9.0');
+  const { url } = await loadRelease('0.10.0');
   const { replicationStep } = await upgrade(url);
   const select = { hasLeftVolumes: true, hasSkippedVolumes: true };
   const write = (state: object) =>

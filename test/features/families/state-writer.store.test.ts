@@ -4,7 +4,7 @@ import { openTestStore } from '../../support/database.ts';
 import { loadRelease } from '../../upgrade/support/load-release.ts';
 
 test('saves the other removal notices if one template has been deleted meanwhile', async () => {
-  const { url } = await loadRelease('0.3.0');
+  const { url } = await loadRelease('0.10.0');
   const store = await openTestStore({ url, upgrade: true });
   onTestFinished(() => store.close());
   const notice = { name: 'router', generation: 'a', since: new Date(0) };

@@ -5,26 +5,44 @@ import { stringify } from 'yaml';
 import { z } from 'zod';
 import { loadConfig } from '../../../src/config/loader.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
-import { executeSql, querySql, readSyntheticDump } from '../../store/support/release-databases.ts';
+import { executeSql, readReleaseFile } from '../../store/support/release-databases.ts';
 import { labToEdge, openScenario } from '../../support/environment/scenario.ts';
 
-/** Opens two clusters with a 0.3.0 database that holds only the stored link `name`, as the link from lab to edge. */
-async function openRelease(name: string) {
+/** Rules that were set through the API of 0.3.0, as 0.10.0 has migrated them. */
+const rules = {
+  templates: {
+    include: { names: ['*-13'], tags: [], pools: [], vmids: [9000] },
+    exclude: { names: [], tags: ['no'], pools: [], vmids: [] },
+  },
+  storage: { '*': 'ceph' },
+  bridge: { vmbr0: 'vmbr1', '*': '010' },
+  bandwidthLimit: 51200,
+  concurrency: 4,
+  schedule: '*/30 2 * * *',
+  quietHours: [{ from: '08:00', to: '17:00', days: [1, 5] }],
+  timezone: 'Europe/Berlin',
+  outdated: 'keep',
+};
+
+/** Opens two clusters with a 0.10.0 database that holds only a paused link from lab to edge. */
+async function openRelease(editedRules?: object) {
   const scenario = await openScenario('link', { links: [labToEdge] });
   const url = `file:${join(scenario.folder, 'data', 'template-hub.db')}`;
   scenario.loseDatabase();
+  const dump = readReleaseFile('0.10.0-from-0.3.0', 'sqlite.sql');
+  await executeSql(url, dump.replaceAll(/^INSERT INTO (?!_prisma|write_counts|changed_rows)[^]*?\);$/gm, ''));
+  const stored = editedRules ? `'${JSON.stringify(editedRules)}'` : 'NULL';
   await executeSql(
     url,
-    readSyntheticDump('sqlite').replaceAll(/^INSERT INTO (?!_prisma|link_states).*/gm, ''),
+    `INSERT INTO link_states (from_id, to_id, edited_rules, paused_at)
+     VALUES ('lab', 'edge', ${stored}, '2026-12-26T10:00:00.123+00:00')`,
   );
-  await executeSql(url, `UPDATE link_states SET to_id = 'edge' WHERE to_id = '${name}'`);
-  const [stored] = await querySql(url, "SELECT rules FROM link_states WHERE to_id = 'edge'");
   const readStatus = async () => (await scenario.hub('status', '--json')).stdout;
-  return { ...scenario, readStatus, rules: JSON.parse(String(stored?.['rules'])) as unknown };
+  return { ...scenario, readStatus };
 }
 
 test('edited rules pause their link and are reported until it is resumed, as YAML that restores them', async () => {
-  const { hub, hubJson, folder, rules, readStatus, simulator } = await openRelease('edited');
+  const { hub, hubJson, folder, readStatus, simulator } = await openRelease(rules);
   const migration = await hub('migrate');
   expect(migration.code).toBe(0);
   expect(migration.stderr).toContain('bandwidthLimit: 51200');
@@ -46,7 +64,7 @@ test('edited rules pause their link and are reported until it is resumed, as YAM
 });
 
 test('a link that was only paused stays paused and reports nothing', async () => {
-  const { hub, hubJson, readStatus } = await openRelease('paused');
+  const { hub, hubJson, readStatus } = await openRelease();
   expect((await hub('migrate', '--scan-only')).stderr).not.toContain('rules');
   expect(await hubJson('link', 'list')).toMatchObject([{ paused: true, editedRules: null }]);
   expect(await readStatus()).not.toContain('LINK_RULES_EDITED');

@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { listCommands } from '../../../src/domain/remedy-commands.ts';
 import { readScanFindings } from '../../../src/features/status/scan-findings.ts';
 import { trackProblems } from '../../../src/features/status/tracker.ts';
 import { announceDelayMs } from '../../../src/features/status/transitions.ts';
@@ -26,19 +25,4 @@ test('a full storage shows the latest figures, which change neither its record n
     ]);
   }
   expect(states[3]).toEqual([states[1]?.[0], 1]);
-});
-
-test('a missing privilege that an earlier version stored with its commands refers to the doctor', async () => {
-  const { store, remove } = await openTemporaryStore();
-  onTestFinished(remove);
-  const finding = {
-    kind: 'BLOCKED',
-    code: 'PRIVILEGE_MISSING',
-    subject: 'privileges for links',
-    message: '',
-  };
-  const scanFindings = JSON.stringify([{ ...finding, commands: ['pveum acl list'] }]);
-  await store.prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'pve1', scanFindings } });
-  const problems = await readScanFindings(store, ['lab'], { now: () => 0 });
-  expect(problems.map(listCommands)).toEqual([['template-hub doctor --cluster lab']]);
 });
