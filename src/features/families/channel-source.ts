@@ -20,6 +20,7 @@ export const familyChannels: ChannelSource = {
   findVersion,
   findRevocationReason,
   findAwaitedVersions,
+  // A family with only orphans left is outside every scope. The result is only compared with the requested name.
   loadFamilyLookup: ({ store }, clusterId) => loadFamilyLookup((store.unscoped ?? store).prisma, clusterId),
   explainUnavailable,
 };
@@ -34,7 +35,8 @@ async function followAlias(
   clusterIds: readonly string[],
 ): Promise<ResolutionRequest | undefined> {
   const { name, channel, node } = request;
-  // Teachers get no evaluation. The lookup that follows applies the caller's scope.
+  // An alias means the same for every caller. This reveals only the name of the family that has it in one of the
+  // caller's clusters, because the lookup that follows applies the caller's scope.
   const root = store.unscoped ?? store;
   const named = await root.prisma.family.findFirst({
     where: { name, dormant: false },

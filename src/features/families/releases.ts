@@ -68,7 +68,7 @@ export async function promoteVersion(
 ): Promise<ChannelMoveResult> {
   await acceptRebuild({ store, clock }, promotion);
   const evaluation = await readEvaluation({ store, clock });
-  const databaseId = await readDatabaseId(store.unscoped ?? store);
+  const databaseId = await readDatabaseId(store);
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
@@ -128,7 +128,7 @@ export async function removeChannel(
 ): Promise<{ readonly name: string }> {
   const { channel, dryRun = false } = removal;
   const at = new Date(context.clock.now());
-  const databaseId = await readDatabaseId(context.store.unscoped ?? context.store);
+  const databaseId = await readDatabaseId(context.store);
   await context.store.transaction(async (database) => {
     await lockFamilies(database);
     const family = await requireFamily(database, removal.family);
@@ -156,7 +156,7 @@ export async function rollbackChannel(
 ): Promise<ChannelMoveResult> {
   await rejectPlainTemplate(store.prisma, rollback.family);
   if (rollback.channel === latestChannel) return rollbackLatest({ store, clock }, rollback);
-  const databaseId = await readDatabaseId(store.unscoped ?? store);
+  const databaseId = await readDatabaseId(store);
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);

@@ -72,6 +72,7 @@ export async function listTemplatesByName(
   const found = await findTemplatesByName(store.prisma, filter);
   // An evaluation is costly, and most names have one original.
   if (new Set(found.map(getOriginalVmid)).size <= 1) return found;
+  // The unscoped evaluation only sorts templates that the caller may read.
   const { clusters } = await readEvaluation({ store: store.unscoped ?? store, clock: { now: () => now } });
   return sortDisplacedLast(found, clusters);
 }
@@ -129,6 +130,7 @@ async function findBaseImage(
   const { matches: named, all } = await readClassBases(store.prisma, { clusterId, name });
   const matches = named.filter(({ baseId }) => baseId !== null);
   if (matches.length === 0) return undefined;
+  // An original keeps its name even if it is hidden from the caller, who then merely gets no base.
   if (await isNameOfOriginal((store.unscoped ?? store).prisma, { clusterId, name }, matches))
     return undefined;
   const current = matches.filter((base) => isCurrent(base, all));

@@ -50,6 +50,9 @@ export function abandonEvaluations(store: Store): void {
  * Returns the current evaluation of the clusters in the store's access scope. A scope with an `ownerId`, such as a
  * teacher's, includes no clusters.
  *
+ * Only `clusters` is filtered. The families, the links and a template's references to other clusters are not, so check
+ * the scope before showing them.
+ *
  * For a store without a scope, the same object is returned until something changes, and the same is true of each
  * cluster in it. Callers can therefore detect changes by comparing references.
  *

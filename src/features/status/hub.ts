@@ -67,6 +67,7 @@ export async function readFirstScans(
   now: number,
 ): Promise<Set<string>> {
   if (unscanned.length === 0) return new Set();
+  // Servers are a global resource. They only select among the caller's own clusters.
   const servers = await readExpectedServers((store.unscoped ?? store).prisma, now);
   const runs = await store.prisma.replicationRun.findMany({
     where: { kind: 'REPLICATION', status: { in: ['QUEUED', 'RUNNING'] } },
@@ -115,6 +116,7 @@ const readScanProblems: ProblemSource = async (store, clusterIds, clock) => {
   const now = clock.now();
   const late = await readLateClusters(store, clusterIds, now);
   if (late.length === 0) return [];
+  // Other clusters only show whether a server is working. The problems name none of them.
   const { prisma } = store.unscoped ?? store;
   const scanned = await prisma.cluster.findMany({
     where: { lastScanAt: { not: null } },

@@ -82,7 +82,7 @@ export async function readStatus(
   clock: Pick<Clock, 'now'>,
   clusterId?: string,
 ): Promise<Status> {
-  const { changes } = store.unscoped ?? store;
+  const { changes } = store;
   for (let reading = 1; ; reading += 1) {
     const cursor = await changes.findEnd();
     const evaluation = await readEvaluation({ store, clock });
