@@ -168,7 +168,7 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
       inner.discardTemplateEdits({
         ...request,
         clusterId: guard.requireCluster(request.clusterId),
-        authorize: guard.requireCluster,
+        authorize: guard.requireSourceCluster,
       }),
     pause: async (clusterId, by) => inner.pause(guard.requireCluster(clusterId), by),
     resume: async (clusterId) => inner.resume(guard.requireCluster(clusterId)),
@@ -275,6 +275,8 @@ async function assertClassLocation(
 export interface AccessGuard {
   /** Checks that the caller can access the cluster. @throws {JobError} `CLUSTER_NOT_FOUND` */
   readonly requireCluster: (clusterId: string) => string;
+  /** Like `requireCluster`, for the cluster of a copy's original. The caller did not name it, so neither does the error. */
+  readonly requireSourceCluster: (clusterId: string) => string;
   /**
    * Checks access to a cluster and returns its ID. If no ID is given, returns the caller's only permitted
    * cluster, or undefined (all clusters) for an unrestricted caller.
@@ -306,6 +308,12 @@ function createAccessGuard({ caller, store }: Access): AccessGuard {
   };
   return {
     requireCluster,
+    requireSourceCluster: (clusterId) => {
+      if (clusters === null || clusters.includes(clusterId)) return clusterId;
+      throw clusterNotFound(
+        'The original is in a cluster that you cannot access. Ask an administrator of both clusters.',
+      );
+    },
     resolveCluster: (clusterId) => {
       if (clusterId !== undefined) return requireCluster(clusterId);
       if (clusters === null) return undefined;

@@ -81,16 +81,18 @@ function checkRemoteTrust(
     toLinkCopy(origin, templatesByVmid.get(copy), row),
     observation.originals,
   );
-  if (original?.integrity === 'UNTRUSTED') return describeUntrustedOriginal(original);
+  if (original?.integrity === 'UNTRUSTED') return untrustedOriginal;
   return original?.integrity !== 'VERIFIED' && row?.integrity === 'UNTRUSTED'
     ? { integrity: 'UNTRUSTED', integrityDetail: row.integrityDetail ?? null }
     : undefined;
 }
 
-export function describeUntrustedOriginal({ vmid }: { vmid: number }): IntegrityResult {
-  const integrityDetail = `Original template ${vmid} is not trusted in the source cluster`;
-  return { integrity: 'UNTRUSTED', integrityCode: null, integrityDetail };
-}
+/** Omits the original's VMID, because the reader may have no access to the source cluster. */
+export const untrustedOriginal: IntegrityResult = {
+  integrity: 'UNTRUSTED',
+  integrityCode: null,
+  integrityDetail: 'The original template is not trusted in the source cluster',
+};
 
 /**
  * Applies the cluster's trust rule to originals. Replicas share the result of their original. Guests that

@@ -259,6 +259,7 @@ test('a restore can check the cluster of the original', async () => {
   const authorize = (clusterId: string): unknown => Object(request).authorize(clusterId);
   expect(authorize('lab')).toBe('lab');
   expect(() => authorize('far')).toThrow(expect.objectContaining({ code: 'CLUSTER_NOT_FOUND' }));
+  expect(() => authorize('far')).not.toThrow('far');
 });
 
 test("a diagnosis reads through the caller's store", async () => {

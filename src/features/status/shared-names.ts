@@ -24,7 +24,7 @@ export const readSharedNames: ProblemSource = async (store, clusterIds, clock) =
     .filter(({ id }) => clusterIds.includes(id))
     .flatMap((cluster) => [
       ...cluster.sharedNames.flatMap((shared) => listDisplaced(shared, cluster, clock.now())),
-      ...cluster.sharedNames.flatMap(listLostLinkCopies),
+      ...cluster.sharedNames.flatMap((shared) => listLostLinkCopies(shared, store.scope?.clusters)),
       ...cluster.sharedNames.flatMap((shared) => describePools(shared) ?? []),
       ...cluster.originals.flatMap((original) => describePassedOver(original, cluster) ?? []),
     ]);
@@ -72,20 +72,25 @@ function listDisplaced(
 }
 
 /** Reports the link copies that have lost both their original and their name, as `lost-originals.ts` does for replicas. */
-function listLostLinkCopies({ current, namesakes }: SharedName): Problem[] {
+function listLostLinkCopies(
+  { current, namesakes }: SharedName,
+  visibleClusterIds?: readonly string[] | null,
+): Problem[] {
   const winner = current && isAvailable(current) ? current.row : undefined;
   return namesakes.flatMap((lost) => {
     const { row, missing, standing } = lost;
     if (!winner || !row || !missing || standing !== 'DISPLACED') return [];
+    const isVisible = visibleClusterIds?.some((id) => id === row.sourceClusterId) ?? true;
+    const source = isVisible ? `cluster ${row.sourceClusterId}` : 'its source cluster';
     return createProblem(row, {
       kind: 'ORPHANED',
       subject: 'templates',
       code: 'ORIGINAL_MISSING',
       title: 'Original deleted',
       severity: missing === 'WAITING' ? 'INFO' : 'WARNING',
-      summary: `The original of ${formatGuest(row)} was deleted in cluster ${row.sourceClusterId}, and the name now means ${formatGuest(winner)}`,
+      summary: `The original of ${formatGuest(row)} was deleted in ${source}, and the name now means ${formatGuest(winner)}`,
       remedies: [
-        createRemedy(`If you want it back, recover it in cluster ${row.sourceClusterId}`),
+        createRemedy(`If you want it back, recover it in ${source}`),
         createRemoveRemedy('Remove this copy and its replicas', lost.replicas, row),
       ],
     });

@@ -14,7 +14,7 @@ import {
   type DriftContext,
   type Expectation,
 } from '../drift.ts';
-import { describeUntrustedOriginal } from '../integrity.ts';
+import { untrustedOriginal } from '../integrity.ts';
 import { formatProfile, readProfile } from '../lineage/profile.ts';
 import type { FamilyLookup } from '../lineage/successors.ts';
 import {
@@ -100,7 +100,7 @@ export function compareLinkCopies(
 /** Returns the integrity columns of `row`, which is `linkCopy` or one of its replicas. */
 function compareWithOriginal(row: TemplateRow, linkCopy: TemplateRow, original: LinkedOriginal): Columns {
   if (row.integrity === 'UNVERIFIED') return {};
-  if (original.integrity === 'UNTRUSTED') return describeUntrustedOriginal(original);
+  if (original.integrity === 'UNTRUSTED') return untrustedOriginal;
   if (original.integrity !== 'VERIFIED') return {};
   const expected = expectPassword(original.expected, original.passwordChangedAt, linkCopy);
   const compared = compareRow(linkCopy, expected);

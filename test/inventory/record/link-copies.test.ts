@@ -115,3 +115,9 @@ test('a link copy and its replica take the equivalent build ID of the original',
   const rows = compare({ buildId: 'efi' }, {});
   expect(rows.slice(0, 2).map(({ buildId }) => buildId)).toEqual(['efi', 'efi']);
 });
+
+test('the copies of an untrusted original do not reveal its VMID to the target cluster', () => {
+  const details = compare({ integrity: 'UNTRUSTED' }, {}).map(({ integrityDetail }) => integrityDetail);
+  expect(details).not.toContain(null);
+  expect(details.join()).not.toContain('9000');
+});

@@ -125,7 +125,8 @@ async function resolveSource(
   // The class keeps this VMID, so an outage must not turn a replica into its source.
   const request = { name: family, channel, clusterId, ignoreOutages: true };
   const { instance, reasonCode } = await lookUpTemplate({ store, channels, now: clock.now() }, request);
-  if (instance) return instance.vmid;
+  // A base cannot be a source. Saying so would reveal the bases of other teachers, because this lookup is unscoped.
+  if (instance && !instance.isClassTemplate) return instance.vmid;
   // The lookup's own message is not used, because it can describe clusters that the caller may not access.
   const message = `${source} has no usable template in cluster "${clusterId}". Check the family's channels.`;
   throw new ClassError(reasonCode === 'REVOKED' ? 'SOURCE_NOT_USABLE' : 'SOURCE_NOT_FOUND', message, {

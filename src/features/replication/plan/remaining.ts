@@ -191,7 +191,8 @@ function adviseDeletion(row: Template, facts: RemainingFacts): Advice | undefine
   if (row.sourceClusterId !== null) {
     const clusterId = row.clusterId ?? facts.clusterId;
     const retire = `template-hub replicate remove --source ${row.vmid} --exclude-sources --cluster ${clusterId}`;
-    const reason = `Sent from cluster ${row.sourceClusterId} to ${clusterId}. To stop the link from sending it again, delete the original or add its name to the link's templates.exclude. Then remove this copy.`;
+    // The caller may have no access to the source cluster, so it is not named.
+    const reason = `Sent to cluster ${clusterId} over a link. To stop the link from sending it again, delete the original or add its name to the link's templates.exclude. Then remove this copy.`;
     return {
       code: 'LINK_COPY',
       clusterId,

@@ -53,3 +53,19 @@ describe('createClass with an idempotency key', () => {
     expect((await create(change)).id).toBe(id);
   });
 });
+
+it("answers the name of another class's base like an unknown source", async () => {
+  const { id: classId } = await create();
+  const lineage = { isReplica: true, isClassTemplate: true, classId, sourceVmid: original };
+  const request = { name: 'Other', clusterId, source: 'exam@latest', ownerId: 'token:2' };
+  const readError = () =>
+    environment
+      .drive(environment.classes.forTeachers().createClass(request))
+      .catch((error: unknown) => error);
+  const unknown = await readError();
+  expect(unknown).toMatchObject({ code: 'SOURCE_NOT_FOUND' });
+
+  const guest = { vmid: 7777, node: 'pve1', name: 'exam' };
+  await environment.store.prisma.template.create({ data: { ...guest, ...lineage, clusterId } });
+  expect(await readError()).toEqual(unknown);
+});

@@ -89,3 +89,9 @@ test('an imported class base is offered for deletion only after a scan has seen 
   expect(listCommands(true)).toEqual([[]]);
   expect(listCommands(false)).toEqual([['qm destroy 100 # as root on pve1']]);
 });
+
+test('the advice on a link copy does not name its source cluster, which the caller may not see', () => {
+  const groups = list({ all: true }, { templates: [{ ...noble, sourceClusterId: 'secret' }] });
+  expect(groups).toMatchObject([{ code: 'LINK_COPY' }]);
+  expect(JSON.stringify(groups)).not.toContain('secret');
+});
