@@ -153,7 +153,7 @@ async function run(document: string, store: Store, caller: Caller) {
       document: parse(document),
       contextValue,
     });
-    expect(errors).toBeUndefined();
+    if (errors) throw new AggregateError(errors, errors[0]?.message);
     return { data, count };
   } finally {
     stop();
@@ -227,7 +227,9 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     ];
     expect(data).toEqual({ nodeDistribution: { nodes } });
     const outsider = { ...restricted, clusters: ['a'] };
-    expect((await run(document, own.store, outsider)).data).toEqual({ nodeDistribution: null });
+    await expect(run(document, own.store, outsider)).rejects.toMatchObject({
+      errors: [{ extensions: { code: 'CLUSTER_NOT_FOUND' } }],
+    });
   });
 
   test('an original and its replica lead to their family, version and channels', async () => {
