@@ -61,42 +61,62 @@ export function readMigrations(folder: string): Migration[] {
     });
 }
 
-/** The 48 migrations of version 0.3.0, which the initial migration replaces. */
-const squashedHistory = {
-  first: '20261123004328_initial',
-  last: '20261226161936_teachers',
-  /** SHA-256 of the sorted, comma-separated checksums, for SQLite and for PostgreSQL. */
-  digests: [
-    '3e811282742da1226d4826e4bb70d388b1769e1547060d1c1f3ff9fa3e33245f',
-    '5f6d6e2d7a313c637ed6640a7dea86e175d3c59eac922b74778a9554dc20db94',
-  ],
-};
+/**
+ * The two histories of a 0.10.0 database, which the initial migration replaces. Each has the name of its first
+ * migration, and the SHA-256 of its sorted, comma-separated checksums for SQLite and for PostgreSQL.
+ */
+const squashedHistories = [
+  // Created after 0.3.0: the 38 migrations of 0.10.0.
+  {
+    first: '20261227000000_initial',
+    digests: [
+      '18dec84e8ae74853dc842fb0eb642702464fb80255fd17f359dad4588986fb89',
+      'af66fb17e32bd0a7c8f06ee73f2677cb0e96bfc9657bab2b94e3703dac4afdaf',
+    ],
+  },
+  // Created by 0.3.0 or earlier: the 48 migrations of 0.3.0, then all but the first of 0.10.0.
+  {
+    first: '20261123004328_initial',
+    digests: [
+      '99700db12e832a96a02b9faac3a99aea9172f59f808645719571d9754adb3ca7',
+      'f1a2f387f747eaeef38b09796309d75c53357a3c56d8e83b33bc6bf7b177943e',
+    ],
+  },
+];
+
+const tooOldMessage = `The database is from a version before 0.10.0 and was not changed.
+Stop all servers, and upgrade it with 0.10.0 first. In your checkout, run:
+  git checkout d770ec1e && npm ci
+  npm run -s hub -- migrate --scan-only
+  git checkout - && npm ci
+  npm run -s hub -- migrate --scan-only
+To restore an old backup, run this after the first command:
+  npm run -s hub -- restore <file>
+For a package or a container, see docs/operations/upgrading.md.`;
 
 /**
- * Counts the complete history of version 0.3.0 as the initial migration.
+ * Counts a complete history of version 0.10.0 as the initial migration, whose name sorts after all that it replaces.
+ * The stored history is never rewritten.
  *
- * @throws {MigrationError} `DATABASE_TOO_OLD` if the database has only a part of that history.
+ * @throws {MigrationError} `DATABASE_TOO_OLD` if the database has only a part of such a history.
  */
 function squashHistory(
   [initial]: readonly Migration[],
   applied: readonly AppliedMigration[],
 ): readonly AppliedMigration[] {
-  const { first, last, digests } = squashedHistory;
-  if (!initial || !applied.some(({ name }) => name === first)) return applied;
-  const checksums = applied.filter(({ name }) => name <= last).map(({ checksum }) => checksum);
-  if (digests.includes(hash('sha256', checksums.toSorted().join())))
-    return [initial, ...applied.filter(({ name }) => name > last)];
-  throw new MigrationError(
-    'DATABASE_TOO_OLD',
-    'The database is from a version before 0.3.0 and was not changed.\nCheck out commit 3e34a67f (0.3.0) and start its server once to upgrade it.\nRestore an old backup there, too. See docs/operations/upgrading.md.',
-  );
+  const history = squashedHistories.find(({ first }) => applied.some(({ name }) => name === first));
+  if (!initial || !history) return applied;
+  const checksums = applied.filter(({ name }) => name < initial.name).map(({ checksum }) => checksum);
+  if (!history.digests.includes(hash('sha256', checksums.toSorted().join())))
+    throw new MigrationError('DATABASE_TOO_OLD', tooOldMessage);
+  return [initial, ...applied.filter(({ name }) => name > initial.name)];
 }
 
 /**
  * Returns the migrations that have not been applied.
  *
  * @throws {MigrationError} `MIGRATION_UNKNOWN` if a newer version migrated the database,
- * `MIGRATION_CHANGED` if a checksum differs, or `DATABASE_TOO_OLD` if it predates version 0.3.0.
+ * `MIGRATION_CHANGED` if a checksum differs, or `DATABASE_TOO_OLD` if it predates version 0.10.0.
  * @throws {DatabaseError} `DATABASE_OUTDATED` if an existing database needs an upgrade and `upgrade` is false.
  */
 export function selectPendingMigrations(

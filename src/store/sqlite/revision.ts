@@ -40,27 +40,15 @@ export function installWriteCounters(database: Database.Database): void {
   database.exec(
     'CREATE TABLE IF NOT EXISTS write_counts (name TEXT PRIMARY KEY, number INTEGER NOT NULL) WITHOUT ROWID',
   );
-  const readNames = (sql: string) => tableNamesSchema.parse(database.prepare(sql).pluck().all());
-  const own = readNames("SELECT name FROM sqlite_master WHERE type = 'table'").filter((table) =>
-    tableNames.some(({ name }) => name === table),
+  const existing = tableNamesSchema.parse(
+    database.prepare("SELECT name FROM sqlite_master WHERE type = 'table'").pluck().all(),
   );
-  // Releases up to 0.5 also counted the writes to other people's tables.
-  for (const table of readNames('SELECT name FROM write_counts').filter((name) => !own.includes(name))) {
-    for (const verb of verbs) database.exec(`DROP TRIGGER IF EXISTS "${nameTrigger(verb, table)}"`);
-    database.prepare('DELETE FROM write_counts WHERE name = ?').run(table);
-  }
-  for (const table of own) database.exec(buildCounterTriggers(table));
-}
-
-const verbs = ['INSERT', 'UPDATE', 'DELETE'];
-
-function nameTrigger(verb: string, table: string): string {
-  return `count_${verb.toLowerCase()}_${table}`;
+  for (const { name } of tableNames) if (existing.includes(name)) database.exec(buildCounterTriggers(name));
 }
 
 function buildCounterTriggers(table: string): string {
-  const triggers = verbs.map(
-    (verb) => `CREATE TRIGGER IF NOT EXISTS "${nameTrigger(verb, table)}" AFTER ${verb} ON "${table}"
+  const triggers = ['INSERT', 'UPDATE', 'DELETE'].map(
+    (verb) => `CREATE TRIGGER IF NOT EXISTS "count_${verb.toLowerCase()}_${table}" AFTER ${verb} ON "${table}"
       BEGIN UPDATE write_counts SET number = number + 1 WHERE name = '${table}'; END;`,
   );
   return `INSERT INTO write_counts VALUES ('${table}', 0) ON CONFLICT DO NOTHING;\n${triggers.join('\n')}`;

@@ -1,22 +1,26 @@
--- The schema of version 0.3.0. A database that 0.3.0 created counts as having this migration (src/store/migrations.ts).
--- "templates"."class_id" has no foreign key, because legacy databases refer to classes that no longer exist.
+-- The schema of version 0.10.0. A database of that version counts as having this migration (src/store/migrations.ts).
+-- The store adds the change feed and its other triggers at startup.
 
 CREATE TYPE "ImageBuildState" AS ENUM ('BUILDING', 'SUCCEEDED', 'FAILED', 'CANCELLED');
 CREATE TYPE "ImageVerification" AS ENUM ('SIGNATURE', 'CHECKSUM', 'PINNED_DIGEST');
 CREATE TYPE "BootTestResult" AS ENUM ('PASSED', 'FAILED', 'SKIPPED');
 CREATE TYPE "GuestKind" AS ENUM ('QEMU', 'LXC');
-CREATE TYPE "TemplateState" AS ENUM ('MISSING', 'ORPHANED', 'OUTDATED', 'PRESENT');
-CREATE TYPE "Integrity" AS ENUM ('VERIFIED', 'UNVERIFIED', 'UNTRUSTED', 'DISK_MISSING', 'MODIFIED', 'DRIFTED');
+CREATE TYPE "TemplateState" AS ENUM ('MISSING', 'ORPHANED', 'OUTDATED', 'PRESENT', 'PREVIOUS');
+CREATE TYPE "Integrity" AS ENUM ('VERIFIED', 'UNVERIFIED', 'UNTRUSTED', 'DISK_MISSING', 'MODIFIED', 'OUTDATED');
+CREATE TYPE "IntegrityCode" AS ENUM ('DISK_REPLACED', 'PUBLICATION_UNVERIFIED', 'RESTORED', 'RESTORE_LOGGED', 'EMPTY');
+CREATE TYPE "TemplateHistory" AS ENUM ('CONVERTED', 'RESTORED', 'UNKNOWN', 'RECOVERED');
+CREATE TYPE "EditDecision" AS ENUM ('ACCEPTING', 'ACCEPTED', 'RESTORING', 'DISCARDED');
 CREATE TYPE "ClusterStatus" AS ENUM ('NEVER_SCANNED', 'ONLINE', 'DEGRADED', 'UNREACHABLE');
 CREATE TYPE "NodeState" AS ENUM ('ONLINE', 'OFFLINE', 'UNKNOWN');
-CREATE TYPE "RunKind" AS ENUM ('REPLICATION', 'REMOVAL', 'CLASS_DEPLOY', 'CLASS_STUDENTS', 'CLASS_RESET', 'CLASS_DELETE', 'BUILD', 'CLASS_PUBLISH');
-CREATE TYPE "RunTrigger" AS ENUM ('BOOT', 'TIMER', 'MUTATION', 'COMMAND');
+CREATE TYPE "RunKind" AS ENUM ('REPLICATION', 'REMOVAL', 'CLASS_DEPLOY', 'CLASS_STUDENTS', 'CLASS_RESET', 'CLASS_DELETE', 'BUILD', 'CLASS_PUBLISH', 'RECOVERY');
+CREATE TYPE "RunTrigger" AS ENUM ('BOOT', 'TIMER', 'MUTATION', 'COMMAND', 'CHANGE', 'RETRY', 'INTERVAL', 'SCHEDULE');
 CREATE TYPE "RunStatus" AS ENUM ('QUEUED', 'RUNNING', 'FINISHED');
-CREATE TYPE "RunOutcome" AS ENUM ('SUCCEEDED', 'PARTIAL', 'FAILED', 'CANCELLED');
+CREATE TYPE "RunOutcome" AS ENUM ('SUCCEEDED', 'PARTIAL', 'FAILED', 'CANCELLED', 'BLOCKED');
 CREATE TYPE "StepPhase" AS ENUM ('PLANNED', 'CLONING', 'PREPARING', 'MIGRATING', 'CONVERTING', 'REGISTERING', 'STARTING', 'REMOVING', 'ROLLING_BACK', 'DONE', 'FAILED', 'CANCELLED', 'DOWNLOADING', 'IMPORTING', 'CUSTOMIZING', 'TESTING');
-CREATE TYPE "StepKind" AS ENUM ('REPLICA', 'CLASS_TEACHER', 'CLASS_BASE', 'CLASS_STUDENT', 'REMOVE', 'TRANSFER', 'UPDATE', 'BUILD');
-CREATE TYPE "PlacementDecisionStatus" AS ENUM ('EXCLUDED', 'SHARED', 'BLOCKED', 'FAILED', 'OUTDATED');
-CREATE TYPE "ChangeKind" AS ENUM ('DISCOVERED', 'MOVED', 'RENAMED', 'MISSING', 'REAPPEARED', 'REPLICATED', 'REBUILT', 'OUTDATED', 'ORPHANED', 'REGISTERED', 'REMOVED', 'UNTRACKED_FOUND');
+CREATE TYPE "StepKind" AS ENUM ('REPLICA', 'CLASS_TEACHER', 'CLASS_BASE', 'CLASS_STUDENT', 'REMOVE', 'TRANSFER', 'UPDATE', 'BUILD', 'RECOVER');
+CREATE TYPE "BlockerSubject" AS ENUM ('replicas', 'plan', 'link');
+CREATE TYPE "BlockerKind" AS ENUM ('BLOCKED', 'FAILED', 'DEGRADED', 'PENDING');
+CREATE TYPE "ChangeKind" AS ENUM ('DISCOVERED', 'MOVED', 'RENAMED', 'MISSING', 'REAPPEARED', 'REPLICATED', 'REBUILT', 'OUTDATED', 'ORPHANED', 'REGISTERED', 'REMOVED', 'UNTRACKED_FOUND', 'MODIFIED', 'REVOKED', 'UNREVOKED', 'RECOVERED');
 CREATE TYPE "HubEventKind" AS ENUM ('CLUSTER_UNREACHABLE', 'CLUSTER_CERTIFICATE_CHANGED', 'CLUSTER_AUTH_FAILED', 'CLUSTER_RECOVERED', 'RUN_FINISHED', 'RUN_FAILED', 'VERSION_DISCOVERED', 'VERSION_READY', 'VERSION_REVOKED', 'CHANNEL_MOVED', 'PROBLEM_OPENED', 'PROBLEM_RESOLVED');
 CREATE TYPE "ClassState" AS ENUM ('DRAFT', 'DEPLOYING', 'READY', 'DEGRADED', 'DELETING', 'DELETED');
 CREATE TYPE "MachineRole" AS ENUM ('TEACHER', 'STUDENT');
@@ -26,7 +30,7 @@ CREATE TYPE "LeftoverGuestState" AS ENUM ('PENDING_REMOVAL', 'UNKNOWN');
 CREATE TYPE "AccessRole" AS ENUM ('VIEWER', 'OPERATOR', 'ADMIN', 'TEACHER');
 CREATE TYPE "AuditOutcome" AS ENUM ('STARTED', 'DONE', 'DENIED', 'FAILED');
 CREATE TYPE "ProblemSeverity" AS ENUM ('ERROR', 'WARNING', 'INFO');
-CREATE TYPE "WebhookFormat" AS ENUM ('JSON', 'SLACK', 'DISCORD', 'NTFY');
+CREATE TYPE "WebhookFormat" AS ENUM ('JSON', 'SLACK', 'DISCORD', 'NTFY', 'GOTIFY');
 
 CREATE TABLE "api_tokens" (
     "id" SERIAL NOT NULL,
@@ -53,11 +57,11 @@ CREATE TABLE "revoked_sessions" (
 CREATE TABLE "audit_events" (
     "id" SERIAL NOT NULL,
     "at" TIMESTAMP(3) NOT NULL,
-    "who" TEXT COLLATE "C" NOT NULL,
+    "actor" TEXT COLLATE "C" NOT NULL,
     "token_id" INTEGER,
     "role" "AccessRole",
-    "origin" TEXT COLLATE "C",
-    "what" TEXT COLLATE "C" NOT NULL,
+    "client_address" TEXT COLLATE "C",
+    "action" TEXT COLLATE "C" NOT NULL,
     "input" TEXT COLLATE "C",
     "target" TEXT COLLATE "C",
     "dry_run" BOOLEAN NOT NULL DEFAULT false,
@@ -68,6 +72,7 @@ CREATE TABLE "audit_events" (
 
     CONSTRAINT "audit_events_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "audit_events_at_idx" ON "audit_events"("at");
 
 CREATE TABLE "image_builds" (
     "id" SERIAL NOT NULL,
@@ -97,9 +102,13 @@ CREATE TABLE "image_builds" (
 
     CONSTRAINT "image_builds_pkey" PRIMARY KEY ("id")
 );
+CREATE UNIQUE INDEX "image_builds_token_key" ON "image_builds"("token");
+CREATE INDEX "image_builds_family_idx" ON "image_builds"("family");
+CREATE INDEX "image_builds_run_id_idx" ON "image_builds"("run_id");
 
 CREATE TABLE "classes" (
     "id" SERIAL NOT NULL,
+    "marker_key" TEXT COLLATE "C",
     "name" TEXT COLLATE "C" NOT NULL,
     "teacher" TEXT COLLATE "C",
     "description" TEXT COLLATE "C",
@@ -112,6 +121,7 @@ CREATE TABLE "classes" (
     "source_vmid" INTEGER,
     "source_name" TEXT COLLATE "C",
     "source_build_id" TEXT COLLATE "C",
+    "source_profile" TEXT COLLATE "C",
     "source_template_id" INTEGER,
     "pool" TEXT COLLATE "C",
     "nodes" TEXT COLLATE "C" NOT NULL DEFAULT '',
@@ -128,6 +138,8 @@ CREATE TABLE "classes" (
 
     CONSTRAINT "classes_pkey" PRIMARY KEY ("id")
 );
+CREATE UNIQUE INDEX "classes_join_token_key" ON "classes"("join_token");
+CREATE INDEX "classes_name_idx" ON "classes"("name");
 
 CREATE TABLE "class_machines" (
     "id" SERIAL NOT NULL,
@@ -143,7 +155,7 @@ CREATE TABLE "class_machines" (
     "proxmox_user" TEXT COLLATE "C",
     "base_vmid" INTEGER,
     "generation" INTEGER NOT NULL DEFAULT 0,
-    "made_here" BOOLEAN NOT NULL DEFAULT false,
+    "managed" BOOLEAN NOT NULL DEFAULT false,
     "mac_address" TEXT COLLATE "C",
     "reserved_vmid" INTEGER,
     "saved_identity" TEXT COLLATE "C",
@@ -154,8 +166,10 @@ CREATE TABLE "class_machines" (
 
     CONSTRAINT "class_machines_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "class_machines_class_id_idx" ON "class_machines"("class_id");
+CREATE INDEX "class_machines_cluster_id_vmid_idx" ON "class_machines"("cluster_id", "vmid");
 
-CREATE TABLE "loose_guests" (
+CREATE TABLE "leftover_guests" (
     "id" SERIAL NOT NULL,
     "cluster_id" TEXT COLLATE "C" NOT NULL,
     "vmid" INTEGER NOT NULL,
@@ -171,10 +185,12 @@ CREATE TABLE "loose_guests" (
     "reason_code" TEXT COLLATE "C",
     "reason" TEXT COLLATE "C",
     "since" TIMESTAMP(3) NOT NULL,
-    "looked_at" TIMESTAMP(3) NOT NULL,
+    "last_checked_at" TIMESTAMP(3) NOT NULL,
 
-    CONSTRAINT "loose_guests_pkey" PRIMARY KEY ("id")
+    CONSTRAINT "leftover_guests_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "leftover_guests_class_id_idx" ON "leftover_guests"("class_id");
+CREATE UNIQUE INDEX "leftover_guests_cluster_id_vmid_key" ON "leftover_guests"("cluster_id", "vmid");
 
 CREATE TABLE "clusters" (
     "id" TEXT COLLATE "C" NOT NULL,
@@ -182,20 +198,30 @@ CREATE TABLE "clusters" (
     "host" TEXT COLLATE "C" NOT NULL,
     "port" INTEGER NOT NULL DEFAULT 8006,
     "configured" BOOLEAN NOT NULL DEFAULT true,
+    "removed" BOOLEAN NOT NULL DEFAULT false,
     "pve_name" TEXT COLLATE "C",
     "version" TEXT COLLATE "C",
     "quorate" BOOLEAN,
     "certificate_expires_at" TIMESTAMP(3),
+    "pin_expires_at" TIMESTAMP(3),
+    "token_expires_at" TIMESTAMP(3),
+    "reference_host" TEXT COLLATE "C",
     "identity" TEXT COLLATE "C",
     "trust" TEXT COLLATE "C",
     "first_use" TEXT COLLATE "C",
-    "plan_findings" TEXT COLLATE "C" NOT NULL DEFAULT '[]',
+    "file_policy" TEXT COLLATE "C",
+    "scan_findings" TEXT COLLATE "C" NOT NULL DEFAULT '[]',
+    "namesakes" TEXT COLLATE "C" NOT NULL DEFAULT '[]',
+    "used_aliases" TEXT COLLATE "C" NOT NULL DEFAULT '[]',
+    "due_work" TEXT COLLATE "C" NOT NULL DEFAULT '[]',
     "last_vmids" TEXT COLLATE "C" NOT NULL DEFAULT '{}',
     "paused" BOOLEAN NOT NULL DEFAULT false,
     "paused_at" TIMESTAMP(3),
     "paused_by" TEXT COLLATE "C",
     "status" "ClusterStatus" NOT NULL DEFAULT 'NEVER_SCANNED',
     "status_since" TIMESTAMP(3),
+    "scan_interval_seconds" INTEGER,
+    "first_scan_at" TIMESTAMP(3),
     "last_scan_started_at" TIMESTAMP(3),
     "last_scan_at" TIMESTAMP(3),
     "last_error_at" TIMESTAMP(3),
@@ -207,6 +233,8 @@ CREATE TABLE "clusters" (
 
     CONSTRAINT "clusters_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "clusters_host_idx" ON "clusters"("host");
+CREATE INDEX "clusters_identity_idx" ON "clusters"("identity");
 
 CREATE TABLE "nodes" (
     "id" SERIAL NOT NULL,
@@ -217,11 +245,13 @@ CREATE TABLE "nodes" (
     "cpus" INTEGER,
     "memory_total" BIGINT,
     "guests" INTEGER,
+    "unread_since" TIMESTAMP(3),
     "last_error_code" TEXT COLLATE "C",
     "last_error_message" TEXT COLLATE "C",
 
     CONSTRAINT "nodes_pkey" PRIMARY KEY ("id")
 );
+CREATE UNIQUE INDEX "nodes_cluster_id_name_key" ON "nodes"("cluster_id", "name");
 
 CREATE TABLE "storages" (
     "id" SERIAL NOT NULL,
@@ -236,14 +266,15 @@ CREATE TABLE "storages" (
 
     CONSTRAINT "storages_pkey" PRIMARY KEY ("id")
 );
+CREATE UNIQUE INDEX "storages_cluster_id_node_name_key" ON "storages"("cluster_id", "node", "name");
 
 CREATE TABLE "link_states" (
     "from_id" TEXT COLLATE "C" NOT NULL,
     "to_id" TEXT COLLATE "C" NOT NULL,
     "file_rules" TEXT COLLATE "C",
-    "rules" TEXT COLLATE "C",
-    "stored_at" TIMESTAMP(3),
-    "last_turn_at" TIMESTAMP(3),
+    "edited_rules" TEXT COLLATE "C",
+    "paused_at" TIMESTAMP(3),
+    "last_scheduled_at" TIMESTAMP(3),
 
     CONSTRAINT "link_states_pkey" PRIMARY KEY ("from_id","to_id")
 );
@@ -254,20 +285,21 @@ CREATE TABLE "families" (
     "spec" TEXT COLLATE "C" NOT NULL,
     "from_file" BOOLEAN NOT NULL DEFAULT false,
     "dormant" BOOLEAN NOT NULL DEFAULT false,
-    "place" INTEGER NOT NULL DEFAULT 0,
-    "remarks" TEXT COLLATE "C" NOT NULL DEFAULT '[]',
+    "priority" INTEGER NOT NULL DEFAULT 0,
+    "warnings" TEXT COLLATE "C" NOT NULL DEFAULT '[]',
     "created_at" TIMESTAMP(3) NOT NULL DEFAULT CURRENT_TIMESTAMP,
     "updated_at" TIMESTAMP(3) NOT NULL,
 
     CONSTRAINT "families_pkey" PRIMARY KEY ("id")
 );
+CREATE UNIQUE INDEX "families_name_key" ON "families"("name");
 
 CREATE TABLE "family_versions" (
     "id" SERIAL NOT NULL,
     "family_id" INTEGER NOT NULL,
     "name" TEXT COLLATE "C" NOT NULL,
     "builds" TEXT COLLATE "C" NOT NULL DEFAULT '{}',
-    "appeared_at" TIMESTAMP(3) NOT NULL,
+    "first_seen_at" TIMESTAMP(3) NOT NULL,
     "ready_since" TIMESTAMP(3),
     "retired_at" TIMESTAMP(3),
     "kept_by_rules" TEXT COLLATE "C",
@@ -276,9 +308,19 @@ CREATE TABLE "family_versions" (
     "revokes_later" BOOLEAN NOT NULL DEFAULT false,
     "revoked_reason" TEXT COLLATE "C",
     "revoked_by" TEXT COLLATE "C",
-    "unrevoked_at" TIMESTAMP(3),
 
     CONSTRAINT "family_versions_pkey" PRIMARY KEY ("id")
+);
+CREATE UNIQUE INDEX "family_versions_family_id_name_key" ON "family_versions"("family_id", "name");
+
+CREATE TABLE "revoked_builds" (
+    "build_id" TEXT COLLATE "C" NOT NULL,
+    "machine_id" TEXT COLLATE "C",
+    "revoked_from" TIMESTAMP(3),
+    "revokes_later" BOOLEAN NOT NULL DEFAULT false,
+    "unrevoked_at" TIMESTAMP(3),
+
+    CONSTRAINT "revoked_builds_pkey" PRIMARY KEY ("build_id")
 );
 
 CREATE TABLE "family_channels" (
@@ -290,28 +332,32 @@ CREATE TABLE "family_channels" (
 
     CONSTRAINT "family_channels_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "family_channels_version_id_idx" ON "family_channels"("version_id");
+CREATE UNIQUE INDEX "family_channels_family_id_name_key" ON "family_channels"("family_id", "name");
 
 CREATE TABLE "channel_moves" (
     "id" SERIAL NOT NULL,
     "family_id" INTEGER NOT NULL,
     "channel" TEXT COLLATE "C" NOT NULL,
     "at" TIMESTAMP(3) NOT NULL,
-    "who" TEXT COLLATE "C",
+    "actor" TEXT COLLATE "C",
     "from_version" TEXT COLLATE "C",
     "from_builds" TEXT COLLATE "C",
     "to_version" TEXT COLLATE "C",
     "reason" TEXT COLLATE "C",
+    "database_id" TEXT COLLATE "C",
 
     CONSTRAINT "channel_moves_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "channel_moves_family_id_channel_idx" ON "channel_moves"("family_id", "channel");
 
-CREATE TABLE "leaving_originals" (
+CREATE TABLE "pending_original_removals" (
     "template_id" INTEGER NOT NULL,
     "name" TEXT COLLATE "C" NOT NULL,
     "generation" TEXT COLLATE "C" NOT NULL,
     "since" TIMESTAMP(3) NOT NULL,
 
-    CONSTRAINT "leaving_originals_pkey" PRIMARY KEY ("template_id")
+    CONSTRAINT "pending_original_removals_pkey" PRIMARY KEY ("template_id")
 );
 
 CREATE TABLE "version_clones" (
@@ -336,8 +382,16 @@ CREATE TABLE "problem_records" (
     "announce_at" TIMESTAMP(3),
     "acknowledged" BOOLEAN NOT NULL,
     "acknowledged_until" TIMESTAMP(3),
+    "cleared" BOOLEAN NOT NULL DEFAULT false,
 
     CONSTRAINT "problem_records_pkey" PRIMARY KEY ("key")
+);
+
+CREATE TABLE "stage_failures" (
+    "stage" TEXT COLLATE "C" NOT NULL,
+    "failures" INTEGER NOT NULL,
+
+    CONSTRAINT "stage_failures_pkey" PRIMARY KEY ("stage")
 );
 
 CREATE TABLE "pending_removals" (
@@ -383,6 +437,8 @@ CREATE TABLE "replication_runs" (
     "overlap_bytes" BIGINT NOT NULL DEFAULT 0,
     "bytes_per_second" DOUBLE PRECISION,
     "progress_at" TIMESTAMP(3),
+    "advanced_at" TIMESTAMP(3),
+    "requeued_at" TIMESTAMP(3),
     "error_code" TEXT COLLATE "C",
     "error_message" TEXT COLLATE "C",
     "cancel_requested_at" TIMESTAMP(3),
@@ -393,6 +449,21 @@ CREATE TABLE "replication_runs" (
 
     CONSTRAINT "replication_runs_pkey" PRIMARY KEY ("id")
 );
+CREATE UNIQUE INDEX "replication_runs_idempotency_key_key" ON "replication_runs"("idempotency_key");
+CREATE INDEX "replication_runs_cluster_id_status_idx" ON "replication_runs"("cluster_id", "status");
+CREATE INDEX "replication_runs_class_id_idx" ON "replication_runs"("class_id");
+CREATE INDEX "replication_runs_family_idx" ON "replication_runs"("family");
+
+-- Invalid JSON counts as an empty list, so that a damaged step can still be marked as failed.
+CREATE OR REPLACE FUNCTION has_json_items(document TEXT, list_key TEXT) RETURNS BOOLEAN LANGUAGE plpgsql IMMUTABLE AS $$
+BEGIN
+    -- PostgreSQL rejects escaped NULs and unpaired surrogates, which a quoted error message may contain.
+    -- The content of strings does not matter here, so Unicode escapes are replaced with a harmless one.
+    RETURN coalesce(json_array_length(replace(document, E'\\u', E'\\t')::json -> list_key), 0) > 0;
+EXCEPTION WHEN data_exception THEN
+    RETURN false;
+END
+$$;
 
 CREATE TABLE "replication_steps" (
     "id" SERIAL NOT NULL,
@@ -404,11 +475,11 @@ CREATE TABLE "replication_steps" (
     "source_vmid" INTEGER NOT NULL,
     "source_node" TEXT COLLATE "C",
     "source_generation" TEXT COLLATE "C",
-    "copy_vmid" INTEGER,
-    "copy_node" TEXT COLLATE "C",
+    "clone_source_vmid" INTEGER,
+    "clone_source_node" TEXT COLLATE "C",
     "target_node" TEXT COLLATE "C" NOT NULL,
     "target_storage" TEXT COLLATE "C",
-    "way" TEXT COLLATE "C" NOT NULL,
+    "method" TEXT COLLATE "C" NOT NULL,
     "name" TEXT COLLATE "C" NOT NULL,
     "vmid" INTEGER,
     "remote_cluster_id" TEXT COLLATE "C",
@@ -420,10 +491,15 @@ CREATE TABLE "replication_steps" (
     "class_id" INTEGER,
     "replaces_vmid" INTEGER,
     "parameters" TEXT COLLATE "C" NOT NULL DEFAULT '{}',
+    "has_left_volumes" BOOLEAN NOT NULL
+        GENERATED ALWAYS AS (has_json_items("parameters", 'leftVolumes')) STORED,
+    "has_skipped_volumes" BOOLEAN NOT NULL
+        GENERATED ALWAYS AS (has_json_items("parameters", 'skippedVolumes')) STORED,
     "basis" TEXT COLLATE "C",
-    "refused_at" TIMESTAMP(3),
+    "rejected_at" TIMESTAMP(3),
     "attempts" INTEGER NOT NULL DEFAULT 0,
     "not_before" TIMESTAMP(3),
+    "waiting_for" TEXT COLLATE "C",
     "bytes_total" BIGINT NOT NULL DEFAULT 0,
     "bytes_done" BIGINT NOT NULL DEFAULT 0,
     "bytes_per_second" DOUBLE PRECISION,
@@ -431,6 +507,7 @@ CREATE TABLE "replication_steps" (
     "error_code" TEXT COLLATE "C",
     "error_message" TEXT COLLATE "C",
     "error_detail" TEXT COLLATE "C",
+    "error_cause" TEXT COLLATE "C",
     "created_at" TIMESTAMP(3) NOT NULL DEFAULT CURRENT_TIMESTAMP,
     "started_at" TIMESTAMP(3),
     "finished_at" TIMESTAMP(3),
@@ -438,6 +515,13 @@ CREATE TABLE "replication_steps" (
 
     CONSTRAINT "replication_steps_pkey" PRIMARY KEY ("id")
 );
+CREATE UNIQUE INDEX "replication_steps_token_key" ON "replication_steps"("token");
+CREATE INDEX "replication_steps_run_id_idx" ON "replication_steps"("run_id");
+CREATE INDEX "replication_steps_cluster_id_phase_idx" ON "replication_steps"("cluster_id", "phase");
+CREATE INDEX "replication_steps_cluster_id_source_vmid_target_node_idx" ON "replication_steps"("cluster_id", "source_vmid", "target_node");
+CREATE INDEX "replication_steps_remote_cluster_id_idx" ON "replication_steps"("remote_cluster_id");
+CREATE INDEX "replication_steps_has_left_volumes_idx" ON "replication_steps"("has_left_volumes");
+CREATE INDEX "replication_steps_has_skipped_volumes_idx" ON "replication_steps"("has_skipped_volumes");
 
 CREATE TABLE "replication_policies" (
     "cluster_id" TEXT COLLATE "C" NOT NULL,
@@ -447,16 +531,23 @@ CREATE TABLE "replication_policies" (
     CONSTRAINT "replication_policies_pkey" PRIMARY KEY ("cluster_id")
 );
 
-CREATE TABLE "plan_verdicts" (
+CREATE TABLE "plan_blockers" (
+    "id" SERIAL NOT NULL,
     "cluster_id" TEXT COLLATE "C" NOT NULL,
-    "source_vmid" INTEGER NOT NULL,
-    "node" TEXT COLLATE "C" NOT NULL,
-    "status" "PlacementDecisionStatus" NOT NULL,
-    "reason_code" TEXT COLLATE "C" NOT NULL,
-    "reason" TEXT COLLATE "C" NOT NULL,
+    "template_id" INTEGER,
+    "subject" "BlockerSubject" NOT NULL,
+    "node" TEXT COLLATE "C",
+    "link_to" TEXT COLLATE "C",
+    "kind" "BlockerKind" NOT NULL,
+    "code" TEXT COLLATE "C" NOT NULL,
+    "message" TEXT COLLATE "C" NOT NULL,
+    "cause" TEXT COLLATE "C",
+    "basis" TEXT COLLATE "C",
 
-    CONSTRAINT "plan_verdicts_pkey" PRIMARY KEY ("cluster_id","source_vmid","node")
+    CONSTRAINT "plan_blockers_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "plan_blockers_cluster_id_idx" ON "plan_blockers"("cluster_id");
+CREATE INDEX "plan_blockers_template_id_idx" ON "plan_blockers"("template_id");
 
 CREATE TABLE "leases" (
     "name" TEXT COLLATE "C" NOT NULL,
@@ -486,58 +577,97 @@ CREATE TABLE "idempotent_results" (
 
     CONSTRAINT "idempotent_results_pkey" PRIMARY KEY ("key")
 );
+CREATE INDEX "idempotent_results_created_at_idx" ON "idempotent_results"("created_at");
 
+-- "class_id" has no foreign key, because legacy databases refer to classes that no longer exist.
 CREATE TABLE "templates" (
     "id" SERIAL NOT NULL,
     "name" TEXT COLLATE "C" NOT NULL,
-    "assigned_name" TEXT COLLATE "C",
     "proxmox_vmid" INTEGER NOT NULL,
     "cluster_ip" TEXT COLLATE "C",
-    "cluster_id" TEXT COLLATE "C",
     "node" TEXT COLLATE "C",
-    "kind" "GuestKind" NOT NULL DEFAULT 'QEMU',
-    "state" "TemplateState" NOT NULL DEFAULT 'PRESENT',
     "is_replica" BOOLEAN NOT NULL DEFAULT false,
     "source_vmid" INTEGER,
     "source_node" TEXT COLLATE "C",
-    "source_cluster_id" TEXT COLLATE "C",
+    "last_verified_at" TIMESTAMP(3),
     "is_class_template" BOOLEAN NOT NULL DEFAULT false,
     "class_id" INTEGER,
-    "original_template_id" INTEGER,
-    "created_by" TEXT COLLATE "C",
-    "generation" TEXT COLLATE "C",
-    "machine_id" TEXT COLLATE "C",
-    "source_generation" TEXT COLLATE "C",
-    "build_id" TEXT COLLATE "C",
-    "integrity" "Integrity" NOT NULL DEFAULT 'VERIFIED',
-    "integrity_detail" TEXT COLLATE "C",
-    "settings_baseline" TEXT COLLATE "C",
-    "origin_settings" TEXT COLLATE "C",
-    "visible_digest" TEXT COLLATE "C",
-    "password_changed_at" TIMESTAMP(3),
+    "cluster_id" TEXT COLLATE "C",
+    "kind" "GuestKind" NOT NULL DEFAULT 'QEMU',
+    "state" "TemplateState" NOT NULL DEFAULT 'PRESENT',
+    "created_at" TIMESTAMP(3) NOT NULL DEFAULT CURRENT_TIMESTAMP,
+    "updated_at" TIMESTAMP(3) NOT NULL,
+    "discovered_at" TIMESTAMP(3),
+    "missing_since" TIMESTAMP(3),
+    "assigned_name" TEXT COLLATE "C",
+    "proxmox_name" TEXT COLLATE "C" NOT NULL
+        GENERATED ALWAYS AS (coalesce("assigned_name", "name")) STORED,
+    "version_id" INTEGER,
     "config_digest" TEXT COLLATE "C",
-    "disk_bytes" BIGINT,
-    "storage_names" TEXT COLLATE "C",
-    "on_shared_storage" BOOLEAN,
-    "linked_clones" BOOLEAN,
     "cores" INTEGER,
     "memory_bytes" BIGINT,
     "os_type" TEXT COLLATE "C",
+    "boot_cd_drive" TEXT COLLATE "C",
+    "boot_iso" TEXT COLLATE "C",
     "tags" TEXT COLLATE "C" NOT NULL DEFAULT '',
     "pool" TEXT COLLATE "C",
-    "imported" BOOLEAN NOT NULL DEFAULT false,
-    "created_at" TIMESTAMP(3) NOT NULL DEFAULT CURRENT_TIMESTAMP,
-    "updated_at" TIMESTAMP(3) NOT NULL,
-    "last_verified_at" TIMESTAMP(3),
-    "missing_since" TIMESTAMP(3),
-    "reopened_at" TIMESTAMP(3),
-    "copied_at" TIMESTAMP(3),
-    "disk_created_at" TIMESTAMP(3),
+    "data_disks" INTEGER NOT NULL DEFAULT 1,
+    "disk_bytes" BIGINT,
+    "storage_names" TEXT COLLATE "C",
+    "clone_storage_names" TEXT COLLATE "C",
+    "on_shared_storage" BOOLEAN,
+    "linked_clones" BOOLEAN,
+    "generation" TEXT COLLATE "C",
+    "machine_id" TEXT COLLATE "C",
+    "identity" TEXT COLLATE "C",
+    "build_id" TEXT COLLATE "C",
+    "history" "TemplateHistory",
     "built_at" TIMESTAMP(3),
-    "version_id" INTEGER,
+    "disk_created_at" TIMESTAMP(3),
+    "reopened_at" TIMESTAMP(3),
+    "source_cluster_id" TEXT COLLATE "C",
+    "source_generation" TEXT COLLATE "C",
+    "source_profile" TEXT COLLATE "C",
+    "previous_profile" TEXT COLLATE "C",
+    "copied_at" TIMESTAMP(3),
+    "orphaned_at" TIMESTAMP(3),
+    "may_be_newer" BOOLEAN NOT NULL DEFAULT false,
+    "has_lost_marker" BOOLEAN NOT NULL DEFAULT false,
+    "integrity" "Integrity" NOT NULL DEFAULT 'VERIFIED',
+    "integrity_code" "IntegrityCode",
+    "integrity_detail" TEXT COLLATE "C",
+    "settings_baseline" TEXT COLLATE "C",
+    "edit_decision" "EditDecision",
+    "original_baseline" TEXT COLLATE "C",
+    "compared_settings" TEXT COLLATE "C",
+    "visible_digest" TEXT COLLATE "C",
+    "password_changed_at" TIMESTAMP(3),
+    "current_since" TIMESTAMP(3),
+    "replaced_at" TIMESTAMP(3),
+    "kept_until" TIMESTAMP(3),
+    "previous_lost_at" TIMESTAMP(3),
+    "imported" BOOLEAN NOT NULL DEFAULT false,
+    "original_template_id" INTEGER,
+    "created_by" TEXT COLLATE "C",
 
     CONSTRAINT "templates_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "templates_cluster_ip_node_proxmox_vmid_idx" ON "templates"("cluster_ip", "node", "proxmox_vmid");
+CREATE INDEX "templates_cluster_id_proxmox_vmid_idx" ON "templates"("cluster_id", "proxmox_vmid");
+CREATE INDEX "templates_proxmox_vmid_idx" ON "templates"("proxmox_vmid");
+CREATE INDEX "templates_name_idx" ON "templates"("name");
+CREATE INDEX "templates_cluster_id_source_vmid_node_idx" ON "templates"("cluster_id", "source_vmid", "node");
+CREATE INDEX "templates_source_vmid_idx" ON "templates"("source_vmid");
+CREATE INDEX "templates_class_id_idx" ON "templates"("class_id");
+CREATE INDEX "templates_version_id_idx" ON "templates"("version_id");
+CREATE INDEX "templates_node_idx" ON "templates"("node");
+CREATE INDEX "templates_build_id_version_id_idx" ON "templates"("build_id", "version_id");
+CREATE INDEX "templates_cluster_id_is_replica_idx" ON "templates"("cluster_id", "is_replica");
+CREATE INDEX "templates_counted_idx" ON "templates"("cluster_id", "node", "is_replica", "is_class_template", "state", "cluster_ip", "disk_bytes");
+CREATE UNIQUE INDEX "templates_cluster_id_cluster_ip_node_proxmox_vmid_key" ON "templates"("cluster_id", "cluster_ip", "node", "proxmox_vmid");
+CREATE INDEX "templates_proxmox_name_idx" ON "templates"("proxmox_name");
+-- The unique constraint of the legacy application, for rows without a cluster. Prisma cannot express a partial index.
+CREATE UNIQUE INDEX "uix_cluster_node_vmid" ON "templates"("cluster_ip", "node", "proxmox_vmid") WHERE "cluster_id" IS NULL;
 
 CREATE TABLE "template_changes" (
     "id" SERIAL NOT NULL,
@@ -554,8 +684,10 @@ CREATE TABLE "template_changes" (
 
     CONSTRAINT "template_changes_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "template_changes_template_id_idx" ON "template_changes"("template_id");
+CREATE INDEX "template_changes_at_idx" ON "template_changes"("at");
 
-CREATE TABLE "given_tags" (
+CREATE TABLE "applied_tags" (
     "cluster_id" TEXT COLLATE "C" NOT NULL,
     "vmid" INTEGER NOT NULL,
     "generation" TEXT COLLATE "C" NOT NULL,
@@ -565,10 +697,12 @@ CREATE TABLE "given_tags" (
     "error_code" TEXT COLLATE "C",
     "error_message" TEXT COLLATE "C",
     "retry_at" TIMESTAMP(3),
+    "in_use_since" TIMESTAMP(3),
     "family" TEXT COLLATE "C",
 
-    CONSTRAINT "given_tags_pkey" PRIMARY KEY ("cluster_id","vmid")
+    CONSTRAINT "applied_tags_pkey" PRIMARY KEY ("cluster_id","vmid")
 );
+CREATE INDEX "applied_tags_family_idx" ON "applied_tags"("family");
 
 CREATE TABLE "webhooks" (
     "id" SERIAL NOT NULL,
@@ -602,6 +736,8 @@ CREATE TABLE "webhook_deliveries" (
 
     CONSTRAINT "webhook_deliveries_pkey" PRIMARY KEY ("id")
 );
+CREATE INDEX "webhook_deliveries_delivered_at_failed_at_not_before_idx" ON "webhook_deliveries"("delivered_at", "failed_at", "not_before");
+CREATE UNIQUE INDEX "webhook_deliveries_webhook_id_change_id_event_id_key" ON "webhook_deliveries"("webhook_id", "change_id", "event_id");
 
 CREATE TABLE "hub_events" (
     "id" SERIAL NOT NULL,
@@ -619,79 +755,31 @@ CREATE TABLE "hub_events" (
 
     CONSTRAINT "hub_events_pkey" PRIMARY KEY ("id")
 );
-CREATE INDEX "audit_events_at_idx" ON "audit_events"("at");
-CREATE UNIQUE INDEX "image_builds_token_key" ON "image_builds"("token");
-CREATE INDEX "image_builds_family_idx" ON "image_builds"("family");
-CREATE INDEX "image_builds_run_id_idx" ON "image_builds"("run_id");
-CREATE UNIQUE INDEX "classes_join_token_key" ON "classes"("join_token");
-CREATE INDEX "classes_name_idx" ON "classes"("name");
-CREATE INDEX "class_machines_class_id_idx" ON "class_machines"("class_id");
-CREATE INDEX "class_machines_cluster_id_vmid_idx" ON "class_machines"("cluster_id", "vmid");
-CREATE INDEX "loose_guests_class_id_idx" ON "loose_guests"("class_id");
-CREATE UNIQUE INDEX "loose_guests_cluster_id_vmid_key" ON "loose_guests"("cluster_id", "vmid");
-CREATE INDEX "clusters_host_idx" ON "clusters"("host");
-CREATE INDEX "clusters_identity_idx" ON "clusters"("identity");
-CREATE UNIQUE INDEX "nodes_cluster_id_name_key" ON "nodes"("cluster_id", "name");
-CREATE UNIQUE INDEX "storages_cluster_id_node_name_key" ON "storages"("cluster_id", "node", "name");
-CREATE UNIQUE INDEX "families_name_key" ON "families"("name");
-CREATE UNIQUE INDEX "family_versions_family_id_name_key" ON "family_versions"("family_id", "name");
-CREATE INDEX "family_channels_version_id_idx" ON "family_channels"("version_id");
-CREATE UNIQUE INDEX "family_channels_family_id_name_key" ON "family_channels"("family_id", "name");
-CREATE INDEX "channel_moves_family_id_channel_idx" ON "channel_moves"("family_id", "channel");
-CREATE UNIQUE INDEX "replication_runs_idempotency_key_key" ON "replication_runs"("idempotency_key");
-CREATE INDEX "replication_runs_cluster_id_status_idx" ON "replication_runs"("cluster_id", "status");
-CREATE INDEX "replication_runs_class_id_idx" ON "replication_runs"("class_id");
-CREATE INDEX "replication_runs_family_idx" ON "replication_runs"("family");
-CREATE UNIQUE INDEX "replication_steps_token_key" ON "replication_steps"("token");
-CREATE INDEX "replication_steps_run_id_idx" ON "replication_steps"("run_id");
-CREATE INDEX "replication_steps_cluster_id_phase_idx" ON "replication_steps"("cluster_id", "phase");
-CREATE INDEX "replication_steps_cluster_id_source_vmid_target_node_idx" ON "replication_steps"("cluster_id", "source_vmid", "target_node");
-CREATE INDEX "replication_steps_remote_cluster_id_idx" ON "replication_steps"("remote_cluster_id");
-CREATE INDEX "idempotent_results_created_at_idx" ON "idempotent_results"("created_at");
-CREATE INDEX "templates_cluster_ip_node_proxmox_vmid_idx" ON "templates"("cluster_ip", "node", "proxmox_vmid");
-CREATE INDEX "templates_cluster_id_proxmox_vmid_idx" ON "templates"("cluster_id", "proxmox_vmid");
-CREATE INDEX "templates_proxmox_vmid_idx" ON "templates"("proxmox_vmid");
-CREATE INDEX "templates_name_idx" ON "templates"("name");
-CREATE INDEX "templates_cluster_id_source_vmid_node_idx" ON "templates"("cluster_id", "source_vmid", "node");
-CREATE INDEX "templates_source_vmid_idx" ON "templates"("source_vmid");
-CREATE INDEX "templates_class_id_idx" ON "templates"("class_id");
-CREATE INDEX "templates_version_id_idx" ON "templates"("version_id");
-CREATE INDEX "templates_node_idx" ON "templates"("node");
-CREATE INDEX "templates_build_id_version_id_idx" ON "templates"("build_id", "version_id");
-CREATE INDEX "templates_cluster_id_is_replica_idx" ON "templates"("cluster_id", "is_replica");
-CREATE INDEX "templates_counted_idx" ON "templates"("cluster_id", "node", "is_replica", "is_class_template", "state", "cluster_ip", "disk_bytes");
-CREATE UNIQUE INDEX "templates_cluster_id_cluster_ip_node_proxmox_vmid_key" ON "templates"("cluster_id", "cluster_ip", "node", "proxmox_vmid");
-CREATE INDEX "template_changes_template_id_idx" ON "template_changes"("template_id");
-CREATE INDEX "template_changes_at_idx" ON "template_changes"("at");
-CREATE INDEX "given_tags_family_idx" ON "given_tags"("family");
-CREATE INDEX "webhook_deliveries_delivered_at_failed_at_not_before_idx" ON "webhook_deliveries"("delivered_at", "failed_at", "not_before");
-CREATE UNIQUE INDEX "webhook_deliveries_webhook_id_change_id_event_id_key" ON "webhook_deliveries"("webhook_id", "change_id", "event_id");
 CREATE INDEX "hub_events_at_idx" ON "hub_events"("at");
+
 ALTER TABLE "image_builds" ADD CONSTRAINT "image_builds_run_id_fkey" FOREIGN KEY ("run_id") REFERENCES "replication_runs"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 ALTER TABLE "classes" ADD CONSTRAINT "classes_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 ALTER TABLE "class_machines" ADD CONSTRAINT "class_machines_class_id_fkey" FOREIGN KEY ("class_id") REFERENCES "classes"("id") ON DELETE CASCADE ON UPDATE CASCADE;
-ALTER TABLE "loose_guests" ADD CONSTRAINT "loose_guests_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
-ALTER TABLE "loose_guests" ADD CONSTRAINT "loose_guests_class_id_fkey" FOREIGN KEY ("class_id") REFERENCES "classes"("id") ON DELETE SET NULL ON UPDATE CASCADE;
+ALTER TABLE "leftover_guests" ADD CONSTRAINT "leftover_guests_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
+ALTER TABLE "leftover_guests" ADD CONSTRAINT "leftover_guests_class_id_fkey" FOREIGN KEY ("class_id") REFERENCES "classes"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 ALTER TABLE "nodes" ADD CONSTRAINT "nodes_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "storages" ADD CONSTRAINT "storages_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "family_versions" ADD CONSTRAINT "family_versions_family_id_fkey" FOREIGN KEY ("family_id") REFERENCES "families"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "family_channels" ADD CONSTRAINT "family_channels_family_id_fkey" FOREIGN KEY ("family_id") REFERENCES "families"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "family_channels" ADD CONSTRAINT "family_channels_version_id_fkey" FOREIGN KEY ("version_id") REFERENCES "family_versions"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 ALTER TABLE "channel_moves" ADD CONSTRAINT "channel_moves_family_id_fkey" FOREIGN KEY ("family_id") REFERENCES "families"("id") ON DELETE CASCADE ON UPDATE CASCADE;
-ALTER TABLE "leaving_originals" ADD CONSTRAINT "leaving_originals_template_id_fkey" FOREIGN KEY ("template_id") REFERENCES "templates"("id") ON DELETE CASCADE ON UPDATE CASCADE;
+ALTER TABLE "pending_original_removals" ADD CONSTRAINT "pending_original_removals_template_id_fkey" FOREIGN KEY ("template_id") REFERENCES "templates"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "version_clones" ADD CONSTRAINT "version_clones_version_id_fkey" FOREIGN KEY ("version_id") REFERENCES "family_versions"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "replication_runs" ADD CONSTRAINT "replication_runs_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "replication_runs" ADD CONSTRAINT "replication_runs_class_id_fkey" FOREIGN KEY ("class_id") REFERENCES "classes"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 ALTER TABLE "replication_steps" ADD CONSTRAINT "replication_steps_run_id_fkey" FOREIGN KEY ("run_id") REFERENCES "replication_runs"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "replication_steps" ADD CONSTRAINT "replication_steps_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "replication_policies" ADD CONSTRAINT "replication_policies_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
-ALTER TABLE "plan_verdicts" ADD CONSTRAINT "plan_verdicts_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
+ALTER TABLE "plan_blockers" ADD CONSTRAINT "plan_blockers_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
+ALTER TABLE "plan_blockers" ADD CONSTRAINT "plan_blockers_template_id_fkey" FOREIGN KEY ("template_id") REFERENCES "templates"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "templates" ADD CONSTRAINT "templates_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 ALTER TABLE "templates" ADD CONSTRAINT "templates_source_cluster_id_fkey" FOREIGN KEY ("source_cluster_id") REFERENCES "clusters"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 ALTER TABLE "templates" ADD CONSTRAINT "templates_version_id_fkey" FOREIGN KEY ("version_id") REFERENCES "family_versions"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 ALTER TABLE "template_changes" ADD CONSTRAINT "template_changes_template_id_fkey" FOREIGN KEY ("template_id") REFERENCES "templates"("id") ON DELETE SET NULL ON UPDATE CASCADE;
-ALTER TABLE "given_tags" ADD CONSTRAINT "given_tags_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
+ALTER TABLE "applied_tags" ADD CONSTRAINT "applied_tags_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "webhook_deliveries" ADD CONSTRAINT "webhook_deliveries_webhook_id_fkey" FOREIGN KEY ("webhook_id") REFERENCES "webhooks"("id") ON DELETE CASCADE ON UPDATE CASCADE;
-
--- The unique constraint of the legacy application, for rows without a cluster. Prisma cannot express a partial index.
-CREATE UNIQUE INDEX "uix_cluster_node_vmid" ON "templates"("cluster_ip", "node", "proxmox_vmid") WHERE "cluster_id" IS NULL;

@@ -1,5 +1,5 @@
--- The schema of version 0.3.0. A database that 0.3.0 created counts as having this migration (src/store/migrations.ts).
--- "templates"."class_id" has no foreign key, because legacy databases refer to classes that no longer exist.
+-- The schema of version 0.10.0. A database of that version counts as having this migration (src/store/migrations.ts).
+-- The store adds the change feed and its other triggers at startup.
 
 CREATE TABLE "api_tokens" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
@@ -22,11 +22,11 @@ CREATE TABLE "revoked_sessions" (
 CREATE TABLE "audit_events" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
     "at" DATETIME NOT NULL,
-    "who" TEXT NOT NULL,
+    "actor" TEXT NOT NULL,
     "token_id" INTEGER,
     "role" TEXT,
-    "origin" TEXT,
-    "what" TEXT NOT NULL,
+    "client_address" TEXT,
+    "action" TEXT NOT NULL,
     "input" TEXT,
     "target" TEXT,
     "dry_run" BOOLEAN NOT NULL DEFAULT false,
@@ -35,6 +35,7 @@ CREATE TABLE "audit_events" (
     "run_id" INTEGER,
     "count" INTEGER NOT NULL DEFAULT 1
 );
+CREATE INDEX "audit_events_at_idx" ON "audit_events"("at");
 
 CREATE TABLE "image_builds" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
@@ -63,9 +64,13 @@ CREATE TABLE "image_builds" (
     "finished_at" DATETIME,
     CONSTRAINT "image_builds_run_id_fkey" FOREIGN KEY ("run_id") REFERENCES "replication_runs" ("id") ON DELETE SET NULL ON UPDATE CASCADE
 );
+CREATE UNIQUE INDEX "image_builds_token_key" ON "image_builds"("token");
+CREATE INDEX "image_builds_family_idx" ON "image_builds"("family");
+CREATE INDEX "image_builds_run_id_idx" ON "image_builds"("run_id");
 
 CREATE TABLE "classes" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
+    "marker_key" TEXT,
     "name" TEXT NOT NULL,
     "teacher" TEXT,
     "description" TEXT,
@@ -78,6 +83,7 @@ CREATE TABLE "classes" (
     "source_vmid" INTEGER,
     "source_name" TEXT,
     "source_build_id" TEXT,
+    "source_profile" TEXT,
     "source_template_id" INTEGER,
     "pool" TEXT,
     "nodes" TEXT NOT NULL DEFAULT '',
@@ -93,6 +99,8 @@ CREATE TABLE "classes" (
     "updated_at" DATETIME NOT NULL,
     CONSTRAINT "classes_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE SET NULL ON UPDATE CASCADE
 );
+CREATE UNIQUE INDEX "classes_join_token_key" ON "classes"("join_token");
+CREATE INDEX "classes_name_idx" ON "classes"("name");
 
 CREATE TABLE "class_machines" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
@@ -108,7 +116,7 @@ CREATE TABLE "class_machines" (
     "proxmox_user" TEXT,
     "base_vmid" INTEGER,
     "generation" INTEGER NOT NULL DEFAULT 0,
-    "made_here" BOOLEAN NOT NULL DEFAULT false,
+    "managed" BOOLEAN NOT NULL DEFAULT false,
     "mac_address" TEXT,
     "reserved_vmid" INTEGER,
     "saved_identity" TEXT,
@@ -118,8 +126,10 @@ CREATE TABLE "class_machines" (
     "updated_at" DATETIME NOT NULL,
     CONSTRAINT "class_machines_class_id_fkey" FOREIGN KEY ("class_id") REFERENCES "classes" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
+CREATE INDEX "class_machines_class_id_idx" ON "class_machines"("class_id");
+CREATE INDEX "class_machines_cluster_id_vmid_idx" ON "class_machines"("cluster_id", "vmid");
 
-CREATE TABLE "loose_guests" (
+CREATE TABLE "leftover_guests" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
     "cluster_id" TEXT NOT NULL,
     "vmid" INTEGER NOT NULL,
@@ -135,10 +145,12 @@ CREATE TABLE "loose_guests" (
     "reason_code" TEXT,
     "reason" TEXT,
     "since" DATETIME NOT NULL,
-    "looked_at" DATETIME NOT NULL,
-    CONSTRAINT "loose_guests_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE,
-    CONSTRAINT "loose_guests_class_id_fkey" FOREIGN KEY ("class_id") REFERENCES "classes" ("id") ON DELETE SET NULL ON UPDATE CASCADE
+    "last_checked_at" DATETIME NOT NULL,
+    CONSTRAINT "leftover_guests_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE,
+    CONSTRAINT "leftover_guests_class_id_fkey" FOREIGN KEY ("class_id") REFERENCES "classes" ("id") ON DELETE SET NULL ON UPDATE CASCADE
 );
+CREATE INDEX "leftover_guests_class_id_idx" ON "leftover_guests"("class_id");
+CREATE UNIQUE INDEX "leftover_guests_cluster_id_vmid_key" ON "leftover_guests"("cluster_id", "vmid");
 
 CREATE TABLE "clusters" (
     "id" TEXT NOT NULL PRIMARY KEY,
@@ -146,20 +158,30 @@ CREATE TABLE "clusters" (
     "host" TEXT NOT NULL,
     "port" INTEGER NOT NULL DEFAULT 8006,
     "configured" BOOLEAN NOT NULL DEFAULT true,
+    "removed" BOOLEAN NOT NULL DEFAULT false,
     "pve_name" TEXT,
     "version" TEXT,
     "quorate" BOOLEAN,
     "certificate_expires_at" DATETIME,
+    "pin_expires_at" DATETIME,
+    "token_expires_at" DATETIME,
+    "reference_host" TEXT,
     "identity" TEXT,
     "trust" TEXT,
     "first_use" TEXT,
-    "plan_findings" TEXT NOT NULL DEFAULT '[]',
+    "file_policy" TEXT,
+    "scan_findings" TEXT NOT NULL DEFAULT '[]',
+    "namesakes" TEXT NOT NULL DEFAULT '[]',
+    "used_aliases" TEXT NOT NULL DEFAULT '[]',
+    "due_work" TEXT NOT NULL DEFAULT '[]',
     "last_vmids" TEXT NOT NULL DEFAULT '{}',
     "paused" BOOLEAN NOT NULL DEFAULT false,
     "paused_at" DATETIME,
     "paused_by" TEXT,
     "status" TEXT NOT NULL DEFAULT 'NEVER_SCANNED',
     "status_since" DATETIME,
+    "scan_interval_seconds" INTEGER,
+    "first_scan_at" DATETIME,
     "last_scan_started_at" DATETIME,
     "last_scan_at" DATETIME,
     "last_error_at" DATETIME,
@@ -169,6 +191,8 @@ CREATE TABLE "clusters" (
     "created_at" DATETIME NOT NULL DEFAULT CURRENT_TIMESTAMP,
     "updated_at" DATETIME NOT NULL
 );
+CREATE INDEX "clusters_host_idx" ON "clusters"("host");
+CREATE INDEX "clusters_identity_idx" ON "clusters"("identity");
 
 CREATE TABLE "nodes" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
@@ -179,10 +203,12 @@ CREATE TABLE "nodes" (
     "cpus" INTEGER,
     "memory_total" BIGINT,
     "guests" INTEGER,
+    "unread_since" DATETIME,
     "last_error_code" TEXT,
     "last_error_message" TEXT,
     CONSTRAINT "nodes_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
+CREATE UNIQUE INDEX "nodes_cluster_id_name_key" ON "nodes"("cluster_id", "name");
 
 CREATE TABLE "storages" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
@@ -196,14 +222,15 @@ CREATE TABLE "storages" (
     "enabled" BOOLEAN NOT NULL,
     CONSTRAINT "storages_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
+CREATE UNIQUE INDEX "storages_cluster_id_node_name_key" ON "storages"("cluster_id", "node", "name");
 
 CREATE TABLE "link_states" (
     "from_id" TEXT NOT NULL,
     "to_id" TEXT NOT NULL,
     "file_rules" TEXT,
-    "rules" TEXT,
-    "stored_at" DATETIME,
-    "last_turn_at" DATETIME,
+    "edited_rules" TEXT,
+    "paused_at" DATETIME,
+    "last_scheduled_at" DATETIME,
 
     PRIMARY KEY ("from_id", "to_id")
 );
@@ -214,18 +241,19 @@ CREATE TABLE "families" (
     "spec" TEXT NOT NULL,
     "from_file" BOOLEAN NOT NULL DEFAULT false,
     "dormant" BOOLEAN NOT NULL DEFAULT false,
-    "place" INTEGER NOT NULL DEFAULT 0,
-    "remarks" TEXT NOT NULL DEFAULT '[]',
+    "priority" INTEGER NOT NULL DEFAULT 0,
+    "warnings" TEXT NOT NULL DEFAULT '[]',
     "created_at" DATETIME NOT NULL DEFAULT CURRENT_TIMESTAMP,
     "updated_at" DATETIME NOT NULL
 );
+CREATE UNIQUE INDEX "families_name_key" ON "families"("name");
 
 CREATE TABLE "family_versions" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
     "family_id" INTEGER NOT NULL,
     "name" TEXT NOT NULL,
     "builds" TEXT NOT NULL DEFAULT '{}',
-    "appeared_at" DATETIME NOT NULL,
+    "first_seen_at" DATETIME NOT NULL,
     "ready_since" DATETIME,
     "retired_at" DATETIME,
     "kept_by_rules" TEXT,
@@ -234,8 +262,16 @@ CREATE TABLE "family_versions" (
     "revokes_later" BOOLEAN NOT NULL DEFAULT false,
     "revoked_reason" TEXT,
     "revoked_by" TEXT,
-    "unrevoked_at" DATETIME,
     CONSTRAINT "family_versions_family_id_fkey" FOREIGN KEY ("family_id") REFERENCES "families" ("id") ON DELETE CASCADE ON UPDATE CASCADE
+);
+CREATE UNIQUE INDEX "family_versions_family_id_name_key" ON "family_versions"("family_id", "name");
+
+CREATE TABLE "revoked_builds" (
+    "build_id" TEXT NOT NULL PRIMARY KEY,
+    "machine_id" TEXT,
+    "revoked_from" DATETIME,
+    "revokes_later" BOOLEAN NOT NULL DEFAULT false,
+    "unrevoked_at" DATETIME
 );
 
 CREATE TABLE "family_channels" (
@@ -247,26 +283,30 @@ CREATE TABLE "family_channels" (
     CONSTRAINT "family_channels_family_id_fkey" FOREIGN KEY ("family_id") REFERENCES "families" ("id") ON DELETE CASCADE ON UPDATE CASCADE,
     CONSTRAINT "family_channels_version_id_fkey" FOREIGN KEY ("version_id") REFERENCES "family_versions" ("id") ON DELETE SET NULL ON UPDATE CASCADE
 );
+CREATE INDEX "family_channels_version_id_idx" ON "family_channels"("version_id");
+CREATE UNIQUE INDEX "family_channels_family_id_name_key" ON "family_channels"("family_id", "name");
 
 CREATE TABLE "channel_moves" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
     "family_id" INTEGER NOT NULL,
     "channel" TEXT NOT NULL,
     "at" DATETIME NOT NULL,
-    "who" TEXT,
+    "actor" TEXT,
     "from_version" TEXT,
     "from_builds" TEXT,
     "to_version" TEXT,
     "reason" TEXT,
+    "database_id" TEXT,
     CONSTRAINT "channel_moves_family_id_fkey" FOREIGN KEY ("family_id") REFERENCES "families" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
+CREATE INDEX "channel_moves_family_id_channel_idx" ON "channel_moves"("family_id", "channel");
 
-CREATE TABLE "leaving_originals" (
+CREATE TABLE "pending_original_removals" (
     "template_id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
     "name" TEXT NOT NULL,
     "generation" TEXT NOT NULL,
     "since" DATETIME NOT NULL,
-    CONSTRAINT "leaving_originals_template_id_fkey" FOREIGN KEY ("template_id") REFERENCES "templates" ("id") ON DELETE CASCADE ON UPDATE CASCADE
+    CONSTRAINT "pending_original_removals_template_id_fkey" FOREIGN KEY ("template_id") REFERENCES "templates" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
 
 CREATE TABLE "version_clones" (
@@ -291,7 +331,13 @@ CREATE TABLE "problem_records" (
     "announced" BOOLEAN NOT NULL,
     "announce_at" DATETIME,
     "acknowledged" BOOLEAN NOT NULL,
-    "acknowledged_until" DATETIME
+    "acknowledged_until" DATETIME,
+    "cleared" BOOLEAN NOT NULL DEFAULT false
+);
+
+CREATE TABLE "stage_failures" (
+    "stage" TEXT NOT NULL PRIMARY KEY,
+    "failures" INTEGER NOT NULL
 );
 
 CREATE TABLE "pending_removals" (
@@ -335,6 +381,8 @@ CREATE TABLE "replication_runs" (
     "overlap_bytes" BIGINT NOT NULL DEFAULT 0,
     "bytes_per_second" REAL,
     "progress_at" DATETIME,
+    "advanced_at" DATETIME,
+    "requeued_at" DATETIME,
     "error_code" TEXT,
     "error_message" TEXT,
     "cancel_requested_at" DATETIME,
@@ -345,7 +393,12 @@ CREATE TABLE "replication_runs" (
     CONSTRAINT "replication_runs_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE,
     CONSTRAINT "replication_runs_class_id_fkey" FOREIGN KEY ("class_id") REFERENCES "classes" ("id") ON DELETE SET NULL ON UPDATE CASCADE
 );
+CREATE UNIQUE INDEX "replication_runs_idempotency_key_key" ON "replication_runs"("idempotency_key");
+CREATE INDEX "replication_runs_cluster_id_status_idx" ON "replication_runs"("cluster_id", "status");
+CREATE INDEX "replication_runs_class_id_idx" ON "replication_runs"("class_id");
+CREATE INDEX "replication_runs_family_idx" ON "replication_runs"("family");
 
+-- Invalid JSON counts as an empty list, so that a damaged step can still be marked as failed.
 CREATE TABLE "replication_steps" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
     "run_id" INTEGER NOT NULL,
@@ -356,11 +409,11 @@ CREATE TABLE "replication_steps" (
     "source_vmid" INTEGER NOT NULL,
     "source_node" TEXT,
     "source_generation" TEXT,
-    "copy_vmid" INTEGER,
-    "copy_node" TEXT,
+    "clone_source_vmid" INTEGER,
+    "clone_source_node" TEXT,
     "target_node" TEXT NOT NULL,
     "target_storage" TEXT,
-    "way" TEXT NOT NULL,
+    "method" TEXT NOT NULL,
     "name" TEXT NOT NULL,
     "vmid" INTEGER,
     "remote_cluster_id" TEXT,
@@ -372,10 +425,17 @@ CREATE TABLE "replication_steps" (
     "class_id" INTEGER,
     "replaces_vmid" INTEGER,
     "parameters" TEXT NOT NULL DEFAULT '{}',
+    "has_left_volumes" BOOLEAN NOT NULL
+        GENERATED ALWAYS AS (CASE WHEN json_valid("parameters")
+            THEN coalesce(json_array_length("parameters", '$.leftVolumes'), 0) > 0 ELSE false END) VIRTUAL,
+    "has_skipped_volumes" BOOLEAN NOT NULL
+        GENERATED ALWAYS AS (CASE WHEN json_valid("parameters")
+            THEN coalesce(json_array_length("parameters", '$.skippedVolumes'), 0) > 0 ELSE false END) VIRTUAL,
     "basis" TEXT,
-    "refused_at" DATETIME,
+    "rejected_at" DATETIME,
     "attempts" INTEGER NOT NULL DEFAULT 0,
     "not_before" DATETIME,
+    "waiting_for" TEXT,
     "bytes_total" BIGINT NOT NULL DEFAULT 0,
     "bytes_done" BIGINT NOT NULL DEFAULT 0,
     "bytes_per_second" REAL,
@@ -383,6 +443,7 @@ CREATE TABLE "replication_steps" (
     "error_code" TEXT,
     "error_message" TEXT,
     "error_detail" TEXT,
+    "error_cause" TEXT,
     "created_at" DATETIME NOT NULL DEFAULT CURRENT_TIMESTAMP,
     "started_at" DATETIME,
     "finished_at" DATETIME,
@@ -390,6 +451,13 @@ CREATE TABLE "replication_steps" (
     CONSTRAINT "replication_steps_run_id_fkey" FOREIGN KEY ("run_id") REFERENCES "replication_runs" ("id") ON DELETE CASCADE ON UPDATE CASCADE,
     CONSTRAINT "replication_steps_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
+CREATE UNIQUE INDEX "replication_steps_token_key" ON "replication_steps"("token");
+CREATE INDEX "replication_steps_run_id_idx" ON "replication_steps"("run_id");
+CREATE INDEX "replication_steps_cluster_id_phase_idx" ON "replication_steps"("cluster_id", "phase");
+CREATE INDEX "replication_steps_cluster_id_source_vmid_target_node_idx" ON "replication_steps"("cluster_id", "source_vmid", "target_node");
+CREATE INDEX "replication_steps_remote_cluster_id_idx" ON "replication_steps"("remote_cluster_id");
+CREATE INDEX "replication_steps_has_left_volumes_idx" ON "replication_steps"("has_left_volumes");
+CREATE INDEX "replication_steps_has_skipped_volumes_idx" ON "replication_steps"("has_skipped_volumes");
 
 CREATE TABLE "replication_policies" (
     "cluster_id" TEXT NOT NULL PRIMARY KEY,
@@ -398,17 +466,23 @@ CREATE TABLE "replication_policies" (
     CONSTRAINT "replication_policies_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
 
-CREATE TABLE "plan_verdicts" (
+CREATE TABLE "plan_blockers" (
+    "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
     "cluster_id" TEXT NOT NULL,
-    "source_vmid" INTEGER NOT NULL,
-    "node" TEXT NOT NULL,
-    "status" TEXT NOT NULL,
-    "reason_code" TEXT NOT NULL,
-    "reason" TEXT NOT NULL,
-
-    PRIMARY KEY ("cluster_id", "source_vmid", "node"),
-    CONSTRAINT "plan_verdicts_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE
+    "template_id" INTEGER,
+    "subject" TEXT NOT NULL,
+    "node" TEXT,
+    "link_to" TEXT,
+    "kind" TEXT NOT NULL,
+    "code" TEXT NOT NULL,
+    "message" TEXT NOT NULL,
+    "cause" TEXT,
+    "basis" TEXT,
+    CONSTRAINT "plan_blockers_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE,
+    CONSTRAINT "plan_blockers_template_id_fkey" FOREIGN KEY ("template_id") REFERENCES "templates" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
+CREATE INDEX "plan_blockers_cluster_id_idx" ON "plan_blockers"("cluster_id");
+CREATE INDEX "plan_blockers_template_id_idx" ON "plan_blockers"("template_id");
 
 CREATE TABLE "leases" (
     "name" TEXT NOT NULL PRIMARY KEY,
@@ -432,59 +506,98 @@ CREATE TABLE "idempotent_results" (
     "result" TEXT NOT NULL,
     "created_at" DATETIME NOT NULL DEFAULT CURRENT_TIMESTAMP
 );
+CREATE INDEX "idempotent_results_created_at_idx" ON "idempotent_results"("created_at");
 
+-- "class_id" has no foreign key, because legacy databases refer to classes that no longer exist.
 CREATE TABLE "templates" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
     "name" TEXT NOT NULL,
-    "assigned_name" TEXT,
     "proxmox_vmid" INTEGER NOT NULL,
     "cluster_ip" TEXT,
-    "cluster_id" TEXT,
     "node" TEXT,
-    "kind" TEXT NOT NULL DEFAULT 'QEMU',
-    "state" TEXT NOT NULL DEFAULT 'PRESENT',
     "is_replica" BOOLEAN NOT NULL DEFAULT false,
     "source_vmid" INTEGER,
     "source_node" TEXT,
-    "source_cluster_id" TEXT,
+    "last_verified_at" DATETIME,
     "is_class_template" BOOLEAN NOT NULL DEFAULT false,
     "class_id" INTEGER,
-    "original_template_id" INTEGER,
-    "created_by" TEXT,
-    "generation" TEXT,
-    "machine_id" TEXT,
-    "source_generation" TEXT,
-    "build_id" TEXT,
-    "integrity" TEXT NOT NULL DEFAULT 'VERIFIED',
-    "integrity_detail" TEXT,
-    "settings_baseline" TEXT,
-    "origin_settings" TEXT,
-    "visible_digest" TEXT,
-    "password_changed_at" DATETIME,
+    "cluster_id" TEXT,
+    "kind" TEXT NOT NULL DEFAULT 'QEMU',
+    "state" TEXT NOT NULL DEFAULT 'PRESENT',
+    "created_at" DATETIME NOT NULL DEFAULT CURRENT_TIMESTAMP,
+    "updated_at" DATETIME NOT NULL,
+    "discovered_at" DATETIME,
+    "missing_since" DATETIME,
+    "assigned_name" TEXT,
+    "proxmox_name" TEXT NOT NULL
+        GENERATED ALWAYS AS (coalesce("assigned_name", "name")) VIRTUAL,
+    "version_id" INTEGER,
     "config_digest" TEXT,
-    "disk_bytes" BIGINT,
-    "storage_names" TEXT,
-    "on_shared_storage" BOOLEAN,
-    "linked_clones" BOOLEAN,
     "cores" INTEGER,
     "memory_bytes" BIGINT,
     "os_type" TEXT,
+    "boot_cd_drive" TEXT,
+    "boot_iso" TEXT,
     "tags" TEXT NOT NULL DEFAULT '',
     "pool" TEXT,
-    "imported" BOOLEAN NOT NULL DEFAULT false,
-    "created_at" DATETIME NOT NULL DEFAULT CURRENT_TIMESTAMP,
-    "updated_at" DATETIME NOT NULL,
-    "last_verified_at" DATETIME,
-    "missing_since" DATETIME,
-    "reopened_at" DATETIME,
-    "copied_at" DATETIME,
-    "disk_created_at" DATETIME,
+    "data_disks" INTEGER NOT NULL DEFAULT 1,
+    "disk_bytes" BIGINT,
+    "storage_names" TEXT,
+    "clone_storage_names" TEXT,
+    "on_shared_storage" BOOLEAN,
+    "linked_clones" BOOLEAN,
+    "generation" TEXT,
+    "machine_id" TEXT,
+    "identity" TEXT,
+    "build_id" TEXT,
+    "history" TEXT,
     "built_at" DATETIME,
-    "version_id" INTEGER,
+    "disk_created_at" DATETIME,
+    "reopened_at" DATETIME,
+    "source_cluster_id" TEXT,
+    "source_generation" TEXT,
+    "source_profile" TEXT,
+    "previous_profile" TEXT,
+    "copied_at" DATETIME,
+    "orphaned_at" DATETIME,
+    "may_be_newer" BOOLEAN NOT NULL DEFAULT false,
+    "has_lost_marker" BOOLEAN NOT NULL DEFAULT false,
+    "integrity" TEXT NOT NULL DEFAULT 'VERIFIED',
+    "integrity_code" TEXT,
+    "integrity_detail" TEXT,
+    "settings_baseline" TEXT,
+    "edit_decision" TEXT,
+    "original_baseline" TEXT,
+    "compared_settings" TEXT,
+    "visible_digest" TEXT,
+    "password_changed_at" DATETIME,
+    "current_since" DATETIME,
+    "replaced_at" DATETIME,
+    "kept_until" DATETIME,
+    "previous_lost_at" DATETIME,
+    "imported" BOOLEAN NOT NULL DEFAULT false,
+    "original_template_id" INTEGER,
+    "created_by" TEXT,
     CONSTRAINT "templates_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE SET NULL ON UPDATE CASCADE,
     CONSTRAINT "templates_source_cluster_id_fkey" FOREIGN KEY ("source_cluster_id") REFERENCES "clusters" ("id") ON DELETE SET NULL ON UPDATE CASCADE,
     CONSTRAINT "templates_version_id_fkey" FOREIGN KEY ("version_id") REFERENCES "family_versions" ("id") ON DELETE SET NULL ON UPDATE CASCADE
 );
+CREATE INDEX "templates_cluster_ip_node_proxmox_vmid_idx" ON "templates"("cluster_ip", "node", "proxmox_vmid");
+CREATE INDEX "templates_cluster_id_proxmox_vmid_idx" ON "templates"("cluster_id", "proxmox_vmid");
+CREATE INDEX "templates_proxmox_vmid_idx" ON "templates"("proxmox_vmid");
+CREATE INDEX "templates_name_idx" ON "templates"("name");
+CREATE INDEX "templates_cluster_id_source_vmid_node_idx" ON "templates"("cluster_id", "source_vmid", "node");
+CREATE INDEX "templates_source_vmid_idx" ON "templates"("source_vmid");
+CREATE INDEX "templates_class_id_idx" ON "templates"("class_id");
+CREATE INDEX "templates_version_id_idx" ON "templates"("version_id");
+CREATE INDEX "templates_node_idx" ON "templates"("node");
+CREATE INDEX "templates_build_id_version_id_idx" ON "templates"("build_id", "version_id");
+CREATE INDEX "templates_cluster_id_is_replica_idx" ON "templates"("cluster_id", "is_replica");
+CREATE INDEX "templates_counted_idx" ON "templates"("cluster_id", "node", "is_replica", "is_class_template", "state", "cluster_ip", "disk_bytes");
+CREATE UNIQUE INDEX "templates_cluster_id_cluster_ip_node_proxmox_vmid_key" ON "templates"("cluster_id", "cluster_ip", "node", "proxmox_vmid");
+CREATE INDEX "templates_proxmox_name_idx" ON "templates"("proxmox_name");
+-- The unique constraint of the legacy application, for rows without a cluster. Prisma cannot express a partial index.
+CREATE UNIQUE INDEX "uix_cluster_node_vmid" ON "templates"("cluster_ip", "node", "proxmox_vmid") WHERE "cluster_id" IS NULL;
 
 CREATE TABLE "template_changes" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
@@ -500,8 +613,10 @@ CREATE TABLE "template_changes" (
     "detail" TEXT,
     CONSTRAINT "template_changes_template_id_fkey" FOREIGN KEY ("template_id") REFERENCES "templates" ("id") ON DELETE SET NULL ON UPDATE CASCADE
 );
+CREATE INDEX "template_changes_template_id_idx" ON "template_changes"("template_id");
+CREATE INDEX "template_changes_at_idx" ON "template_changes"("at");
 
-CREATE TABLE "given_tags" (
+CREATE TABLE "applied_tags" (
     "cluster_id" TEXT NOT NULL,
     "vmid" INTEGER NOT NULL,
     "generation" TEXT NOT NULL,
@@ -511,11 +626,13 @@ CREATE TABLE "given_tags" (
     "error_code" TEXT,
     "error_message" TEXT,
     "retry_at" DATETIME,
+    "in_use_since" DATETIME,
     "family" TEXT,
 
     PRIMARY KEY ("cluster_id", "vmid"),
-    CONSTRAINT "given_tags_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE
+    CONSTRAINT "applied_tags_cluster_id_fkey" FOREIGN KEY ("cluster_id") REFERENCES "clusters" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
+CREATE INDEX "applied_tags_family_idx" ON "applied_tags"("family");
 
 CREATE TABLE "webhooks" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
@@ -546,6 +663,8 @@ CREATE TABLE "webhook_deliveries" (
     "created_at" DATETIME NOT NULL DEFAULT CURRENT_TIMESTAMP,
     CONSTRAINT "webhook_deliveries_webhook_id_fkey" FOREIGN KEY ("webhook_id") REFERENCES "webhooks" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
+CREATE INDEX "webhook_deliveries_delivered_at_failed_at_not_before_idx" ON "webhook_deliveries"("delivered_at", "failed_at", "not_before");
+CREATE UNIQUE INDEX "webhook_deliveries_webhook_id_change_id_event_id_key" ON "webhook_deliveries"("webhook_id", "change_id", "event_id");
 
 CREATE TABLE "hub_events" (
     "id" INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
@@ -561,54 +680,4 @@ CREATE TABLE "hub_events" (
     "channel" TEXT,
     "problem" TEXT
 );
-CREATE INDEX "audit_events_at_idx" ON "audit_events"("at");
-CREATE UNIQUE INDEX "image_builds_token_key" ON "image_builds"("token");
-CREATE INDEX "image_builds_family_idx" ON "image_builds"("family");
-CREATE INDEX "image_builds_run_id_idx" ON "image_builds"("run_id");
-CREATE UNIQUE INDEX "classes_join_token_key" ON "classes"("join_token");
-CREATE INDEX "classes_name_idx" ON "classes"("name");
-CREATE INDEX "class_machines_class_id_idx" ON "class_machines"("class_id");
-CREATE INDEX "class_machines_cluster_id_vmid_idx" ON "class_machines"("cluster_id", "vmid");
-CREATE INDEX "loose_guests_class_id_idx" ON "loose_guests"("class_id");
-CREATE UNIQUE INDEX "loose_guests_cluster_id_vmid_key" ON "loose_guests"("cluster_id", "vmid");
-CREATE INDEX "clusters_host_idx" ON "clusters"("host");
-CREATE INDEX "clusters_identity_idx" ON "clusters"("identity");
-CREATE UNIQUE INDEX "nodes_cluster_id_name_key" ON "nodes"("cluster_id", "name");
-CREATE UNIQUE INDEX "storages_cluster_id_node_name_key" ON "storages"("cluster_id", "node", "name");
-CREATE UNIQUE INDEX "families_name_key" ON "families"("name");
-CREATE UNIQUE INDEX "family_versions_family_id_name_key" ON "family_versions"("family_id", "name");
-CREATE INDEX "family_channels_version_id_idx" ON "family_channels"("version_id");
-CREATE UNIQUE INDEX "family_channels_family_id_name_key" ON "family_channels"("family_id", "name");
-CREATE INDEX "channel_moves_family_id_channel_idx" ON "channel_moves"("family_id", "channel");
-CREATE UNIQUE INDEX "replication_runs_idempotency_key_key" ON "replication_runs"("idempotency_key");
-CREATE INDEX "replication_runs_cluster_id_status_idx" ON "replication_runs"("cluster_id", "status");
-CREATE INDEX "replication_runs_class_id_idx" ON "replication_runs"("class_id");
-CREATE INDEX "replication_runs_family_idx" ON "replication_runs"("family");
-CREATE UNIQUE INDEX "replication_steps_token_key" ON "replication_steps"("token");
-CREATE INDEX "replication_steps_run_id_idx" ON "replication_steps"("run_id");
-CREATE INDEX "replication_steps_cluster_id_phase_idx" ON "replication_steps"("cluster_id", "phase");
-CREATE INDEX "replication_steps_cluster_id_source_vmid_target_node_idx" ON "replication_steps"("cluster_id", "source_vmid", "target_node");
-CREATE INDEX "replication_steps_remote_cluster_id_idx" ON "replication_steps"("remote_cluster_id");
-CREATE INDEX "idempotent_results_created_at_idx" ON "idempotent_results"("created_at");
-CREATE INDEX "templates_cluster_ip_node_proxmox_vmid_idx" ON "templates"("cluster_ip", "node", "proxmox_vmid");
-CREATE INDEX "templates_cluster_id_proxmox_vmid_idx" ON "templates"("cluster_id", "proxmox_vmid");
-CREATE INDEX "templates_proxmox_vmid_idx" ON "templates"("proxmox_vmid");
-CREATE INDEX "templates_name_idx" ON "templates"("name");
-CREATE INDEX "templates_cluster_id_source_vmid_node_idx" ON "templates"("cluster_id", "source_vmid", "node");
-CREATE INDEX "templates_source_vmid_idx" ON "templates"("source_vmid");
-CREATE INDEX "templates_class_id_idx" ON "templates"("class_id");
-CREATE INDEX "templates_version_id_idx" ON "templates"("version_id");
-CREATE INDEX "templates_node_idx" ON "templates"("node");
-CREATE INDEX "templates_build_id_version_id_idx" ON "templates"("build_id", "version_id");
-CREATE INDEX "templates_cluster_id_is_replica_idx" ON "templates"("cluster_id", "is_replica");
-CREATE INDEX "templates_counted_idx" ON "templates"("cluster_id", "node", "is_replica", "is_class_template", "state", "cluster_ip", "disk_bytes");
-CREATE UNIQUE INDEX "templates_cluster_id_cluster_ip_node_proxmox_vmid_key" ON "templates"("cluster_id", "cluster_ip", "node", "proxmox_vmid");
-CREATE INDEX "template_changes_template_id_idx" ON "template_changes"("template_id");
-CREATE INDEX "template_changes_at_idx" ON "template_changes"("at");
-CREATE INDEX "given_tags_family_idx" ON "given_tags"("family");
-CREATE INDEX "webhook_deliveries_delivered_at_failed_at_not_before_idx" ON "webhook_deliveries"("delivered_at", "failed_at", "not_before");
-CREATE UNIQUE INDEX "webhook_deliveries_webhook_id_change_id_event_id_key" ON "webhook_deliveries"("webhook_id", "change_id", "event_id");
 CREATE INDEX "hub_events_at_idx" ON "hub_events"("at");
-
--- The unique constraint of the legacy application, for rows without a cluster. Prisma cannot express a partial index.
-CREATE UNIQUE INDEX "uix_cluster_node_vmid" ON "templates"("cluster_ip", "node", "proxmox_vmid") WHERE "cluster_id" IS NULL;

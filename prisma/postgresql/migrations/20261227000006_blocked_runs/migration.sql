@@ -1,1 +1,0 @@
-ALTER TYPE "RunOutcome" ADD VALUE 'BLOCKED';

@@ -1,1 +1,0 @@
-ALTER TYPE "WebhookFormat" ADD VALUE 'GOTIFY';

@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "clusters" ADD COLUMN     "scan_interval_seconds" INTEGER;

@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "clusters" ADD COLUMN     "removed" BOOLEAN NOT NULL DEFAULT false;

@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "replication_steps" ADD COLUMN     "waiting_for" TEXT COLLATE "C";

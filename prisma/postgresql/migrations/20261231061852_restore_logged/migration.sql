@@ -1,1 +1,0 @@
-ALTER TYPE "IntegrityCode" ADD VALUE 'RESTORE_LOGGED';

@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "templates" ADD COLUMN     "has_lost_marker" BOOLEAN NOT NULL DEFAULT false;

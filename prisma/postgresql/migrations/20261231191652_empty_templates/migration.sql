@@ -1,2 +1,0 @@
--- AlterEnum
-ALTER TYPE "IntegrityCode" ADD VALUE 'EMPTY';

@@ -1,2 +1,0 @@
--- AlterEnum
-ALTER TYPE "ChangeKind" ADD VALUE 'RECOVERED';

@@ -1,2 +1,0 @@
--- RunOutcome gains BLOCKED. SQLite stores enums as text, so no table changes.
-SELECT 1;

@@ -1,2 +1,0 @@
--- WebhookFormat gains GOTIFY. SQLite stores enums as text, so no table changes.
-SELECT 1;

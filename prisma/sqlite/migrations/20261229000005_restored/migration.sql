@@ -1,2 +1,0 @@
--- IntegrityCode gains RESTORED. SQLite stores enums as text, so no table changes.
-SELECT 1;

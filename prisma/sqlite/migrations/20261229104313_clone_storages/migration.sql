@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "templates" ADD COLUMN "clone_storage_names" TEXT;

@@ -1,1 +1,0 @@
-ALTER TABLE "clusters" ADD COLUMN "due_work" TEXT NOT NULL DEFAULT '[]';

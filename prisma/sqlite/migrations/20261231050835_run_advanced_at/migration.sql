@@ -1,3 +1,0 @@
--- AlterTable
-ALTER TABLE "replication_runs" ADD COLUMN "advanced_at" DATETIME;
-ALTER TABLE "replication_runs" ADD COLUMN "requeued_at" DATETIME;

@@ -1,1 +1,0 @@
-ALTER TABLE "applied_tags" ADD COLUMN "in_use_since" DATETIME;

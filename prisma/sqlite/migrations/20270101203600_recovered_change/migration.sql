@@ -1,1 +1,0 @@
--- ChangeKind gains RECOVERED. SQLite stores enums as text, so nothing changes.
