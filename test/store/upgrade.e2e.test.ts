@@ -163,6 +163,7 @@ describe.each(['0.10.0', '0.10.0-from-0.3.0'])('the database of %s', (release) =
 
   test('is not replaced with an older backup', async () => {
     const database = toFile(await createDatabase('sqlite', release));
+    await executeSql(`file:${database}`, 'PRAGMA journal_mode = WAL');
     const file = toFile(await createDatabase('sqlite', release));
     await executeSql(`file:${file}`, incompleteHistories['ends early']);
     const read = () => [readdirSync(folder), readFileSync(database, 'base64'), readFileSync(file, 'base64')];

@@ -120,8 +120,6 @@ function buildNotifyTriggers(tables: readonly string[]): string[] {
   const notifyFunction = `CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
     BEGIN PERFORM pg_notify('${notifyChannel}', '${writePrefix}' || TG_TABLE_NAME); RETURN NULL; END $$;`;
   return [
-    // Releases up to 0.5 also put the trigger on other people's tables.
-    'DROP FUNCTION IF EXISTS noted_tables CASCADE;',
     notifyFunction,
     ...tables.map(
       (table) =>
