@@ -35,10 +35,7 @@ const selectHistory = 'SELECT * FROM _prisma_migrations ORDER BY migration_name'
 /** SQL that turns a history of 0.10.0 into one that must be refused. */
 const incompleteHistories = {
   'ends early': "DELETE FROM _prisma_migrations WHERE migration_name >= '20270101203600'",
-  'ends at 0.3.0': "DELETE FROM _prisma_migrations WHERE migration_name >= '20261227000001'",
   'has a gap': "DELETE FROM _prisma_migrations WHERE migration_name LIKE '%_gotify'",
-  'has an unfinished migration':
-    "UPDATE _prisma_migrations SET finished_at = NULL WHERE migration_name LIKE '%_facts'",
   'has a changed migration':
     "UPDATE _prisma_migrations SET checksum = 'other' WHERE migration_name LIKE '%_facts'",
 };

@@ -86,18 +86,27 @@ export interface RestoreResult extends BackupContents {
 export async function restoreSqlite({ file, database, now }: RestoreOptions): Promise<RestoreResult> {
   if (!existsSync(file)) throw new DatabaseError('BACKUP_MISSING', `The backup ${file} does not exist.`);
   mkdirSync(dirname(database), { recursive: true, mode: privateDirectoryMode });
-  const release = lockSqlite(database);
   const staged = `${database}.${process.pid}.part`;
   try {
     const bytes = await copySqlite(file, staged);
     const contents = readContents(staged, file, readBundledMigrations('sqlite'));
     resetChangeFeed(staged);
     copyOwnership(staged, database);
-    const kept = archiveDatabase(database, now);
-    renameSync(staged, database);
+    const kept = replaceDatabase(database, staged, now);
     return { ...contents, bytes, ...(kept !== undefined && { kept }) };
   } finally {
     rmSync(staged, { force: true });
+  }
+}
+
+/** Returns the new path of the previous file. Even the lock writes to that file, so verify `staged` first. */
+function replaceDatabase(database: string, staged: string, now: number): string | undefined {
+  const release = lockSqlite(database);
+  try {
+    const kept = archiveDatabase(database, now);
+    renameSync(staged, database);
+    return kept;
+  } finally {
     release();
   }
 }

@@ -33,9 +33,18 @@ async function readSqliteSchema(url: string): Promise<string[]> {
   const tables = readTables(objects.map(({ sql }) => sql).join(';\n'));
   const counters = await querySql(url, 'SELECT name FROM write_counts');
   return [
-    ...[...tables].flatMap(([table, definitions]) => definitions.map((sql) => `${table}: ${sql}`)),
+    ...[...tables].flatMap(([table, definitions]) =>
+      definitions.flatMap(normalizeForeignKey).map((sql) => `${table}: ${sql}`),
+    ),
     ...counters.map(({ name }) => `write counter: ${String(name)}`),
   ];
+}
+
+/** SQLite ignores the name of a foreign key, and `ADD COLUMN` can declare one only as part of the column. */
+function normalizeForeignKey(definition: string): string[] {
+  const [, column, type, target] = /^("\w+") (.*) REFERENCES (.*)$/.exec(definition) ?? [];
+  if (column) return [`${column} ${type}`, `FOREIGN KEY (${column}) REFERENCES ${target}`];
+  return [definition.replace(/^CONSTRAINT "\w+" (?=FOREIGN KEY)/, '')];
 }
 
 async function readPostgresqlSchema(url: string): Promise<string[]> {
