@@ -16,7 +16,7 @@ import { copyOwnership, privateDirectoryMode, privateFileMode } from '../../lib/
 import { DatabaseError, explainSqliteError, readErrorCode } from '../errors.ts';
 import { readBundledMigrations, selectPendingMigrations, type Migration } from '../migrations.ts';
 import { dropChangeTracking } from './change-feed.ts';
-import { readAppliedMigrations } from './migrations.ts';
+import { assertCompatibleDatabase, readAppliedMigrations } from './migrations.ts';
 
 export interface BackupOptions {
   /** Path of the SQLite database. */
@@ -229,12 +229,27 @@ function withHubDatabase<Found>(
 }
 
 /**
+ * Checks that no other process has a SQLite file open. That writes to the file, so an incompatible one is refused first.
+ *
+ * @throws {DatabaseError | MigrationError} `DATABASE_IN_USE`, or an error of `assertCompatibleDatabase`.
+ */
+export function assertSqliteNotInUse(file: string): void {
+  try {
+    assertCompatibleDatabase(file, readBundledMigrations('sqlite'), { upgrade: false });
+  } catch (error) {
+    throw explainSqliteError(file, error);
+  }
+  const release = lockSqlite(file);
+  release();
+}
+
+/**
  * Locks a SQLite file exclusively and returns a function that unlocks it. Switching the journal mode
  * checkpoints the WAL, and fails if any other process has the file open. A damaged file is not locked.
  *
  * @throws {DatabaseError} `DATABASE_IN_USE` if another process has the file open.
  */
-export function lockSqlite(file: string): () => void {
+function lockSqlite(file: string): () => void {
   if (!existsSync(file)) return () => undefined;
   const database = new Database(file, { timeout: 1000 });
   try {

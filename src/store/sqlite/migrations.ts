@@ -94,7 +94,7 @@ const tableNamesSchema = z.array(z.string());
  *
  * @throws {DatabaseError | MigrationError} `DATABASE_UNRECOGNIZED`, or an error of `selectPendingMigrations`.
  */
-function assertCompatibleDatabase(
+export function assertCompatibleDatabase(
   file: string,
   migrations: readonly Migration[],
   { upgrade }: MigrationOptions,

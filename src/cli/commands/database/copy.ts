@@ -106,9 +106,8 @@ async function assertNotInUse(location: DatabaseLocation, { clock }: CliContext)
     await assertNoSessions(location.url, clock);
     return;
   }
-  const { lockSqlite } = await import('../../../store/sqlite/backup.ts');
-  const release = lockSqlite(location.file);
-  release();
+  const { assertSqliteNotInUse } = await import('../../../store/sqlite/backup.ts');
+  assertSqliteNotInUse(location.file);
 }
 
 /** Attempt limit and delay when checking for open sessions. PostgreSQL briefly lists closed sessions too. */
