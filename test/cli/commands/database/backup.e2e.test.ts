@@ -250,9 +250,10 @@ describe('template-hub restore', () => {
     await hub('import', findSample('lab_portal'));
     await hub('backup', 'backup.db');
     change(tempPath('backup.db'));
+    const files = readdirSync(tempPath('data'));
     const { stderr } = await hub('restore', 'backup.db', '--json');
     expect(JSON.parse(stderr)).toMatchObject({ error: { code } });
-    expect(readdirSync(tempPath('data'))).toEqual(['template-hub.db']);
+    expect(readdirSync(tempPath('data'))).toEqual(files);
     expect(inspectDatabase(tempPath('data/template-hub.db')).templates).toBe(36);
   });
 });
