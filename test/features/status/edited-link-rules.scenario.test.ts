@@ -55,7 +55,7 @@ test('edited rules pause their link and are reported until it is resumed, as YAM
   const file = z.looseObject({}).parse(JSON.parse(readFileSync(join(folder, 'clusters.json'), 'utf8')));
   writeFileSync(join(folder, 'pasted.yaml'), `${stringify(file)}${yaml}\n`);
   const { links } = loadConfig({ folder, environment: { CLUSTERS_FILE: 'pasted.yaml' } });
-  expect(links?.map((link) => linkRulesSchema.parse(link.rules))).toEqual([rules]);
+  expect(links?.map((link) => linkRulesSchema.parse(link.rules))).toEqual([{ ...rules, paused: false }]);
 
   const resume = /template-hub (link resume .*)/.exec(listed)?.[1] ?? 'no command';
   expect(await hub(...resume.split(' '))).toMatchObject({ code: 0 });
