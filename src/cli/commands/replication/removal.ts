@@ -64,7 +64,7 @@ export function describeRemovals({ remove, keep }: Removals): Note[] {
 
 export const removalCauses: Readonly<Record<string, string>> = {
   REPLACED: 'another template replaces it',
-  EXPIRED: 'its days as a previous image are over',
+  EXPIRED: 'its retention period has ended',
   ORPHANED: 'its original was deleted',
   RETIRED: 'its version was retired',
   RETIRED_ORIGINAL: 'ORIGINAL of a retired version',
