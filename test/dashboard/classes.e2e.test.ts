@@ -167,7 +167,10 @@ describe('a teacher', () => {
     await page.getByRole('alert').getByText(message).waitFor();
     await row('Student 1').getByText('Failed').waitFor();
     await page.goto(dashboard.url);
-    await page.locator('main').getByText(message).first().waitFor();
+    const problem = page.locator('.problem', { hasText: 'Networks' });
+    await problem.getByText(/because .*space/).waitFor();
+    await problem.getByText('Details', { exact: true }).click();
+    await problem.getByText(message).waitFor();
     expect(dashboard.violations).toEqual([]);
   });
 });

@@ -294,6 +294,7 @@ const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
     const hasOnlyBasesInUse =
       leftoverGuests.length > 0 && leftoverGuests.every(({ reasonCode }) => isInUse(reasonCode));
     if (hasOnlyBasesInUse && !failure && machines.length === 0) return [];
+    const statement = `Class ${id} (${shortenName(name)}) has guests that are missing or could not be removed`;
     const count = failure?.guests.length;
     const cause = failure
       ? `${count ? ` (${count} failed)` : ''}: ${addSentence(failure.message, failure.remedy)}`
@@ -307,7 +308,7 @@ const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
         discriminator: id,
         title: 'Class incomplete',
         message: `Class ${JSON.stringify(name)} (${id}) has guests that are missing or could not be removed${cause}`,
-        summary: `Class ${id} (${shortenName(name)}) has guests that are missing or could not be removed`,
+        summary: failure ? addCause(statement, failure) : statement,
         remedies: [createRemedy('See which guests, and what to do', cliStep('class', 'show', id))],
       },
     );
