@@ -29,6 +29,7 @@ import { addCause, requireFix } from './explanations.ts';
 import { planNextAttempt } from './failures.ts';
 import { describeInUse } from './in-use.ts';
 import { addSentence, advise, updatePending, type Topic } from './problem.ts';
+import { isRevokedWithoutVersion, readRevokedOriginals } from './revoked-originals.ts';
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
@@ -204,6 +205,8 @@ function describeCopy(
   const { reasonCode, reason, cause } =
     problem.kind === 'PENDING' ? noReason : explainMissingReplica(missingReplica, failure);
   const code = reasonCode ?? problem.code;
+  // Nothing can be done about the copy, so the original is reported instead.
+  if (code === 'VERSION_REVOKED' && isRevokedWithoutVersion(original)) return undefined;
   const retry = status === 'FAILED' || failure !== undefined;
   // Under ON_DEMAND, a run that names no template would copy all of them.
   const run = mutationStep('replicate', { clusterId, vmids: [vmid], ...(retry && { retry }) });
@@ -369,4 +372,7 @@ function listLinkFailures(
   });
 }
 
-export const placementTopic: Topic = { rules: [listCopyProblems, listPlanProblems] };
+export const placementTopic: Topic = {
+  rules: [listCopyProblems, listPlanProblems],
+  sources: [readRevokedOriginals],
+};

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
 import { familyOf, labToEdge, openScenario } from '../../support/environment/scenario.ts';
+import { adviceSchema, listOfferedCommands } from '../../support/remedies.ts';
 
 type Scenario = Awaited<ReturnType<typeof openScenario>>;
 
@@ -76,6 +78,31 @@ describe('a revoked build', () => {
     await revoke(scenario, '1.1.0');
     await scenario.run();
     expect(scenario.guests().find(({ vmid }) => vmid === 9002)?.config['tags']).toContain('revoked-');
+  });
+
+  test('is kept after its disk has changed, and status offers the deletion that ends the conflict', async () => {
+    const scenario = await openReplicated('one-template', { families });
+    const listProblems = async () =>
+      z
+        .array(adviceSchema)
+        .parse(await scenario.hubJson('status'))
+        .filter(({ code }) => code === 'VERSION_REVOKED' || code === 'FAMILY_WARNING');
+    await revoke(scenario, '1.0.0');
+    await scenario.run();
+    expect(await listProblems()).toEqual([]);
+
+    const disk = scenario.guests().find(({ vmid }) => vmid === 9000)?.config['scsi0'] ?? '';
+    await scenario.set(9000, { scsi0: disk.replace(/size=\w+/, 'size=77G') });
+    await scenario.run();
+    const revoked = (await listProblems()).filter(({ code }) => code === 'VERSION_REVOKED');
+    expect(revoked.map(listOfferedCommands)).toEqual([
+      [expect.stringContaining('sha1sum -c && qm destroy 9000')],
+    ]);
+    expect(revoked).toMatchObject([{ commands: [] }]);
+
+    await scenario.delete(9000);
+    await scenario.hub('scan');
+    expect(await listProblems()).toEqual([]);
   });
 
   test('is no longer replicated or transferred to other clusters', async () => {

@@ -292,9 +292,14 @@ function describeCause(members: readonly ClaimingBuild[], pin: KnownVersion['pin
 
 function describeRemedy(judged: readonly JudgedCandidate[], pin: KnownVersion['pin']): string {
   const wasBuiltTwice = judged.filter(({ template }) => template.builtAs).length > 1;
+  // A revocation follows its original to any other version.
+  const separate =
+    pin === 'revoked'
+      ? 'Give a new build its own version. Delete a revoked original that was only moved, resized or restored, because it stays revoked under any name'
+      : 'Give each original its own version';
   const remedy = wasBuiltTwice
     ? 'A second installation may be building this family: stop it, and delete the unused template'
-    : 'Give each original its own version';
+    : separate;
   const canForce = pin === 'promoted' && !judged.some((item) => isMember(item) && item.hasOriginal);
   return canForce ? `${remedy}, or force the promotion to accept the new original` : remedy;
 }

@@ -54,6 +54,10 @@ test.each([
     'moved link copies and class bases survive a lost database',
     'zfs deploy-class move-node-disks:2 move-node-disks:9 lose-database',
   ],
+  [
+    'the printed command deletes a revoked original whose disks were moved',
+    'zfs operator-revoke:6 move-original-disks:24',
+  ],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
 });

@@ -6,14 +6,14 @@ import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { findOrphanedVolumes, isManaged } from '../support/audit.ts';
 import { actions, confirmRestoredStable, promote } from './actions.ts';
 import { listUnaliasedNodes } from './aliases.ts';
-import { createModel, isPeoples } from './model.ts';
+import { createModel, findBuild, isPeoples } from './model.ts';
 import type { Violation } from './oracle.ts';
 import { repairBlockers } from './placement-actions.ts';
 import { confirmPromotions, listRootCommands } from './remedies.ts';
 import { Session, type Log, type Snapshot } from './session.ts';
 import { listLastingProblems, namesGuest } from './stale-problems.ts';
 import { listDefects } from './status.ts';
-import type { Problem } from './view.ts';
+import { findGuest, type Problem } from './view.ts';
 import { buildWorld, describeGuest, locations } from './world.ts';
 
 /** Actions in the form `name` or `name:choice`. A leading `zfs` selects ZFS instead of LVM-thin. */
@@ -209,20 +209,30 @@ async function checkFinalProblems(session: Session): Promise<void> {
     oracle.report('stale_problems', `${code} outlasts all repairs: ${message}`);
 }
 
-/** Grants the privileges for classes, frees reported volumes, and deletes reported copies that people broke or orphaned. */
+/**
+ * Grants the privileges for classes, runs the printed commands for volumes and for the originals that people revoked,
+ * and deletes reported copies that people broke or orphaned.
+ */
 async function cleanUp(session: Session, problems: readonly Problem[]): Promise<void> {
   const { model, guests, simulator } = session;
-  for (const { clusterId: cluster, subject, remedies } of problems) {
+  for (const problem of problems) {
+    const { clusterId: cluster, subject, remedies } = problem;
     if (cluster === null) continue;
     if (subject === 'privileges for classes')
       await actions['grant-privileges'](session, Number(cluster === 'edge'));
     const commands = listOfferedCommands({ remedies });
-    for (const { command, node } of subject === 'volumes' ? listRootCommands(commands) : [])
+    const guest = findGuest(problem, guests);
+    const isRevoked = guest && isPeoples(model, guest) && findBuild(model, guest.image)?.revoked;
+    if (subject !== 'volumes' && !isRevoked) continue;
+    for (const { command, node } of listRootCommands(commands)) {
+      session.log?.(`  run "${command}" on ${node}`);
       await runCommand(
         { cluster, state: () => simulator.state(), control: (step) => session.change(cluster, step) },
         command,
         node,
       );
+    }
+    if (guest && !findGuest(problem, session.guests)) session.recordDeletion(guest);
   }
   for (const guest of guests) {
     const isLeftByPeople = model.damaged.has(guest.id) || model.abandoned.has(guest.image ?? '');

@@ -231,12 +231,12 @@ export class Session {
 
   async remove(guest: Guest): Promise<void> {
     this.log?.(`  delete ${describeGuest(guest)}`);
-    this.#recordDeletion(guest);
+    this.recordDeletion(guest);
     await this.change(guest.clusterId, { do: 'remove-guest', vmid: guest.vmid, task: true });
   }
 
   /** A person who deletes an original or a link copy leaves its replicas behind. */
-  #recordDeletion(guest: Guest): void {
+  recordDeletion(guest: Guest): void {
     const isSource = isPeoples(this.model, guest) || readMarker(guest)?.kind === 'link-copy';
     if (isSource && guest.image) this.model.abandoned.add(guest.image);
     const build = this.model.builds.find(({ originalId }) => originalId === guest.id);
@@ -304,7 +304,7 @@ export class Session {
         this.log?.(`  ${change} the source ${vmid} on ${node}`);
         if (change === 'edit') model.edited.add(id);
         if (change === 'replace') model.foreign.add(id);
-        if (source && (change === 'delete' || change === 'replace')) this.#recordDeletion(source);
+        if (source && (change === 'delete' || change === 'replace')) this.recordDeletion(source);
         this.oracle.acceptChange();
       },
     });
