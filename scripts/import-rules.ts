@@ -70,6 +70,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'domain/problem-codes.ts',
     'domain/problem.ts',
     'domain/recovery.ts',
+    'domain/remedy.ts',
     'domain/sentence.ts',
     'domain/state-names.ts',
     'domain/template-role.ts',
