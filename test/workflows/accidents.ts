@@ -1,3 +1,4 @@
+/** The ways in which a template gets the name of a good image without being its successor. None may cost that image. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import type { Administrator } from './support/administrator.ts';
 import {
@@ -14,7 +15,6 @@ import {
   type Decision,
 } from './support/aftermath.ts';
 import type { Lab, Simulation } from './support/lab.ts';
-/** The ways in which a template gets the name of a good image without being its successor. None may cost that image. */
 import { applyRemedy, expectProblem } from './support/meaning.ts';
 import type { Template } from './support/observer.ts';
 import { alsoOverLink, markAsAccident, type Workflow } from './support/workflow.ts';
@@ -277,7 +277,8 @@ const overwrittenNotes: Accident = {
       names.push((await admin.listGuests(replica.node)).find(({ vmid }) => vmid === replica.vmid)?.name);
     }
     equal(names[1], names[0], "The old replica's name must not grow");
-    await followWarnings(admin);
+    // That replica is the last copy of the first image, so the administrator has to choose its deletion.
+    await followWarnings(admin, 'remove');
     await admin.expectServed();
   },
 };

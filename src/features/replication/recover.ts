@@ -1,5 +1,5 @@
-import assert from 'node:assert';
 /** Checks a request to recover an original against the cluster, and queues its run. */
+import assert from 'node:assert';
 import { z } from 'zod';
 import { listCommands } from '../../domain/remedy-commands.ts';
 import { getTemplateRole, whereRole } from '../../domain/template-role.ts';

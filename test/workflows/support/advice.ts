@@ -1,12 +1,12 @@
+/**
+ * The assertion that the workflows and the people campaign apply to every problem that they read: its advice is short
+ * and safe. It reads the printed commands, and judges what they would delete by the simulator's disks.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { parseMarker } from '../../../src/inventory/lineage/marker.ts';
 import type { SimulatorState } from '../../../src/simulator/state.ts';
 import { listDisks, listGuests } from '../../campaigns/fault/sweep/world.ts';
 import { splitGuard, type Advice, type Remedy } from '../../support/remedies.ts';
-/**
- * The assertion that the workflows and the people campaign apply to every problem that they read: its advice is short
- * and safe. It reads the printed commands, and judges what they would delete by the simulator's disks.
- */
 import type { ImageCopy } from './lab.ts';
 
 const maxSummaryWords = 40;

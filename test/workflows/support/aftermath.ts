@@ -1,7 +1,7 @@
+/** Checks what users have after an accident. It knows which image people meant to keep, and none of Template Hub's rules. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
 import { HubError } from '../../../src/lib/hub-error.ts';
-/** Checks what users have after an accident. It knows which image people meant to keep, and none of Template Hub's rules. */
 import { findRemedy, listRemedyCommands } from '../../support/remedies.ts';
 import type { Administrator } from './administrator.ts';
 import { findDisagreement } from './agreement.ts';

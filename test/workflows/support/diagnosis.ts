@@ -1,10 +1,10 @@
+/** Reads what a lab looks like, for the assertions and for the report of a failed workflow. */
 import { z } from 'zod';
 import { describeError } from '../../../src/lib/hub-error.ts';
 import { listGuests } from '../../../src/proxmox/endpoints/guests.ts';
 import { getTaskLog, listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import { adviceFields, adviceSchema, listRemedyCommands } from '../../support/remedies.ts';
-/** Reads what a lab looks like, for the assertions and for the report of a failed workflow. */
 import { listAdviceDefects } from './advice.ts';
 import type { Lab } from './lab.ts';
 

@@ -1,6 +1,6 @@
+/** Checks what a name gives. It knows which image people last meant, and none of Template Hub's rules. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
-/** Checks what a name gives. It knows which image people last meant, and none of Template Hub's rules. */
 import { findRemedy, listRemedyCommands } from '../../support/remedies.ts';
 import type { Administrator } from './administrator.ts';
 import { expectAgreement, listTemplates, listWarnings, lookUp } from './aftermath.ts';

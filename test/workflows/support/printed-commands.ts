@@ -1,7 +1,7 @@
+/** Runs the commands that a problem prints. Those for a node's shell become requests to Proxmox's API. */
 import { equal, ok } from 'node:assert/strict';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-/** Runs the commands that a problem prints. Those for a node's shell become requests to Proxmox's API. */
 import { getGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
 import { deleteGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { buildPath } from '../../../src/proxmox/http/call.ts';

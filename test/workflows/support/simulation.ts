@@ -1,7 +1,7 @@
+/** Disks, backups and dead nodes, through the simulator's control interface. */
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import type { Simulator } from '../../../src/simulator/simulator.ts';
 import { findGuest, listDisks, listGuests } from '../../campaigns/fault/sweep/world.ts';
-/** Disks, backups and dead nodes, through the simulator's control interface. */
 import { listImageCopies } from './advice.ts';
 import { clusterId, type Backup, type Simulation } from './lab.ts';
 

@@ -1,5 +1,5 @@
-import { exitCodes } from '../../../../src/cli/errors.ts';
 /** Plays an administrator who pastes every `template-hub` command that the status prints, and confirms every prompt. */
+import { exitCodes } from '../../../../src/cli/errors.ts';
 import { findRemedy, listOfferedCommands, listRemedyCommands } from '../../../support/remedies.ts';
 import { listRemovedVmids } from '../../../workflows/support/undo-promise.ts';
 import { confirmCommand, withServer } from '../support/printed-commands.ts';

@@ -1,6 +1,6 @@
+/** What the health checks see: the simulator's state, the public lookups and the `problems` list. */
 import { z } from 'zod';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
-/** What the health checks see: the simulator's state, the public lookups and the `problems` list. */
 import { adviceSchema, listRemedyCommands } from '../../../support/remedies.ts';
 import type { Model } from './model.ts';
 import type { Guest, Location } from './world.ts';

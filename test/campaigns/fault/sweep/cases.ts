@@ -1,7 +1,7 @@
+/** Finds the cases of an operation by recording it, and executes them. */
 import { z } from 'zod';
 import { createMirror } from '../../../features/builds/support/mirror.ts';
 import { ManualClock } from '../../../support/manual-clock.ts';
-/** Finds the cases of an operation by recording it, and executes them. */
 import { listOfferedCommands } from '../../../support/remedies.ts';
 import { listRootCommands } from '../people/remedies.ts';
 import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';

@@ -1,6 +1,6 @@
+/** Judges a case by the simulator's state and by what the API tells users. */
 import { z } from 'zod';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
-/** Judges a case by the simulator's state and by what the API tells users. */
 import { adviceFields, adviceSchema } from '../../../support/remedies.ts';
 import { isPreviousImage } from '../../../workflows/support/previous-images.ts';
 import { findOrphanedVolumes } from '../support/audit.ts';

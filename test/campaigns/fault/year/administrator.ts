@@ -1,7 +1,7 @@
+/** An administrator who reads the status, pastes the commands of its remedies and confirms their prompts. */
 import { z } from 'zod';
 import { listShellCommands } from '../../../../src/lib/shell-commands.ts';
 import { pasteCommands } from '../../../support/pveum.ts';
-/** An administrator who reads the status, pastes the commands of its remedies and confirms their prompts. */
 import { splitGuard } from '../../../support/remedies.ts';
 import { listRootCommands } from '../people/remedies.ts';
 import { findError } from '../shapes/recipe.ts';

@@ -1,6 +1,6 @@
+/** Judges a site by the simulator's disks and by what `status` prints. It knows no problem code. */
 import { z } from 'zod';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
-/** Judges a site by the simulator's disks and by what `status` prints. It knows no problem code. */
 import { adviceSchema } from '../../../support/remedies.ts';
 import { imageName } from '../shapes/world.ts';
 

@@ -1,6 +1,6 @@
+/** Takes one site through the quick start and the weeks of a year. */
 import type { Random } from '../../../../src/lib/clock.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
-/** Takes one site through the quick start and the weeks of a year. */
 import { listOfferedCommands } from '../../../support/remedies.ts';
 import { setUp } from '../shapes/run.ts';
 import type { StorageId } from '../shapes/shape.ts';
