@@ -5,16 +5,17 @@
 import type { Problem } from '../../domain/problem.ts';
 import { createRemedy, isMutation, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
+import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';
 import { isIntactCopy } from '../../inventory/previous-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
-import { hasSameImage, isProvenCopy } from '../replication/index.ts';
+import { hasSameImage, isOnInactiveStorage, isProvenCopy } from '../replication/index.ts';
 import { addSentence } from './problem.ts';
 
-/** The templates that exist, and the nodes that are offline. */
+/** The templates that exist, and the state of their clusters' nodes and storages. */
 interface Inventory {
   readonly templates: readonly TemplateRow[];
-  readonly offlineNodes: readonly { readonly clusterId: string; readonly name: string }[];
+  readonly clusters: readonly (Availability & { readonly id: string })[];
 }
 
 /** Applies `assessRemedy` and `orderRemedies` to each problem. */
@@ -32,11 +33,14 @@ export async function reviewRemedies(prisma: Database, problems: readonly Proble
 }
 
 async function readInventory(prisma: Database, clusterIds: string[]): Promise<Inventory> {
-  if (clusterIds.length === 0) return { templates: [], offlineNodes: [] };
+  if (clusterIds.length === 0) return { templates: [], clusters: [] };
   const clusterId = { in: clusterIds };
   return {
     templates: await prisma.template.findMany({ where: { clusterId, state: { not: 'MISSING' } } }),
-    offlineNodes: await prisma.node.findMany({ where: { clusterId, state: 'OFFLINE' } }),
+    clusters: await prisma.cluster.findMany({
+      where: { id: clusterId },
+      select: { id: true, ...availabilityColumns },
+    }),
   };
 }
 
@@ -65,15 +69,14 @@ function warnOfLoss(remedy: Remedy): Remedy {
 export function assessRemedy(
   remedy: Remedy,
   clusterId: string | null,
-  { templates, offlineNodes }: Inventory,
+  { templates, clusters }: Inventory,
 ): Remedy {
   const deletions = remedy.steps.flatMap((step) => findDeletion(step, clusterId) ?? []);
   if (deletions.length === 0) return remedy;
   const isDeleted = (row: TemplateRow) =>
     deletions.some((deletion) => deletion.clusterId === row.clusterId && deletion.vmids.includes(row.vmid));
-  // A node that is offline may never return.
   const isOffline = (row: TemplateRow) =>
-    offlineNodes.some((node) => node.clusterId === row.clusterId && node.name === row.node);
+    clusters.some((cluster) => cluster.id === row.clusterId && mayBeLost(row, cluster));
   const deleted = templates.filter((row) => isDeleted(row) && row.integrity !== 'DISK_MISSING');
   const remaining = templates.filter((row) => isIntactCopy(row) && !isDeleted(row) && !isOffline(row));
   const deletesLastCopies = deleted.some((row) => !remaining.some((other) => holdsImageOf(other, row)));
@@ -83,6 +86,14 @@ export function assessRemedy(
     ...(deletesLastCopies && { deletesLastCopies }),
     ...(displacesOriginal && { displacesOriginal }),
   };
+}
+
+/** Returns whether a template is on an offline node or an inactive storage, either of which may never return. */
+function mayBeLost(row: TemplateRow, availability: Availability): boolean {
+  const isNodeOffline = availability.nodes.some(
+    ({ name, state }) => name === row.node && state === 'OFFLINE',
+  );
+  return isNodeOffline || isOnInactiveStorage(row, availability);
 }
 
 function findDeletion(step: RemedyStep, clusterId: string | null) {

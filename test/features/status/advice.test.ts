@@ -61,8 +61,17 @@ describe('assessRemedy', () => {
   });
   const orphan = (vmid: number, change: Partial<TemplateRow> = {}) =>
     replica(vmid, { state: 'ORPHANED', ...change });
+  const cluster = {
+    id: 'lab',
+    quorate: true,
+    nodes: [
+      { name: 'dead', state: 'OFFLINE' },
+      { name: 'pve3', state: 'ONLINE' },
+    ],
+    storages: [{ node: 'pve3', name: 'nas', shared: true, active: false, enabled: true }],
+  } as const;
   const assess = (remedy: Remedy, templates: TemplateRow[]) =>
-    assessRemedy(remedy, 'lab', { templates, offlineNodes: [{ clusterId: 'lab', name: 'dead' }] });
+    assessRemedy(remedy, 'lab', { templates, clusters: [cluster] });
 
   test.each<[string, TemplateRow, TemplateRow[]]>([
     ['the only orphan', orphan(101), []],
@@ -72,6 +81,11 @@ describe('assessRemedy', () => {
     ['an orphan beside an edited one', orphan(101), [orphan(102, { integrity: 'MODIFIED' })]],
     ['an orphan beside a legacy one', orphan(101), [orphan(102, { sourceGeneration: null })]],
     ['an orphan beside an offline one', orphan(101), [orphan(102, { node: 'dead' })]],
+    [
+      'an orphan beside one on an inactive storage',
+      orphan(101),
+      [orphan(102, { node: 'pve3', storageNames: 'nas' })],
+    ],
     ['an orphan beside another build', orphan(101), [orphan(102, { buildId: 'b' })]],
     ['an orphan with a copy in another cluster', orphan(101), [orphan(102, { clusterId: 'edge' })]],
   ])('%s is a last copy', (_name, row, others) => {

@@ -63,10 +63,20 @@ export function hasSameImage(a: TemplateRow, b: TemplateRow): boolean {
   );
 }
 
-function isOnline({ node, storageNames }: TemplateRow, availability: Availability): boolean {
-  const storages = splitNames(storageNames ?? '');
+function isOnline(copy: TemplateRow, availability: Availability): boolean {
   return (
-    availability.nodes.some(({ name, state }) => name === node && state === 'ONLINE') &&
-    !listInactiveStorages(availability).some((item) => item.node === node && storages.includes(item.name))
+    availability.nodes.some(({ name, state }) => name === copy.node && state === 'ONLINE') &&
+    !isOnInactiveStorage(copy, availability)
+  );
+}
+
+/** Returns whether a template has a disk on a storage that its node reports as inactive. */
+export function isOnInactiveStorage(
+  { node, storageNames }: TemplateRow,
+  availability: Availability,
+): boolean {
+  const storages = splitNames(storageNames ?? '');
+  return listInactiveStorages(availability).some(
+    (item) => item.node === node && storages.includes(item.name),
   );
 }
