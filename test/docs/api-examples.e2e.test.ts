@@ -58,7 +58,7 @@ function parseStable(json: string): unknown {
 }
 
 test.each([
-  { file: 'README.md', requests: 9, mutates: true },
+  { file: 'README.md', requests: 10, mutates: true },
   { file: 'test/docs/stable-core.md', requests: 7, mutates: true },
   { file: 'docs/reference/graphql.md', requests: 12, mutates: true },
   { file: 'docs/reference/rest.md', requests: 7, mutates: false },
