@@ -83,6 +83,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   const { config, features, store, logger, clock, random, healthLog, onTemplate } = options;
   const { clients, duplicates } = connectClusters(options);
   const dependencies = { store, clients, clock, random, logger };
+  const loadFamilyLookup = (clusterId: string) => features.families.loadFamilyLookup(store.prisma, clusterId);
   const stages = createStages({ ...dependencies, tracksProblems: options.tracksProblems }, features);
   const online = config.offline
     ? undefined
@@ -128,7 +129,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       replicator,
       clusters: config.clusters,
     }),
-    clones: online && createCloneService(dependencies, stopping.signal),
+    clones: online && createCloneService({ ...dependencies, loadFamilyLookup }, stopping.signal),
     doctor: online && createClusterDoctor(options, online, duplicates),
     start: async () => {
       stages.start();

@@ -19,6 +19,7 @@ export const clonesQuery = `
 
 const imageLabels = {
   CURRENT: 'Current image',
+  OTHER_VERSION: 'Other version',
   DISPLACED: 'Displaced image',
   PREVIOUS: 'Previous image',
   OUTDATED: 'Outdated image',
@@ -36,9 +37,10 @@ interface Report<Clone> {
   readonly isComplete: boolean;
 }
 
-/** Returns a titled group for each image, and one for the possibly related guests. An empty group has a note. */
+/** Returns a titled group for each image, and one for the guests that fit several. An empty group has a note. */
 export function groupClones<Clone>({ images, possiblyRelated, isComplete }: Report<Clone>) {
-  const found = possiblyRelated.length > 0 ? 'No confirmed clones found' : 'No clones found';
+  const subject = images.length > 1 ? 'clones of this image' : 'clones';
+  const found = possiblyRelated.length > 0 ? `No confirmed ${subject} found` : `No ${subject} found`;
   const none = isComplete ? `${found}.` : `${found}, but the check is incomplete.`;
   const groups = images.map(({ kind, template, clones }) => ({
     title: `${imageLabels[kind]}: ${template.name} (${template.vmid})`,

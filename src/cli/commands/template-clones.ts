@@ -1,9 +1,11 @@
 import type { Command } from 'commander';
 import { clonesQuery, describeEvidence, describeGuestState, groupClones } from '../../domain/clone-groups.ts';
+import type { ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import { parseTemplateArgument, type TemplateReference } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
+import { CommandFailed } from '../errors.ts';
 import { formatExamples } from '../help.ts';
 import { formatRelative } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
@@ -16,7 +18,11 @@ export function registerClones(group: Command, context: CliContext): void {
   const command = group
     .command('clones')
     .description('list the guests that were cloned from a template or its replicas')
-    .argument('<template>', "an original's name, or any template's VMID", parseTemplateArgument)
+    .argument(
+      '<template>',
+      "an original's or family's name, an alias, or any template's VMID",
+      parseTemplateArgument,
+    )
     .option(...clusterOption)
     .addHelpText('after', formatExamples('template clones noble'));
   addApiOptions(command).action((reference: TemplateReference, options: ClusterOptions) =>
@@ -32,20 +38,65 @@ async function printClones(
   context: CliContext,
 ): Promise<void> {
   const report = await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    const original = await resolveOriginal(api, reference, {
-      cluster: options.cluster,
-      includeDeleted: true,
-    });
-    const clusterId = await locateCluster(api, [reference], {
-      cluster: original.clusterId,
-      has: hasTemplateOrCopies,
-    });
+    const { clusterId, vmid } = await findTemplate(api, reference, options.cluster);
     // With --json, scripts parse stderr for the error.
     if (!options.json) writeLine(context.stderr, `Reading the guests of ${clusterId}…`);
-    return (await api.request(clonesDocument, { clusterId, vmid: original.vmid })).templateClones;
+    return (await api.request(clonesDocument, { clusterId, vmid })).templateClones;
   });
   if (options.json) writeJson(context.stdout, report);
   else if (report) writeBlocks(context, describeReport(report, context.clock.now()));
+}
+
+/** Finds the template to ask about. A name that no original has may mean a family, and any version stands for that. */
+async function findTemplate(api: ApiClient, reference: TemplateReference, cluster: string | undefined) {
+  try {
+    const { clusterId, vmid } = await resolveOriginal(api, reference, { cluster, includeDeleted: true });
+    const search = { cluster: clusterId, has: hasTemplateOrCopies };
+    return { clusterId: await locateCluster(api, [reference], search), vmid };
+  } catch (error) {
+    const isUnknown = error instanceof CommandFailed && error.code === 'TEMPLATE_NOT_FOUND';
+    if (!isUnknown || typeof reference === 'number') throw error;
+    const clusterId = await locateCluster(api, [reference], {
+      cluster,
+      has: async (_api, id) => (await findFamilyMember(api, id, reference)) !== undefined,
+    });
+    const vmid = await findFamilyMember(api, clusterId, reference);
+    if (vmid === undefined) throw error;
+    return { clusterId, vmid };
+  }
+}
+
+const membersDocument = graphql(`
+  query ($clusterId: String!, $name: String!) {
+    templates(where: { clusterId: { eq: $clusterId }, name: { eq: $name } }, first: 100) {
+      nodes {
+        vmid
+        family {
+          name
+        }
+      }
+    }
+    family(name: $name) {
+      versions {
+        originals {
+          clusterId
+          vmid
+        }
+      }
+    }
+  }
+`);
+
+/** Returns the VMID of a template in the family with a name or alias. Unlike a lookup, it accepts revoked versions. */
+async function findFamilyMember(
+  api: ApiClient,
+  clusterId: string,
+  name: string,
+): Promise<number | undefined> {
+  const { templates, family } = await api.request(membersDocument, { clusterId, name });
+  const aliased = templates.nodes.find((template) => template.family !== null);
+  const originals = family?.versions.flatMap((version) => version.originals) ?? [];
+  return (aliased ?? originals.find((original) => original.clusterId === clusterId))?.vmid;
 }
 
 /** The field is null only with an error, which the client throws. */

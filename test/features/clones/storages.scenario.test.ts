@@ -27,7 +27,7 @@ test.each([
       const ofReplica = Object.values(await clone(await findReplica())).flat();
       const answer = await ask();
       // An independent clone of an original inherits only the creation time, which a container lacks.
-      const independent = kind === 'qemu' ? 'POSSIBLE' : 'UNLISTED';
+      const independent = kind === 'qemu' ? 'CURRENT' : 'UNLISTED';
       expect(findPlace(answer, ofOriginal.full)).toBe(independent);
       for (const guest of ofOriginal.linked)
         expect(findPlace(answer, guest)).toBe(links === 'dependent' ? 'CURRENT' : independent);
@@ -48,7 +48,7 @@ test.each([
 
     const { answer } = await cloneAndAsk();
     for (const guest of before.ofReplica) expect(findPlace(answer, guest)).toBe('PREVIOUS');
-    expect(findPlace(answer, before.ofOriginal.full)).toBe(kind === 'qemu' ? 'POSSIBLE' : 'UNLISTED');
+    expect(findPlace(answer, before.ofOriginal.full)).toBe(kind === 'qemu' ? 'PREVIOUS' : 'UNLISTED');
   },
 );
 

@@ -58,7 +58,9 @@ export async function expectTrueDescent(lab: Lab, answer: Answer): Promise<void>
   const vmids = listRows(answer).map(({ vmid }) => vmid);
   deepEqual(vmids, [...new Set(vmids)], 'No guest may be listed twice');
   for (const { kind, template, clones } of answer.images) {
-    for (const { vmid, name, node } of clones) {
+    for (const { vmid, name, node, evidence } of clones) {
+      // On a real cluster, another workflow's guest can have been created in the same second.
+      if (evidence === 'POSSIBLE' && !lab.isOwnGuest({ vmid, name })) continue;
       const guest = find(vmid);
       deepEqual({ name, node }, { name: guest.name, node: guest.node });
       // A deleted image has no disk to read, but its clones must agree with each other.

@@ -4,10 +4,20 @@ import { findMatchingBase } from '../../../inventory/lineage/base-copies.ts';
 import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import { findOrigin, isSameTemplate } from '../../../inventory/lineage/origin.ts';
+import { parseProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
 import { getImageKey } from '../../../inventory/previous-images.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
+import { findImageFamily, isOtherVersion, type FamilyRecords } from './families.ts';
 
-const kinds = ['CURRENT', 'DISPLACED', 'PREVIOUS', 'OUTDATED', 'CLASS_BASE', 'DELETED'] as const;
+const kinds = [
+  'CURRENT',
+  'OTHER_VERSION',
+  'DISPLACED',
+  'PREVIOUS',
+  'OUTDATED',
+  'CLASS_BASE',
+  'DELETED',
+] as const;
 
 export interface Image {
   readonly kind: (typeof kinds)[number];
@@ -17,19 +27,23 @@ export interface Image {
   readonly rows: readonly TemplateRow[];
   /** See `CloneSource.builds`. */
   readonly builds: readonly string[];
+  /** The profile of its original, which may be gone. */
+  readonly origin: TemplateProfile;
+  readonly family: string | undefined;
+}
+
+export interface NameRecords extends FamilyRecords {
+  /** The VMIDs of the originals that have lost their name to another. */
+  readonly displaced: readonly number[];
 }
 
 /**
- * Lists the images with the name and pool of template `vmid` or its original, the current one first.
+ * Lists the images with the name and pool of template `vmid` or its original, the current one first. A family counts as
+ * one name, whichever pools its versions are in.
  *
  * @param rows - All rows of the cluster, including those of deleted templates.
- * @param displaced - The VMIDs of the originals that have lost their name to another.
  */
-export function listImages(
-  vmid: number,
-  rows: readonly TemplateRow[],
-  displaced: readonly number[],
-): Image[] {
+export function listImages(vmid: number, rows: readonly TemplateRow[], names: NameRecords): Image[] {
   const ranked = rows.toSorted((a, b) => rank(a) - rank(b));
   const asked = ranked.find((row) => row.vmid === vmid);
   const builds = [...Map.groupBy(ranked, ({ buildId, id }) => buildId ?? id).values()];
@@ -37,15 +51,47 @@ export function listImages(
     splitBuild(ofBuild).flatMap((group): Image[] => {
       const [template] = group;
       if (!template) return [];
-      return [{ kind: classify(template, displaced), template, rows: group, builds: listBuilds(ofBuild) }];
+      const kind = classify(template, names);
+      const origin = findOrigin(template, rows);
+      const family = findImageFamily(template, origin, names);
+      return [{ kind, template, rows: group, builds: listBuilds(ofBuild), origin, family }];
     }),
   );
   const own = asked && images.find((image) => image.rows.includes(asked));
   if (!own) return [];
-  const wanted = findOrigin(own.template, rows);
-  return images
-    .filter(({ template }) => isSameTemplate(findOrigin(template, rows), wanted))
-    .sort((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || b.template.id - a.template.id);
+  const listNamesakes = (wanted: readonly Image[]) =>
+    images.filter((image) => wanted.some(({ origin }) => isSameTemplate(image.origin, origin)));
+  // A displaced build has left its version, so only its name connects it to the family.
+  const families = new Set(listNamesakes([own]).map(({ family }) => family));
+  const versions = images.filter(({ family }) => family !== undefined && families.has(family));
+  return listNamesakes([own, ...versions]).sort(
+    (a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || b.template.id - a.template.id,
+  );
+}
+
+/**
+ * Indexes images by their `ctime`, in epoch seconds. A time is omitted if the cluster has a record of other content with
+ * it: a template of any name, the build that a VMID had before, or the earlier disk of a reopened original.
+ *
+ * @param rows - All rows of the cluster, including those of deleted templates.
+ */
+export function indexByCreationTime(
+  images: readonly Image[],
+  rows: readonly TemplateRow[],
+): Map<number, Image> {
+  const overwritten = rows.flatMap(({ previousProfile }) => parseProfile(previousProfile) ?? []);
+  const isShared = (time: number, image: Image) =>
+    rows.some((row) => row.builtAt?.getTime() === time && !image.rows.includes(row)) ||
+    overwritten.some(
+      ({ builtAt, generation = '' }) => builtAt === time && !image.builds.includes(generation),
+    ) ||
+    wasReopened(image.template);
+  return new Map(
+    images.flatMap((image) => {
+      const times = new Set(image.rows.flatMap(({ builtAt }) => builtAt?.getTime() ?? []));
+      return [...times].filter((time) => !isShared(time, image)).map((time) => [time / 1000, image] as const);
+    }),
+  );
 }
 
 /** Ranks the rows that could represent an image: existing before deleted, and originals before copies. */
@@ -88,10 +134,11 @@ function listBuilds(rows: readonly TemplateRow[]): string[] {
   return [...new Set(ids)].flatMap((id) => (id === null || id === unknownGeneration ? [] : id));
 }
 
-function classify(row: TemplateRow, displaced: readonly number[]): Image['kind'] {
+function classify(row: TemplateRow, { displaced, families }: NameRecords): Image['kind'] {
   if (row.state === 'MISSING') return 'DELETED';
   if (row.isClassTemplate) return 'CLASS_BASE';
   if (row.state === 'ORPHANED') return 'DELETED';
   if (row.state !== 'PRESENT') return row.state;
-  return displaced.includes(row.vmid) ? 'DISPLACED' : 'CURRENT';
+  if (displaced.includes(row.vmid)) return 'DISPLACED';
+  return isOtherVersion(row, families) ? 'OTHER_VERSION' : 'CURRENT';
 }

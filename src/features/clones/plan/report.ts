@@ -8,7 +8,7 @@ import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import type { GuestResource, StorageResource } from '../../../proxmox/endpoints/cluster-resources.ts';
 import type { GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import { wasReopened, type Image } from './images.ts';
+import { indexByCreationTime, wasReopened, type Image } from './images.ts';
 import { judgeOldVolume, type HistoryTask } from './old-volumes.ts';
 
 /** `config` is undefined if the guest could not be read. */
@@ -60,9 +60,12 @@ export function reportClones(
     ...rows.filter((row) => getTemplateRole(row) === 'replica'),
     ...images.flatMap((image) => image.rows).filter(({ isClassTemplate }) => !isClassTemplate),
   ];
+  const byCreationTime = indexByCreationTime(images, rows);
   // Whatever blocks a deletion is listed, even a new original that is a linked clone of the old one.
   const found = guests.flatMap((guest) =>
-    assignGuest(guest, sources).filter(({ evidence }) => evidence === 'LINKED' || !isOwn(guest, own)),
+    assignGuest(guest, sources, byCreationTime).filter(
+      ({ evidence }) => evidence === 'LINKED' || !isOwn(guest, own),
+    ),
   );
   const unreadableGuests = guests.filter(({ config }) => !config).length;
   const changed = sources.filter(({ hasChanged }) => hasChanged).map(({ vmid }) => vmid);
@@ -131,6 +134,7 @@ type Source = ReturnType<typeof toSource>;
 function assignGuest(
   { vmid, node, status, config }: Guest,
   candidates: readonly Source[],
+  byCreationTime: ReadonlyMap<number | undefined, Image>,
 ): (Clone & { image?: Image })[] {
   if (!config) return [];
   const match = matchClone({ node, config }, candidates);
@@ -146,7 +150,8 @@ function assignGuest(
   if (links.length > 0) return links.map((link) => ({ ...clone, ...link, evidence: 'LINKED' }));
   if (!match || match.evidence === 'MARKED_VMID') return [];
   const image = match.evidence === 'MARKED_BUILD' && findMarkedImage(config, match.sources, candidates);
-  return [image ? { ...clone, evidence: 'DESCENDANT', image } : { ...clone, evidence: 'POSSIBLE' }];
+  if (image) return [{ ...clone, evidence: 'DESCENDANT', image }];
+  return [{ ...clone, evidence: 'POSSIBLE', image: byCreationTime.get(config.createdAt) }];
 }
 
 /**

@@ -20,6 +20,7 @@ const KindRef = defineEnum<ClonedImage['kind']>('ClonedImageKind', {
   description: 'What has become of an image.',
   values: {
     CURRENT: 'Its original exists and has the name.',
+    OTHER_VERSION: "Its original exists, but its family's `latest` channel points to another version.",
     DISPLACED: 'Its original exists, but another one has taken the name.',
     PREVIOUS: 'It is kept so that a rebuild or deletion can be undone.',
     OUTDATED: 'Its original was rebuilt, and outdated copies still hold it.',
@@ -51,13 +52,16 @@ const ImageRef = builder.objectRef<ClonedImage>('ClonedImage').implement({
   fields: (t) => ({
     kind: t.expose('kind', { type: KindRef, description: 'What has become of the image.' }),
     template: t.expose('template', { type: TemplateRef, description: 'Its original, or else a copy of it.' }),
-    clones: t.expose('clones', { type: [CloneRef], description: 'Its clones, sorted by VMID.' }),
+    clones: t.expose('clones', {
+      type: [CloneRef],
+      description: 'Its clones, sorted by VMID. Those with the evidence `POSSIBLE` are unproven.',
+    }),
   }),
 });
 
 const ReportRef = builder.objectRef<CloneReport>('TemplateClones').implement({
   description:
-    'The clones of the images that share a name and pool. Read `caveats` before calling one unused.',
+    'The clones of the images that share a name and pool, or a family. Read `caveats` before calling one unused.',
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
     readAt: t.expose('readAt', { type: 'DateTime', description: 'When Proxmox listed the guests.' }),
@@ -95,7 +99,7 @@ builder.queryField('templateClones', (t) =>
       }),
     },
     description:
-      'Lists the guests that were cloned from an original or its replicas, by image. It reads every guest from Proxmox, and reuses that reading for a minute. Requires the operator role for the cluster.',
+      'Lists the guests that were cloned from an original or its replicas, by image. A family counts as one name. It reads every guest from Proxmox, and reuses that reading for a minute. Requires the operator role for the cluster.',
     resolve: async (_parent, args, { prisma, services: { clones } }) => {
       const clusterId = args.clusterId ?? (await findClusterOfTemplate(prisma, args.vmid));
       if (!clusterId) throw new RequestError('TEMPLATE_NOT_FOUND', `No cluster has a template ${args.vmid}.`);

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { listImages } from '../../../../src/features/clones/plan/images.ts';
+import { listImages, type NameRecords } from '../../../../src/features/clones/plan/images.ts';
 import { judgeOldVolume } from '../../../../src/features/clones/plan/old-volumes.ts';
 import { reportClones } from '../../../../src/features/clones/plan/report.ts';
 import { formatMarker, type Marker } from '../../../../src/inventory/lineage/marker.ts';
+import { formatProfile, readProfile } from '../../../../src/inventory/lineage/profile.ts';
 import type { TemplateRow } from '../../../../src/inventory/template-rows.ts';
 import type { GuestConfig } from '../../../../src/proxmox/endpoints/guest-config.ts';
 import { parseDisks } from '../../../../src/proxmox/guests/disks.ts';
@@ -16,6 +17,7 @@ const original = row(900);
 const replica = row(901, copy);
 const previous = row(902, { ...copy, state: 'PREVIOUS', sourceVmid: null, buildId: old });
 const rows = [original, replica, previous];
+const names: NameRecords = { displaced: [], families: [], builds: [], findFamily: () => undefined };
 
 function guest(vmid: number, more: Partial<GuestConfig> = {}) {
   const config = {
@@ -48,7 +50,7 @@ function report(recorded: TemplateRow[], ...guests: ReturnType<typeof guest>[]) 
     histories: new Map(),
   };
   const { images, possiblyRelated, isComplete } = reportClones(
-    listImages(900, recorded, []),
+    listImages(900, recorded, names),
     recorded,
     reading,
   );
@@ -68,17 +70,65 @@ test.each([900, 901, 903, 904, 905])('template %i leads to the images of its nam
     row(907, { name: 'jammy', buildId: 'other name' }),
     row(908, { ...copy, name: 'focal-replica', state: 'ORPHANED', buildId: 'former owner of 900' }),
   ];
-  expect(listImages(vmid, all, [903]).map(({ kind, template }) => `${kind} ${template.vmid}`)).toEqual([
-    'CURRENT 900',
-    'DISPLACED 903',
-    'PREVIOUS 902',
-    'OUTDATED 904',
-    'DELETED 905',
-  ]);
+  expect(
+    listImages(vmid, all, { ...names, displaced: [903] }).map(
+      ({ kind, template }) => `${kind} ${template.vmid}`,
+    ),
+  ).toEqual(['CURRENT 900', 'DISPLACED 903', 'PREVIOUS 902', 'OUTDATED 904', 'DELETED 905']);
 });
 
 test('a previous image leads to the current one', () => {
-  expect(listImages(902, rows, []).map(({ kind }) => kind)).toEqual(['CURRENT', 'PREVIOUS']);
+  expect(listImages(902, rows, names).map(({ kind }) => kind)).toEqual(['CURRENT', 'PREVIOUS']);
+});
+
+test.each([910, 911, 912, 913, 914])('template %i leads to every image of its family', (vmid) => {
+  const all = [
+    original,
+    row(910, { name: 'web-4', buildId: 'latest', versionId: 4 }),
+    row(911, { name: 'web-3', buildId: 'retired', versionId: 3, pool: 'archive' }),
+    row(912, { name: 'web-4', buildId: 'displaced' }),
+    row(913, { ...copy, name: 'web-2-replica', buildId: 'previous', state: 'PREVIOUS' }),
+    row(914, { name: 'renamed', buildId: 'built', state: 'MISSING' }),
+    row(915, { name: 'web-4-test', buildId: 'refused by the family' }),
+    row(916, { name: 'mail-1', buildId: 'mail' }),
+  ];
+  const versions = [3, 4].map((id) => ({ id, name: `${id}`, isRetired: id === 3, isRevoked: false }));
+  const channels = [{ name: 'latest', versionId: 4, previous: null }];
+  const images = listImages(vmid, all, {
+    displaced: [912],
+    families: [{ id: 1, name: 'web', dormant: false, aliases: {}, versions, channels }],
+    builds: [
+      { buildId: 'built', family: 'web' },
+      { buildId: 'mail', family: 'mail' },
+    ],
+    findFamily: ({ name }) =>
+      name.startsWith('web-') ? { family: 'web', version: name, hasRetention: false } : undefined,
+  });
+  expect(images.map(({ kind, template }) => `${kind} ${template.vmid}`)).toEqual([
+    'CURRENT 910',
+    'OTHER_VERSION 911',
+    'DISPLACED 912',
+    'PREVIOUS 913',
+    'DELETED 914',
+  ]);
+});
+
+test('a creation time that only one image has chooses it, without proof', () => {
+  const recorded = [original, replica, { ...previous, builtAt: new Date(4000) }];
+  const guests = [guest(100, { createdAt: 5 }), guest(101, { createdAt: 4 }), guest(102, { createdAt: 3 })];
+  expect(report(recorded, ...guests)).toEqual(['CURRENT 100 POSSIBLE', 'PREVIOUS 101 POSSIBLE']);
+});
+
+const previousProfile = formatProfile({ ...readProfile(original), generation: old });
+
+test.each([
+  ['a previous image', rows],
+  ['another name', [original, row(903, { name: 'jammy', buildId: other })]],
+  ['a deleted template', [original, row(903, { name: 'jammy', buildId: other, state: 'MISSING' })]],
+  ["the VMID's earlier build", [row(900, { previousProfile })]],
+  ['a replaced disk', [row(900, { discoveredAt: new Date(1000), reopenedAt: new Date(3000) })]],
+])('a creation time that is shared with %s chooses no image', (_title, recorded) => {
+  expect(report(recorded, guest(100, { createdAt: 5 }))).toEqual(['none 100 POSSIBLE']);
 });
 
 test("a marker counts for its build, whoever has the replica's VMID now", () => {
@@ -161,7 +211,7 @@ test("a copy of a base has the base's image, even if it was made after the origi
   const lineage = { isBaseCopy: true, sourceVmid: 401, sourceGeneration: other, copiedAt: new Date(3000) };
   const baseCopy = row(400, { ...ofClass, ...lineage });
   const reopened = row(900, { discoveredAt: new Date(0), reopenedAt: new Date(2000) });
-  const images = listImages(400, [reopened, baseCopy, base], []);
+  const images = listImages(400, [reopened, baseCopy, base], names);
   expect(images.map((image) => image.rows.map(({ vmid }) => vmid))).toEqual([[900], [401, 400]]);
 });
 

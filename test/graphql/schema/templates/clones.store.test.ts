@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Role } from '../../../../src/access/caller.ts';
 import { createTokenService } from '../../../../src/access/token-service.ts';
 import { createCloneService } from '../../../../src/features/clones/index.ts';
+import { loadFamilyLookup } from '../../../../src/features/families/index.ts';
 import { createTemplateCache } from '../../../../src/inventory/scan/cache.ts';
 import { systemClock as clock } from '../../../../src/lib/clock.ts';
 import type { ProxmoxClient } from '../../../../src/proxmox/client.ts';
@@ -32,7 +33,12 @@ beforeEach(async () => {
     empty: true,
     settings: { apiToken },
     createServices: (store) => ({
-      clones: createCloneService({ store, clock, clients: new Map([['lab', client]]) }),
+      clones: createCloneService({
+        store,
+        clock,
+        clients: new Map([['lab', client]]),
+        loadFamilyLookup: (clusterId) => loadFamilyLookup(store.prisma, clusterId),
+      }),
     }),
   });
   const lab = { id: 'lab', name: 'Lab', host: '127.0.0.1', port: 8006 };
