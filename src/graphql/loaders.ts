@@ -35,6 +35,7 @@ import {
 import type { FamilySpec } from '../features/families/index.ts';
 import { readCurrentBaseIds } from '../features/lookups/index.ts';
 import {
+  findDisplacingVmids,
   listAliasStatuses,
   listPlacements,
   listVersionBlockers,
@@ -133,6 +134,8 @@ export interface Loaders {
   readonly templateSizes: DataLoader<string, TemplateSizes[]>;
   /** Loads the replication status of an original template on each node, by template ID. */
   readonly placements: DataLoader<number, readonly Placement[]>;
+  /** Loads the VMID of the original that has displaced a template, by template ID. */
+  readonly displacedByVmid: DataLoader<number, number | null>;
   /** Loads what keeps a version from being ready, by version ID. */
   readonly versionBlockers: DataLoader<number, Gap[]>;
   /** Loads what a channel's alias serves on each node, by `family@channel`. */
@@ -302,6 +305,10 @@ function createEvaluationLoaders(options: LoaderOptions) {
       const { clusters } = await readEvaluation(options);
       return new Map(clusters.flatMap((cluster) => [...listPlacements(cluster)]));
     }, []),
+    displacedByVmid: createLoader<number, number | null>(async () => {
+      const { clusters } = await readEvaluation(options);
+      return findDisplacingVmids(clusters.flatMap(({ sharedNames }) => sharedNames));
+    }, null),
     aliasPlacements: createLoader<string, AliasStatus[]>(async () => {
       const { clusters } = await readEvaluation(options);
       return Map.groupBy(

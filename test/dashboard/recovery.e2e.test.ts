@@ -3,8 +3,8 @@ import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { buildTemplate, buildWorld } from '../features/replication/support/small-world.ts';
 import { openDashboard } from './support/open-dashboard.ts';
 
-/** Rebuilds 9000, and deletes the result once it is replicated. `good` and `bad` are the VMIDs of the two images' copies. */
-async function openAfterDeletedBuild() {
+/** Rebuilds 9000, and replicates the result. `good` is the VMID of the previous image. */
+async function openAfterBadBuild() {
   const dashboard = await openDashboard({
     world: worldSchema.parse(buildWorld({ storage: 'data', nodes: 2, shared: 0 })),
     speed: 200,
@@ -34,7 +34,12 @@ async function openAfterDeletedBuild() {
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ query: 'mutation { replicate(input: { clusterId: "lab" }) { __typename } }' }),
   });
-  const good = await waitForCopy('PREVIOUS');
+  return { dashboard, good: await waitForCopy('PREVIOUS'), destroy, waitForCopy };
+}
+
+/** Also deletes the new 9000. `bad` is the VMID of its copy. */
+async function openAfterDeletedBuild() {
+  const { dashboard, good, destroy, waitForCopy } = await openAfterBadBuild();
   await destroy();
   return { dashboard, good, bad: await waitForCopy('ORPHANED') };
 }
@@ -74,6 +79,33 @@ test('the note about a deleted bad build leads to the good image, and then to th
   await page.locator('.recent-changes').getByText('recovered, and copied to pve2').waitFor();
   await page.getByRole('link', { name: 'Activity' }).first().click();
   await page.getByRole('row', { name: '9001' }).getByText('Recovered', { exact: true }).waitFor();
+  expect(dashboard.violations).toEqual([]);
+});
+
+test('a bad build that stays after an undo looks displaced, until it has the name again', async () => {
+  const { dashboard, good } = await openAfterBadBuild();
+  const page = await dashboard.open('/templates/lab/9000');
+  await page.getByRole('button', { name: `Recover from ${good}` }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('VMID').fill('9001');
+  await dialog.getByText('(9001) on pve1').waitFor();
+  await dialog.getByRole('button', { name: 'Recover' }).click();
+  await page.locator('.timeline li', { hasText: 'recovered on pve1' }).waitFor();
+  await dashboard.hub().jobs?.settled();
+
+  const displaced = page.getByRole('row').filter({ has: page.getByText('Displaced', { exact: true }) });
+  const listDisplaced = () => displaced.allTextContents();
+  await page.getByRole('link', { name: 'Templates' }).first().click();
+  await expect.poll(listDisplaced).toEqual([expect.stringContaining('9000')]);
+  await displaced.getByRole('link').click();
+  await page.locator('.page-header').getByText('Displaced').waitFor();
+  expect(await page.locator('.notice a').getAttribute('href')).toMatch(/\/templates\/lab\/9001$/);
+  expect(await page.getByRole('button', { name: 'Stop copying' }).count()).toBe(0);
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await expect.poll(listDisplaced).toEqual([expect.stringContaining('9000')]);
+
+  await dashboard.simulator.control({ do: 'remove-guest', cluster: 'lab', vmid: 9001, task: true });
+  await expect.poll(listDisplaced).toEqual([]);
   expect(dashboard.violations).toEqual([]);
 });
 

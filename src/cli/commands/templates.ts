@@ -304,6 +304,7 @@ const pageDocument = graphql(`
         state
         integrity
         integrityDetail
+        displacedByVmid
         buildId
         isReplica
         sourceVmid
@@ -368,10 +369,11 @@ function templateRow(template: TemplateView, hasClusters: boolean): Cell[] {
   ];
 }
 
-/** Returns the state or integrity that says what is wrong with a template, if anything. */
-function findProblem({ state, integrity }: TemplateView): string | undefined {
+/** Returns the code that says what is wrong with a template, if anything. */
+function findProblem({ state, integrity, displacedByVmid }: TemplateView): string | undefined {
   if (state !== 'MISSING' && integrity !== 'VERIFIED') return integrity;
-  return state === 'PRESENT' ? undefined : state;
+  if (state !== 'PRESENT') return state;
+  return displacedByVmid === null ? undefined : 'DISPLACED';
 }
 
 function summarizeTemplates(templates: readonly TemplateView[]): string {
@@ -403,6 +405,7 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
     ['role', formatRole(template)],
     ['source node', template.isReplica ? template.sourceNode : null],
     ['state', getTemplateStateLabel(findProblem(template) ?? (template.isReplica ? 'PRESENT' : 'ORIGINAL'))],
+    ['displaced by', template.displacedByVmid?.toString() ?? null],
     ['integrity', getStateLabel(template.integrity)],
     ['reason', template.integrityDetail],
     ['kind', template.kind === 'LXC' ? 'container' : 'VM'],

@@ -20,6 +20,7 @@ const warningStates = new Set([
   'CANCELLED',
   'OUTDATED',
   'ORPHANED',
+  'DISPLACED',
   'UNVERIFIED',
   'UNTRUSTED',
   'DISK_MISSING',

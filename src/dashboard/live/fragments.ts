@@ -110,6 +110,7 @@ export const templateFields = graphql(`
     kind
     state
     integrity
+    displacedByVmid
     isReplica
     isClassTemplate
     sourceVmid

@@ -176,4 +176,4 @@ export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.t
 export { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
 export { channelName, type DisputedChannel } from './aliases/unconfirmed.ts';
 export { isAvailable, type Standing } from './current-original.ts';
-export type { RecordedNamesake, SharedName } from './shared-names.ts';
+export { findDisplacingVmids, type RecordedNamesake, type SharedName } from './shared-names.ts';

@@ -64,6 +64,15 @@ export function decideSharedNames(cluster: ClusterSnapshot, originals: readonly 
   });
 }
 
+/** Maps the ID of each displaced original to the VMID of the current original, unless that one is deleted. */
+export function findDisplacingVmids(sharedNames: readonly SharedName[]): Map<number, number> {
+  const vmids = new Map<number, number>();
+  for (const { current, namesakes } of sharedNames)
+    for (const { row, standing } of namesakes)
+      if (current?.row && row && standing === 'DISPLACED') vmids.set(row.id, current.row.vmid);
+  return vmids;
+}
+
 function belongsToFamily({ row, replicas }: RecordedNamesake): boolean {
   return row?.withdrawal !== undefined || [row, ...replicas].some((template) => template?.versionId);
 }

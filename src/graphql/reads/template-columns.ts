@@ -22,6 +22,7 @@ const columnsByField: Partial<Record<string, readonly (keyof Template)[] | 'all'
   storages: ['storageNames'],
   onSharedStorage: 'all',
   placements: ['id'],
+  displacedByVmid: ['id'],
 };
 
 /** Returns the columns to load for a connection of templates, or undefined if a selected field needs whole rows. */

@@ -117,6 +117,7 @@ export function createOriginal(
     kind: 'QEMU',
     state: 'PRESENT',
     integrity: 'VERIFIED',
+    displacedByVmid: null,
     isReplica: false,
     isClassTemplate: false,
     sourceVmid: null,

@@ -10,6 +10,7 @@ export const lineageFields = graphql(`
     node
     state
     integrity
+    displacedByVmid
     version {
       state
     }

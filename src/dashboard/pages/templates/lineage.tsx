@@ -44,7 +44,7 @@ export function Lineage({ template }: { template: LineageRow & { buildId: string
     (await send(lineageDocument, { related, after })).templates;
   const { state, refetch } = useLiveQuery(
     { kinds: ['changes', 'clusters'], fetch: () => collectPages(fetchPage, maxRows) },
-    [JSON.stringify(related), template.integrity],
+    [JSON.stringify(related), template.integrity, template.displacedByVmid],
   );
   const clusterNames = useClusterNames();
   return (

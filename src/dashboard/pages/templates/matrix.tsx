@@ -226,12 +226,18 @@ function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: re
   );
 }
 
+/** The width of the badge "Displaced", in characters of a name. */
+const badgeLength = 10;
+
 /**
  * Returns the preferred width of the name column in rem, including the checkbox and the VMID. Fixed widths let the
  * browser lay out each row independently.
  */
 function measureNames(rows: readonly TemplateRow[]): number {
-  const characters = Math.max(0, ...rows.map(({ name }) => name.length));
+  const characters = Math.max(
+    0,
+    ...rows.map(({ name, displacedByVmid }) => name.length + (displacedByVmid === null ? 0 : badgeLength)),
+  );
   return Math.min(characters / 2 + 8, 24);
 }
 
@@ -265,7 +271,11 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
   const rowRef = useRef<HTMLTableRowElement>(null);
   const hasCells = useHasBeenVisible(rowRef, isFirst) || activeColumn !== undefined;
   return (
-    <tr ref={rowRef} aria-selected={select && isSelected}>
+    <tr
+      ref={rowRef}
+      class={row.displacedByVmid === null ? undefined : 'displaced'}
+      aria-selected={select && isSelected}
+    >
       <th scope="row">
         {select && (
           <input

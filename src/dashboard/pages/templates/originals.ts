@@ -19,8 +19,8 @@ function isListed({ isReplica, isClassTemplate, state }: TemplateRow): boolean {
 
 /**
  * Applies a stream event to the loaded originals. Unchanged rows and placements keep their object identity.
- * Returns undefined to request a refetch if the event contains a new row, or a family, whose revocations
- * decide what can be cloned.
+ * Returns undefined to request a refetch if the event contains a new row, a change that affects namesakes, or a
+ * family, whose revocations decide what can be cloned.
  */
 export function patchOriginals(cached: Originals, activity: Activity): Originals | undefined {
   const removed = new Set(activity.removedTemplateIds);
@@ -35,9 +35,27 @@ export function patchOriginals(cached: Originals, activity: Activity): Originals
     })
     .filter(isListed);
   const isNew = [...changed.values()].some(isListed);
-  if (isNew || activity.families.length > 0) return undefined;
+  if (isNew || activity.families.length > 0 || affectsNamesakes(cached.rows, rows)) return undefined;
   const isSame = rows.length === cached.rows.length && rows.every((row, index) => row === cached.rows[index]);
   return isSame ? cached : { rows, total: cached.total - (cached.rows.length - rows.length) };
+}
+
+/**
+ * Returns whether an original that shares its old or new name was edited or removed. That can change which of its
+ * namesakes are displaced, and the event does not list them.
+ */
+function affectsNamesakes(before: readonly TemplateRow[], after: readonly TemplateRow[]): boolean {
+  const byId = new Map(after.map((row) => [row.id, row]));
+  return before.some((row) => {
+    const updated = byId.get(row.id);
+    if (row.isReplica || updated === row) return false;
+    if (updated && isEqual({ ...row, placements: [] }, { ...updated, placements: [] })) return false;
+    const names = [row.versionedName, updated?.versionedName];
+    return after.some(
+      (other) =>
+        other !== updated && other.clusterId === row.clusterId && names.includes(other.versionedName),
+    );
+  });
 }
 
 /** Applies the latest progress of replication steps to the per-node entries of a template row. */

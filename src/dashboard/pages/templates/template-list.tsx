@@ -31,6 +31,7 @@ const listDocument = graphql(`
         node
         state
         integrity
+        displacedByVmid
         version {
           state
         }

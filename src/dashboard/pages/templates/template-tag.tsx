@@ -10,16 +10,20 @@ export function getTemplatePath({
   return clusterId === null ? undefined : `/templates/${encodeURIComponent(clusterId)}/${vmid}`;
 }
 
-type TaggedTemplate = Pick<LineageRow, 'state' | 'integrity' | 'isReplica' | 'version' | 'clusterNode'>;
+type TaggedTemplate = Pick<
+  LineageRow,
+  'state' | 'integrity' | 'displacedByVmid' | 'isReplica' | 'version' | 'clusterNode'
+>;
 
 /** Renders a badge with a template's state, in the words of the matrix. `isQuiet` omits it if all is well. */
 export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; isQuiet?: boolean }) {
-  const { state, integrity, isReplica, version, clusterNode } = template;
+  const { state, integrity, displacedByVmid, isReplica, version, clusterNode } = template;
   if (state === 'MISSING') return <StateTag state={state} name={nameTemplateState(state)} />;
   if (version?.state === 'REVOKED' || version?.state === 'RETIRED') return <StateTag state={version.state} />;
   if (clusterNode && clusterNode.state !== 'ONLINE') return <StateTag state={clusterNode.state} />;
   if (integrity === 'OUTDATED') return <StateTag state="OUTDATED" />;
   if (integrity !== 'VERIFIED') return <StateTag state={integrity} color="warn" />;
   if (state !== 'PRESENT') return <StateTag state={state} />;
+  if (displacedByVmid !== null) return <StateTag state="DISPLACED" />;
   return isQuiet ? null : <StateTag state={isReplica ? 'PRESENT' : 'ORIGINAL'} />;
 }

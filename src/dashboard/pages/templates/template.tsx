@@ -27,7 +27,7 @@ import { sortPlacements } from './originals.ts';
 import { AfterRecovery } from './recovery-progress.tsx';
 import { RemoveSheet, ReplicateSheet, DiscardEditsSheet, StopCopyingSheet } from './replica-sheets.tsx';
 import { isExcluded, StoppedNotice } from './stopped-notice.tsx';
-import { TemplateTag } from './template-tag.tsx';
+import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 
 const templateDocument = graphql(
   `
@@ -101,8 +101,9 @@ type Dialog = 'replicate' | 'remove' | 'stop' | 'adopt' | 'discardEdits';
 function Actions({ template, open }: { template: Template; open: (dialog: Dialog) => void }) {
   const { vmid, cluster, kind, isReplica, isClassTemplate } = template;
   const isStopped = cluster?.replicationPolicy && isExcluded(template, cluster.replicationPolicy);
-  const canStop =
-    actsAsOriginal(template) && template.state !== 'MISSING' && isCopied(template) && !isStopped;
+  // "Stop copying" excludes the name, so on a displaced original it would stop the current one.
+  const hasName = template.state !== 'MISSING' && template.displacedByVmid === null;
+  const canStop = actsAsOriginal(template) && hasName && isCopied(template) && !isStopped;
   return (
     <>
       {cluster && (
@@ -165,6 +166,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
         actions={<Actions template={template} open={open} />}
       />
       {integrityDetail && <p class="notice warn">{integrityDetail}</p>}
+      <DisplacedNotice template={template} />
       {policy && actsAsOriginal(template) && template.state !== 'MISSING' && (
         <StoppedNotice template={template} policy={policy} onResumed={refetch} />
       )}
@@ -203,6 +205,23 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
         />
       )}
     </>
+  );
+}
+
+function DisplacedNotice({ template }: { template: Template }) {
+  const { clusterId, versionedName, displacedByVmid: vmid } = template;
+  if (vmid === null) return null;
+  return (
+    <div class="notice">
+      <p>
+        <strong>
+          The name {versionedName} now refers to{' '}
+          <a href={getTemplatePath({ clusterId, vmid })}>template {vmid}</a>.
+        </strong>{' '}
+        This original is no longer copied automatically. A node that has only this image may still clone it by
+        name.
+      </p>
+    </div>
   );
 }
 

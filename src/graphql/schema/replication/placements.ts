@@ -107,6 +107,15 @@ builder.prismaObjectField('Template', 'placements', (t) =>
   }),
 );
 
+builder.prismaObjectField('Template', 'displacedByVmid', (t) =>
+  t.int({
+    nullable: true,
+    description:
+      'For a displaced original, the VMID of the original in the same cluster and pool that its name now refers to. Null while that original is deleted, for all other templates, and for teachers.',
+    resolve: ({ id }, _args, { loaders }) => loaders.displacedByVmid.load(id),
+  }),
+);
+
 const PlacementCountRef = builder.objectRef<PlacementCount>('PlacementCount').implement({
   description:
     'The number of placements (combinations of a template and a node) with a particular status in one cluster.',

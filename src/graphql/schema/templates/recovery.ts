@@ -47,7 +47,8 @@ const KeptImageRef = builder.objectRef<ListedImage>('KeptImage').implement({
     }),
     unrecoverableReason: t.exposeString('unrecoverableReason', {
       nullable: true,
-      description: 'Why a previous image cannot be recovered. Null if the last scan found no obstacle.',
+      description:
+        'Why a previous image cannot be recovered. Null if the last scan found nothing that prevents it.',
     }),
   }),
 });

@@ -73,7 +73,7 @@ function defineWebhookPayload(name: string, description: string) {
       warning: t.string({
         nullable: true,
         description:
-          'Why messages cannot be delivered, although the webhook was saved. Selecting this field connects to the receiver without sending a message. Null if no obstacle was found or the webhook is disabled.',
+          'Why messages cannot be delivered, although the webhook was saved. Selecting this field connects to the receiver without sending a message. Null if no problem was found or the webhook is disabled.',
         resolve: ({ result }, _args, context) => result && requireWebhooks(context).check(result),
       }),
     }),

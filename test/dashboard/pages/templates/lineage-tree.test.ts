@@ -10,6 +10,7 @@ function createRow(clusterId: string, vmid: number, overrides: Partial<LineageRo
     node: 'pve1',
     state: 'PRESENT',
     integrity: 'VERIFIED',
+    displacedByVmid: null,
     version: null,
     clusterNode: null,
     isReplica: false,

@@ -7,7 +7,10 @@ const moving = createOriginal({ vmid: 9000 }, [
   { node: 'lab1' },
   { node: 'lab2', status: 'IN_PROGRESS', step: copying },
 ]);
-const still = createOriginal({ vmid: 9001 }, [{ node: 'lab1' }, { node: 'lab2' }]);
+const still = {
+  ...createOriginal({ vmid: 9001 }, [{ node: 'lab1' }, { node: 'lab2' }]),
+  versionedName: 'noble',
+};
 const cached = { rows: [moving, still], total: 2 };
 
 test('patchOriginals applies the progress of a step only to the affected template and node', () => {
@@ -35,6 +38,17 @@ test('patchOriginals requests a refetch when an original template is added', () 
   ).toBeUndefined();
   const gone = patchOriginals(cached, createActivity({ removedTemplateIds: [moving.id] }));
   expect(gone).toEqual({ rows: [still], total: 1 });
+});
+
+test('patchOriginals requests a refetch when a name may pass to another original', () => {
+  const displaced = { ...createOriginal({ vmid: 8000 }), displacedByVmid: 9000 };
+  const patch = (event: Parameters<typeof createActivity>[0]) =>
+    patchOriginals({ rows: [displaced, moving, still], total: 3 }, createActivity(event));
+  expect(patch({ templates: [{ ...moving, state: 'MISSING' }] })).toBeUndefined();
+  expect(patch({ templates: [{ ...moving, versionedName: 'bad' }] })).toBeUndefined();
+  expect(patch({ templates: [{ ...still, versionedName: 'debian-12' }] })).toBeUndefined();
+  expect(patch({ templates: [{ ...still, versionedName: 'jammy' }] })).toBeDefined();
+  expect(patch({ steps: [createStep({ percent: 40 })] })).toBeDefined();
 });
 
 test('patchOriginals lists a replica only while it is orphaned', () => {
