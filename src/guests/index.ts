@@ -23,6 +23,7 @@ export {
 export {
   findLeftoverReplicas,
   findLeftoverTransfers,
+  publishLeftoverName,
   publishLeftoverNames,
   toCloneRemoval,
   type LeftoverTransfer,

@@ -125,6 +125,11 @@ export interface FailureClass {
   retryable: Retryable;
 }
 
+/** Lists the tags that the message of a `FORBIDDEN` error names (`assert_tag_permissions` in pve-guest-common). */
+export function listRefusedTags(message: string): string[] {
+  return [...message.matchAll(/\btag '([^']+)'/g)].flatMap(([, tag]) => tag ?? []);
+}
+
 /** Suggests a fix for a network or TLS error code. */
 export function getConnectionHint(code: string, clusterId: string): string | undefined {
   if (code === 'PROXY_FAILED') return 'Check HTTPS_PROXY, or add the host to NO_PROXY to connect directly.';

@@ -11,6 +11,7 @@ import {
 } from '../../inventory/revocations.ts';
 import { finalPhases } from '../../jobs/index.ts';
 import { isWaitingUntil } from '../../lib/clock.ts';
+import { listRefusedTags } from '../../proxmox/errors.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import {
@@ -28,6 +29,7 @@ import {
   isSameTags,
   mergeTags,
   withdrawTags,
+  without,
   type ChannelTags,
   type DesiredTags,
   type TagFacts,
@@ -120,10 +122,14 @@ function planTemplate(guest: SyncState, policy: ReplicaTags | undefined, name: D
   const originalTags = row.state === 'PREVIOUS' ? tags : guest.originalTags;
   const { facts, wanted } =
     name.role === 'withdrawn' ? withdrawTags({ ...guest, originalTags }, desired) : desired;
-  const isNamed = name.regular === row.name && name.assigned === row.assignedName;
   const next = mergeTags({ ...facts, current: tags });
-  const tagCountChange = isNamed && isSameTags(next, tags) ? undefined : next.length - tags.length;
+  const tagCountChange = isNamed(row, name) && isSameTags(next, tags) ? undefined : next.length - tags.length;
   return { guest, facts, wanted, name, tagCountChange };
+}
+
+/** Returns whether a template is recorded with its desired regular and assigned names. */
+export function isNamed(row: Pick<Template, 'name' | 'assignedName'>, name: DesiredName): boolean {
+  return name.regular === row.name && name.assigned === row.assignedName;
 }
 
 /** Selects the templates to update now, skipping those that are busy or waiting for a retry. */
@@ -145,9 +151,19 @@ async function selectActionable(
 /** The delays between attempts to update a template's name and tags. */
 export const syncBackoff = { firstMs: 60_000, maxMs: 3_600_000 };
 
-/** Returns whether a failed update must wait for its node to come online or for its retry time. */
-function isWaiting({ guest: { record }, isReachable }: DriftedGuest, now: number): boolean {
+/**
+ * Returns whether a failed update must wait for its node to come online or for its retry time. The retry time of
+ * refused tags delays no other change.
+ */
+function isWaiting(
+  { guest: { record, row, tags }, facts, name, isReachable }: DriftedGuest,
+  now: number,
+): boolean {
   if (!isReachable) return isCode(record?.errorCode, 'NODE_OFFLINE');
+  const refused = listRefusedTags(record?.errorMessage ?? '');
+  const next = mergeTags({ ...facts, current: tags });
+  const hasOtherChange = !isNamed(row, name) || !isSameTags(without(next, refused), without(tags, refused));
+  if (refused.length > 0 && hasOtherChange) return false;
   return isWaitingUntil(record?.retryAt, now, syncBackoff.maxMs);
 }
 
@@ -365,9 +381,4 @@ function findOriginal(row: Row, byVmid: ReadonlyMap<number, Row>): Row | undefin
     found = source;
   }
   return undefined;
-}
-
-function without(tags: readonly string[], others: readonly string[]): string[] {
-  const excluded = new Set(others.map(normalizeTag));
-  return tags.filter((tag) => !excluded.has(normalizeTag(tag)));
 }

@@ -4,7 +4,7 @@
  * 1. The evaluation decides each name (`placements/names.ts`), and `plan/tags.ts` decides the tags. Families
  *    contribute their channel tags through `NamingInputs`.
  * 2. `drift.ts` compares both with the last scan.
- * 3. `sync.ts` writes what differs, and records the result.
+ * 3. `sync.ts` writes what differs, and records the result. `handover.ts` makes a rename wait for the successor.
  *
  * `reconciler.ts` repeats this for each cluster whose evaluation has changed.
  */

@@ -13,7 +13,7 @@ import type { Clock, Random } from '../../lib/clock.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { isProxmoxError, type ProxmoxErrorCode } from '../../proxmox/errors.ts';
+import { isProxmoxError, listRefusedTags, type ProxmoxErrorCode } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -21,13 +21,15 @@ import { recordUsedAliases, toProxmoxName, type DesiredName } from '../placement
 import {
   syncBackoff,
   hasUnknownAlias,
+  isNamed,
   isRenameOverdue,
   type DriftedGuest,
   type SyncPlan,
   type SyncState,
   type Drift,
 } from './drift.ts';
-import { isSameTags, mergeTags } from './plan/tags.ts';
+import { handOverName } from './handover.ts';
+import { computeAppliedTags, isSameTags, mergeTags, undoRefusedTags } from './plan/tags.ts';
 
 /**
  * Updates the names and tags of a cluster's templates sequentially. Additions come first, so that a channel's tag
@@ -68,7 +70,7 @@ export async function syncNamesAndTags(
 /** Dependencies for updating names and tags. Valid only while this server holds the cluster's tag lease. */
 export interface SyncContext {
   readonly client: ProxmoxClient;
-  readonly store: Pick<Store, 'prisma' | 'transaction'>;
+  readonly store: Store;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Pick<JobLogger, 'info' | 'warn'>;
@@ -98,8 +100,7 @@ async function syncTemplate(
   { isReachable, ...drifted }: DriftedGuest,
   replan: () => Promise<SyncPlan | undefined>,
 ): Promise<boolean> {
-  const { clock, random } = context;
-  const { row, record } = drifted.guest;
+  const { row } = drifted.guest;
   if (!isReachable) {
     const message = `node ${row.node} is not online`;
     await reportFailure(context, drifted.guest, { code: 'NODE_OFFLINE', message, retryAt: null });
@@ -119,37 +120,81 @@ async function syncTemplate(
       await recordInUse(context, drifted);
       return true;
     }
-    const delayMs = computeBackoff((record?.failures ?? 0) + 1, syncBackoff, random);
-    const retryAt = new Date(clock.now() + delayMs);
+    const retryAt = computeRetryTime(context, drifted.guest);
     await reportFailure(context, drifted.guest, { code: error.code, message: describeError(error), retryAt });
   }
   return true;
 }
 
-/** Updates a template. If it cannot be renamed, its tags are still updated, because they record revocations. */
+function computeRetryTime({ clock, random }: SyncContext, { record }: SyncState): Date {
+  return new Date(clock.now() + computeBackoff((record?.failures ?? 0) + 1, syncBackoff, random));
+}
+
+/** The parts of an update that Proxmox has refused. */
+interface Refusals {
+  readonly isNameRefused: boolean;
+  readonly tags: readonly string[];
+  readonly messages: readonly string[];
+}
+
+/** Updates a template. A refused name or tag is reported, and does not block the rest of the update. */
 async function applyPlan(context: SyncContext, plan: SyncPlan): Promise<void> {
   const { store, client, logger } = context;
   const { clusterId } = client;
-  const { guest, name } = plan;
-  const { id, vmid, kind } = guest.row;
-  let renameError: Reason | undefined;
+  const { guest } = plan;
+  const { id, vmid } = guest.row;
+  const awaited = await handOverName(context, plan);
+  // The next scan or the end of the successor's run starts another reconciliation.
+  if (awaited && !awaited.isRefused) return;
   if (!hasUnknownAlias(plan))
     await store.transaction((database) => recordIntent({ database, clusterId }, guest));
-  const data = await writeNameAndTags(context, plan, true).catch((error: unknown) => {
-    if (kind !== 'LXC' || !isProxmoxError(error, 'FORBIDDEN')) throw error;
-    renameError = {
-      code: error.code,
-      message: `renaming a container to ${toProxmoxName(name)} requires VM.Config.Network`,
-    };
-    return writeNameAndTags(context, plan, false);
+  const { data, refusals } = await writeAllowedChanges(context, plan, {
+    isNameRefused: awaited !== undefined,
+    tags: [],
+    messages: awaited
+      ? [`template ${awaited.vmid} must get this name first, but the account may not rename it`]
+      : [],
   });
   if (data === undefined) return;
-  const record = await store.transaction(async (database) => {
+  const wanted = computeAppliedTags(plan, guest.last, refusals.tags);
+  const failure =
+    refusals.messages.length === 0
+      ? undefined
+      : logFailure(context, guest, {
+          code: 'FORBIDDEN',
+          message: refusals.messages.join('; '),
+          retryAt: refusals.isNameRefused ? null : computeRetryTime(context, guest),
+        });
+  await store.transaction(async (database) => {
     await database.template.updateMany({ where: { id }, data });
-    return hasUnknownAlias(plan) ? undefined : recordAppliedTags({ database, clusterId }, plan);
+    const record = hasUnknownAlias(plan)
+      ? undefined
+      : await recordAppliedTags({ database, clusterId }, { ...plan, wanted });
+    if (failure) await upsertTagRecord({ database, clusterId }, { ...guest, record }, failure);
   });
-  if (renameError) await reportFailure(context, { ...guest, record }, { ...renameError, retryAt: null });
-  else logger.info({ clusterId, vmid, before: guest.tags, ...data }, 'Updated template name and tags');
+  if (!failure)
+    logger.info({ clusterId, vmid, before: guest.tags, ...data }, 'Updated template name and tags');
+}
+
+/** Repeats an update without each part that Proxmox refuses. A refusal names only one part, and fails the request. */
+async function writeAllowedChanges(
+  context: SyncContext,
+  plan: SyncPlan,
+  refusals: Refusals,
+): Promise<{ data: Awaited<ReturnType<typeof writeNameAndTags>>; refusals: Refusals }> {
+  try {
+    return { data: await writeNameAndTags(context, plan, refusals), refusals };
+  } catch (error) {
+    if (!isProxmoxError(error, 'FORBIDDEN')) throw error;
+    const retryWithout = (part: Partial<Refusals>, message: string) =>
+      writeAllowedChanges(context, plan, { ...refusals, ...part, messages: [...refusals.messages, message] });
+    const tag = listRefusedTags(error.message).find((refused) => !refusals.tags.includes(refused));
+    if (tag !== undefined) return retryWithout({ tags: [...refusals.tags, tag] }, error.message);
+    // Only a container's name needs a privilege that its tags do not need.
+    if (plan.guest.row.kind !== 'LXC' || refusals.isNameRefused) throw error;
+    const message = `renaming a container to ${toProxmoxName(plan.name)} requires VM.Config.Network`;
+    return retryWithout({ isNameRefused: true }, message);
+  }
 }
 
 /**
@@ -178,23 +223,29 @@ async function recordInUse(
   await store.transaction((database) => upsertTagRecord({ database, clusterId }, guest, change));
 }
 
-async function reportFailure(
-  { store, client: { clusterId }, logger }: SyncContext,
+async function reportFailure(context: SyncContext, guest: SyncState, failure: SyncFailure): Promise<void> {
+  const { clusterId } = context.client;
+  const columns = logFailure(context, guest, failure);
+  await context.store.transaction((database) => upsertTagRecord({ database, clusterId }, guest, columns));
+}
+
+/** Logs a failure, and returns the columns that record it. */
+function logFailure(
+  { client: { clusterId }, logger }: SyncContext,
   guest: SyncState,
   { code, message: cause, retryAt }: SyncFailure,
-): Promise<void> {
+): Partial<AppliedTags> {
   const { vmid } = guest.row;
   const message = `Failed to update the name or tags of ${getProxmoxName(guest.row)} (${vmid} in ${clusterId}); the update will be retried: ${cause}`;
   logger.warn({ clusterId, vmid, code }, message);
   const failures = (guest.record?.failures ?? 0) + 1;
-  const failure = {
+  return {
     failures,
     errorCode: code,
     errorMessage: message,
     retryAt,
     family: guest.familyTags?.family ?? null,
   };
-  await store.transaction((database) => upsertTagRecord({ database, clusterId }, guest, failure));
 }
 
 /**
@@ -206,7 +257,7 @@ async function reportFailure(
 async function writeNameAndTags(
   { client, store, signal }: SyncContext,
   { guest: { row }, facts, wanted, name }: SyncPlan,
-  mayRename: boolean,
+  refusals: Refusals,
 ): Promise<{ tags: string; name?: string; assignedName?: string | null } | undefined> {
   const { vmid, node, kind, generation } = row;
   const guest: GuestAddress = { vmid, node, kind: fromRowKind(kind) };
@@ -216,8 +267,9 @@ async function writeNameAndTags(
     !(await hasGeneration({ store, client, signal }, { address: guest, config }, generation))
   )
     return undefined;
-  const tags = mergeTags({ ...facts, current: config.tags });
-  const isRenamed = mayRename && (name.regular !== row.name || name.assigned !== row.assignedName);
+  const merged = mergeTags({ ...facts, current: config.tags });
+  const tags = undoRefusedTags({ before: config.tags, after: merged }, refusals.tags);
+  const isRenamed = !refusals.isNameRefused && !isNamed(row, name);
   const gainsChannel =
     (isRenamed && name.role === 'alias') ||
     wanted.channels.some((tag) => !isRevocationTag(tag) && !config.tags.includes(tag));

@@ -16,6 +16,7 @@ import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { findUnusableReason } from '../../inventory/cloneable.ts';
+import { isIntactCopy } from '../../inventory/previous-images.ts';
 import { expandAlias } from './aliases/alias.ts';
 import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
 
@@ -57,6 +58,8 @@ export interface DesiredName {
   readonly assigned: string | null;
   /** `kept` means that the template keeps its current name for now. */
   readonly role: 'regular' | 'alias' | 'withdrawn' | 'kept';
+  /** Whether it is withdrawn because it is revoked or not intact. It then never waits (see `names/handover.ts`). */
+  readonly isUrgent?: boolean;
 }
 
 export interface NameContext {
@@ -258,7 +261,8 @@ function chooseName(
     // The reason comes first, so that a pattern such as `deb-.*` no longer selects the template.
     const parts = { ...guest, name: guest.state === 'PREVIOUS' ? regular : name };
     const assigned = formatReplicaName(`${reason}-<vmid>-<name>`, parts);
-    return { regular: parts.name, assigned, role: 'withdrawn' }; // Withdrawn
+    const isUrgent = guest.isRevoked || !isIntactCopy(guest);
+    return { regular: parts.name, assigned, role: 'withdrawn', isUrgent }; // Withdrawn
   }
   const free = listNodeAliases(guest).filter((candidate) => !taken.has(candidate));
   const alias = free.find((candidate) => candidate === guest.assignedName) ?? free[0];

@@ -8,6 +8,7 @@ import type { Random } from '../../lib/clock.ts';
 import { createToken } from '../../lib/token.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { hasOwnBase } from '../../proxmox/guests/disks.ts';
 import type { Store } from '../../store/store.ts';
 import { inspectProvenVmid, type GuestInspection, type PresentGuest } from '../inspection.ts';
@@ -89,15 +90,32 @@ export async function findLeftoverTransfers(
 export async function publishLeftoverNames(scan: LeftoverScan & Naming): Promise<void> {
   for (const { kind, node, vmid, name, template } of scan.observation.guests) {
     if (!template || !isIncompleteName(name)) continue;
-    const guest = await ignoreProxmoxError(inspectProvenVmid(scan, { kind, node, vmid }));
-    if (guest?.state !== 'present' || !guest.marker || !guest.config.template) continue;
-    if (guest.marker.kind === 'recovery') continue;
-    const step = await scan.store.prisma.replicationStep.findUnique({ where: { token: guest.marker.token } });
-    if (step && !finalPhases.some((phase) => phase === step.phase)) continue;
-    await ignoreProxmoxError(
-      publishName(scan, guest, step?.name ?? toRegularName(guest.config.name ?? '', vmid)),
-    );
+    await ignoreProxmoxError(publishLeftoverName(scan, { kind, node, vmid }));
   }
+}
+
+/**
+ * Gives a finished copy its regular name if it is still named as incomplete, unless its step is going to do that.
+ *
+ * @returns Why the copy still has its temporary name. Undefined if it does not, or if the guest is no proven copy.
+ * @throws {ProxmoxError} If the guest cannot be read or is locked, for example.
+ */
+export async function publishLeftoverName(
+  context: Omit<LeftoverScan, 'observation'> & Naming,
+  address: GuestAddress,
+): Promise<'step-unfinished' | 'refused' | undefined> {
+  const guest = await inspectProvenVmid(context, address);
+  if (guest.state !== 'present' || !guest.marker || guest.marker.kind === 'recovery') return undefined;
+  const { template, name = '' } = guest.config;
+  if (!template || !isIncompleteName(name)) return undefined;
+  const step = await context.store.prisma.replicationStep.findUnique({
+    where: { token: guest.marker.token },
+  });
+  if (step && !finalPhases.some((phase) => phase === step.phase)) return 'step-unfinished';
+  const regular = step?.name ?? toRegularName(name, address.vmid);
+  if (name === regular) return undefined;
+  const { config } = await publishName(context, guest, regular);
+  return config.name === name ? 'refused' : undefined;
 }
 
 /** Builds the step that removes a leftover clone. */

@@ -96,6 +96,7 @@ export async function readGuest(
     fingerprint,
     // Strip the `incomplete-` prefix. A copy is renamed just after its conversion, but the resource list shows the
     // new name late (see `matchesRow`), so a temporary name that was read in between would stay in the cache.
+    // `features/names/handover.ts` therefore asks Proxmox before an old copy gives up this name.
     name: toRegularName(readRegularName(row.vmid, config) ?? `VM ${row.vmid}`, row.vmid),
     tags: config.tags,
     builtAt: readBuildTime(config.options),

@@ -400,6 +400,35 @@ describe('the replica tag reconciler', () => {
     expect(changes).toEqual([]);
   });
 
+  it('retries refused tags with a backoff that delays neither other tags nor a rename', async () => {
+    const register = (tags: string) =>
+      environment.simulator.control({ do: 'set-options', options: { 'registered-tags': tags } });
+    const readCopy = async () => (await readTags())['9000 on pve2'];
+    const policy = { tags: { copy: true, add: ['copy', 'prod'], remove: ['old'] } };
+    const acl = { path: '/', type: 'user', id: user } as const;
+    await environment.simulator.control({ do: 'remove-acl', acl: { ...acl, role: 'Administrator' } });
+    await environment.simulator.control({ do: 'set-acl', acl: { ...acl, role: 'PVEAdmin' } });
+    await register('old;prod');
+    await reconcile({ policy });
+    expect(await readCopy()).toBe('copy;linux;old');
+    changes = [];
+    await reconcile({ policy });
+    expect(changes).toEqual([]);
+
+    const renaming = { tags: { ...policy.tags, add: ['prod'] }, namePattern: 'new-<name>' };
+    await reconcile({ policy: renaming });
+    const guests = environment.simulator.state().clusters[0]?.guests ?? [];
+    expect(guests.filter(({ config }) => config['name']?.startsWith('new-'))).toHaveLength(4);
+    expect(await readCopy()).toBe('linux;old');
+    expect((await readTagErrors()).map(({ failures }) => failures)).toEqual([2, 2, 2, 2]);
+
+    await register('other');
+    await sleep(120_000);
+    await reconcile({ policy: renaming });
+    expect(await readCopy()).toBe('linux;prod');
+    expect(await readTagErrors()).toEqual([]);
+  });
+
   it('keeps the tags of existing replicas in sync with the original template', async () => {
     const copies = async () => {
       const { '9000 on pve2': first, '9000 on pve3': second, '9001 on pve1': other } = await readTags();

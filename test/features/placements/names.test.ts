@@ -171,6 +171,20 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   );
 });
 
+test.each<[Partial<NamedGuest>, boolean]>([
+  [outdated, false],
+  [{ mustYield: true }, false],
+  [{ state: 'PREVIOUS' }, false],
+  [{ state: 'PREVIOUS', isRevoked: true }, true],
+  [{ integrity: 'MODIFIED' }, true],
+  [{ integrity: 'DISK_MISSING' }, true],
+])('whether the withdrawal of %j is urgent', (change, isUrgent) => {
+  const none = new Set<string>();
+  const context = { reserved: none, activeAliases: none, isShared: () => false, isReplicating: false };
+  const names = computeNames([{ ...replica, vmid: 100, ...change }], context);
+  expect(names.get(100)).toMatchObject({ role: 'withdrawn', isUrgent });
+});
+
 test.each([
   ['an alias', [{ assignedName: 'os' }], ['os']],
   ["its original's name", [{ name: 'v1' }], ['v1']],

@@ -100,6 +100,38 @@ export function mergeTags({ current, wanted, before, own }: TagFacts): readonly 
   return [...retained, ...[...added].flatMap(([folded, tag]) => (shouldAdd(folded) ? tag : []))];
 }
 
+/** Returns the tags `after` a change, except that the `refused` ones are neither added nor removed. */
+export function undoRefusedTags(
+  { before, after }: Record<'before' | 'after', readonly string[]>,
+  refused: readonly string[],
+): string[] {
+  return [...without(after, refused), ...intersect(before, refused)];
+}
+
+/**
+ * Returns the desired tags to record after a sync. A refused change is left out, because `mergeTags` would otherwise
+ * take its absence for a manual edit, and never try it again.
+ */
+export function computeAppliedTags(
+  { facts, wanted }: ReturnType<typeof computeDesiredTags>,
+  last: DesiredTags | undefined,
+  refused: readonly string[],
+): DesiredTags {
+  const lastChannels = last?.channels ?? [];
+  const before = without(facts.before, lastChannels);
+  const byPolicy = undoRefusedTags({ before, after: wanted.byPolicy ?? [] }, refused);
+  return {
+    byPolicy: wanted.byPolicy === null && byPolicy.length === 0 ? null : byPolicy,
+    channels: undoRefusedTags({ before: lastChannels, after: wanted.channels }, refused),
+  };
+}
+
+/** Returns the tags that are not among `others`, ignoring case. */
+export function without(tags: readonly string[], others: readonly string[]): string[] {
+  const excluded = toSet(others);
+  return tags.filter((tag) => !excluded.has(normalizeTag(tag)));
+}
+
 /** Compares two tag lists, ignoring order and case. */
 export function isSameTags(first: readonly string[], second: readonly string[]): boolean {
   const [left, right] = [toSet(first), toSet(second)];

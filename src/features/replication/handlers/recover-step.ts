@@ -27,7 +27,7 @@ import { getBuildKey, type Build } from '../../../inventory/revocations.ts';
 import { omittedScriptNote, writeBaselineNote } from '../../../inventory/settings.ts';
 import { StepFailure, type StepContext, type StepHandler, type StepRow } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
-import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { isProxmoxError, listRefusedTags } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 
 /** Handles RECOVER steps. Their source is the kept copy itself, and `recipe.vmid` is the only VMID that they take. */
@@ -97,9 +97,9 @@ async function publishWithTags(
   return recordOriginal(context, step, guest, warnings);
 }
 
-/** Omits the tag that a refusal names (`assert_tag_permissions` in pve-guest-common), or all if it names none of them. */
+/** Omits the tag that a refusal names, or all if it names none of them. */
 function omitRefusedTag(tags: readonly string[], refusal: string): string[] {
-  const others = tags.filter((tag) => !refusal.includes(`tag '${tag}'`));
+  const others = tags.filter((tag) => !listRefusedTags(refusal).includes(tag));
   return others.length < tags.length ? others : [];
 }
 

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { computeDesiredTags, mergeTags, type TaggedGuest } from '../../../../src/features/names/plan/tags.ts';
+import {
+  computeAppliedTags,
+  computeDesiredTags,
+  mergeTags,
+  type TaggedGuest,
+} from '../../../../src/features/names/plan/tags.ts';
 import type { ReplicaTags } from '../../../../src/features/placements/policy/replica-tags.ts';
 
 const none = { own: [], wanted: [] };
@@ -11,6 +16,18 @@ function compute(guest: Partial<TaggedGuest>, wanted?: ReplicaTags) {
   const desired = computeDesiredTags(complete, wanted);
   return { tags: mergeTags({ ...desired.facts, current: complete.tags }), ...desired.wanted };
 }
+
+it.each([
+  ['nothing', policy, [], ['copy']],
+  ['an addition', policy, ['copy'], []],
+  ['a removal', policy, ['OLD'], ['copy', 'old']],
+  ['a removal after the policy is gone', undefined, ['old'], ['old']],
+  ['nothing after the policy is gone', undefined, [], null],
+])('records only the applied changes if Proxmox refuses %s', (_title, wanted, refused, byPolicy) => {
+  const last = { byPolicy: ['old'], channels: [] };
+  const desired = computeDesiredTags({ tags: ['old'], last, originalTags: [], channels: none }, wanted);
+  expect(computeAppliedTags(desired, last, refused)).toEqual({ byPolicy, channels: [] });
+});
 
 describe('computeDesiredTags', () => {
   it('leaves tags unchanged if no policy or channel applies', () => {
