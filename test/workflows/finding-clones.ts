@@ -21,7 +21,7 @@ const acrossRebuild: Workflow = {
     const { vmid } = await admin.make({ name, vmid: first.vmid });
     await admin.expectServed({ clones: [old] });
     const replica = await findReplica();
-    const linked = await admin.makeLinkedClone(replica, 'linked');
+    const linked = await admin.makeLinkedCloneIfSupported(replica, 'linked');
     const full = await admin.makeFullClone(replica, 'full');
 
     const answer = await queryClones(lab, vmid);

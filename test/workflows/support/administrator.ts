@@ -10,6 +10,7 @@ import {
   migrateGuest,
 } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
+import { isProxmoxError } from '../../../src/proxmox/errors.ts';
 import type { GuestAddress, GuestKind } from '../../../src/proxmox/guests/address.ts';
 import { buildPath } from '../../../src/proxmox/http/call.ts';
 import { upidSchema } from '../../../src/proxmox/tasks/upid.ts';
@@ -170,6 +171,21 @@ export class Administrator {
   /** @param name - The clone's name without the lab's prefix. */
   makeLinkedClone(template: GuestAddress, name: string, vmid = this.takeVmid()): Promise<GuestAddress> {
     return this.#clone(template, { name, vmid, full: false });
+  }
+
+  /**
+   * Makes a linked clone, or a full one if Proxmox refuses to link a container, as it does on a directory.
+   *
+   * @param name - The clone's name without the lab's prefix.
+   */
+  async makeLinkedCloneIfSupported(template: GuestAddress, name: string): Promise<GuestAddress> {
+    const vmid = this.takeVmid();
+    try {
+      return await this.makeLinkedClone(template, name, vmid);
+    } catch (error) {
+      if (template.kind !== 'lxc' || !isProxmoxError(error, 'LINKED_CLONE_UNSUPPORTED')) throw error;
+      return this.makeFullClone(template, name, vmid);
+    }
   }
 
   /** @param name - The clone's name without the lab's prefix. */
