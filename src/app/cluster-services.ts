@@ -143,9 +143,10 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     },
     stop: async () => {
       stopping.abort();
-      await Promise.all([configSync, stages.stop()]);
-      duplicates.close();
-      for (const client of clients.values()) client.close();
+      await Promise.all([configSync, stages.stop()]).finally(() => {
+        duplicates.close();
+        for (const client of clients.values()) client.close();
+      });
     },
   };
 }

@@ -251,8 +251,9 @@ function createReloadableServices(
       await services.retryCredentials();
       return changes;
     }
-    await stopServices();
+    // Services that have failed to stop no longer work either, so they are replaced after any failure.
     try {
+      await stopServices();
       await record();
       config = nextConfig;
     } finally {

@@ -41,7 +41,7 @@ export interface Stages {
   settled(): Promise<void>;
   /** Makes this process a server, which runs all stages. */
   start(): void;
-  /** Stops the job service, and then the stages. */
+  /** Stops the job service, and then the stages, even if the former fails. */
   stop(): Promise<void>;
 }
 
@@ -129,10 +129,13 @@ export function createStages(context: StageContext, features: OptionalFeatures):
     stop: async () => {
       stopping.abort();
       if (role === 'worker') await reconcile('names');
-      await attached?.jobs.stop();
-      await families.settled();
-      await Promise.all([attached?.runs.settled(), tracking]);
-      await attached?.names.stop();
+      try {
+        await attached?.jobs.stop();
+      } finally {
+        await families.settled();
+        await Promise.all([attached?.runs.settled(), tracking]);
+        await attached?.names.stop();
+      }
     },
   };
 }

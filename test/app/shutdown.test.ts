@@ -1,4 +1,5 @@
 /** Tests what an evaluation of several clusters means for the rest of the process, and for its shutdown. */
+import { ok } from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,6 +16,7 @@ import { watchStatements } from '../support/watch-statements.ts';
 const clusterIds = Array.from({ length: 20 }, (_, index) => `lab${index + 10}`);
 /** Five clusters are read at once. */
 const readsPerEvaluation = clusterIds.length / 5;
+const families = [{ name: 'debian', originals: { names: ['*'] }, version: { pattern: '(?<version>.+)' } }];
 
 async function openFleet() {
   const folder = mkdtempSync(join(tmpdir(), 'hub-shutdown-'));
@@ -82,7 +84,6 @@ test('a server that stops during a reload abandons the evaluation, and starts no
   const { jobs } = hub;
   const reads = watchReads();
   await hub.start();
-  const families = [{ name: 'debian', originals: { names: ['*'] }, version: { pattern: '(?<version>.+)' } }];
   const reloaded = hub.reload({ ...config, families }).catch((error: unknown) => error);
   await reads.started;
   await hub.stop();
@@ -90,6 +91,24 @@ test('a server that stops during a reload abandons the evaluation, and starts no
   expect(await reloaded).toMatchObject({ code: 'SHUTTING_DOWN' });
   expect(hub.jobs).toBe(jobs);
   expect(errors).not.toHaveBeenCalled();
+});
+
+test('a failed stop during a reload keeps the configuration, and fails no later reload or shutdown', async () => {
+  const { hub, config } = await openFleet();
+  onTestFinished(() => hub.stop());
+  await hub.start();
+  const { jobs } = hub;
+  ok(jobs);
+  const failure = new Error('Failed to stop');
+  const stop = jobs.stop.bind(jobs);
+  vi.spyOn(jobs, 'stop').mockImplementation(() => stop().then(() => Promise.reject(failure)));
+
+  await expect(hub.reload({ ...config, families })).rejects.toBe(failure);
+  expect(hub.jobs).not.toBe(jobs);
+  expect(await hub.store.prisma.family.count()).toBe(0);
+
+  expect(await hub.reload({ ...config, families })).toHaveLength(1);
+  expect(await hub.store.prisma.family.count()).toBe(1);
 });
 
 test('a command that stops finishes its evaluation', async () => {
