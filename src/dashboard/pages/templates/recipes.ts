@@ -75,6 +75,8 @@ export function buildAnsibleRecipe({ kind, source, target }: Clone): string {
   return `- community.proxmox.proxmox_vm_info:
     name: '${source}'
   register: found
+  until: found is succeeded # it can fail just after any guest is created
+  retries: 5
 ${task}
   vars: # the node's own copy, or one on shared storage
     copies: "{{ found.proxmox_vms | selectattr('template') | list }}"

@@ -26,6 +26,12 @@ test.each([
   }
 });
 
+test('Ansible repeats a failed search, because Proxmox briefly lists a new guest without a name', () => {
+  const [search]: unknown[] = [parse(build({ aliases: [alias] }).ansible)].flat();
+  // Before ansible-core 2.16, `retries` has no effect without `until`.
+  expect(search).toMatchObject({ register: 'found', until: 'found is succeeded', retries: 5 });
+});
+
 test('an alias that serves the version only elsewhere is not used', () => {
   const { terraform, ansible } = build({
     aliases: [
