@@ -81,8 +81,8 @@ function createLifecycle(engine: Engine): Pick<JobService, 'start' | 'stop'> {
     },
     stop: async () => {
       stopping.abort(new Stopped('The server is shutting down'));
-      await Promise.all(watches);
-      await joinWorkers?.();
+      // A reload starts new workers even after a failed stop, so the old ones must have ended.
+      await Promise.all(watches).finally(joinWorkers);
     },
   };
 }
