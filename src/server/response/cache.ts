@@ -1,5 +1,4 @@
 import { LRUCache } from 'lru-cache';
-import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
 import type { Reply } from './reply.ts';
 
@@ -22,8 +21,11 @@ export interface ResponseCacheOptions {
 
 interface CacheEntry {
   readonly response: Promise<Reply>;
-  /** The table versions from before the load, so that a write during the load invalidates the entry. */
-  readonly versions: TableVersions;
+  /**
+   * The versions of the response's tables from before the load, so that a write during the load invalidates the entry.
+   * A snapshot of all tables would be larger than most responses.
+   */
+  readonly versions: string;
 }
 
 /** Estimated memory used by each cache entry in addition to its key and body. */
@@ -37,12 +39,13 @@ export function createResponseCache({
 }: ResponseCacheOptions): ResponseCache {
   const entries = new LRUCache<string, CacheEntry>({ maxSize: Math.max(1, maxBytes) });
   return async (key, tables, load) => {
-    const versions = revision.current();
+    const snapshot = revision.current();
+    const versions = tables.map((table) => snapshot.get(table)).join();
     const cached = entries.get(key);
-    const isCurrent = cached !== undefined && isUnchanged(tables, cached.versions, versions);
+    const isCurrent = cached?.versions === versions;
     countLookup(isCurrent ? 'hit' : 'miss');
     if (isCurrent) return cached.response;
-    const loading = { versions, response: load() };
+    const loading = { versions, response: load().then(unpoolBody) };
     const size = key.length + entryOverheadBytes;
     entries.set(key, loading, { size });
     try {
@@ -56,4 +59,16 @@ export function createResponseCache({
       throw error;
     }
   };
+}
+
+/**
+ * Gives the body its own memory. Node allocates small Buffers as slices of a shared block (`Buffer.poolSize`), so a cached
+ * body of a few bytes would keep kilobytes alive that the size limit does not count.
+ */
+function unpoolBody(reply: Reply): Reply {
+  const { body } = reply;
+  if (typeof body === 'string' || body.length === body.buffer.byteLength) return reply;
+  const copy = Buffer.alloc(body.length);
+  body.copy(copy);
+  return { ...reply, body: copy };
 }

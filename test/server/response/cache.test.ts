@@ -106,3 +106,14 @@ test.each([0, 2000])('a response does not stay in a cache of %i bytes', async (m
   const { read } = createCountingCache(maxBytes);
   expect([await read(), await read()]).toEqual([1, 2]);
 });
+
+test('a small cached body does not keep a larger block of memory alive', async () => {
+  const { revision } = hub.store;
+  const cache = createResponseCache({ revision, maxBytes: 10_000, countLookup: () => undefined });
+  const slice = Buffer.alloc(8192, 'abc').subarray(1, 3);
+  const read = () => cache('key', [], async () => ({ status: 200, headers: {}, body: slice }));
+  await read();
+  const { body } = await read();
+  expect(String(body)).toBe('bc');
+  expect(body).toHaveProperty('buffer.byteLength', 2);
+});
