@@ -1,7 +1,7 @@
 /**
- * Server process for fuzzing. It uses the sample database, no Proxmox, and a cache small enough to fill
- * during warm-up. It sends its URL to the parent once it listens, and reports its memory use or CPU time on request.
- * With the argument `large`, it adds a large class and all services, and requires the token in `API_TOKEN`.
+ * Server process for fuzzing. It uses the sample database, no Proxmox, and a response cache that is small compared with the
+ * allowed growth. It sends its URL to the parent once it listens, and reports its memory use or CPU time on request.
+ * With the argument `large`, it adds a large class, a large family and all services, and requires the token in `API_TOKEN`.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,6 +16,7 @@ import { createHubServer } from '../../../src/server/server.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { addLargeClass } from '../../graphql/large-class.ts';
+import { addLargeFamily } from '../../graphql/large-family.ts';
 import { createTestDatabase, secretKeys } from '../../support/database.ts';
 
 const clusters = [
@@ -43,6 +44,7 @@ const classes = createClassService({
 });
 const isLarge = process.argv.includes('large');
 const targets = isLarge ? await addLargeClass(store) : undefined;
+if (isLarge) await addLargeFamily(store);
 const more = isLarge && (await import('./all-services.ts')).createAllServices({ store, logger, folder });
 const server = createHubServer({
   settings: {

@@ -3,14 +3,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 import { addLargeClass } from '../large-class.ts';
+import { addLargeFamily } from '../large-family.ts';
 
 let hub: StartedHub;
 beforeAll(async () => {
   hub = await startHub();
   await addLargeClass(hub.store);
-  const spec = JSON.stringify({ name: 'os', originals: { names: ['os-*'] } });
-  const data = Array.from({ length: 300 }, (_, index) => ({ name: `${index}`, firstSeenAt: new Date(0) }));
-  await hub.store.prisma.family.create({ data: { name: 'os', spec, versions: { createMany: { data } } } });
+  await addLargeFamily(hub.store);
 });
 afterAll(() => hub.close());
 

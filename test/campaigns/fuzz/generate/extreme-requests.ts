@@ -42,6 +42,16 @@ function listObjectFields(type: GraphQLNamedType): Field[] {
   return fields.filter((field) => isObjectType(getNamedType(field.type)));
 }
 
+/** Returns whether a path leads from a type back to it. This is much cheaper than trying every path. */
+function isOnCycle(start: GraphQLNamedType): boolean {
+  const listNext = (type: GraphQLNamedType) =>
+    listObjectFields(type).map((field) => getNamedType(field.type));
+  const reached = new Set(listNext(start));
+  // Iterating over a set also visits the entries that are added meanwhile.
+  for (const type of reached) for (const next of listNext(type)) reached.add(next);
+  return reached.has(start);
+}
+
 /** Lists the paths that lead from a type back to it without visiting another type twice. */
 function findCycles(start: GraphQLNamedType, path: readonly Field[] = []): Field[][] {
   const visited = path.map(({ type }) => getNamedType(type));
@@ -60,11 +70,12 @@ export function listDeepestQueries(schema: GraphQLSchema, { classId, runId }: Ta
   const entries: Partial<Record<string, string>> = {
     Class: `class(id: ${classId})`,
     Cluster: 'clusters',
+    Family: 'family(name: "os")',
     ReplicationRun: `replicationRun(id: ${runId})`,
     Template: 'templatesByName(name: "base")',
   };
   return Object.values(schema.getTypeMap())
-    .filter(({ name }) => !name.startsWith('__'))
+    .filter((type) => !type.name.startsWith('__') && isOnCycle(type))
     .flatMap((start) =>
       findCycles(start).flatMap((cycle) => {
         const names = cycle.map(({ name }) => name);
