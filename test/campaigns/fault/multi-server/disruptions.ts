@@ -29,6 +29,8 @@ export interface DisruptionContext {
 
 /** Maximum real time to wait for a takeover. */
 const longestMs = 60_000;
+/** Simulated time for which notifications are lost. */
+const deafMs = 32_000;
 
 /** Applies a disruption. Returns the takeover time in seconds for each lease that the server held. */
 export async function disrupt(
@@ -40,7 +42,7 @@ export async function disrupt(
   if (disruption === 'CUT') await monitor.cutConnections(name);
   if (disruption === 'RESTART') await restart(context);
   if (disruption === 'DEAF')
-    for (let count = 0; count < 40; count += 1) {
+    for (const until = clock.now() + deafMs; clock.now() < until;) {
       await monitor.cutListening();
       await delay(100);
     }

@@ -91,13 +91,16 @@ export interface MultiServerReport {
   violations: readonly string[];
 }
 
-/** Clock speed as a multiple of real time. */
-const speed = 8;
+/**
+ * Clock speed as a multiple of real time. It also multiplies the CPU time in a measured takeover, which is several seconds
+ * on a small host, because a server scans each cluster that it takes over.
+ */
+const speed = 2;
 const clusterCount = 20;
 /** Template size, chosen so that a copy takes about as long as a takeover. */
 const diskBytes = 3 * 1024 ** 3;
 /** Maximum real time between a server acquiring a lease and its disruption. */
-const disruptWithinMs = 3_000;
+const disruptWithinMs = 24_000 / speed;
 const program = join(import.meta.dirname, 'server.ts');
 
 /** Replicates all clusters with several servers while disrupting one server or a dependency. */
