@@ -7,6 +7,8 @@ export function findSimilar(
   const limit = Math.max(1, maxDistance);
   let best: { word: string; distance: number } | undefined;
   for (const word of candidates) {
+    // The distance is at least the difference in length. Comparing a very long input would block the server for seconds.
+    if (Math.abs(input.length - word.length) > limit) continue;
     const distance = editDistance(input.toLowerCase(), word.toLowerCase());
     if (distance <= limit && distance < (best?.distance ?? Infinity)) best = { word, distance };
   }
