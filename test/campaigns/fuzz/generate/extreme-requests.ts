@@ -46,7 +46,7 @@ function listObjectFields(type: GraphQLNamedType): Field[] {
 function isOnCycle(start: GraphQLNamedType): boolean {
   const listNext = (type: GraphQLNamedType) =>
     listObjectFields(type).map((field) => getNamedType(field.type));
-  const reached = new Set(listNext(start));
+  const reached = new Set<GraphQLNamedType>(listNext(start));
   // Iterating over a set also visits the entries that are added meanwhile.
   for (const type of reached) for (const next of listNext(type)) reached.add(next);
   return reached.has(start);
