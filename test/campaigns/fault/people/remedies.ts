@@ -20,12 +20,15 @@ export function listRootCommands(commands: readonly string[]): { command: string
 }
 
 /**
- * The campaign deletes originals by accident, so its administrator recovers them or, where the status asks, adopts a
- * replica. Otherwise, they choose the best remedy that has commands, even if it deletes last copies.
+ * The campaign deletes originals and edits copies by accident. Its administrator therefore recovers an original or adopts
+ * a replica in its place, and never keeps edits. Otherwise, they choose the best remedy that has commands, even if it
+ * deletes last copies.
  */
 function chooseAnswer(problem: Problem): string[] {
-  const wayBack = findRemedy(problem, 'adopt', 'recover');
-  return wayBack ? listRemedyCommands(wayBack) : listOfferedCommands(problem);
+  const keepEdits = problem.code === 'MODIFIED' ? findRemedy(problem, 'adopt') : undefined;
+  const remedies = problem.remedies.filter((remedy) => remedy !== keepEdits);
+  const wayBack = findRemedy({ remedies }, 'adopt', 'recover');
+  return wayBack ? listRemedyCommands(wayBack) : listOfferedCommands({ remedies });
 }
 
 /** A remedy can cause a problem with a remedy of its own. */
