@@ -28,16 +28,22 @@ interface ScannedReplica {
   readonly at: number;
   /** When the template that the replica followed before this scan was discovered, in epoch milliseconds. */
   readonly sourceDiscoveredAt: number;
+  /** Whether another template has taken the place of that one. */
+  readonly isSourceReplaced: boolean;
 }
 
-/** Returns a row's `orphanedAt` after a scan. Only the original's return or a rebuild that lasts clears it. */
+/**
+ * Returns a row's `orphanedAt` after a scan. An outdated replica keeps it, because the rebuild may be a failed attempt.
+ * That is decided when the rebuild is lost: time alone must not change what a scan records (see `early-stop.ts`).
+ */
 export function computeOrphanedAt(
   previous: Replica | undefined,
-  { state, at, sourceDiscoveredAt }: ScannedReplica,
+  { state, at, sourceDiscoveredAt, isSourceReplaced }: ScannedReplica,
 ): Date | null {
+  const isSourceLost = state === 'ORPHANED' || isSourceReplaced;
+  const hasLostLastingRebuild = isSourceLost && at - sourceDiscoveredAt >= minRebuildAgeMs;
   const isStillWaiting =
-    previous?.state === 'ORPHANED' ||
-    (previous?.state === 'OUTDATED' && at - sourceDiscoveredAt < minRebuildAgeMs);
+    previous?.state === 'ORPHANED' || (previous?.state === 'OUTDATED' && !hasLostLastingRebuild);
   const start = isStillWaiting ? previous.orphanedAt : null;
   if (state === 'ORPHANED') return start ?? new Date(at);
   return state === 'OUTDATED' ? start : null;

@@ -22,10 +22,19 @@ test.each([
   ['a later scan keeps', ['ORPHANED', 'ORPHANED'], 0, orphanedAt],
   ['a fresh rebuild keeps', ['ORPHANED', 'OUTDATED'], 1, orphanedAt],
   ['the loss of a fresh rebuild keeps', ['OUTDATED', 'ORPHANED'], 1, orphanedAt],
-  ['a rebuild that lasts clears', ['OUTDATED', 'OUTDATED'], 10, null],
+  ['time alone keeps', ['OUTDATED', 'OUTDATED'], 10, orphanedAt],
   ['the loss of a rebuild that has lasted restarts', ['OUTDATED', 'ORPHANED'], 10, new Date(at)],
   ['an adoption clears', ['ORPHANED', 'PRESENT'], 0, null],
 ] as const)('%s the waiting period', (_, [before, state], sourceMinutes, expected) => {
-  const scanned = { state, at, sourceDiscoveredAt: at - sourceMinutes * minute };
+  const scanned = { state, at, sourceDiscoveredAt: at - sourceMinutes * minute, isSourceReplaced: false };
   expect(computeOrphanedAt({ state: before, orphanedAt }, scanned)).toEqual(expected);
+});
+
+test.each([
+  ['a fresh rebuild keeps', 1, orphanedAt],
+  ['a rebuild that has lasted clears', 10, null],
+])('the replacement of %s the waiting period', (_, sourceMinutes, expected) => {
+  const state = 'OUTDATED';
+  const source = { sourceDiscoveredAt: at - sourceMinutes * minute, isSourceReplaced: true };
+  expect(computeOrphanedAt({ state, orphanedAt }, { state, at, ...source })).toEqual(expected);
 });

@@ -253,10 +253,15 @@ function computeState({
   return sourceGeneration === undefined || sourceGeneration === generation ? 'PRESENT' : 'OUTDATED';
 }
 
-function resolveOrphanedAt(state: TemplateRow['state'], { at, row, existingRows }: StateInput): Date | null {
+function resolveOrphanedAt(
+  state: TemplateRow['state'],
+  { at, row, lineage, existingRows, templatesByVmid }: StateInput,
+): Date | null {
   const source = existingRows.get(row?.sourceVmid ?? 0);
   const sourceDiscoveredAt = source?.discoveredAt?.getTime() ?? 0;
-  return computeOrphanedAt(row, { state, at, sourceDiscoveredAt });
+  const isSourceReplaced =
+    !source || source.vmid !== lineage.sourceVmid || isRowStale(source, templatesByVmid);
+  return computeOrphanedAt(row, { state, at, sourceDiscoveredAt, isSourceReplaced });
 }
 
 function createRow(
