@@ -141,7 +141,7 @@ async function describeImage(
   const { currentSince, replacedAt } = dateImage({
     original: profile,
     replacement: directReplacement && readProfile(directReplacement),
-    orphanedAt: replica.state === 'ORPHANED' ? replica.orphanedAt?.getTime() : undefined,
+    replica,
     earlier: previous.map(readLostProfile),
     namesakes: await readNamesakes(input, profile),
     copiedAt: Math.min(...siblings.map((row) => Number(row.discoveredAt ?? row.createdAt))),

@@ -74,6 +74,25 @@ describe('a replica', () => {
     });
   });
 
+  it.each([
+    ['keeps its waiting period if the rebuild is unchanged', 10, generation, new Date(0)],
+    ['keeps its waiting period if the rebuild is replaced', 1, 'e'.repeat(16), new Date(0)],
+    ['ends its waiting period if the rebuild is replaced', 10, 'e'.repeat(16), null],
+  ])('%s after %i min', (_title, minutes, recorded, orphanedAt) => {
+    const rebuild = templateRow({ name: original.name, generation: recorded, discoveredAt: new Date(now) });
+    const waiting = {
+      isReplica: true,
+      sourceVmid: 100,
+      state: 'OUTDATED',
+      orphanedAt: new Date(0),
+    } as const;
+    const row = templateRow({ id: 2, vmid: 101, ...waiting });
+    const templates = [original, replica({ generation: 'f'.repeat(16) })];
+    const { updates } = reconcile(templates, [rebuild, row], { at: now + minutes * 60_000 });
+    const written = updates.find(({ id }) => id === 2)?.columns;
+    expect({ ...row, ...written }).toMatchObject({ state: 'OUTDATED', orphanedAt });
+  });
+
   it('can be marked as OUTDATED even if its node is offline', () => {
     const stored = { isReplica: true, sourceVmid: 100, sourceGeneration: 'f'.repeat(16), node: 'pve3' };
     const row = templateRow({ id: 2, vmid: 101, ...stored });

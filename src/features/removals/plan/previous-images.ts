@@ -131,8 +131,8 @@ export function listCurrentTemplates<Row extends Pick<TemplateRow, 'vmid' | 'nod
 export interface ImageHistory {
   readonly original: TemplateProfile;
   readonly replacement: TemplateProfile | undefined;
-  /** When the original was found deleted. Used as `replacedAt` if there is no replacement. */
-  readonly orphanedAt?: number;
+  /** One of its replicas. Without a replacement, an orphan's image ended when its original was found deleted. */
+  readonly replica: Pick<TemplateRow, 'state' | 'orphanedAt'>;
   /** The originals of the name's previous images. */
   readonly earlier: readonly TemplateProfile[];
   /** When each replicated original with its name existed. */
@@ -150,7 +150,7 @@ export interface ImageHistory {
 export function dateImage({
   original,
   replacement,
-  orphanedAt,
+  replica,
   earlier,
   namesakes,
   copiedAt,
@@ -158,6 +158,7 @@ export function dateImage({
 }: ImageHistory): Pick<ImageCopy, 'currentSince' | 'replacedAt'> {
   const wasChangedInPlace = earlier.some((other) => isSameGuest(other, original));
   const currentSince = wasChangedInPlace ? copiedAt : Math.min(copiedAt, original.discoveredAt);
+  const orphanedAt = replica.state === 'ORPHANED' ? replica.orphanedAt?.getTime() : undefined;
   if (!replacement) return { currentSince, replacedAt: orphanedAt ?? now };
   const later = namesakes.filter(({ from }) => from > Math.max(currentSince, original.discoveredAt));
   let replacedAt = replacement.discoveredAt > original.discoveredAt ? replacement.discoveredAt : now;

@@ -138,11 +138,15 @@ const discovered = (discoveredAt: number) =>
     discoveredAt,
   }) as const;
 
+const orphan = { state: 'ORPHANED', orphanedAt: new Date(25) } as const;
+const outdated = { ...orphan, state: 'OUTDATED' } as const;
+
 test.each<[string, Partial<ImageHistory>, currentSince: number, replacedAt: number]>([
   ['an image is dated by its original and the replacement', {}, 10, 30],
   ['one that a change in place has made begins with its copies', { earlier: [discovered(10)] }, 20, 30],
   ['one that a change in place has replaced ends now', { replacement: discovered(10) }, 10, 40],
-  ['one without a replacement ends with its original', { replacement: undefined, orphanedAt: 25 }, 10, 25],
+  ['one without a replacement ends with its original', { replacement: undefined, replica: orphan }, 10, 25],
+  ['but not if its replicas have followed a rebuild since', { replacement: undefined }, 10, 40],
   ['a build beside it ends it', { namesakes: [{ from: 25, until: 35 }] }, 10, 25],
   [
     'so does the first of several that overlap',
@@ -158,7 +162,12 @@ test.each<[string, Partial<ImageHistory>, currentSince: number, replacedAt: numb
   ['a build that was deleted again does not', { namesakes: [{ from: 22, until: 26 }] }, 10, 30],
   ['nor does an older one', { namesakes: [{ from: 5, until: 35 }] }, 10, 30],
 ])('%s', (_title, change, currentSince, replacedAt) => {
-  const history = { original: discovered(10), replacement: discovered(30), earlier: [discovered(1)] };
+  const history = {
+    original: discovered(10),
+    replacement: discovered(30),
+    replica: outdated,
+    earlier: [discovered(1)],
+  };
   expect(dateImage({ ...history, namesakes: [], copiedAt: 20, now: 40, ...change })).toEqual({
     currentSince,
     replacedAt,
