@@ -11,7 +11,6 @@ import {
 } from '../../inventory/revocations.ts';
 import { finalPhases } from '../../jobs/index.ts';
 import { isWaitingUntil } from '../../lib/clock.ts';
-import { listRefusedTags } from '../../proxmox/errors.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import {
@@ -160,7 +159,7 @@ function isWaiting(
   now: number,
 ): boolean {
   if (!isReachable) return isCode(record?.errorCode, 'NODE_OFFLINE');
-  const refused = listRefusedTags(record?.errorMessage ?? '');
+  const refused = splitNames(record?.refusedTags ?? '');
   const next = mergeTags({ ...facts, current: tags });
   const hasOtherChange = !isNamed(row, name) || !isSameTags(without(next, refused), without(tags, refused));
   if (refused.length > 0 && hasOtherChange) return false;

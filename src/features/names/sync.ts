@@ -163,6 +163,7 @@ async function applyPlan(context: SyncContext, plan: SyncPlan): Promise<void> {
       : logFailure(context, guest, {
           code: 'FORBIDDEN',
           message: refusals.messages.join('; '),
+          refusedTags: refusals.tags,
           retryAt: refusals.isNameRefused ? null : computeRetryTime(context, guest),
         });
   await store.transaction(async (database) => {
@@ -233,7 +234,7 @@ async function reportFailure(context: SyncContext, guest: SyncState, failure: Sy
 function logFailure(
   { client: { clusterId }, logger }: SyncContext,
   guest: SyncState,
-  { code, message: cause, retryAt }: SyncFailure,
+  { code, message: cause, refusedTags = [], retryAt }: SyncFailure,
 ): Partial<AppliedTags> {
   const { vmid } = guest.row;
   const message = `Failed to update the name or tags of ${getProxmoxName(guest.row)} (${vmid} in ${clusterId}); the update will be retried: ${cause}`;
@@ -243,6 +244,7 @@ function logFailure(
     failures,
     errorCode: code,
     errorMessage: message,
+    refusedTags: refusedTags.join(';'),
     retryAt,
     family: guest.familyTags?.family ?? null,
   };
@@ -308,6 +310,7 @@ function computeRename(
 }
 
 export interface SyncFailure extends Reason {
+  readonly refusedTags?: readonly string[];
   /** The earliest time to retry, or null to retry as soon as the node is back online. */
   readonly retryAt: Date | null;
 }
@@ -321,6 +324,7 @@ const noFailure = {
   failures: 0,
   errorCode: null,
   errorMessage: null,
+  refusedTags: '',
   retryAt: null,
   inUseSince: null,
   family: null,
