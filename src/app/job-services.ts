@@ -11,6 +11,7 @@ import {
   saveStudentIdentity,
 } from '../features/classes/index.ts';
 import type { LinkService } from '../features/links/index.ts';
+import { handOverBeforeRemoval } from '../features/names/index.ts';
 import {
   approveRemovals,
   authorizeRemoval,
@@ -101,6 +102,7 @@ function createRemovalHooks(features: OptionalFeatures): RemovalHooks {
     isClaimed: isAttached,
     // 2. The last checks run just before the stop and delete requests.
     assertRemovable: async (context, step, guest) => {
+      await handOverBeforeRemoval(context, step);
       await authorizeRemoval({ ...context, inputs: toGateInputs(features) }, step, guest);
       await assertNotRestored(context, step, guest);
       await saveStudentIdentity(context, step, guest);

@@ -1,17 +1,19 @@
 /**
- * A template gives up a name only after its successors have that name in Proxmox. The database does not show that,
- * because a scan records a converted copy under its regular name while Proxmox may still show its temporary one.
+ * A template gives up a name, by a rename or an automatic removal, only after its successors have that name in Proxmox.
+ * The database does not show that, because a scan records a converted copy under its regular name while Proxmox may
+ * still show its temporary one.
  */
-import { publishLeftoverName } from '../../guests/index.ts';
+import { publishLeftoverName, readRemoveOptions, requireVmid } from '../../guests/index.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { toIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
-import { fromRowKind } from '../../inventory/template-rows.ts';
+import { fromRowKind, type TemplateRow } from '../../inventory/template-rows.ts';
+import { StepFailure, type StepRow } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import type { Store } from '../../store/store.ts';
 import { createAliasAvoider, toProxmoxName } from '../placements/index.ts';
-import type { SyncPlan, SyncState } from './drift.ts';
+import type { SyncPlan } from './drift.ts';
 
 interface HandoverContext {
   readonly client: ProxmoxClient;
@@ -20,22 +22,56 @@ interface HandoverContext {
   readonly signal: AbortSignal;
 }
 
+type NameHolder = Pick<TemplateRow, 'id' | 'node' | 'name' | 'assignedName'>;
+
+/** A successor that still has its temporary name. */
+interface AwaitedSuccessor {
+  readonly vmid: number;
+  /** Whether the account may not rename it. Otherwise, its step is going to do that. */
+  readonly isRefused: boolean;
+}
+
 /**
- * Checks that the successors of a template have the name that it is about to give up, and renames those that no step
- * is going to rename. An urgent rename waits for nothing.
+ * Hands over the name that a rename gives up. An urgent rename waits for nothing.
  *
- * @returns The successor that the template must wait for, if any. `isRefused` if the account may not rename it.
+ * @returns The successor that the template must wait for, if any.
  * @throws {ProxmoxError} If a successor cannot be read or is locked, for example.
  */
-export async function handOverName(
+export async function handOverBeforeRename(
   context: HandoverContext,
   { guest: { row }, name }: SyncPlan,
-): Promise<{ vmid: number; isRefused: boolean } | undefined> {
+): Promise<AwaitedSuccessor | undefined> {
   if (name.isUrgent || toProxmoxName(name) === getProxmoxName(row)) return undefined;
+  return handOverName(context, row);
+}
+
+/**
+ * Hands over the name of a template that a step is about to delete. A removal that a user requested waits for nothing.
+ *
+ * @throws {StepFailure} `SUCCESSOR_NOT_READY` if a successor still has its temporary name.
+ * @throws {ProxmoxError} If a successor cannot be read or is locked, for example.
+ */
+export async function handOverBeforeRemoval(context: HandoverContext, step: StepRow): Promise<void> {
+  const { cause } = readRemoveOptions(step);
+  if (cause === undefined || cause === 'REQUESTED') return;
+  const row = await context.store.prisma.template.findFirst({
+    where: { clusterId: step.clusterId, vmid: requireVmid(step), state: { not: 'MISSING' } },
+  });
+  const awaited = row && (await handOverName(context, row));
+  if (!awaited) return;
+  const message = `Template ${row.vmid} is kept until template ${awaited.vmid} has the name ${getProxmoxName(row)} in Proxmox.`;
+  throw new StepFailure('retry', { code: 'SUCCESSOR_NOT_READY', message });
+}
+
+/** Checks that the successors of a template have its name, and renames those that no step is going to rename. */
+async function handOverName(
+  context: HandoverContext,
+  row: NameHolder,
+): Promise<AwaitedSuccessor | undefined> {
   const assignName = createAliasAvoider(context, context.client.clusterId);
   for (const address of await listSuccessors(context, row)) {
-    const obstacle = await publishLeftoverName({ ...context, assignName }, address);
-    if (obstacle) return { vmid: address.vmid, isRefused: obstacle === 'refused' };
+    const blocker = await publishLeftoverName({ ...context, assignName }, address);
+    if (blocker) return { vmid: address.vmid, isRefused: blocker === 'refused' };
   }
   return undefined;
 }
@@ -46,7 +82,7 @@ export async function handOverName(
  */
 async function listSuccessors(
   { store: { prisma }, client: { clusterId } }: HandoverContext,
-  row: SyncState['row'],
+  row: NameHolder,
 ): Promise<GuestAddress[]> {
   const online = await prisma.node.findMany({
     where: { clusterId, state: 'ONLINE' },

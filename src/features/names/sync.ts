@@ -28,7 +28,7 @@ import {
   type SyncState,
   type Drift,
 } from './drift.ts';
-import { handOverName } from './handover.ts';
+import { handOverBeforeRename } from './handover.ts';
 import { computeAppliedTags, isSameTags, mergeTags, undoRefusedTags } from './plan/tags.ts';
 
 /**
@@ -143,7 +143,7 @@ async function applyPlan(context: SyncContext, plan: SyncPlan): Promise<void> {
   const { clusterId } = client;
   const { guest } = plan;
   const { id, vmid } = guest.row;
-  const awaited = await handOverName(context, plan);
+  const awaited = await handOverBeforeRename(context, plan);
   // The next scan or the end of the successor's run starts another reconciliation.
   if (awaited && !awaited.isRefused) return;
   if (!hasUnknownAlias(plan))

@@ -47,7 +47,8 @@ async function openAfterRebuild(options: Partial<EnvironmentOptions> = {}, copyN
     return [100, 101].map((vmid) => guests.find((guest) => guest.vmid === vmid)?.config['name']);
   };
   const listErrors = () => lab.store.prisma.appliedTags.findMany({ where: { errorCode: { not: null } } });
-  return { ...lab, hooks, reconcile, listErrors, run: () => lab.settle(server) };
+  const run = () => lab.settle(server);
+  return { ...lab, hooks, reconcile, listErrors, run, runAtBoot: () => lab.settle(lab.boot()) };
 }
 
 test('an old copy keeps its name if a scan records the new one before its step has named it', async () => {
@@ -95,4 +96,14 @@ test('a damaged copy does not wait for the new one', async () => {
   const volume = { storage: 'local-lvm', node: 'pve2', name: 'base-100-disk-0' };
   await lab.simulator.control({ do: 'remove-volume', ...volume });
   expect(await lab.drive(lab.reconcile())).toEqual([expect.stringContaining('-100-'), incomplete]);
+});
+
+test('an old copy is not removed before the new one has its name', async () => {
+  const lab = await openAfterRebuild({ policy: { keepPreviousDays: 0 } });
+  lab.hooks.beforeNaming = async () => refusal;
+  await lab.run();
+  expect(await lab.drive(lab.reconcile())).toEqual([name, incomplete]);
+  lab.hooks.beforeNaming = undefined;
+  await lab.runAtBoot();
+  expect(await lab.drive(lab.reconcile())).toEqual([undefined, name]);
 });
