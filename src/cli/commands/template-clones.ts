@@ -47,23 +47,34 @@ async function printClones(
   else if (report) writeBlocks(context, describeReport(report, context.clock.now()));
 }
 
-/** Finds the template to ask about. A name that no original has may mean a family, and any version stands for that. */
+/** Finds the template to ask about. A name means an existing original, else a family, else a deleted original. */
 async function findTemplate(api: ApiClient, reference: TemplateReference, cluster: string | undefined) {
-  try {
-    const { clusterId, vmid } = await resolveOriginal(api, reference, { cluster, includeDeleted: true });
+  const findOriginal = async (includeDeleted: boolean) => {
+    const { clusterId, vmid } = await resolveOriginal(api, reference, { cluster, includeDeleted });
     const search = { cluster: clusterId, has: hasTemplateOrCopies };
     return { clusterId: await locateCluster(api, [reference], search), vmid };
-  } catch (error) {
-    const isUnknown = error instanceof CommandFailed && error.code === 'TEMPLATE_NOT_FOUND';
-    if (!isUnknown || typeof reference === 'number') throw error;
-    const clusterId = await locateCluster(api, [reference], {
-      cluster,
-      has: async (_api, id) => (await findFamilyMember(api, id, reference)) !== undefined,
-    });
-    const vmid = await findFamilyMember(api, clusterId, reference);
-    if (vmid === undefined) throw error;
-    return { clusterId, vmid };
-  }
+  };
+  if (typeof reference === 'number') return findOriginal(true);
+  return (
+    (await findOriginal(false).catch(ignoreNotFound)) ??
+    (await findFamily(api, reference, cluster).catch(ignoreNotFound)) ??
+    findOriginal(true)
+  );
+}
+
+function ignoreNotFound(error: unknown): undefined {
+  if (error instanceof CommandFailed && error.code === 'TEMPLATE_NOT_FOUND') return undefined;
+  throw error;
+}
+
+/** Finds a template of the family with a name or alias. Any version stands for the whole family. */
+async function findFamily(api: ApiClient, name: string, cluster: string | undefined) {
+  const clusterId = await locateCluster(api, [name], {
+    cluster,
+    has: async (_api, id) => (await findFamilyMember(api, id, name)) !== undefined,
+  });
+  const vmid = await findFamilyMember(api, clusterId, name);
+  return vmid === undefined ? undefined : { clusterId, vmid };
 }
 
 const membersDocument = graphql(`

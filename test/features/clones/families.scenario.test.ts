@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findPlace } from '../../workflows/support/clones.ts';
 import { paste } from '../../workflows/support/printed-commands.ts';
-import { openSite, settleMs } from './support.ts';
+import { name, openSite, settleMs } from './support.ts';
 
 test('the clones of a cloud image are still listed after updates', async () => {
   const { lab, admin } = await openSite({ storage: 'zfs', hasCloudImage: true });
@@ -13,6 +13,23 @@ test('the clones of a cloud image are still listed after updates', async () => {
     const { stdout } = await lab.runCommand('template-hub template clones cloud');
     expect(stdout).toMatch(/^Current image: cloud .*Other version: .*on-pve1 .*on-pve2 /s);
   }
+});
+
+test('a name means the family that has replaced a deleted original', async () => {
+  const family = {
+    name,
+    originals: { names: [`${name}-*`] },
+    version: { pattern: `${name}-(?<version>\\d+)` },
+  };
+  const { lab, admin, original } = await openSite({ storage: 'zfs', families: [family] });
+  const listClones = async (reference: string | number) =>
+    (await lab.runCommand(`template-hub template clones ${reference}`)).stdout;
+  const version = await admin.make({ name: `${name}-1` });
+  await admin.makeLinkedClone(version, 'recent');
+  await admin.delete(original);
+  await lab.sleep(settleMs);
+  expect(await listClones(name)).toMatch(/^Current image: noble.* recent /s);
+  expect(await listClones(original.vmid)).toMatch(/^Image of a deleted original/);
 });
 
 test.each(['qemu', 'lxc'] as const)('every name of a %s family leads to all its versions', async (kind) => {
@@ -34,8 +51,8 @@ test.each(['qemu', 'lxc'] as const)('every name of a %s family leads to all its 
   const answer = await ask(second);
   const places = [old, recent, stranger].map((guest) => findPlace(answer, guest));
   expect(places).toEqual(['OTHER_VERSION', 'CURRENT', 'UNLISTED']);
-  for (const name of ['web', 'frontend-pve2', 'web-1', 'web-2']) {
-    const { stdout, stderr } = await lab.runCommand(`template-hub template clones ${name} --json`);
+  for (const reference of ['web', 'frontend-pve2', 'web-1', 'web-2']) {
+    const { stdout, stderr } = await lab.runCommand(`template-hub template clones ${reference} --json`);
     expect(JSON.parse(stdout || stderr)).toMatchObject(answer);
   }
   const unknown = await lab.runCommand('template-hub template clones mail --json');
