@@ -57,16 +57,14 @@ export const accessTitles: ReadonlyMap<ProblemCode, string> = new Map([
 
 /** Selects the recorded problems that need action. Omits hosts, availability, privileges and blocked copies, which are checked in Proxmox. */
 export function checkProblems(problems: readonly Finding[]): Finding[] {
-  return (
-    problems
-      .filter(
-        ({ kind, severity, acknowledged }) => kind !== 'UNAVAILABLE' && severity !== 'INFO' && !acknowledged,
-      )
-      .filter(({ kind, subject }) => kind !== 'BLOCKED' || !/^(?:replicas|link|privileges .+)$/.test(subject))
-      .filter(({ code }) => !accessTitles.has(code) && code !== 'OTHER_CLUSTER')
-      // The cause of an earlier failure may have been fixed since.
-      .map((problem) => (problem.kind === 'FAILED' ? { ...problem, severity: 'WARNING' } : problem))
-  );
+  return problems
+    .filter(
+      ({ kind, severity, acknowledged }) => kind !== 'UNAVAILABLE' && severity !== 'INFO' && !acknowledged,
+    )
+    .filter(({ kind, subject }) => kind !== 'BLOCKED' || !/^(?:replicas|link|privileges .+)$/.test(subject))
+    .filter(({ code }) => !accessTitles.has(code) && code !== 'OTHER_CLUSTER')
+    // The cause of an earlier failure may have been fixed since.
+    .map((problem) => (problem.kind === 'FAILED' ? { ...problem, severity: 'WARNING' } : problem));
 }
 
 /** Turns the warnings that repeat an acknowledged problem, or an excluded node that is off, into notes. Failed checks stay failed. */

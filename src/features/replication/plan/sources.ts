@@ -55,21 +55,18 @@ function listIntactReplicas(
   { input, model }: PlanContext,
 ): ObservedPlanTemplate[] {
   if (input.policy.copyFrom === 'originals') return [];
-  return (
-    model.nodes
-      .filter(({ name }) => !findBlocker(model, { node: name, purpose: 'copy' }))
-      .filter(({ name }) => !findNodeExclusion(input.policy, name))
-      .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
-      .filter(isObserved)
-      .filter(
-        ({ integrity, observed, row }) =>
-          integrity === 'VERIFIED' && !observed.lock && !row?.passwordChangedAt,
-      )
-      .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
-      // A template that was temporarily a regular guest may have been modified.
-      .filter(({ row }) => !mayHaveChangedSinceCopy(source.row, row) && !wasCopyReopened(row))
-      .sort((a, b) => a.vmid - b.vmid)
-  );
+  return model.nodes
+    .filter(({ name }) => !findBlocker(model, { node: name, purpose: 'copy' }))
+    .filter(({ name }) => !findNodeExclusion(input.policy, name))
+    .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
+    .filter(isObserved)
+    .filter(
+      ({ integrity, observed, row }) => integrity === 'VERIFIED' && !observed.lock && !row?.passwordChangedAt,
+    )
+    .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
+    // A template that was temporarily a regular guest may have been modified.
+    .filter(({ row }) => !mayHaveChangedSinceCopy(source.row, row) && !wasCopyReopened(row))
+    .sort((a, b) => a.vmid - b.vmid);
 }
 
 /** A template that can be cloned. An entry without a VMID refers to a planned copy. */
