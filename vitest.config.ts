@@ -1,6 +1,7 @@
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { createDurationReporter } from './scripts/duration-reporter.ts';
 import { createProgressReporter } from './scripts/progress-reporter.ts';
 import { selectTests } from './scripts/test-selection.ts';
 
@@ -22,6 +23,8 @@ const dashboardTests = 'test/dashboard/**/*.test.ts';
 
 // `.ci/run` sets this to `gate` or `nightly`, to run only that part of the slower tiers.
 const part = process.env['TEST_PART'];
+// `.ci/run` sets this to the file in which it collects the duration of each test file.
+const durationsFile = process.env['TEST_DURATIONS'];
 
 // Every tier has these limits, and no test has its own. They only detect hangs: split a test that comes near them.
 const testLimitMs = 120_000;
@@ -81,7 +84,11 @@ export default defineConfig({
     // The workers already use every core, so fewer garbage collections without helper threads cost less.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
     // Prints only the progress, the failures and a summary.
-    reporters: ['minimal', createProgressReporter((line) => process.stdout.write(`${line}\n`), Date)],
+    reporters: [
+      'minimal',
+      createProgressReporter((line) => process.stdout.write(`${line}\n`), Date),
+      ...(durationsFile ? [createDurationReporter(durationsFile)] : []),
+    ],
     setupFiles: './test/support/setup.ts',
     // Speeds up the processes that tests start.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'template-hub-compile-cache') },
