@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { createDurationReporter } from './scripts/duration-reporter.ts';
 import { createProgressReporter } from './scripts/progress-reporter.ts';
-import { selectTests } from './scripts/test-selection.ts';
+import { readTestPart, selectTests } from './scripts/test-selection.ts';
 
 // The file name suffix selects the tier, and `scripts/import-rules.ts` checks it against the helpers that a test imports:
 //   *.test.ts            sqlite       pure, database, simulator and API tests (`npm test`)
@@ -22,7 +22,7 @@ const storeTests = 'test/**/*.store.{,smoke.,scenario.,e2e.}test.ts';
 const dashboardTests = 'test/dashboard/**/*.test.ts';
 
 // `.ci/run` sets this to `gate` or `nightly`, to run only that part of the slower tiers.
-const part = process.env['TEST_PART'];
+const part = readTestPart(process.env);
 // `.ci/run` sets this to the file in which it collects the duration of each test file.
 const durationsFile = process.env['TEST_DURATIONS'];
 
@@ -83,6 +83,8 @@ export default defineConfig({
     isolate: false,
     // The workers already use every core, so fewer garbage collections without helper threads cost less.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
+    // A file whose workflows have a single variant leaves no test for the nightly stage.
+    passWithNoTests: part === 'nightly',
     // Prints only the progress, the failures and a summary.
     reporters: [
       'minimal',

@@ -10,7 +10,7 @@ import { z } from 'zod';
 export const gateTests = {
   'what people do every day, and the core': [
     'workflows/',
-    'portal/storages.',
+    'portal/term.',
     'app/{main,optional-features,rebuilds,run-start,stages}.',
     'cli/commands/serve/start-and-stop.',
     'docs/api-examples.',
@@ -52,6 +52,7 @@ export const gateTests = {
     'graphql/schema/server/activity-readers.',
     'inventory/early-stop.',
   ],
+  'the simulator against the recordings of real servers': ['campaigns/contract/*.scenario.'],
   'failing sockets': ['cli/commands/serve/socket-faults.', 'proxmox/socket-faults.'],
   'the main path of each other feature': [
     'features/builds/templates.',
@@ -64,6 +65,9 @@ export const gateTests = {
   ],
 } satisfies Record<string, readonly string[]>;
 
+/** Both parts run these files, with the variants that `test/workflows/gate.ts` chooses for each. */
+export const dividedTests = 'test/workflows/*.scenario.test.ts';
+
 const root = new URL('..', import.meta.url);
 
 /** Lists the test files whose path below `test/` starts with a pattern. */
@@ -71,14 +75,22 @@ export function findTests(start: string): string[] {
   return globSync(`test/${start}${start.endsWith('/') ? '**/' : ''}*test.ts`, { cwd: root });
 }
 
-/**
- * Lists the files of a tier that belong to one part, or returns the pattern itself if no part is chosen.
- *
- * @param part - `gate` or `nightly`, from the variable `TEST_PART`.
- */
-export function selectTests(tierPattern: string, part: string | undefined): string[] {
+const partSchema = z.enum(['gate', 'nightly']);
+
+export type TestPart = z.infer<typeof partSchema>;
+
+/** Reads the variable `TEST_PART`, with which `.ci/run` chooses a part. Throws if it names none of them. */
+export function readTestPart(environment: NodeJS.ProcessEnv): TestPart | undefined {
+  const value = environment['TEST_PART'];
+  return value ? partSchema.parse(value) : undefined;
+}
+
+/** Lists the files of a tier that belong to one part, or returns the pattern itself if no part is chosen. */
+export function selectTests(tierPattern: string, part: TestPart | undefined): string[] {
   if (!part) return [tierPattern];
-  const wantsGate = z.enum(['gate', 'nightly']).parse(part) === 'gate';
   const gate = new Set(Object.values(gateTests).flat().flatMap(findTests));
-  return globSync(tierPattern, { cwd: root }).filter((file) => gate.has(file) === wantsGate);
+  const divided = new Set(globSync(dividedTests, { cwd: root }));
+  return globSync(tierPattern, { cwd: root }).filter(
+    (file) => divided.has(file) || gate.has(file) === (part === 'gate'),
+  );
 }

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findTests, gateTests, selectTests } from '../../scripts/test-selection.ts';
+import { dividedTests, findTests, gateTests, selectTests } from '../../scripts/test-selection.ts';
 
 const slowTests = 'test/**/*.{scenario,e2e}.test.ts';
 
@@ -8,17 +8,20 @@ test.each(Object.values(gateTests).flat())('the gate entry %s has not lost its f
   expect(findTests(start)).not.toEqual([]);
 });
 
-test('each slow test runs in either the gate or the nightly stage', () => {
+test('each slow test runs in either the gate or the nightly stage, unless they divide its variants', () => {
   const selected = [...selectTests(slowTests, 'gate'), ...selectTests(slowTests, 'nightly')];
-  expect(selected.toSorted()).toEqual(globSync(slowTests).toSorted());
+  expect(selected.toSorted()).toEqual([...globSync(slowTests), ...globSync(dividedTests)].toSorted());
 });
 
 test('the workflows and the tests of removal, recovery and authorization are not left to the nightly stage', () => {
   const essential = /workflows\/|remov|\/recover\b|safety-checks|access|auth/;
-  const nightly = [slowTests, 'test/**/*.store.*test.ts'].flatMap((tier) => selectTests(tier, 'nightly'));
+  const nightly = [slowTests, 'test/**/*.store.*test.ts'].flatMap((tier) => {
+    const gate = selectTests(tier, 'gate');
+    return globSync(tier).filter((file) => !gate.includes(file));
+  });
   expect(nightly.filter((file) => essential.test(file.replace('accessibility', '')))).toEqual([]);
 });
 
-test('the campaigns are not in the gate', () => {
-  expect(selectTests(slowTests, 'gate').filter((file) => file.includes('campaigns/'))).toEqual([]);
+test('the campaigns are not in the gate, except the comparison with the recordings', () => {
+  expect(selectTests(slowTests, 'gate').filter((file) => /campaigns\/(?!contract)/.test(file))).toEqual([]);
 });

@@ -17,7 +17,7 @@ import {
 import type { Lab, Simulation } from './support/lab.ts';
 import { applyRemedy, expectProblem } from './support/meaning.ts';
 import type { Template } from './support/observer.ts';
-import { alsoOverLink, markAsAccident, type Workflow } from './support/workflow.ts';
+import { alsoOverLink, markAsAccident, nameVariant, type Workflow } from './support/workflow.ts';
 
 const name = 'noble';
 const ours = { name, pool: 'templates' };
@@ -34,7 +34,7 @@ interface Accident extends Omit<Workflow, 'run'> {
 function withBothVmids(accident: Accident): Workflow[] {
   return [true, false].map((isSame) => ({
     ...accident,
-    title: `${accident.title}, with ${isSame ? 'the same' : 'a new'} VMID`,
+    ...nameVariant(accident, `with ${isSame ? 'the same' : 'a new'} VMID`),
     hasTwoNodes: true,
     namePattern: isSame ? '<name>' : '<name>-replica',
     run: (admin) => accident.run(admin, ({ vmid }) => (isSame ? vmid : admin.takeVmid())),

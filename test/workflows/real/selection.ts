@@ -1,40 +1,6 @@
 /** Decides which variants of the workflows run on a real cluster. */
-import { accidents } from '../accidents.ts';
-import { core } from '../core.ts';
-import { findingClones } from '../finding-clones.ts';
-import { housekeeping, nightly } from '../housekeeping.ts';
-import { sharedNames } from '../names.ts';
-import { portal } from '../portal.ts';
-import { recovering } from '../recovering.ts';
-import { cloning, linking, rebuilding, slow, updating } from '../renewing.ts';
-import { storageMaintenance } from '../storage-maintenance.ts';
-import { listVariants, type Variant, type Workflow } from '../support/workflow.ts';
-import { undoWeek } from '../undo-week.ts';
-
-export interface TestCase {
-  readonly title: string;
-  readonly workflow: Workflow;
-  readonly variant: Variant;
-}
-
-/** The longest come first, so that the run does not end with one of them alone. */
-const workflows = [
-  ...storageMaintenance,
-  ...portal,
-  ...updating,
-  ...recovering,
-  ...undoWeek,
-  ...accidents,
-  ...sharedNames,
-  ...rebuilding,
-  ...cloning,
-  ...findingClones,
-  ...housekeeping,
-  ...nightly,
-  ...linking,
-  ...slow,
-  ...core,
-];
+import { allWorkflows } from '../all.ts';
+import { listCases, type TestCase } from '../support/workflow.ts';
 
 /**
  * @param options.only - Text that a title must contain.
@@ -51,13 +17,7 @@ export function selectCases({
   hasBackups: boolean;
   hasSecondStorage?: boolean;
 }) {
-  const matching = workflows
-    .flatMap((workflow) => listVariants(workflow).map((variant) => ({ workflow, variant })))
-    .map(({ workflow, variant }): TestCase => {
-      const title = `${workflow.title} (${variant.kind}, ${variant.namePattern})`;
-      return { title, workflow, variant };
-    })
-    .filter(({ title }) => title.includes(only));
+  const matching = listCases(allWorkflows).filter(({ title }) => title.includes(only));
   const explainOmission = ({ workflow, variant }: TestCase) => {
     if (workflow.needsSimulatorFor) return `${workflow.title}: needs ${workflow.needsSimulatorFor}`;
     if (workflow.hasSecondStorage && !hasSecondStorage)

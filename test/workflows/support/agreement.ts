@@ -11,17 +11,22 @@ const rowsShape = z.array(z.object({ proxmox_vmid: z.int(), node: z.string().nul
 /** Returns the VMID that a lookup gives a node, if any. */
 type Lookup = (node: string) => Promise<number | null | undefined>;
 
+/** Returns the VMID that a GraphQL lookup gives a node. `key` is an argument such as `vmid: 9000`. */
+export async function queryVmid(
+  lab: Lab,
+  field: string,
+  { key, clusterId, node }: { key: string; clusterId: string; node: string },
+): Promise<number | undefined> {
+  const source = `{ result: ${field}(${key}, clusterId: "${clusterId}", node: "${node}") { vmid } }`;
+  return (await lab.query(source, vmidShape))?.vmid ?? undefined;
+}
+
 /** Lists the lookups by a name and by the VMID of its current original, in GraphQL and in REST, under their titles. */
 async function listLookups(lab: Lab, { id }: Cluster, name: string): Promise<Map<string, Lookup>> {
   const query =
     (field: string, key: string): Lookup =>
-    async (node) =>
-      (
-        await lab.query(
-          `{ result: ${field}(${key}, clusterId: "${id}", node: "${node}") { vmid } }`,
-          vmidShape,
-        )
-      )?.vmid;
+    (node) =>
+      queryVmid(lab, field, { key, clusterId: id, node });
   const rows = await lab.get(`/api/templates/by-name/${name}?cluster_id=${id}`, rowsShape);
   const lookups = new Map<string, Lookup>([
     ['resolveTemplate', query('resolveTemplate', `name: "${name}"`)],

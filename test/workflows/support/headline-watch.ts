@@ -45,6 +45,8 @@ async function listPresent(
 export interface Expectations extends Pick<LabSettings, 'policy'> {
   /** The codes of the warnings that the workflow causes on purpose, such as that of a node that it reboots. */
   readonly warnings?: readonly string[];
+  /** Whether the headline is read after every commit. Defaults to true. Alerts are checked in either case. */
+  readonly watchesCommits?: boolean;
 }
 
 export class HeadlineWatch {
@@ -59,6 +61,7 @@ export class HeadlineWatch {
   constructor(lab: Lab, expectations: Expectations) {
     this.#lab = lab;
     this.#expectations = expectations;
+    if (expectations.watchesCommits === false) return;
     lab.database?.watchCommits((query) =>
       this.#check(query).catch((error: unknown) => {
         this.#failure ??= { error };

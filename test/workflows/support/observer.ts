@@ -2,11 +2,12 @@
 import { z } from 'zod';
 import { describeError } from '../../../src/lib/hub-error.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
-import { findDisagreement } from './agreement.ts';
+import { findDisagreement, queryVmid } from './agreement.ts';
 import { listOwnGuests, listProblems, type Guest } from './diagnosis.ts';
 import type { HeadlineWatch } from './headline-watch.ts';
-import type { Lab } from './lab.ts';
+import { clusterId, type Lab } from './lab.ts';
 import { isPreviousImage, PreviousImages } from './previous-images.ts';
+import { readOnce } from './read-once.ts';
 import { UndoWatch } from './undo-watch.ts';
 
 /** An original, and the label on its disk. */
@@ -155,12 +156,16 @@ export class Observer {
    */
   async expectServed(outcome: Outcome = {}): Promise<void> {
     await this.waitUntil(
-      async (guests) =>
-        this.#findGuestDefect(guests, outcome) ??
-        (await this.#findApiDefect(guests, outcome)) ??
-        (await this.#findLabelDefect(guests, outcome)) ??
-        (await this.#previous.findDefect(guests, this.#originals)) ??
-        (await this.#findDisagreement()),
+      async (guests) => {
+        const lab = readOnce(this.#lab);
+        return (
+          this.#findGuestDefect(guests, outcome) ??
+          (await this.#findApiDefect(lab, guests, outcome)) ??
+          (await this.#findLabelDefect(guests, outcome)) ??
+          (await this.#previous.findDefect(guests, this.#originals)) ??
+          (await this.#findDisagreement(lab))
+        );
+      },
       { extraMs: outcome.extraMs },
     );
     await this.undo.check();
@@ -263,27 +268,33 @@ export class Observer {
     return undefined;
   }
 
-  async #findDisagreement(): Promise<string | undefined> {
+  async #findDisagreement(lab: Lab): Promise<string | undefined> {
     for (const name of this.#names) {
-      const defect = await findDisagreement(this.#lab, name);
+      const defect = await findDisagreement(lab, name);
       if (defect !== undefined) return defect;
     }
     return undefined;
   }
 
-  async #findApiDefect(guests: readonly Guest[], { notes = [] }: Outcome): Promise<string | undefined> {
+  async #findApiDefect(
+    lab: Lab,
+    guests: readonly Guest[],
+    { notes = [] }: Outcome,
+  ): Promise<string | undefined> {
     for (const { name, vmid } of this.#originals) {
       for (const node of this.#lab.nodes) {
         const expected = this.#findHolders(guests, name, node)[0]?.vmid;
-        const source = `{ result: nearestTemplate(vmid: ${vmid}, node: "${node}") { vmid } }`;
-        const answers = [(await this.#lab.query(source, vmidShape))?.vmid, await this.resolve(name, node)];
+        const answers = [
+          await queryVmid(lab, 'nearestTemplate', { key: `vmid: ${vmid}`, clusterId, node }),
+          await queryVmid(lab, 'resolveTemplate', { key: `name: "${name}"`, clusterId, node }),
+        ];
         if (answers.some((answer) => answer !== expected))
           return `The lookups of ${name} on ${node} return ${answers.join(' and ')} instead of ${expected}`;
       }
     }
-    const warnings = await this.listWarnings();
+    const problems = (await listProblems(lab)).filter((problem) => lab.isOwnProblem(problem));
+    const warnings = problems.filter(({ severity }) => severity !== 'INFO').map(({ code }) => code);
     if (warnings.length > 0) return `The warnings are: ${warnings.join(', ')}`;
-    const problems = (await listProblems(this.#lab)).filter((problem) => this.#lab.isOwnProblem(problem));
     const absent = notes.find((note) => !problems.some(({ code }) => code === note));
     return absent && `The note ${absent} is not listed`;
   }

@@ -1,16 +1,17 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { readTestPart } from '../../../scripts/test-selection.ts';
+import { selectVariants } from '../gate.ts';
 import { openSimulatedLab, type SimulatedLabSettings } from './simulated-lab.ts';
-import { listVariants, runWorkflow, type Workflow } from './workflow.ts';
+import { runWorkflow, type Workflow } from './workflow.ts';
 
-/** Defines a test for each variant of each workflow. */
+/** Defines a test for each variant of each workflow. In `.ci/run`, the gate and the nightly stage divide them. */
 export function testWorkflows(workflows: readonly (Workflow & SimulatedLabSettings)[]): void {
+  const cases = selectVariants(workflows, readTestPart(process.env));
   // Vitest would shorten `$title`.
-  describe.each(workflows.map((workflow) => [workflow.title, workflow] as const))(
+  test.each(cases.map((testCase) => [testCase.title, testCase] as const))(
     '%s',
-    (_title, workflow) => {
-      test.each(listVariants(workflow))('$kind, $namePattern', async (variant) => {
-        await expect(runWorkflow(workflow, variant, openSimulatedLab)).resolves.toBeUndefined();
-      });
+    async (_title, { workflow, variant }) => {
+      await expect(runWorkflow(workflow, variant, openSimulatedLab)).resolves.toBeUndefined();
     },
   );
 }

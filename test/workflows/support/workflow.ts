@@ -8,6 +8,8 @@ import type { LabSettings, OpenLab } from './lab.ts';
 /** Something that people do to templates on an ordinary day. */
 export interface Workflow extends LabSettings, Expectations {
   readonly title: string;
+  /** The title of the workflow of which this is a variant, such as one over a link. */
+  readonly variantOf?: string;
   /** Whether it is also run with a container. */
   readonly hasContainer?: boolean;
   /** The only pattern with which it is run. By default, it is run with both. */
@@ -24,9 +26,19 @@ export interface Workflow extends LabSettings, Expectations {
   run(admin: Administrator): Promise<void>;
 }
 
+type Titles = Pick<Workflow, 'title' | 'variantOf'>;
+
+/** Returns the titles of a workflow's variant. `difference` is a phrase such as `over a link`. */
+export function nameVariant({ title, variantOf = title }: Titles, difference: string): Titles {
+  return { title: `${title}, ${difference}`, variantOf };
+}
+
 export function alsoOverLink(workflow: Workflow): Workflow[] {
-  const title = `${workflow.title}, over a link`;
-  return [workflow, { ...workflow, title, hasLink: true, hasContainer: false, needsSimulatorFor: 'a link' }];
+  const titles = nameVariant(workflow, 'over a link');
+  return [
+    workflow,
+    { ...workflow, ...titles, hasLink: true, hasContainer: false, needsSimulatorFor: 'a link' },
+  ];
 }
 
 export function markAsAccident(workflow: Workflow): Workflow {
@@ -39,10 +51,26 @@ export interface Variant {
 }
 
 /** Lists the variants of a workflow: with the default names and with those of the originals, for each kind of guest. */
-export function listVariants({ hasContainer, namePattern: only }: Workflow): Variant[] {
+function listVariants({ hasContainer, namePattern: only }: Workflow): Variant[] {
   const kinds: GuestKind[] = hasContainer ? ['qemu', 'lxc'] : ['qemu'];
   const patterns: Variant['namePattern'][] = only ? [only] : ['<name>-replica', '<name>'];
   return kinds.flatMap((kind) => patterns.map((namePattern) => ({ kind, namePattern })));
+}
+
+export interface TestCase {
+  readonly title: string;
+  readonly workflow: Workflow;
+  readonly variant: Variant;
+}
+
+/** Lists each variant of each workflow, under a title such as `replicate at startup (qemu, <name>)`. */
+export function listCases(workflows: readonly Workflow[]): TestCase[] {
+  return workflows.flatMap((workflow) =>
+    listVariants(workflow).map((variant) => {
+      const title = `${workflow.title} (${variant.kind}, ${variant.namePattern})`;
+      return { title, workflow, variant };
+    }),
+  );
 }
 
 /** Runs a variant of a workflow in a lab of its own. If it fails, the error lists the guests, problems and last tasks. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { importAndStart } from './support/site.ts';
 import { playTerms } from './term.ts';
 
-test.each(['lvmthin', 'directory', 'shared'] as const)(
+test.each(['zfs', 'shared'] as const)(
   'each student gets the right disk in each term, on %s storage',
   async (storage) => {
     const portal = await importAndStart(storage);
