@@ -2,10 +2,8 @@
 
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
-import { findMatchingBase, isBaseCopyToken } from '../../inventory/lineage/base-copies.ts';
-import { parsePublishedRevision } from '../../inventory/lineage/publication.ts';
 import type { Database } from '../../store/database.ts';
-import { isCurrent, type ClassBase } from './plan/bases.ts';
+import { describeBases, isCurrent, type ClassBase } from './plan/bases.ts';
 import type { ServableTemplate } from './plan/types.ts';
 import { readWithUsability } from './servable.ts';
 
@@ -34,18 +32,7 @@ export async function readClassBases(
     where: { ...inClasses, kind: 'CLASS_BASE', phase: 'DONE' },
     select: { classId: true, vmid: true, sourceGeneration: true, token: true },
   });
-  const baseSteps = steps.filter(({ token }) => !isBaseCopyToken(token));
-  const all = rows.map((row) => {
-    const isOfClass = ({ classId }: { classId: number | null }) =>
-      classId !== null && classId === row.classId;
-    const revision = getBaseRevision(row);
-    const isManaged = revision > 0 || baseSteps.some((step) => isOfClass(step) && step.vmid === row.vmid);
-    // A revision takes effect when its first base is finished. The steps count too, because that base may be deleted.
-    const latestRevision = Math.max(revision, ...[...rows, ...steps].filter(isOfClass).map(getBaseRevision));
-    const addedAt = ((isManaged ? row.copiedAt : row.discoveredAt) ?? row.createdAt).getTime();
-    const baseId = findMatchingBase(row, rows)?.id ?? null;
-    return { ...row, baseId, isManaged, revision, latestRevision, addedAt, isServable: !row.unusableReason };
-  });
+  const all = describeBases(rows, steps);
   return { matches: all.filter(({ id }) => ids.includes(id)), all };
 }
 
@@ -58,11 +45,6 @@ export async function omitUnmatchedCopies(
   if (ids.length === 0) return templates;
   const { matches } = await readClassBases(prisma, { id: { in: ids }, isBaseCopy: true });
   return templates.filter(({ id }) => !matches.some((copy) => copy.id === id && copy.baseId === null));
-}
-
-/** Returns the revision number of a base, or 0 if it was not published from a teacher VM. */
-export function getBaseRevision({ sourceGeneration }: { sourceGeneration: string | null }): number {
-  return parsePublishedRevision(sourceGeneration) ?? 0;
 }
 
 /** Returns the database IDs of the current bases, by class ID. */

@@ -11,7 +11,13 @@ import { readEvaluation } from '../placements/index.ts';
 import { omitUnmatchedCopies, readClassBases } from './bases.ts';
 import { readUnscopedCluster, type LookupContext } from './context.ts';
 import type { ChannelContext } from './find-by-channel.ts';
-import { getClassKey, isCurrent, listBaseCandidates, type ClassBase } from './plan/bases.ts';
+import {
+  getClassKey,
+  isCurrent,
+  keepsNameFromBases,
+  listBaseCandidates,
+  type ClassBase,
+} from './plan/bases.ts';
 import { listSharedIds } from './plan/choose-for-node.ts';
 import {
   getOriginalVmid,
@@ -153,14 +159,9 @@ async function isNameOfOriginal(
   bases: readonly ClassBase[],
 ): Promise<boolean> {
   const named = await prisma.template.findMany({ where: { clusterId, name, isClassTemplate: false } });
-  const hasOwner = named.some((row) => {
-    if (bases.some(({ sourceVmid }) => sourceVmid === row.vmid)) return true;
-    // A base may have been replicated before it was registered.
-    const isCopyOfBase = bases.some(({ vmid }) => vmid === getOriginalVmid(row));
-    return row.state !== 'MISSING' && row.state !== 'PREVIOUS' && !isCopyOfBase;
-  });
+  if (named.some((row) => keepsNameFromBases(row, bases))) return true;
   const id = { in: bases.flatMap(({ classId }) => classId ?? []) };
-  return hasOwner || (await prisma.class.count({ where: { id, sourceName: name } })) > 0;
+  return (await prisma.class.count({ where: { id, sourceName: name } })) > 0;
 }
 
 /**

@@ -5,9 +5,15 @@ import type { Clock } from '../../lib/clock.ts';
 import { loadClusterPreference, whereListed, type ClusterPreference } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import { readClusterEvaluation, type ClusterEvaluation } from '../placements/index.ts';
+import { readClusterEvaluation } from '../placements/index.ts';
 import { readClassBases } from './bases.ts';
 import { listBaseCandidates, type ClassBase } from './plan/bases.ts';
+import {
+  listDistributionMembers,
+  listSubstituteIds,
+  toDistribution,
+  type Distribution,
+} from './plan/distribution.ts';
 import type { Candidates, ServableTemplate } from './plan/types.ts';
 import {
   attachedReplica,
@@ -16,16 +22,6 @@ import {
   whereCluster,
   type ClusterFilter,
 } from './servable.ts';
-
-/** The locations of an original and its replicas. */
-export interface Distribution {
-  /** Not among the instances if it has lost a disk. */
-  readonly original: ServableTemplate;
-  /** The original, its replicas sorted by ID, and then any stand-ins. Excludes class templates. */
-  readonly instances: readonly ServableTemplate[];
-  /** Other clusters that have an original with the same VMID, by ID or, without one, by address. */
-  readonly otherClusters: readonly string[];
-}
 
 interface OriginalFilter extends ClusterFilter {
   readonly vmid: number;
@@ -74,24 +70,6 @@ export async function findDistribution(
 }
 
 /**
- * Lists the IDs of the templates that replace an original under `sameName: merge`, on the nodes that have neither
- * the original nor one of its replicas.
- */
-function listSubstituteIds(
-  { originals }: ClusterEvaluation,
-  { original, instances }: Distribution,
-): number[] {
-  const { placements = [], mergedWith = [] } = originals.find(({ id }) => id === original.id) ?? {};
-  return placements.flatMap(({ node, servedBy }) => {
-    // A displaced original may serve its node too, but it holds another image.
-    if (!mergedWith.some((vmid) => vmid === servedBy) || instances.some((instance) => instance.node === node))
-      return [];
-    const namesake = originals.find(({ vmid }) => vmid === servedBy);
-    return namesake?.placements.find((placement) => placement.node === node)?.templateId ?? [];
-  });
-}
-
-/**
  * Locates an original and its replicas by the VMID of the original or, failing that, of a replica. Returns null if the
  * original may not be served, unless it has only lost a disk and still has an intact replica.
  */
@@ -123,14 +101,7 @@ async function findCandidates(
       { isReplica: true, sourceVmid: vmid },
     ],
   });
-  const servable = rows.filter(({ unusableReason }) => !unusableReason);
-  const damagedOriginals = rows.filter(
-    (row) =>
-      !row.isReplica &&
-      row.unusableReason === 'DISK_MISSING' &&
-      servable.some((replica) => isSameCluster(replica, row)),
-  );
-  return [...servable, ...damagedOriginals];
+  return listDistributionMembers(rows);
 }
 
 /** Lists the IDs of the configured clusters that have both an existing template with the VMID and the node. */
@@ -166,24 +137,6 @@ async function loadVmidPreference(prisma: Database, filter: OriginalFilter): Pro
   });
   const nearby = new Set(withNode.filter(isPreferredCluster).map(({ clusterId }) => clusterId));
   return nearby.size === 0 ? isPreferredCluster : ({ clusterId }) => nearby.has(clusterId);
-}
-
-function toDistribution(
-  rows: readonly ServableTemplate[],
-  isPreferredCluster: ClusterPreference,
-): Distribution | null {
-  const originals = rows.filter(({ isReplica }) => !isReplica);
-  const original = originals.find(isPreferredCluster);
-  if (!original) return null;
-  const replicas = rows.filter((row) => row.isReplica && isSameCluster(row, original));
-  const others = originals.filter((row) => !isSameCluster(row, original));
-  return {
-    original,
-    instances: original.integrity === 'DISK_MISSING' ? replicas : [original, ...replicas],
-    otherClusters: [
-      ...new Set(others.map(({ clusterId, clusterIp }) => clusterId ?? clusterIp ?? 'unknown')),
-    ],
-  };
 }
 
 /** Matches the link copies of an original, including those of a build that the original has replaced. */

@@ -4,11 +4,12 @@ import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { findUnusableReason, readRevocations } from '../../inventory/cloneable.ts';
-import { baseColumns } from '../../inventory/lineage/base-copies.ts';
+import { baseColumns, type BaseRow } from '../../inventory/lineage/base-copies.ts';
 import { areShared, readCloneStorages } from '../../inventory/shared-storage.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
-import type { ServableTemplate } from './plan/types.ts';
+import { isDeleting } from './plan/deletions.ts';
+import type { CheckedTemplate, ServableTemplate } from './plan/types.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
 export interface ClusterFilter {
@@ -60,7 +61,7 @@ export async function readWithUsability(
   prisma: Database,
   where: Prisma.TemplateWhereInput,
   options: { readonly allowOutdated?: boolean } = {},
-) {
+): Promise<(CheckedTemplate & BaseRow)[]> {
   // Steps are read before the templates, so that a removal that finishes in between is not overlooked.
   const isBeingDeleted = await readDeletions(prisma);
   const rows = await prisma.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });
@@ -81,14 +82,7 @@ async function readDeletions(prisma: Database): Promise<(template: ServableTempl
     where: { clusterId: { in: clusters.map(({ id }) => id) }, phase: { in: ['REMOVING', 'ROLLING_BACK'] } },
     select: { clusterId: true, vmid: true, sourceVmid: true, kind: true, phase: true },
   });
-  return ({ clusterId, vmid, sourceVmid }) =>
-    steps.some((step) => {
-      if (step.clusterId !== clusterId || step.vmid !== vmid) return false;
-      // A rollback deletes only the step's own copy, which a scan may already have recorded.
-      const isOwnCopy =
-        (step.kind === 'REPLICA' || step.kind === 'CLASS_BASE') && step.sourceVmid === sourceVmid;
-      return step.phase === 'REMOVING' || isOwnCopy;
-    });
+  return (template) => steps.some((step) => isDeleting(step, template));
 }
 
 /** An orphaned replica has lost its original, so an original that now has the same VMID is unrelated. */

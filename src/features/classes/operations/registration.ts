@@ -1,7 +1,5 @@
 import type { z } from 'zod';
-import { isClassDeleted } from '../../../domain/class-deletion.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
-import { isTrusted } from '../../../domain/trust.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
 import { fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
 import {
@@ -11,7 +9,6 @@ import {
   unknownGeneration,
   type Marker,
 } from '../../../inventory/lineage/marker.ts';
-import { isPublished } from '../../../inventory/lineage/publication.ts';
 import { readGeneration } from '../../../inventory/moves/evidence.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
 import { waitForNewTemplates } from '../../../inventory/scan/new-templates.ts';
@@ -26,20 +23,32 @@ import { findLiveClass, getRetryingClient, type ClassServiceOptions } from '../c
 import { ClassError } from '../errors.ts';
 import { parseClassInput, registerClassTemplateSchema, type RegisterClassTemplateInput } from '../input.ts';
 import type { ClassRow, TemplateRow } from '../model.ts';
+import {
+  findCreatorKey,
+  findOwnerId,
+  findRegisteredBuild,
+  findReplicatedVmid,
+  isMarkedAs,
+  isRepeated,
+  rejectBaseCopy,
+  rejectConflictingMarker,
+  rejectOwnSource,
+  rejectPublishedBase,
+  rejectUnverified,
+  type SourceBuild,
+} from '../plan/registration.ts';
 import { findOriginal } from '../source.ts';
 
 type RegistrationRequest = z.output<typeof registerClassTemplateSchema>;
 type Registration = RegistrationRequest & { clusterId: string; node: string };
-
-type Build = Pick<TemplateRow, 'sourceGeneration' | 'buildId'>;
 
 interface RegistrationFacts {
   /** Its `sourceVmid` is that of `original`, even if the request names a replica. */
   registration: Registration;
   owner: ClassRow;
   original: TemplateRow;
-  /** The build of the template that the request names as the source. */
-  sourceBuild: Build;
+  /** The build that the base holds. */
+  build: SourceBuild;
   existingRow: TemplateRow | null;
   host: string;
   /** The template as read from Proxmox. Undefined in offline mode. */
@@ -90,7 +99,7 @@ export async function registerClassTemplate(
     await markTemplate({ client, vault: context.store.vault }, confirmed, {
       ...registration,
       classKey: facts.owner.markerKey ?? undefined,
-      generation: findRegisteredBuild(facts).sourceGeneration,
+      generation: facts.build.sourceGeneration,
     });
   }
   const now = new Date(context.clock.now());
@@ -98,26 +107,6 @@ export async function registerClassTemplate(
     recordRegistration(database, described, { ...facts, now }),
   );
   return { registration: described, template };
-}
-
-/** Returns whether the template is already recorded as a base of this class and original. */
-function isRepeated({ existingRow: row, registration }: RegistrationFacts): boolean {
-  return (
-    row?.isClassTemplate === true &&
-    row.classId === registration.classId &&
-    row.sourceVmid === registration.sourceVmid
-  );
-}
-
-/**
- * A base holds the build that its source had at the first registration. Lookups match bases by that build, so
- * registering the base again after a rebuild must not change it.
- */
-function findRegisteredBuild({ existingRow: row, original, sourceBuild }: RegistrationFacts): Build {
-  const isRegistered = row?.isClassTemplate && row.state !== 'MISSING' && row.sourceVmid === original.vmid;
-  return isRegistered && row.sourceGeneration
-    ? { sourceGeneration: row.sourceGeneration, buildId: row.buildId }
-    : sourceBuild;
 }
 
 function describeRegistration(facts: RegistrationFacts): ClassTemplateRegistration {
@@ -162,13 +151,14 @@ async function validateRegistration(
   await rejectFamilyMember(prisma, located);
   rejectPublishedBase(existingRow, request);
   await rejectOtherOwner(prisma, request, { existingRow, confirmed });
-  const { original, sourceBuild } = await findSource(prisma, located);
+  const { source, original } = await findSource(prisma, located);
   const registration = { ...located, sourceVmid: original.vmid };
   rejectOwnSource(registration);
   rejectBaseCopy(existingRow);
-  await rejectUnverified(prisma, registration, existingRow);
+  rejectUnverified(existingRow, vmid, await readTrustRule(prisma, clusterId));
   if (!request.writeMarker) rejectConflictingMarker(confirmed?.marker, registration);
-  return { registration, owner, original, sourceBuild, existingRow, host: cluster.host, confirmed };
+  const build = findRegisteredBuild(existingRow, source, original);
+  return { registration, owner, original, build, existingRow, host: cluster.host, confirmed };
 }
 
 type ScannedTemplate = Pick<RegistrationFacts, 'existingRow' | 'confirmed'>;
@@ -205,50 +195,25 @@ async function scanTemplate(
 }
 
 /**
- * Returns the original that `sourceVmid` stands for, and the build that was cloned. A replica stands for its original,
- * but may hold an older build. An orphan or a previous image has no original, so it stands for itself.
+ * Reads the template that the request names as the source, and the original that it stands for.
  *
  * @throws {ClassError} `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE`
  */
 async function findSource(
   database: Database,
   { clusterId, sourceVmid }: Registration,
-): Promise<Pick<RegistrationFacts, 'original' | 'sourceBuild'>> {
+): Promise<{ source: TemplateRow; original: TemplateRow }> {
   // A clone of a base may have been edited, so it cannot count as a copy.
   const advice =
     'To get that base on other nodes, register it with replicate: true. For a base with other content, specify the original template.';
   const source = await findOriginal(database, { clusterId, vmid: sourceVmid }, advice);
-  const { buildId } = source;
-  if (getTemplateRole(source) !== 'replica' || source.sourceVmid === null || source.state === 'ORPHANED')
-    return { original: source, sourceBuild: { sourceGeneration: source.generation, buildId } };
-  const original = await findOriginal(database, { clusterId, vmid: source.sourceVmid }, advice);
-  // A legacy replica has no source generation, and counts as up to date.
-  const sourceGeneration = source.sourceGeneration ?? original.generation;
-  return { original, sourceBuild: { sourceGeneration, buildId } };
-}
-
-function rejectOwnSource({ vmid, sourceVmid }: RegistrationRequest): void {
-  if (vmid !== sourceVmid) return;
-  const message = 'The base template and its source template must have different VMIDs.';
-  throw new ClassError('INVALID_INPUT', message, { field: ['sourceVmid'] });
-}
-
-function rejectPublishedBase(row: TemplateRow | null, { vmid, sourceVmid }: RegistrationRequest): void {
-  if (row === null || row.state === 'MISSING' || !isPublished(row)) return;
-  const message = `Template ${vmid} was published from a teacher VM, so it is not a copy of template ${sourceVmid}. Choose another template.`;
-  throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
-}
-
-/** As a base of its own, a copy would no longer match the base that it was copied from. */
-function rejectBaseCopy(row: TemplateRow | null): void {
-  if (row === null || row.state === 'MISSING' || !row.isBaseCopy) return;
-  const message = `Template ${row.vmid} is a copy of base template ${row.sourceVmid}. Register that base instead, or a full clone of the copy.`;
-  throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
+  const vmid = findReplicatedVmid(source);
+  const original = vmid === null ? source : await findOriginal(database, { clusterId, vmid }, advice);
+  return { source, original };
 }
 
 /**
- * Rejects a base of another class. A deleted class gives up the bases that were registered for it, but not those that
- * Template Hub created, which are removed with the class.
+ * Rejects a base of another class.
  *
  * @throws {ClassError} `BELONGS_TO_ANOTHER_CLASS`
  */
@@ -260,31 +225,13 @@ async function rejectOtherOwner(
   const storedClassId = existingRow?.isClassTemplate === true ? existingRow.classId : null;
   const storedClass =
     storedClassId === null ? null : await database.class.findUnique({ where: { id: storedClassId } });
-  const liveClass = storedClass && !isClassDeleted(storedClass) ? storedClass : null;
-  // The marker of a registration may name an earlier class.
-  const markerKey = confirmed?.marker?.token === registeredToken ? undefined : confirmed?.marker?.classKey;
+  const markerKey = findCreatorKey(confirmed?.marker);
   const markedClass =
     markerKey === undefined ? null : await database.class.findFirst({ where: { markerKey } });
-  const currentClassId = markedClass?.id ?? liveClass?.id ?? classId;
+  const currentClassId = findOwnerId({ storedClass, markedClass }) ?? classId;
   if (currentClassId === classId) return;
   const message = `Template ${vmid} is already a base template of class ${currentClassId}.`;
   throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
-}
-
-/**
- * Rejects a template whose marker states another role or source. A scan prefers the marker to the database, and
- * would undo the registration. It ignores the marker of a former teacher or student VM.
- *
- * @throws {ClassError} `INVALID_INPUT`
- */
-function rejectConflictingMarker(
-  marker: Marker | undefined,
-  { vmid, sourceVmid }: RegistrationRequest,
-): void {
-  if (marker === undefined || marker.kind === 'teacher' || marker.kind === 'student') return;
-  if (marker.kind === 'class-base' && marker.source === sourceVmid) return;
-  const message = `Cannot register template ${vmid}: its notes state another role or source. To overwrite that, set writeMarker.`;
-  throw new ClassError('INVALID_INPUT', message, { field: ['writeMarker'] });
 }
 
 /** Looks up the node of a guest in Proxmox or, in offline mode, in the database. */
@@ -296,31 +243,6 @@ async function findNode(context: ClassServiceOptions, clusterId: string, vmid: n
   if (node) return node;
   const message = `Guest ${vmid} was not found in cluster ${clusterId}. Check the VMID, or specify the node.`;
   throw new ClassError('GUEST_NOT_FOUND', message, { field: ['vmid'] });
-}
-
-/**
- * Rejects a template that is not known to be VERIFIED. Class bases are exempt from the trust rule and from
- * drift detection, so registering such a template would clear its problem.
- *
- * @throws {ClassError} `SOURCE_NOT_USABLE`
- */
-async function rejectUnverified(
-  database: Database,
-  { clusterId, vmid }: Registration,
-  row: TemplateRow | null,
-): Promise<void> {
-  const toError = (problem: string) => {
-    const message = `Cannot register template ${vmid} as a class base template. ${problem} and try again.`;
-    return new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
-  };
-  // Only offline mode gets here without a scanned row.
-  if (row === null || row.state === 'MISSING') {
-    if (isTrusted(await readTrustRule(database, clusterId), { vmid })) return;
-    throw toError('No scan has verified it yet. Scan the cluster').suggest('template-hub scan');
-  }
-  if (row.integrity === 'VERIFIED') return;
-  const remedy = row.integrity === 'UNTRUSTED' ? 'Move it to a trusted pool' : 'Repair or adopt it';
-  throw toError(`${row.integrityDetail}. ${remedy}`).suggest(`template-hub template show ${vmid}`);
 }
 
 /**
@@ -363,7 +285,7 @@ async function recordRegistration(
     sourceVmid,
     sourceClusterId: null,
     sourceNode: original.node,
-    ...findRegisteredBuild(facts),
+    ...facts.build,
   };
   const location = { node, clusterId, clusterIp: host };
   const data = {
@@ -376,7 +298,7 @@ async function recordRegistration(
   const row = existingRow
     ? await database.template.update({ where: { id: existingRow.id }, data })
     : await database.template.create({ data: { ...data, vmid } });
-  if (isRepeated(facts)) return row;
+  if (isRepeated(existingRow, registration)) return row;
   const change = {
     at: now,
     kind: 'REGISTERED',
@@ -428,8 +350,7 @@ async function markTemplate(
   lineage: { classId: number; classKey?: string; sourceVmid: number; generation: string | null },
 ): Promise<void> {
   const { classId, classKey, sourceVmid: source, generation } = lineage;
-  if (marker?.classId === classId && (marker.classKey ?? classKey) === classKey && marker.source === source)
-    return;
+  if (isMarkedAs(marker, lineage)) return;
   const signed = signMarker(vault, client.clusterId, {
     kind: 'class-base',
     vmid: guest.vmid,

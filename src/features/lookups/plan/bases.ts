@@ -1,5 +1,9 @@
 /** Which class bases have the same content, and which of them are current. */
-import type { Candidates, ServableTemplate } from './types.ts';
+import type { ReplicationStep, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { findMatchingBase, isBaseCopyToken, type BaseRow } from '../../../inventory/lineage/base-copies.ts';
+import { parsePublishedRevision } from '../../../inventory/lineage/publication.ts';
+import { getOriginalVmid } from './namesakes.ts';
+import type { Candidates, CheckedTemplate, ServableTemplate } from './types.ts';
 
 /** An existing base template of a class. */
 export interface ClassBase extends ServableTemplate {
@@ -17,6 +21,35 @@ export interface ClassBase extends ServableTemplate {
   /** When the base was made, or else discovered, in epoch milliseconds. */
   readonly addedAt: number;
   readonly isServable: boolean;
+}
+
+/** Returns the revision number of a base, or 0 if it was not published from a teacher VM. */
+export function getBaseRevision({ sourceGeneration }: { sourceGeneration: string | null }): number {
+  return parsePublishedRevision(sourceGeneration) ?? 0;
+}
+
+/**
+ * Derives the origin, revision and age of each base.
+ *
+ * @param rows - All existing bases of some classes.
+ * @param steps - The successful `CLASS_BASE` steps of those classes.
+ */
+export function describeBases(
+  rows: readonly (CheckedTemplate & BaseRow)[],
+  steps: readonly Pick<ReplicationStep, 'classId' | 'vmid' | 'sourceGeneration' | 'token'>[],
+): ClassBase[] {
+  const baseSteps = steps.filter(({ token }) => !isBaseCopyToken(token));
+  return rows.map((row) => {
+    const isOfClass = ({ classId }: { classId: number | null }) =>
+      classId !== null && classId === row.classId;
+    const revision = getBaseRevision(row);
+    const isManaged = revision > 0 || baseSteps.some((step) => isOfClass(step) && step.vmid === row.vmid);
+    // A revision takes effect when its first base is finished. The steps count too, because that base may be deleted.
+    const latestRevision = Math.max(revision, ...[...rows, ...steps].filter(isOfClass).map(getBaseRevision));
+    const addedAt = ((isManaged ? row.copiedAt : row.discoveredAt) ?? row.createdAt).getTime();
+    const baseId = findMatchingBase(row, rows)?.id ?? null;
+    return { ...row, baseId, isManaged, revision, latestRevision, addedAt, isServable: !row.unusableReason };
+  });
 }
 
 /** Identifies the class of a base. Bases whose class is unknown are not assumed to belong together. */
@@ -70,4 +103,15 @@ export function listBaseCandidates(requested: readonly ClassBase[], bases: reado
       .sort((a, b) => Number(isRecorded(b)) - Number(isRecorded(a)) || b.addedAt - a.addedAt || b.id - a.id),
     preferredIds: known.map(({ id }) => id),
   };
+}
+
+/** Returns whether a name that an original or a replica shares with some bases means that template, and not the bases. */
+export function keepsNameFromBases(
+  row: ServableTemplate & Pick<Template, 'state'>,
+  bases: readonly ServableTemplate[],
+): boolean {
+  if (bases.some(({ sourceVmid }) => sourceVmid === row.vmid)) return true;
+  // A base may have been replicated before it was registered.
+  const isCopyOfBase = bases.some(({ vmid }) => vmid === getOriginalVmid(row));
+  return row.state !== 'MISSING' && row.state !== 'PREVIOUS' && !isCopyOfBase;
 }

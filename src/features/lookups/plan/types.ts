@@ -1,5 +1,5 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
-import type { Availability } from '../../../inventory/cloneable.ts';
+import type { Availability, findUnusableReason } from '../../../inventory/cloneable.ts';
 
 /** A request to find the template to clone for a given name, channel and location. */
 export interface ResolutionRequest {
@@ -56,6 +56,11 @@ export type ServableTemplate = Pick<
   | 'cloneStorageNames'
   | 'lastVerifiedAt'
 >;
+
+/** A template with the reason why it may not be cloned, if any. */
+export interface CheckedTemplate extends ServableTemplate {
+  readonly unusableReason: ReturnType<typeof findUnusableReason> | 'BEING_DELETED';
+}
 
 /** The result of the first step of every lookup. */
 export interface Candidates {

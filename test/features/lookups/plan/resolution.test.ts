@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
 import { findPreviousVersion } from '../../../../src/domain/channel-history.ts';
-import { resolveTemplate } from '../../../../src/features/lookups/plan/resolution.ts';
-import type { ResolutionFacts } from '../../../../src/features/lookups/plan/types.ts';
+import { resolveTemplate, resolveVmid } from '../../../../src/features/lookups/plan/resolution.ts';
+import type {
+  ResolutionFacts,
+  ResolutionReason,
+  ResolutionRequest,
+  VmidFacts,
+} from '../../../../src/features/lookups/plan/types.ts';
 
 const instance = {
   id: 1,
@@ -51,4 +56,38 @@ test('each channel rollback selects an earlier version and skips unusable versio
   expect(findPreviousVersion(moves, (version) => version !== '2')).toBe('1');
   expect(findPreviousVersion([...moves, { toVersion: '2' }], () => true)).toBe('1');
   expect(findPreviousVersion([{ toVersion: '1' }], () => true)).toBeUndefined();
+});
+
+const noChannel = { ...pointer, isChannel: false, version: null };
+
+test.each<[ResolutionReason | null, Partial<ResolutionRequest>, Partial<ResolutionFacts>]>([
+  [null, {}, { pointer: { ...noChannel, matchingVmids: [200] } }],
+  ['NAME_AMBIGUOUS', {}, { pointer: { ...noChannel, matchingVmids: [200, 300] } }],
+  ['TEMPLATE_NOT_FOUND', { channel: 'latest' }, { pointer: undefined }],
+  ['FAMILY_NOT_FOUND', {}, { pointer: undefined }],
+  ['CHANNEL_NOT_FOUND', {}, { pointer: noChannel }],
+  ['CLUSTER_NOT_FOUND', { node: null }, { clusterIds: [] }],
+  ['NODE_NOT_FOUND', {}, { clusterIds: [] }],
+  ['NODE_AMBIGUOUS', {}, { clusterIds: ['lab', 'office'] }],
+  ['NOT_IN_CLUSTER', { node: null }, { instances: [] }],
+  ['NOT_CLONEABLE', {}, { availability: { ...availability, quorate: false } }],
+])('a lookup by name gives the reason %s', (reasonCode, asked, known) => {
+  expect(resolveTemplate({ ...request, ...asked }, { ...facts, ...known }, 0)).toMatchObject({
+    reasonCode,
+    instance: reasonCode ? null : instance,
+  });
+});
+
+test.each<[ResolutionReason | null, Partial<VmidFacts>]>([
+  [null, {}],
+  ['VMID_AMBIGUOUS', { clusterIds: ['lab', 'office'] }],
+  ['NODE_NOT_FOUND', { availability: { ...availability, nodes: [{ name: 'pve2', state: 'ONLINE' }] } }],
+  ['REVOKED', { image: null, isRevoked: true }],
+  ['TEMPLATE_NOT_FOUND', { image: null }],
+])('a lookup by VMID gives the reason %s', (reasonCode, change) => {
+  const known = { ...facts, image: { clusterId: 'lab', instances: [instance] }, isRevoked: false, ...change };
+  expect(resolveVmid({ vmid: 200, node: 'pve1' }, known)).toMatchObject({
+    reasonCode,
+    instance: reasonCode ? null : instance,
+  });
 });
