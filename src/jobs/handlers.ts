@@ -104,8 +104,8 @@ export interface RunHandler {
   /** Called inside the transaction that marks the run as finished. Must be idempotent. */
   onFinished?(database: Database, run: RunRow): Promise<void>;
   /**
-   * Returns whether a failed run will be repeated, so that its failure needs no webhook event yet. Called in the
-   * transaction that marks the run as finished.
+   * Returns whether an automatic run's failure needs no webhook event, because the run will be repeated or the cause has
+   * already been reported. Called in the transaction that marks the run as finished.
    */
   isTolerated?(database: Database, run: RunRow): Promise<boolean>;
 }

@@ -221,7 +221,7 @@ export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancell
   return done > 0 ? 'PARTIAL' : 'FAILED';
 }
 
-type FinishedRun = Pick<RunRow, 'trigger' | 'outcome' | 'stepsTotal' | 'errorCode'> & {
+type FinishedRun = Pick<RunRow, 'trigger' | 'outcome' | 'stepsTotal'> & {
   isTolerated?: boolean;
 };
 
@@ -230,15 +230,10 @@ export function findRunEvent({
   trigger,
   outcome,
   stepsTotal,
-  errorCode,
   isTolerated,
 }: FinishedRun): HubEventKind | undefined {
   const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
-  // A run with one of these codes has only declined to do its work, for a reason that has already been reported.
-  const isDeclined = ['PREVIOUSLY_FAILED', 'IMAGE_REVOKED', 'DEFINITION_UNCONFIRMED'].includes(
-    errorCode ?? '',
-  );
-  if (!isManual && (isDeclined || isTolerated)) return undefined;
+  if (!isManual && isTolerated) return undefined;
   if (outcome === 'FAILED' || outcome === 'PARTIAL') return 'RUN_FAILED';
   return isManual || stepsTotal > 0 ? 'RUN_FINISHED' : undefined;
 }

@@ -1,5 +1,5 @@
 /** Decides when a failed check or build is repeated, and when it needs an administrator. */
-import type { ProblemCode } from '../../domain/problem-codes.ts';
+import { isCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import type { RunRow } from '../../jobs/index.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import type { Database } from '../../store/database.ts';
@@ -50,6 +50,11 @@ export function assessFailures(runs: readonly Pick<RunRow, 'errorCode'>[]): Fail
     retryDelayMs: computeBackoff(temporary, backoff),
     isTolerated: temporary === failures.length && temporary <= maxToleratedFailures,
   };
+}
+
+/** Returns whether a failed run has only declined to build, for a reason that has already been reported. */
+export function isDeclined({ errorCode }: Pick<RunRow, 'errorCode'>): boolean {
+  return holdCodes.has(errorCode) || isCode(errorCode, 'PREVIOUSLY_FAILED');
 }
 
 /** Reads the failed runs of each family since its last successful run in the same cluster, oldest first. */

@@ -21,7 +21,7 @@ import { readFamilies, type ImageSource } from '../../families/index.ts';
 import { followOwnDelivery } from '../../replication/index.ts';
 import { checkSource, type BuildContext, type SourceCheck } from '../check.ts';
 import { confirmMatchingBuilds } from '../confirmation.ts';
-import { assessFailures, readBuildFailures } from '../failures.ts';
+import { assessFailures, isDeclined, readBuildFailures } from '../failures.ts';
 import { nameTemplate, nameVersion } from '../plan/decision.ts';
 import { createRecipe, hashSettings } from '../recipe.ts';
 import { parseBuildRequest } from '../requests.ts';
@@ -42,7 +42,8 @@ export function createBuildRunHandler(context: BuildContext, retry: RunHandler['
     retry,
     onFinished: finishBuilds,
     isTolerated: async (database, run) =>
-      run.family !== null && assessFailures(await readBuildFailures(database, run)).isTolerated,
+      isDeclined(run) ||
+      (run.family !== null && assessFailures(await readBuildFailures(database, run)).isTolerated),
   };
 }
 
