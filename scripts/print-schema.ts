@@ -6,4 +6,4 @@ import { createSchema } from '../src/graphql/schema/index.ts';
 
 const file = join(import.meta.dirname, '..', 'schema.graphql');
 writeFileSync(file, `${printSchema(createSchema())}\n`);
-process.stdout.write(`${file} is up to date\n`);
+process.stdout.write(`Wrote ${file}\n`);
