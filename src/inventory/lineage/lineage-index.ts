@@ -51,7 +51,7 @@ export interface Lineage {
    */
   origin?: RemoteOrigin;
   /** Whether a newer transferred copy exists. If so, this copy is treated as a replica of the newer copy. */
-  renewed?: boolean;
+  isSuperseded?: boolean;
   /** Whether the replica is a previous image, which has no `sourceVmid`. */
   isPrevious?: boolean;
   /** Whether `sourceVmid` belongs to an unrelated template. This makes a copy an orphan, unless it is published. */

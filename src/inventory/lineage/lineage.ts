@@ -249,8 +249,8 @@ function listIntermediateReplicas(lineage: Lineage, lineages: ReadonlyMap<number
   return [...visited.values()];
 }
 
-function isReplacedLinkCopy({ renewed, sourceProfile }: Lineage): boolean {
-  // On an offline node, the copy has no `renewed` flag, because its lineage comes from its row. The cluster ID in its
-  // stored profile identifies it as a former link copy.
-  return renewed === true || sourceProfile?.clusterId !== undefined;
+function isReplacedLinkCopy({ isSuperseded, sourceProfile }: Lineage): boolean {
+  // On an offline node, the copy has no `isSuperseded` flag, because its lineage comes from its row. The cluster ID
+  // in its stored profile identifies it as a former link copy.
+  return isSuperseded === true || sourceProfile?.clusterId !== undefined;
 }

@@ -1,8 +1,20 @@
-/** The steps of `resolveLineage` that concern link copies: templates that were transferred from another cluster. */
+/**
+ * The steps of `resolveLineage` that concern link copies: templates that were transferred from another cluster.
+ *
+ * For example, a link transfers the original 100 to this cluster as 500, which gets the replica 501. A later transfer
+ * creates 600. While 500 exists, `supersedeLinkCopies` makes it an outdated replica of 600. If 500 was deleted and 600
+ * has the same build, `followLinkCopy` makes 600 the source of 501.
+ */
 import { describeLinkedOriginal, findLinkedOriginal, toLinkCopy } from '../link-originals.ts';
 import { isCopiedDisk } from './generation.ts';
-import { describeCandidate, describeTemplate, type Lineage, type LineageIndex } from './lineage-index.ts';
-import { unknownGeneration } from './marker.ts';
+import {
+  describeCandidate,
+  describeTemplate,
+  type Lineage,
+  type LineageIndex,
+  type LocalCandidate,
+} from './lineage-index.ts';
+import { unknownGeneration, type RemoteOrigin } from './marker.ts';
 import { findRebuild, mayBeRestoredSince, supersedes } from './successors.ts';
 
 /** Adds the profile of its original to the lineage of a link copy. */
@@ -13,46 +25,10 @@ export function addLinkedOriginal(vmid: number, lineage: Lineage, index: Lineage
   return { ...lineage, sourceProfile };
 }
 
-/**
- * Finds the source of a replica whose link copy was deleted, damaged or replaced. The new source is a link copy of the
- * same build, whatever its VMID. Returns undefined if the replica needs no new source or there is none.
- *
- * The replica then counts as outdated, because the original may have been edited between two transfers of the same
- * build. The exception is a link copy that has merely lost a disk: its replicas stay current.
- */
-export function followLinkCopy(
-  vmid: number,
-  linkCopies: LinkCopyIndex,
-  index: LineageIndex,
-): Lineage | undefined {
-  const { templates, rows, lineages } = index;
-  const lineage = lineages.get(vmid);
-  const candidates = linkCopies.get(readBuildId(vmid, index)) ?? [];
-  if (lineage?.role !== 'replica' || lineage.classId !== undefined || candidates.length === 0)
-    return undefined;
-
-  const { sourceVmid, sourceGeneration } = lineage;
-  const redirected = {
-    ...lineage,
-    sourceVmid: candidates[0],
-    sourceGeneration: sourceGeneration ?? unknownGeneration,
-  };
-  if (sourceVmid === undefined) return redirected;
-  const source = templates.get(sourceVmid)?.details;
-  const currentGeneration = source?.generation ?? rows.get(sourceVmid)?.generation;
-  const hasSourceChanged = sourceGeneration !== undefined && sourceGeneration !== currentGeneration;
-  if (lineages.has(sourceVmid) && !hasSourceChanged) return undefined;
-  if (!candidates.includes(sourceVmid)) return redirected;
-
-  // The source VMID still has the same build, so the link copy was either transferred again or damaged.
-  const copiedDisks = templates.get(vmid)?.details?.disks.filter(isCopiedDisk) ?? [];
-  const hasLostDisk = copiedDisks.some((disk) => source?.disks.every(({ drive }) => drive !== disk.drive));
-  return hasLostDisk ? { ...lineage, sourceGeneration: source?.generation } : lineage;
-}
-
 /** The VMIDs of link copies by build ID. */
 type LinkCopyIndex = ReadonlyMap<string | undefined, readonly number[]>;
 
+/** Groups the link copies whose build is known, lowest VMID first. */
 export function indexLinkCopies(index: LineageIndex): LinkCopyIndex {
   const vmids = [...index.lineages].flatMap(([vmid, { origin }]) => (origin ? vmid : []));
   const byBuild = Map.groupBy(
@@ -75,13 +51,78 @@ function readBuildId(vmid: number, { templates, rows }: LineageIndex): string | 
 }
 
 /**
- * Selects the newest link copy of each remote original as the source within this cluster. Older copies
- * and their replicas become outdated replicas of that source, so each is replaced before it is removed.
- * Copies of unrelated templates that shared a VMID do not replace each other, and a rebuild may have another VMID.
+ * Finds the source of a replica whose link copy was deleted, damaged or replaced. The new source is a link copy of the
+ * same build, whatever its VMID. Returns undefined if the replica needs no new source or there is none.
+ *
+ * The replica then counts as outdated, because the original may have been edited between two transfers of the same
+ * build. The exception is a link copy that has merely lost a disk: its replicas stay current.
+ */
+export function followLinkCopy(
+  vmid: number,
+  linkCopies: LinkCopyIndex,
+  index: LineageIndex,
+): Lineage | undefined {
+  const lineage = index.lineages.get(vmid);
+  if (lineage?.role !== 'replica' || lineage.classId !== undefined) return undefined;
+  const sameBuild = linkCopies.get(readBuildId(vmid, index)) ?? [];
+  if (sameBuild.length === 0 || hasUnchangedSource(lineage, index)) return undefined;
+
+  const { sourceVmid, sourceGeneration = unknownGeneration } = lineage;
+  if (sourceVmid === undefined || !sameBuild.includes(sourceVmid))
+    return { ...lineage, sourceVmid: sameBuild[0], sourceGeneration };
+
+  // The source VMID still has the same build, so the link copy was either transferred again or damaged.
+  const source = index.templates.get(sourceVmid)?.details;
+  const copiedDisks = index.templates.get(vmid)?.details?.disks.filter(isCopiedDisk) ?? [];
+  const hasLostDisk = copiedDisks.some((disk) => source?.disks.every(({ drive }) => drive !== disk.drive));
+  return hasLostDisk ? { ...lineage, sourceGeneration: source?.generation } : lineage;
+}
+
+/** Returns whether a replica's source exists, and is not known to have changed since it was copied. */
+function hasUnchangedSource(
+  { sourceVmid, sourceGeneration }: Lineage,
+  { templates, rows, lineages }: LineageIndex,
+): boolean {
+  if (sourceVmid === undefined || !lineages.has(sourceVmid)) return false;
+  const currentGeneration =
+    templates.get(sourceVmid)?.details?.generation ?? rows.get(sourceVmid)?.generation;
+  return sourceGeneration === undefined || sourceGeneration === currentGeneration;
+}
+
+/**
+ * Returns all lineages, with each link copy that has a successor turned into an outdated replica of that successor.
+ * Like any outdated replica, it is then replaced before it is removed.
  */
 export function supersedeLinkCopies(index: LineageIndex): Map<number, Lineage> {
-  const { templates, rows, lineages, findFamily, originals } = index;
-  const newestFirst = [...lineages]
+  const newestFirst = listLinkCopies(index);
+  const updatedLineages = new Map(index.lineages);
+  for (const copy of newestFirst) {
+    const successor = findSuccessor(copy, newestFirst, index);
+    if (successor === undefined) continue;
+    const { marked = false, sourceProfile } = index.lineages.get(copy.localVmid) ?? {};
+    updatedLineages.set(copy.localVmid, {
+      role: 'replica',
+      sourceVmid: successor.vmid,
+      sourceGeneration: copy.origin.generation ?? unknownGeneration,
+      marked,
+      isSuperseded: true,
+      sourceProfile,
+      mayBeNewer: !successor.isProvenNewer,
+    });
+  }
+  return updatedLineages;
+}
+
+interface LinkCopyCandidate extends LocalCandidate {
+  readonly origin: RemoteOrigin;
+  /** Whether its original still exists in the other cluster. */
+  readonly hasOriginal: boolean;
+}
+
+/** Lists the cluster's link copies, starting with the latest transfer. */
+function listLinkCopies(index: LineageIndex): LinkCopyCandidate[] {
+  const { templates, rows, lineages, originals } = index;
+  return [...lineages]
     .flatMap(([vmid, { origin }]) => {
       if (!origin) return [];
       const { buildId } = toLinkCopy(origin, templates.get(vmid), rows.get(vmid));
@@ -90,34 +131,32 @@ export function supersedeLinkCopies(index: LineageIndex): Map<number, Lineage> {
       return { ...describeCandidate(vmid, index), isSelected: true, origin, hasOriginal };
     })
     .sort((a, b) => b.origin.at - a.origin.at || b.localVmid - a.localVmid);
-  const renewed = new Map(lineages);
-  const groups = Map.groupBy(newestFirst, ({ origin }) => `${origin.clusterId}/${origin.vmid}`);
-  for (const group of groups.values())
-    for (const [position, copy] of group.entries()) {
-      const later = group.slice(0, position);
-      // A later transfer of the same generation replaces a copy. A rebuild does so only if the original is gone.
-      const resent = later.find(({ origin }) => origin.generation === copy.origin.generation);
-      const candidates = copy.hasOriginal
-        ? []
-        : [
-            ...later,
-            ...newestFirst.filter((other) => other.hasOriginal && other.clusterId === copy.clusterId),
-          ];
-      const next = resent ?? findRebuild(copy, candidates, findFamily);
-      if (next === undefined) continue;
-      const { marked = false, sourceProfile } = lineages.get(copy.localVmid) ?? {};
-      renewed.set(copy.localVmid, {
-        role: 'replica',
-        sourceVmid: next.localVmid,
-        sourceGeneration: copy.origin.generation ?? unknownGeneration,
-        marked,
-        renewed: true,
-        sourceProfile,
-        // The marker's time is rounded down to seconds.
-        mayBeNewer: resent
-          ? mayBeRestoredSince(resent, (copy.origin.at + 1) * 1000)
-          : !supersedes(next, copy),
-      });
-    }
-  return renewed;
+}
+
+/**
+ * Finds the link copy that replaces `copy`, and returns its VMID in this cluster. The successor is:
+ *
+ * 1. a later transfer of the same generation of the original, or else
+ * 2. a copy of a rebuild, but only if the original is gone.
+ */
+function findSuccessor(
+  copy: LinkCopyCandidate,
+  newestFirst: readonly LinkCopyCandidate[],
+  { findFamily }: LineageIndex,
+): { vmid: number; isProvenNewer: boolean } | undefined {
+  const laterTransfers = newestFirst
+    .slice(0, newestFirst.indexOf(copy))
+    .filter(({ origin }) => origin.clusterId === copy.origin.clusterId && origin.vmid === copy.origin.vmid);
+  const repeated = laterTransfers.find(({ origin }) => origin.generation === copy.origin.generation);
+  if (repeated) {
+    // The marker's time is rounded down to seconds.
+    const transferredAt = (copy.origin.at + 1) * 1000;
+    return { vmid: repeated.localVmid, isProvenNewer: !mayBeRestoredSince(repeated, transferredAt) };
+  }
+  if (copy.hasOriginal) return undefined;
+
+  // A rebuild may have another VMID, and a later template with the same VMID may be unrelated.
+  const withOriginal = newestFirst.filter((other) => other.hasOriginal && other.clusterId === copy.clusterId);
+  const rebuild = findRebuild(copy, [...laterTransfers, ...withOriginal], findFamily);
+  return rebuild && { vmid: rebuild.localVmid, isProvenNewer: supersedes(rebuild, copy) };
 }

@@ -90,7 +90,7 @@ function decideRemoval(
   }
   if (source.lineage.role === 'original' && mustRemoveCopies(sourceVmid, input)) return retirement;
   // A link copy that needs approval is listed with its replicas, so that one approval covers the whole image.
-  if (lineage.renewed && isReferencedByMarker(vmid, model))
+  if (lineage.isSuperseded && isReferencedByMarker(vmid, model))
     return lineage.mayBeNewer ? { removal: { ...removal, cause: 'REPLACED' }, when: 'LATER' } : undefined;
   const when = isBusy ? undefined : scheduleRemoval(vmid, { source, node }, { input, model, planned });
   return when && { removal: { ...removal, cause: 'REPLACED' }, when };
