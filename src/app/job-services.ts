@@ -8,7 +8,7 @@ import {
   finishClassRun,
   isAttached,
   planPendingRemovals,
-  saveStudentIdentity,
+  savePreservedSettings,
 } from '../features/classes/index.ts';
 import type { LinkService } from '../features/links/index.ts';
 import { handOverBeforeRemoval } from '../features/names/index.ts';
@@ -105,7 +105,7 @@ function createRemovalHooks(features: OptionalFeatures): RemovalHooks {
       await handOverBeforeRemoval(context, step);
       await authorizeRemoval({ ...context, inputs: toGateInputs(features) }, step, guest);
       await assertNotRestored(context, step, guest);
-      await saveStudentIdentity(context, step, guest);
+      await savePreservedSettings(context, step, guest);
     },
     authorizeOriginal: features.families.authorizeOriginalRemoval,
     // 3. The result is recorded.

@@ -23,8 +23,8 @@ export {
 export {
   findLeftoverReplicas,
   findLeftoverTransfers,
-  publishLeftoverName,
-  publishLeftoverNames,
+  renameFinishedCopy,
+  renameFinishedCopies,
   toCloneRemoval,
   type LeftoverTransfer,
   type MarkedClone,

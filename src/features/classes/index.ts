@@ -12,7 +12,7 @@ export { ClassError, RosterError } from './errors.ts';
 export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
 export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';
 export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';
-export { saveStudentIdentity } from './handlers/student-phases.ts';
+export { savePreservedSettings } from './handlers/student-phases.ts';
 export {
   createClassSchema,
   parseClassInput,

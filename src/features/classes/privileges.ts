@@ -10,17 +10,17 @@ import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import { readGrant } from '../doctor/index.ts';
 import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
-import { parseSavedIdentity, type GuestIdentity } from './identity.ts';
 import { parseClassSettings } from './model.ts';
 import type { ClassFacts } from './plan/facts.ts';
 import type { GuestPlan } from './plan/types.ts';
+import { parsePreservedSettings, type PreservedSettings } from './preserved-settings.ts';
 
 type PlannedStudents = Pick<ClassFacts, 'roster'> & {
   readonly create: readonly Partial<GuestPlan['create'][number]>[];
 };
 
-/** Returns the privileges and roles required to create a guest with this identity. */
-export function toGuestNeeds({ macAddresses, acl, pool, isRunning }: GuestIdentity): GuestNeeds {
+/** Returns the privileges and roles required to create a guest with these settings. */
+export function toGuestNeeds({ macAddresses, acl, pool, isRunning }: PreservedSettings): GuestNeeds {
   const network = Object.keys(macAddresses).length > 0 ? [requiredTo.setMacAddresses] : [];
   const power = isRunning ? [requiredTo.startGuests] : [];
   return {
@@ -119,7 +119,7 @@ async function listNeeds(
     },
     ...rows
       .filter(isPlanned)
-      .flatMap((row) => parseSavedIdentity(row) ?? [])
+      .flatMap((row) => parsePreservedSettings(row) ?? [])
       .map(toGuestNeeds),
   ];
 }

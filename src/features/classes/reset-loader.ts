@@ -10,7 +10,7 @@ import { getRetryingClient, type ClassContext, type DeployableClass } from './co
 import { ClassError } from './errors.ts';
 import { loadClassFacts } from './fact-loader.ts';
 import { inspectClassGuest } from './guest-inspection.ts';
-import { matchesCreatedGuest, readIdentities } from './identity.ts';
+import { matchesCreatedGuest } from './identity.ts';
 import { addPendingRemovals } from './plan/deletion.ts';
 import type { MachineFacts } from './plan/facts.ts';
 import {
@@ -22,10 +22,11 @@ import {
   type ResetRequest,
 } from './plan/reset.ts';
 import type { GuestPlan } from './plan/types.ts';
+import { readPreservedSettings } from './preserved-settings.ts';
 import { assertStudentPrivileges, toGuestNeeds } from './privileges.ts';
 
 /**
- * Plans a reset, and checks that every guest can be deleted and then created with the same identity.
+ * Plans a reset, and checks that every guest can be deleted and then created with the same settings.
  *
  * @throws {ClassError} `RESET_BLOCKED`, `PRIVILEGE_MISSING`, or an error of `planReset`.
  */
@@ -48,7 +49,7 @@ export async function loadResetPlan(
     inspections.set(guest.address.vmid, { status: 'OURS', fingerprint: fingerprintGuest(guest) });
   const plan = planReset(facts, { ...request, inspections });
 
-  const needs = (await readIdentities(client, guests)).map(toGuestNeeds);
+  const needs = (await readPreservedSettings(client, guests)).map(toGuestNeeds);
   await assertStudentPrivileges(context, classRow, { ...plan, roster: facts.roster }, needs);
   const blockers = await Promise.all(guests.map((guest) => checkRemoval({ client, guest, stop: true })));
   for (const [index, student] of students.entries()) {

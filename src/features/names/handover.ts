@@ -3,7 +3,7 @@
  * The database does not show that, because a scan records a converted copy under its regular name while Proxmox may
  * still show its temporary one.
  */
-import { publishLeftoverName, readRemoveOptions, requireVmid } from '../../guests/index.ts';
+import { renameFinishedCopy, readRemoveOptions, requireVmid } from '../../guests/index.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { toIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
 import { fromRowKind, type TemplateRow } from '../../inventory/template-rows.ts';
@@ -70,7 +70,7 @@ async function handOverName(
 ): Promise<AwaitedSuccessor | undefined> {
   const assignName = createAliasAvoider(context, context.client.clusterId);
   for (const address of await listSuccessors(context, row)) {
-    const blocker = await publishLeftoverName({ ...context, assignName }, address);
+    const blocker = await renameFinishedCopy({ ...context, assignName }, address);
     if (blocker) return { vmid: address.vmid, isRefused: blocker === 'refused' };
   }
   return undefined;

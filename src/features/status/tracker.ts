@@ -18,7 +18,7 @@ import {
   isConsequence,
   listNodes,
   type Transition,
-  type Uncertainty,
+  type ClusterActivity,
 } from './transitions.ts';
 
 /** The maximum time between updates, so that problems that depend on the time or on usage are noticed. */
@@ -85,11 +85,11 @@ export function createProblemTracker(
 export async function trackProblems(store: Store, clock: Pick<Clock, 'now'>): Promise<number> {
   // The records are read first, so that a write based on an outdated list fails its condition.
   const stored = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
-  const before = await readUncertainty(store);
+  const before = await readClusterActivity(store);
   const listed = await listProblems(store, clock);
   const problems = new Map(listed.map((problem) => [problem.key, problem]));
   // A run that started or finished in the meantime has left the list inconsistent.
-  if (!isDeepStrictEqual(before, await readUncertainty(store))) return clock.now() + 1000;
+  if (!isDeepStrictEqual(before, await readClusterActivity(store))) return clock.now() + 1000;
   const now = clock.now();
   const added = listed.flatMap((problem) =>
     stored.has(problem.key) ? [] : createRecord(problem, new Date(now)),
@@ -124,7 +124,7 @@ export async function trackProblems(store: Store, clock: Pick<Clock, 'now'>): Pr
     );
 }
 
-async function readUncertainty({ prisma }: Store): Promise<Map<string | null, Uncertainty>> {
+async function readClusterActivity({ prisma }: Store): Promise<Map<string | null, ClusterActivity>> {
   const clusters = await prisma.cluster.findMany({
     where: { configured: true },
     select: {

@@ -66,14 +66,14 @@ export function isConsequence(
 }
 
 /** The conditions in a cluster that can remove a problem from the list although its cause remains. */
-export interface Uncertainty {
+export interface ClusterActivity {
   readonly isUnreachable: boolean;
   /** Whether a run is unfinished. It may be a retry that fails again. */
   readonly isBusy: boolean;
   readonly offlineNodes: readonly string[];
 }
 
-interface TransitionContext extends Uncertainty {
+interface TransitionContext extends ClusterActivity {
   readonly now: number;
   /** Whether the problem is a consequence of another. Its delay starts when that ends. */
   readonly isCovered?: boolean;

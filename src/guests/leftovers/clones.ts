@@ -87,10 +87,10 @@ export async function findLeftoverTransfers(
  * Gives finished copies their regular names if they are still named as incomplete. This happens if the step failed, or
  * the database was lost, between the conversion to a template and the renaming.
  */
-export async function publishLeftoverNames(scan: LeftoverScan & Naming): Promise<void> {
+export async function renameFinishedCopies(scan: LeftoverScan & Naming): Promise<void> {
   for (const { kind, node, vmid, name, template } of scan.observation.guests) {
     if (!template || !isIncompleteName(name)) continue;
-    await ignoreProxmoxError(publishLeftoverName(scan, { kind, node, vmid }));
+    await ignoreProxmoxError(renameFinishedCopy(scan, { kind, node, vmid }));
   }
 }
 
@@ -100,7 +100,7 @@ export async function publishLeftoverNames(scan: LeftoverScan & Naming): Promise
  * @returns Why the copy still has its temporary name. Undefined if it does not, or if the guest is no proven copy.
  * @throws {ProxmoxError} If the guest cannot be read or is locked, for example.
  */
-export async function publishLeftoverName(
+export async function renameFinishedCopy(
   context: Omit<LeftoverScan, 'observation'> & Naming,
   address: GuestAddress,
 ): Promise<'step-unfinished' | 'refused' | undefined> {

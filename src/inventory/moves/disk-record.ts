@@ -13,7 +13,7 @@ const recordSchema = z.object({
   cloudinit: z.string().optional(),
   /** When the configuration was first read in its recorded form, in epoch milliseconds. */
   readAt: z.number(),
-  /** The UPIDs of the moves that led to these volumes. They explain no further change. */
+  /** The UPIDs of the moves that led to these volumes. Each task counts as evidence only once. */
   moves: z.array(z.string()),
 });
 

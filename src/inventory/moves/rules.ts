@@ -67,12 +67,16 @@ export type MoveVerdict = { state: 'MOVED'; moves: string[] } | { state: 'PENDIN
 /** Returns whether a template has the volumes that its row's generation stands for, on whichever storage. */
 export function hasRecordedVolumes(details: TemplateDetails, row: MoveRow): boolean {
   const record = readDiskRecord(row);
-  return record !== undefined && isSameGuest(details, row) && matchesEachDisk(details, record, isHashedAlike);
+  return (
+    record !== undefined &&
+    hasRecordedIdentity(details, row) &&
+    matchesEachDisk(details, record, isHashedAlike)
+  );
 }
 
 /** Returns undefined for an original, if no disk has changed, or if no move could have caused the change. */
 export function findDiskChange(found: FoundTemplate, row: MoveRow): DiskChange | undefined {
-  if (getTemplateRole(row) === 'original' || !isSameGuest(found.details, row)) return undefined;
+  if (getTemplateRole(row) === 'original' || !hasRecordedIdentity(found.details, row)) return undefined;
   // A move makes a base volume of a plain one, which may be the only sign that an edited copy has a foreign disk.
   if (row.integrity === 'MODIFIED' && !row.linkedClones && found.details.linkedClones) return undefined;
   const record = readDiskRecord(row);
@@ -111,7 +115,7 @@ export function isSinceLastRead({ endTime = Infinity }: TaskStatus, { since }: D
   return endTime >= Math.floor(since / 1000);
 }
 
-function isSameGuest({ identity, machineId }: TemplateDetails, row: MoveRow): boolean {
+function hasRecordedIdentity({ identity, machineId }: TemplateDetails, row: MoveRow): boolean {
   return row.generation !== null && row.identity === identity && row.machineId === (machineId ?? null);
 }
 

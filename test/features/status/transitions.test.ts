@@ -7,7 +7,7 @@ import {
   isAcknowledged,
   isConsequence,
   type Transition,
-  type Uncertainty,
+  type ClusterActivity,
 } from '../../../src/features/status/transitions.ts';
 
 const minute = 60_000;
@@ -22,7 +22,7 @@ const gone = undefined;
 const busy = { isBusy: true };
 
 /** The minute of an observation, the listed problem, and the state of its cluster. */
-type Observation = [number, Problem | undefined, Partial<Uncertainty & { isCovered: boolean }>?];
+type Observation = [number, Problem | undefined, Partial<ClusterActivity & { isCovered: boolean }>?];
 
 function listEvents(observations: Observation[], initial?: ReturnType<typeof createRecord>): string[] {
   let record = initial;

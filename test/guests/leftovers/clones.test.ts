@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   findLeftoverReplicas,
   findLeftoverTransfers,
-  publishLeftoverNames,
+  renameFinishedCopies,
 } from '../../../src/guests/leftovers/clones.ts';
 import type { ClusterObservation } from '../../../src/inventory/observation.ts';
 import { node, observe, template } from '../../features/replication/plan/support/observed.ts';
@@ -97,6 +97,6 @@ test.each<[string, number, Change]>([
   ['a copy that a step works on', 0, inProgress],
 ])('%s is renamed %i times', async (_name, count, change) => {
   const lab = await scan(change, { template: true });
-  await drive(lab.clock, publishLeftoverNames(lab));
+  await drive(lab.clock, renameFinishedCopies(lab));
   expect(lab.writes).toHaveLength(count);
 });

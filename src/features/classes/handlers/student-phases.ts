@@ -27,18 +27,18 @@ import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { isOwnUser, readAccessRules, toAclEntry } from '../access.ts';
 import { createRetryingClient } from '../context.ts';
-import { applyMacAddresses, parseSavedIdentity, readIdentities } from '../identity.ts';
 import { parseClassSettings, type ClassSettings, type MachineRow } from '../model.ts';
 import { switchToDhcp } from '../plan/addresses.ts';
+import { applyMacAddresses, parsePreservedSettings, readPreservedSettings } from '../preserved-settings.ts';
 import { toGuestNeeds } from '../privileges.ts';
 import { findMachineRow, recordClassMachine } from './guest-records.ts';
 
 /**
- * Stores the identity of a guest that a reset is about to stop or delete. Does nothing for other removals.
+ * Stores the settings of a guest that a reset is about to stop or delete. Does nothing for other removals.
  *
  * @throws {StepFailure} `SOURCE_GONE` or `FORBIDDEN` if the guest could not be created again.
  */
-export async function saveStudentIdentity(
+export async function savePreservedSettings(
   { client, journal, signal, store }: StepContext,
   step: StepRow,
   guest: PresentGuest,
@@ -53,8 +53,8 @@ export async function saveStudentIdentity(
     const message = `Guest ${vmid} was not reset because template ${reset.baseVmid} no longer exists. Request the reset again.`;
     throw new StepFailure('leave', { code: 'SOURCE_GONE', message });
   }
-  for (const identity of await readIdentities(client, [guest], signal)) {
-    const needs = { ...toGuestNeeds(identity), pool: identity.pool ?? reset.pool };
+  for (const preserved of await readPreservedSettings(client, [guest], signal)) {
+    const needs = { ...toGuestNeeds(preserved), pool: preserved.pool ?? reset.pool };
     const missing = await findMissingGuestPrivileges(client, needs, signal);
     if (missing.length > 0) {
       const message = `Guest ${vmid} was not reset because the Proxmox account lacks ${missing.join(', ')}. Request the reset again to see the commands that grant these privileges.`;
@@ -62,8 +62,8 @@ export async function saveStudentIdentity(
     }
     const row = await store.prisma.classMachine.findFirst({ where: { classId, vmid } });
     // The reset itself may have stopped the guest since the previous call.
-    const isRunning = (row && parseSavedIdentity(row)?.isRunning) || identity.isRunning;
-    const data = { reservedVmid: vmid, savedIdentity: JSON.stringify({ ...identity, isRunning }) };
+    const isRunning = (row && parsePreservedSettings(row)?.isRunning) || preserved.isRunning;
+    const data = { reservedVmid: vmid, savedIdentity: JSON.stringify({ ...preserved, isRunning }) };
     await journal.transaction((database) =>
       database.classMachine.updateMany({ where: { classId, vmid }, data }),
     );
@@ -97,7 +97,7 @@ export async function allocateStudentPhase(context: StepContext, step: StepRow):
     const message = `${step.name} was not created because its user already has a VM or has left the class.`;
     throw new StepFailure('leave', { code: 'STATE_CHANGED', message });
   }
-  const { pool: saved, isRunning: start = state.recipe.start } = parseSavedIdentity(row) ?? {};
+  const { pool: saved, isRunning: start = state.recipe.start } = parsePreservedSettings(row) ?? {};
   const hasPool = saved !== undefined && (await listPools(client, { signal })).includes(saved);
   const recipe = {
     ...state.recipe,
@@ -112,13 +112,13 @@ export async function allocateStudentPhase(context: StepContext, step: StepRow):
 export async function configureStudentPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const { client, store, signal } = context;
   const row = await findMachineRow(store.prisma, step);
-  const identity = row && parseSavedIdentity(row);
+  const preserved = row && parsePreservedSettings(row);
   const adjust = (await readSettings(context, step)).dhcp ? switchToDhcp : undefined;
-  if (!identity) return configurePhase(context, step, adjust);
+  if (!preserved) return configurePhase(context, step, adjust);
   const guest = await findOwnGuest(context, step, ['qmconfig', 'qmclone', 'vzclone']);
   if (guest === undefined) return step;
   const { address, config } = guest;
-  const set = applyMacAddresses(config.options, identity);
+  const set = applyMacAddresses(config.options, preserved);
   if (Object.keys(set).length > 0)
     await updateGuestConfig(client, address, { set, digest: config.digest, signal });
   // A container's fingerprints depend on its MAC addresses.
@@ -171,7 +171,7 @@ export async function registerStudentPhase(context: StepContext, step: StepRow):
 
 function listAclEntries(row: MachineRow, vmid: number, wanted: readonly AclEntry[]): AclEntry[] {
   const path = `/vms/${vmid}`;
-  const saved = (parseSavedIdentity(row)?.acl ?? []).map((entry) => ({ ...entry, path }));
+  const saved = (parsePreservedSettings(row)?.acl ?? []).map((entry) => ({ ...entry, path }));
   // An administrator may have given the student or teacher another role.
   return [...saved, ...wanted.filter((entry) => !saved.some(({ id }) => id === entry.id))];
 }

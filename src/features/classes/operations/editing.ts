@@ -14,7 +14,6 @@ import type { Database } from '../../../store/database.ts';
 import { assertTeacherAccess, isOwnUser, readAccessRules, toAclEntry } from '../access.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
-import { parseSavedIdentity } from '../identity.ts';
 import {
   parseClassInput,
   updateClassSchema,
@@ -24,10 +23,11 @@ import {
 } from '../input.ts';
 import { findStudent, isCreatedGuest, readMachines } from '../machines.ts';
 import { mergeClassSettings, parseClassSettings, type ClassRow, type MachineRow } from '../model.ts';
+import { parsePreservedSettings } from '../preserved-settings.ts';
 import { assertNoneMissing } from '../privileges.ts';
 import { validateStudent } from '../roster.ts';
 import { assertNodesExist } from './creation.ts';
-import { findLastRun } from './submission.ts';
+import { assertNoActiveRun } from './submission.ts';
 
 /** Changes the settings or the owner of a class. In Proxmox, only the teacher's access is changed. */
 export async function updateClass(context: ClassContext, input: UpdateClassInput): Promise<ClassRow> {
@@ -100,7 +100,7 @@ async function transferAccess(
   student?: MachineRow,
 ): Promise<void> {
   const { prisma } = context.store;
-  await findLastRun(prisma, classRow);
+  await assertNoActiveRun(prisma, classRow);
   const client = getRetryingClient(context, classRow.clusterId);
   if (!student) await assertTeacherAccess(client, to);
   const machines = student ? [student] : await readMachines(prisma, classRow.id);
@@ -117,7 +117,7 @@ async function transferAccess(
     for (const entry of acl)
       if (entry.path === `/vms/${vmids[index]}` && isRevoked(entry)) await removeAclEntry(client, entry);
     // Completing an interrupted reset must not restore the previous access.
-    const saved = parseSavedIdentity(machine);
+    const saved = parsePreservedSettings(machine);
     if (saved === undefined) continue;
     const savedIdentity = JSON.stringify({ ...saved, acl: saved.acl.filter((entry) => !isRevoked(entry)) });
     await prisma.classMachine.update({ where: { id: machine.id }, data: { savedIdentity } });

@@ -15,7 +15,7 @@ import { parseClassInput, setPowerSchema, type SetPowerInput } from '../input.ts
 import { ifAvailable, locateMachines, type LocatedMachine } from '../live-status.ts';
 import { findStudent, isCreatedGuest, readMachines } from '../machines.ts';
 import type { MachineRow } from '../model.ts';
-import { findLastRun } from './submission.ts';
+import { assertNoActiveRun } from './submission.ts';
 
 export interface PowerResult {
   machine: MachineRow;
@@ -39,7 +39,7 @@ export async function setPower(context: ClassContext, input: SetPowerInput): Pro
   const request = parseClassInput(setPowerSchema, input);
   const { prisma } = context.store;
   const classRow = await findLiveClass(prisma, request.classId);
-  await findLastRun(prisma, classRow);
+  await assertNoActiveRun(prisma, classRow);
   const client = getRetryingClient(context, classRow.clusterId);
   const machines = selectMachines(await readMachines(prisma, classRow.id), request);
   const located = await locateMachines(context, client, machines);

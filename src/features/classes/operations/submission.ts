@@ -200,7 +200,7 @@ export async function checkClassRetry(database: Database, run: RunRow): Promise<
  *
  * @throws {ClassError} `CLASS_BUSY` if a run is still active.
  */
-export async function findLastRun(database: Database, classRow: ClassRow): Promise<number> {
+async function findLastRun(database: Database, classRow: ClassRow): Promise<number> {
   const runs = await database.replicationRun.findMany({
     where: { classId: classRow.id },
     select: { id: true, status: true },
@@ -209,6 +209,11 @@ export async function findLastRun(database: Database, classRow: ClassRow): Promi
   const active = runs.find(({ status }) => status !== 'FINISHED');
   if (active === undefined) return runs[0]?.id ?? 0;
   throw createActiveRunError(classRow, active);
+}
+
+/** @throws {ClassError} `CLASS_BUSY` if a run of the class is still active. */
+export async function assertNoActiveRun(database: Database, classRow: ClassRow): Promise<void> {
+  await findLastRun(database, classRow);
 }
 
 export function createActiveRunError(classRow: ClassRow, active: Pick<RunRow, 'id'>): ClassError {

@@ -1,7 +1,7 @@
 import type { Reason } from '../../../domain/reason.ts';
 import {
   findLeftoverTransfers,
-  publishLeftoverNames,
+  renameFinishedCopies,
   toCloneRemoval,
   type CloneStepSpec,
   type LeftoverTransfer,
@@ -114,7 +114,7 @@ async function planStepsForLink(
     logPlan(context, plan);
     const client = getClient(context, link.to);
     const targetScan = { client, store, observation: target, signal };
-    await publishLeftoverNames({ ...targetScan, assignName: createAliasAvoider(context, link.to) });
+    await renameFinishedCopies({ ...targetScan, assignName: createAliasAvoider(context, link.to) });
     const received = await findLeftoverTransfers(targetScan, names);
     const targetCopies = received.filter(
       ({ marker }) => marker.kind === 'link-copy' && marker.transfer.from === link.from,

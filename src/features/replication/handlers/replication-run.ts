@@ -2,7 +2,7 @@ import { filesize } from 'filesize';
 import { parseProblemCode, type ProblemCode } from '../../../domain/problem-codes.ts';
 import {
   findLeftoverReplicas,
-  publishLeftoverNames,
+  renameFinishedCopies,
   toCloneRemoval,
   toNewStep,
   toRemoveStepSpec,
@@ -318,7 +318,7 @@ async function buildStepSpecs(
     (planned) => !active.some(({ step }) => isSamePlacement(planned, step)),
   );
   const assignName = createAliasAvoider({ store, clock }, observation.clusterId);
-  await publishLeftoverNames({ store, client, observation, signal, assignName });
+  await renameFinishedCopies({ store, client, observation, signal, assignName });
   const names = listReplicaNames(observation, policy);
   const clones = await findLeftoverReplicas({ store, client, observation, signal }, names);
   const { adopted, surplus, rest } = assignUntrackedClones(steps, clones);
