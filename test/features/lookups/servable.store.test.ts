@@ -2,6 +2,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { findUsableOriginal } from '../../../src/features/classes/source.ts';
 import { createFamilyService } from '../../../src/features/families/index.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
+import { findServableWithReplicas } from '../../../src/features/lookups/servable.ts';
 import { findDependentBlocker } from '../../../src/guests/preconditions/dependents.ts';
 import { formatPublishedGeneration } from '../../../src/inventory/lineage/publication.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
@@ -143,4 +144,30 @@ test('the VMID of an original that has lost a disk leads to its replicas, for as
   expect(await lookUp()).toEqual({ nearest: replica, named: [replica], distribution: { nodes: [replica] } });
   await hub.store.prisma.template.updateMany({ where: replica, data });
   expect(await lookUp()).toEqual({ nearest: null, named: [], distribution: null });
+});
+
+test.each([
+  { state: 'ORPHANED' },
+  { state: 'PREVIOUS' },
+  { state: 'MISSING' },
+  { state: 'OUTDATED' },
+  { integrity: 'MODIFIED' },
+  { isClassTemplate: true },
+  { sourceVmid: 9001 },
+] as const)('an original does not lead to a replica with the properties %j', async (data) => {
+  const { prisma } = hub.store;
+  const original = { vmid: 9000 };
+  await prisma.template.updateMany({ where: { vmid: 100 }, data: { name: 'copy' } });
+  expect(await lookUp()).toMatchObject({ named: [original, { vmid: 100 }] });
+  expect(await findServableWithReplicas(prisma, original)).toMatchObject([{ vmid: 100 }, original]);
+
+  await prisma.template.updateMany({ where: { vmid: 100 }, data });
+  expect(await lookUp()).toEqual({ nearest: null, named: [original], distribution: { nodes: [original] } });
+  expect(await findServableWithReplicas(prisma, original)).toMatchObject([original]);
+});
+
+test('a replica that has yielded its name is found only by VMID', async () => {
+  const name = 'namesake-9000-debian-1.0.0';
+  await hub.store.prisma.template.updateMany({ where: { vmid: 100 }, data: { name } });
+  expect(await lookUp()).toMatchObject({ nearest: { vmid: 100 }, named: [{ vmid: 9000 }] });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { explainWait } from '../../../../src/features/lookups/plan/wait.ts';
 import { evaluateCluster } from '../../../../src/features/placements/evaluate.ts';
-import { buildSnapshot, original, replica, type World } from '../../placements/world.ts';
+import { buildSnapshot, evaluate, original, replica, type World } from '../../placements/world.ts';
 
 const orphan = replica(1, 3, { state: 'ORPHANED', versionId: 1 });
 
@@ -25,4 +25,25 @@ test.each<[string, boolean, Partial<World>]>([
     { family: 'deb', versionIds: [1], buildIds: ['build-1'], needsReadiness: false },
   ])
     expect(explainWait(subject, facts) !== undefined).toBe(isWaiting);
+});
+
+test.each<[string, World, number]>([
+  ['a copy to another node', { templates: [original(1), replica(1, 2)] }, 0],
+  ['a revoked original', { templates: [original(1)], revoked: [1] }, 0],
+  ['another missing original', { templates: [replica(2, 3, { state: 'ORPHANED' })] }, 0],
+  ['an original that has been missing for three hours', { templates: [orphan] }, 3 * 3_600_000],
+])('a lookup does not wait for %s', (_title, world, now) => {
+  const { cluster, evaluation } = evaluate({ ...world, newWork: 'IMMINENT' });
+  const replicas = cluster.orphans.map((row) => ({ ...row, orphanedAt: new Date(0), sourceProfile: null }));
+  expect(
+    explainWait({ name: 'deb-1' }, { evaluation, cluster, node: 'pve2', replicas, now }),
+  ).toBeUndefined();
+});
+
+test.each([true, false])('a version waits for other nodes only if it must be ready: %s', (needsReadiness) => {
+  const world = evaluate({ templates: [original(1), replica(1, 2)], newWork: 'IMMINENT' });
+  const subject = { family: 'deb', versionIds: [1], buildIds: [], needsReadiness };
+  expect(explainWait(subject, { ...world, node: 'pve2', replicas: [], now: 0 }) !== undefined).toBe(
+    needsReadiness,
+  );
 });
