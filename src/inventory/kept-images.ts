@@ -2,10 +2,9 @@
 import { whereActsAsOriginal, whereReplica } from '../domain/template-role.ts';
 import type { Database } from '../store/database.ts';
 import { markDeletedBuilds } from './deleted-builds.ts';
+import { getImageKey, isUnchangedCopy } from './images.ts';
 import { readLostProfile } from './lineage/adoption.ts';
-import { wasCopyReopened } from './lineage/generation.ts';
 import { readProfile, type TemplateProfile } from './lineage/profile.ts';
-import { getImageKey, isIntactCopy } from './previous-images.ts';
 import { getBuildKey } from './revocations.ts';
 import type { TemplateRow } from './template-rows.ts';
 
@@ -66,11 +65,6 @@ export async function readKeptImages(
     )
     .map((row) => readProfile(row));
   return markDeletedBuilds(images, builds);
-}
-
-/** Returns whether the scans have found a copy unchanged, and with its marker. */
-export function isUnchangedCopy(copy: TemplateRow): boolean {
-  return isIntactCopy(copy) && !copy.hasLostMarker && !copy.passwordChangedAt && !wasCopyReopened(copy);
 }
 
 /** Returns undefined for an image that came over a link, because its original belongs in another cluster. */

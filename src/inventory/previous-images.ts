@@ -17,19 +17,6 @@ export function hasExpired({ keptUntil }: { keptUntil?: Date | null }, now: numb
   return (keptUntil?.getTime() ?? Infinity) <= now;
 }
 
-/** Returns whether a copy holds its image unchanged. OUTDATED only means that the original's settings changed later. */
-export function isIntactCopy({ integrity }: Pick<TemplateRow, 'integrity'>): boolean {
-  return integrity === 'VERIFIED' || integrity === 'OUTDATED';
-}
-
-/**
- * Identifies a replaced or deleted image. The build is not enough, because a reopened original keeps its build ID. So can a
- * restored container, while the copies that it replaced await approval undated.
- */
-export function getImageKey({ buildId, replacedAt, mayBeNewer }: TemplateRow): string {
-  return `${buildId} ${replacedAt?.getTime() ?? mayBeNewer}`;
-}
-
 /** Returns whether a replica is a previous image: its row says so or, after the loss of the database, its name does. */
 export function isPreviousImage(
   template: Pick<ObservedTemplate, 'vmid' | 'details'> | undefined,

@@ -16,7 +16,7 @@ import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { findUnusableReason } from '../../inventory/cloneable.ts';
-import { isIntactCopy } from '../../inventory/previous-images.ts';
+import { isIntactCopy } from '../../inventory/images.ts';
 import { expandAlias } from './aliases/alias.ts';
 import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
 

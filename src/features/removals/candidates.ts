@@ -1,5 +1,3 @@
-import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
-import { isCode } from '../../domain/problem-codes.ts';
 import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
@@ -22,7 +20,9 @@ import {
 import type { PlannedRemoval } from '../replication/index.ts';
 import { readDatabaseLoss } from './database-loss.ts';
 import type { GateInputs } from './inputs.ts';
+import { findPreviousDecision } from './plan/decisions.ts';
 import type { RemovalCandidate, CandidateVersion } from './plan/keep-rules.ts';
+import { hasOnlyCopies, isReplacedBy } from './plan/originals.ts';
 import { findKeptCopy, needsPreviousImage } from './plan/previous-images.ts';
 
 export interface RemovalContext {
@@ -131,7 +131,7 @@ function describeCandidate(
   const version = findVersion([row, ...copies, cause === 'RETIRED' ? source : undefined], facts);
   const fingerprint = fingerprintRemoval({ cause, row, version }, facts);
   const successors = version ? listSuccessors(row, { version, node }, facts) : [];
-  const isLast = isLastCopy(build, source, facts);
+  const isLast = hasOnlyCopies(build, source, facts.originalsByBuild.get(build) ?? []);
   const endsBuild = cause === 'RETIRED_ORIGINAL' || (cause !== 'REPLACED' && isLast);
   // Until a link has delivered a rebuild, the old copies are all that a node has of the rebuild's channels.
   const awaitedBuild = findAwaitedBuild(source ?? row, facts);
@@ -188,21 +188,6 @@ function findFailedSuccessorVmid(
   return findFailedSuccessor({ name: lost.name, family }, originals)?.vmid;
 }
 
-/** Returns whether the last scan confirms that a copy follows an intact source. The plan may be hours old. */
-function isReplacedBy(copy: TemplateRow, source: TemplateRow | undefined): boolean {
-  if (source === undefined || source.integrity === 'DISK_MISSING') return false;
-  return copy.state === 'OUTDATED' || copy.buildId === source.buildId;
-}
-
-/** Returns whether only copies of a build remain, because each of its originals is deleted or has lost a disk. */
-function isLastCopy(build: string, source: TemplateRow | undefined, facts: Facts): boolean {
-  const originals = [
-    ...(facts.originalsByBuild.get(build) ?? []),
-    ...(source?.buildId === build ? [source] : []),
-  ];
-  return originals.every(({ integrity }) => integrity === 'DISK_MISSING');
-}
-
 function findVersion(rows: readonly (TemplateRow | undefined)[], { versions }: Facts): Version | undefined {
   return rows.map((row) => versions.get(row?.versionId ?? 0)).find((version) => version !== undefined);
 }
@@ -213,16 +198,6 @@ function fingerprintRemoval(
 ): string {
   const retirement = version && [version.id, version.retiredAt, version.family.rulesFingerprint];
   return JSON.stringify([cause, row.id, row.generation, databaseLoss.databaseId, retirement]);
-}
-
-function findPreviousDecision(
-  pending: PendingRemoval | undefined,
-  fingerprint: string,
-): RemovalCandidate['previousDecision'] {
-  if (pending?.approvedBasis === fingerprint) return 'APPROVED';
-  if (pending?.basis !== fingerprint) return undefined;
-  if (isCode(pending.reasonCode, 'MANY_BUILDS')) return 'MANY_BUILDS';
-  return pending.passedGate ? 'ALLOWED' : undefined;
 }
 
 /** A later version, with its templates in this cluster. */

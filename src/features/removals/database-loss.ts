@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { getBuildKey } from '../../inventory/revocations.ts';
-import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
-import { channelTagPrefix } from '../placements/index.ts';
+import { classifyDatabaseLoss } from './plan/database-loss.ts';
 
 /** The ID of a SQLite database that is not a copy of another one. */
 const initialSqliteId = '0';
@@ -34,27 +33,22 @@ export async function recordDatabaseLoss({ store, observation }: FirstScan, now:
     select: { id: true },
   });
   const marked = new Set(observation.templates.flatMap(({ vmid, details }) => (details?.marker ? vmid : [])));
-  // Marked copies, aliases and channel tags without a recorded step come from another database. Legacy replicas do not.
-  const wasEmpty =
-    step === null &&
-    templates.some(
-      ({ vmid, sourceVmid, assignedName, tags }) =>
-        (sourceVmid !== null && marked.has(vmid)) ||
-        assignedName !== null ||
-        splitNames(tags).some((tag) => tag.startsWith(channelTagPrefix)),
-    );
-  // A backup from a release without recovery states has steps, but no state.
-  const isOldBackup = step !== null && store.provider === 'sqlite' && databaseId !== initialSqliteId;
-  const wasLost = state !== null || wasEmpty || isOldBackup;
-  const builds = wasLost ? [...new Set(templates.map(getBuildKey))] : [];
+  const loss = classifyDatabaseLoss({
+    templates,
+    marked,
+    hasSteps: step !== null,
+    hasRecoveryState: state !== null,
+    isSqliteCopy: store.provider === 'sqlite' && databaseId !== initialSqliteId,
+  });
+  const builds = loss ? [...new Set(templates.map(getBuildKey))] : [];
   const data = { databaseId, builds: JSON.stringify(builds) };
   await store.transaction(async ({ recoveryState, pendingRemoval, pendingOriginalRemoval, template }) => {
     await recoveryState.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
-    if (!wasLost) return;
+    if (!loss) return;
     await pendingRemoval.deleteMany({ where: { clusterId } });
     // The next scan restarts the retention periods of the previous images. In an empty database, they have just
     // started.
-    if (!wasEmpty)
+    if (loss === 'RESTORED')
       await template.updateMany({ where: { clusterId, state: 'PREVIOUS' }, data: { keptUntil: null } });
     await pendingOriginalRemoval.updateMany({ where: { template: { clusterId } }, data: { since: now } });
   });

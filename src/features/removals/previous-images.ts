@@ -7,14 +7,13 @@ import {
   isPlannedTemplate,
   readTaskHistory,
 } from '../../guests/index.ts';
-import { isUnchangedCopy } from '../../inventory/kept-images.ts';
+import { getImageKey, isUnchangedCopy } from '../../inventory/images.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { formatProfile, readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { computeKeptUntil, getImageKey, hasExpired } from '../../inventory/previous-images.ts';
-import { isRevoked } from '../../inventory/revocations.ts';
+import { computeKeptUntil, hasExpired } from '../../inventory/previous-images.ts';
 import { hasLostDisk } from '../../inventory/scan/volumes.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -32,6 +31,7 @@ import {
   findReplacementVmid,
   hasLostOriginal,
   isShortLived,
+  listBuildsRevokedByAdmin,
   listCountedImages,
   listCurrentTemplates,
   readFormerProfile,
@@ -72,7 +72,7 @@ export async function keepPreviousImages(
   return (await chooseImages({ ...input, findFamily, cluster })) || hasExpiredAny;
 }
 
-/** Expires the previous images whose build an administrator has revoked. An operator may not delete them. */
+/** Expires the previous images whose build an administrator has revoked. */
 async function expireRevokedImages(
   inputs: GateInputs,
   { store, observation: { clusterId, at } }: PreviousImageInput,
@@ -83,10 +83,8 @@ async function expireRevokedImages(
     select: { id: true, buildId: true },
   });
   if (images.length === 0) return false;
-  const revoked = (await inputs.readGateFamilies(store.prisma))
-    .flatMap(({ versions }) => versions)
-    .filter((version) => version.revokedByAdmin && isRevoked(version, at))
-    .flatMap(({ acceptedBuilds }) => acceptedBuilds);
+  const versions = (await inputs.readGateFamilies(store.prisma)).flatMap((family) => family.versions);
+  const revoked = listBuildsRevokedByAdmin(versions, at);
   const ids = images.filter(({ buildId }) => revoked.includes(buildId ?? '')).map(({ id }) => id);
   if (ids.length === 0) return false;
   await store.transaction(({ template }) =>

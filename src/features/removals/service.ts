@@ -19,6 +19,7 @@ import type {
 } from '../replication/index.ts';
 import { readCandidates, type RemovalContext } from './candidates.ts';
 import { assertNotLastCopy } from './last-copies.ts';
+import { awaitsNode } from './plan/decisions.ts';
 import { findGateBlockers, findRoutineRemovals } from './plan/gate.ts';
 import { checkKeptCopy } from './previous-images.ts';
 
@@ -92,11 +93,8 @@ async function saveDecisions(store: Store, clusterId: string, rows: readonly Dec
   const changed = rows.filter((row) => !isDeepStrictEqual(row, obsolete.get(row.vmid)));
   for (const { vmid } of rows) obsolete.delete(vmid);
   if (obsolete.size > 0) {
-    // A plan selects nothing on an offline node. Keep the removals that had passed the gate there, so that the bulk
-    // rule does not count them as new when the node returns.
     const off = await store.prisma.node.findMany({ where: { clusterId, state: { not: 'ONLINE' } } });
-    for (const { vmid, node, passedGate } of stored)
-      if (passedGate && off.some(({ name }) => name === node)) obsolete.delete(vmid);
+    for (const row of stored) if (awaitsNode(row, off)) obsolete.delete(row.vmid);
   }
   if (changed.length + obsolete.size === 0) return;
   await store.transaction(async ({ pendingRemoval }) => {

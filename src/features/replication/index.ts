@@ -18,8 +18,6 @@ export {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './plan/cluster-model.ts';
-export { findImageHolder, type ImageFacts } from './plan/last-copies.ts';
-export { hasSameImage, isOnInactiveStorage, isProvenCopy } from './plan/last-copies.ts';
 export { adviseOnOfflineOriginal, lostNodeCondition } from './plan/offline-originals.ts';
 export { findSourceBlocker, isRequested, postponedReason } from './plan/placement-rules.ts';
 export { explainRecoveryBlocker, findRecoveryBlocker } from './plan/recoverable.ts';

@@ -10,6 +10,7 @@ import {
 } from '../../guests/index.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readAvailability } from '../../inventory/cloneable.ts';
+import { findLastCopies } from '../../inventory/images.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { expireCache } from '../../inventory/scan/cache.ts';
 import { fromRowKind, toRowKind } from '../../inventory/template-rows.ts';
@@ -30,7 +31,6 @@ import { readPolicy } from './effective-policy.ts';
 import { readPlanInput } from './plan-input.ts';
 import { buildClusterModel, type PlanContext } from './plan/cluster-model.ts';
 import { planExclusion } from './plan/exclusion.ts';
-import { findLastCopies } from './plan/last-copies.ts';
 import { listExcludedReplicas } from './plan/placement-rules.ts';
 import { describeLastCopy, listRemaining, type RemainingFacts } from './plan/remaining.ts';
 import {

@@ -6,10 +6,9 @@ import type { Problem } from '../../domain/problem.ts';
 import { createRemedy, isMutation, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';
-import { isIntactCopy } from '../../inventory/previous-images.ts';
+import { isIntactCopy, listImageLosses, type ImageLoss } from '../../inventory/images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
-import { hasSameImage, isOnInactiveStorage, isProvenCopy } from '../replication/index.ts';
 import { addSentence } from './problem.ts';
 
 /** The templates that exist, and the state of their clusters' nodes and storages. */
@@ -73,42 +72,34 @@ export function assessRemedy(
 ): Remedy {
   const deletions = remedy.steps.flatMap((step) => findDeletion(step, clusterId) ?? []);
   if (deletions.length === 0) return remedy;
-  const isDeleted = (row: TemplateRow) =>
-    deletions.some((deletion) => deletion.clusterId === row.clusterId && deletion.vmids.includes(row.vmid));
-  const isOffline = (row: TemplateRow) =>
-    clusters.some((cluster) => cluster.id === row.clusterId && mayBeLost(row, cluster));
-  const deleted = templates.filter((row) => isDeleted(row) && row.integrity !== 'DISK_MISSING');
-  const remaining = templates.filter((row) => isIntactCopy(row) && !isDeleted(row) && !isOffline(row));
-  const deletesLastCopies = deleted.some((row) => !remaining.some((other) => holdsImageOf(other, row)));
+  const deleted = templates.filter((row) =>
+    deletions.some((deletion) => deletion.clusterId === row.clusterId && deletion.vmids.includes(row.vmid)),
+  );
+  const losses = clusters.flatMap((cluster) =>
+    listImageLosses({
+      templates: templates.filter((row) => row.clusterId === cluster.id),
+      availability: cluster,
+      selected: new Set(deleted.flatMap((row) => (row.clusterId === cluster.id ? row.vmid : []))),
+    }),
+  );
+  const outOfReach = describeOutOfReach(losses);
   const displacesOriginal = deleted.some((row) => getTemplateRole(row) === 'original' && isIntactCopy(row));
   return {
     ...remedy,
-    ...(deletesLastCopies && { deletesLastCopies }),
+    ...(losses.length > 0 && { deletesLastCopies: true }),
+    ...(outOfReach && { caution: addSentence(outOfReach, remedy.caution) }),
     ...(displacesOriginal && { displacesOriginal }),
   };
 }
 
-/** Returns whether a template is on an offline node or an inactive storage, either of which may never return. */
-function mayBeLost(row: TemplateRow, availability: Availability): boolean {
-  const isNodeOffline = availability.nodes.some(
-    ({ name, state }) => name === row.node && state === 'OFFLINE',
-  );
-  return isNodeOffline || isOnInactiveStorage(row, availability);
+function describeOutOfReach(losses: readonly ImageLoss[]): string | undefined {
+  const nodes = new Set(losses.flatMap(({ outOfReach }) => outOfReach).flatMap(({ node }) => node ?? []));
+  if (nodes.size === 0) return undefined;
+  return `Other copies on ${[...nodes].toSorted().join(', ')} do not count, because they are out of reach`;
 }
 
 function findDeletion(step: RemedyStep, clusterId: string | null) {
   if (step.kind === 'DESTROY') return { clusterId, vmids: [step.guest.vmid] };
   if (step.kind === 'CLI') return step.removes;
   return isMutation(step, 'removeReplicas') || isMutation(step, 'approveRemovals') ? step.input : undefined;
-}
-
-/** Returns whether the intact template `holder` has the image of `row`. */
-function holdsImageOf(holder: TemplateRow, row: TemplateRow): boolean {
-  if (holder.clusterId !== row.clusterId) return false;
-  if (row.isReplica && row.state === 'PRESENT' && row.sourceVmid === holder.vmid) return true;
-  if (getTemplateRole(holder) === 'replica' && !isProvenCopy(holder)) return false;
-  // A restored copy has lost its lineage, but the copies of a build share a creation time.
-  if (row.integrityCode === 'RESTORED')
-    return row.builtAt !== null && row.builtAt.getTime() === holder.builtAt?.getTime();
-  return holder.buildId === row.buildId && hasSameImage(holder, row);
 }

@@ -2,7 +2,8 @@
 import { createProblem } from '../../domain/problem.ts';
 import { describeRecovery, unrecoveredSettings } from '../../domain/recovery.ts';
 import { mutationStep, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
-import { isUnchangedCopy, readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
+import { isUnchangedCopy } from '../../inventory/images.ts';
+import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from '../placements/index.ts';

@@ -4,6 +4,7 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { cliStep, createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
 import { findUnusableReason } from '../../inventory/cloneable.ts';
+import { listHolders } from '../../inventory/images.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -71,7 +72,6 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
   const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
     ? await prisma.template.findMany({
         where: { clusterId: { in: clusterIds }, integrity: { not: 'UNVERIFIED' } },
-        select: { name: true, builtAt: true, state: true, integrity: true, isReplica: true },
       })
     : [];
   const takenNames = new Set([
@@ -159,10 +159,10 @@ function suggestForDamagedBuild(guest: TemplateRow, evaluation: Evaluation): Sug
 /** The first remedy is run without knowledge of the disk's content, so it never makes a template pass for another one. */
 function suggestForUnverified(
   guest: TemplateRow,
-  others: readonly Pick<TemplateRow, 'builtAt' | 'state' | 'integrity' | 'isReplica'>[],
+  others: readonly TemplateRow[],
   takenNames: ReadonlySet<string>,
 ): Remedy[] {
-  const { clusterId, vmid, name, builtAt, integrityCode } = guest;
+  const { clusterId, vmid, name, integrityCode } = guest;
   const inspection = createRemedy('Find out who made it and what it holds, and then adopt or delete it');
   const deletion = createDeleteRemedy('If nobody needs it, delete it', [guest]);
   const asCopy = cliStep('template', 'adopt', vmid, '--cluster', clusterId ?? '', '--as-copy');
@@ -178,10 +178,8 @@ function suggestForUnverified(
         createRemedy('If it is the unchanged backup of a lost replica, adopt it as a copy', asCopy),
       ]
     : [asOriginal];
-  // The copies of a build share a creation time.
-  const isSpare = others.some(
-    (row) => row.builtAt && row.builtAt.getTime() === builtAt?.getTime() && !findUnusableReason(row),
-  );
+  const inCluster = others.filter((row) => row.clusterId === clusterId && row.state !== 'MISSING');
+  const isSpare = listHolders(guest, inCluster).some((row) => !findUnusableReason(row));
   const choices = isNameTaken ? [inspection, ...adoptions] : adoptions;
   if (integrityCode !== 'RESTORED' || !isSpare) return [...choices, deletion];
   return [

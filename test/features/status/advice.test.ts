@@ -66,6 +66,8 @@ describe('assessRemedy', () => {
     quorate: true,
     nodes: [
       { name: 'dead', state: 'OFFLINE' },
+      { name: 'silent', state: 'UNKNOWN' },
+      { name: 'pve1', state: 'ONLINE' },
       { name: 'pve3', state: 'ONLINE' },
     ],
     storages: [{ node: 'pve3', name: 'nas', shared: true, active: false, enabled: true }],
@@ -99,6 +101,13 @@ describe('assessRemedy', () => {
   ])('deleting %s loses nothing', (_name, row, others) => {
     const remedy = createDeleteRemedy('Delete', [row]);
     expect(assess(remedy, [row, ...others])).toEqual(remedy);
+  });
+
+  test('names the nodes of the copies that are out of reach, and keeps its own caution', () => {
+    const remedy = { ...createDeleteRemedy('Delete', [orphan(101)]), caution: 'Own caution' };
+    const assessed = assess(remedy, [orphan(101), orphan(102, { node: 'silent' })]);
+    expect(assessed.deletesLastCopies).toBe(true);
+    expect(assessed.caution).toMatch(/silent.*Own caution/);
   });
 
   test('marks the deletion of an intact original that has replicas', () => {

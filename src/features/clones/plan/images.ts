@@ -1,11 +1,11 @@
 /** Groups a cluster's template rows by image: the disk content that an original shares with its copies. */
 import { actsAsOriginal } from '../../../domain/template-role.ts';
+import { getImageKey } from '../../../inventory/images.ts';
 import { findMatchingBase } from '../../../inventory/lineage/base-copies.ts';
 import { mayHaveChangedSinceCopy } from '../../../inventory/lineage/generation.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import { findOrigin, isSameTemplate } from '../../../inventory/lineage/origin.ts';
 import { parseProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
-import { getImageKey } from '../../../inventory/previous-images.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { findImageFamily, isOtherVersion, type FamilyRecords } from './families.ts';
 

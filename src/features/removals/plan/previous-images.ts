@@ -1,5 +1,6 @@
 /** Decides which images are kept, which replica is kept for each, and which earlier images are evicted. It is pure. */
 import { getTemplateRole } from '../../../domain/template-role.ts';
+import { getImageKey, isIntactCopy } from '../../../inventory/images.ts';
 import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
 import { parseProfile, readProfile, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
 import {
@@ -9,10 +10,11 @@ import {
   shareFamily,
   type FamilyLookup,
 } from '../../../inventory/lineage/successors.ts';
-import { getImageKey, hasExpired, isIntactCopy } from '../../../inventory/previous-images.ts';
-import { getBuildKey } from '../../../inventory/revocations.ts';
+import { hasExpired } from '../../../inventory/previous-images.ts';
+import { getBuildKey, isRevoked } from '../../../inventory/revocations.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { toCandidate, type ClusterEvaluation, type Evaluation } from '../../placements/index.ts';
+import type { GateFamily } from '../inputs.ts';
 
 /** The maximum number of previous images per name: enough for a week of nightly builds and three extra rebuilds. */
 export const maxPreviousImages = 10;
@@ -76,6 +78,19 @@ export function findReplacementVmid(
     .filter((row) => getTemplateRole(row) === 'original')
     .map((row) => toCandidate(row, policy));
   return findAnyRebuild(readLostProfile(replica), candidates, findFamily)?.vmid;
+}
+
+/** Lists the builds whose previous images expire early at `now`, in epoch milliseconds. An operator may not delete any. */
+export function listBuildsRevokedByAdmin(
+  versions: readonly Pick<
+    GateFamily['versions'][number],
+    'revokedByAdmin' | 'revokedFrom' | 'acceptedBuilds'
+  >[],
+  now: number,
+): string[] {
+  return versions
+    .filter((version) => version.revokedByAdmin && isRevoked(version, now))
+    .flatMap(({ acceptedBuilds }) => acceptedBuilds);
 }
 
 /** Returns the intact previous image that was chosen among a replica and its siblings, if any. */

@@ -3,7 +3,7 @@ import { formatConfigPath, formatSetAsideCommand } from '../../../domain/host-co
 import { mutationStep, shellStep, toScannedGuest, type RemedyStep } from '../../../domain/remedy.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
-import { isUnchangedCopy } from '../../../inventory/kept-images.ts';
+import { isUnchangedCopy } from '../../../inventory/images.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ReplicationPolicy } from '../../placements/index.ts';

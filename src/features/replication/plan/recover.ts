@@ -16,7 +16,8 @@ import {
 } from '../../../guests/index.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
-import { isUnchangedCopy, type KeptImage } from '../../../inventory/kept-images.ts';
+import { isUnchangedCopy } from '../../../inventory/images.ts';
+import type { KeptImage } from '../../../inventory/kept-images.ts';
 import { readProfile } from '../../../inventory/lineage/profile.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import { toRowKind, type TemplateRow } from '../../../inventory/template-rows.ts';

@@ -1,7 +1,7 @@
 /** Decides whether a kept image can be recovered. The list of images, the command and the remedies share this rule. */
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
-import { isUnchangedCopy, type KeptImage } from '../../../inventory/kept-images.ts';
-import { isIntactCopy } from '../../../inventory/previous-images.ts';
+import { isIntactCopy, isUnchangedCopy } from '../../../inventory/images.ts';
+import type { KeptImage } from '../../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { latestChannel, type Evaluation } from '../../placements/index.ts';
 

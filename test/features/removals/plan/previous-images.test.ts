@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import {
   choosePreviousImage,
   dateImage,
+  findKeptCopy,
+  listBuildsRevokedByAdmin,
   listCountedImages,
   listCurrentTemplates,
   needsPreviousImage,
@@ -225,4 +227,27 @@ test.each<[string, number, Partial<TemplateRow>]>([
 ])('a copy that %s counts as %i towards the limit', (_title, expected, change) => {
   const row = templateRow({ ...replica, state: 'PREVIOUS', replacedAt: new Date(0), ...change });
   expect(listCountedImages(discovered(30), [row], { now: day, findFamily })).toHaveLength(expected);
+});
+
+test.each([
+  ['an administrator has revoked', true, new Date(0), ['a']],
+  ['an administrator revokes tomorrow', true, new Date(2 * day), []],
+  ['an operator has revoked', false, new Date(0), []],
+])('the images that expire with a version that %s', (_name, revokedByAdmin, revokedFrom, expected) => {
+  expect(listBuildsRevokedByAdmin([{ revokedByAdmin, revokedFrom, acceptedBuilds: ['a'] }], day)).toEqual(
+    expected,
+  );
+});
+
+test.each<[string, Partial<TemplateRow>, number | undefined]>([
+  ['its previous image', {}, 2],
+  ['a sibling that was not chosen', { state: 'OUTDATED' }, undefined],
+  ['a modified previous image', { integrity: 'MODIFIED' }, undefined],
+  ['another build', { buildId: 'b' }, undefined],
+  ['an earlier image of its build', { replacedAt: new Date(0) }, undefined],
+])('the kept copy of a replica beside %s', (_name, change, expected) => {
+  const outdated = templateRow({ vmid: 1, state: 'OUTDATED', buildId: 'a', replacedAt: new Date(day) });
+  expect(findKeptCopy(outdated, [{ ...outdated, vmid: 2, state: 'PREVIOUS', ...change }])?.vmid).toBe(
+    expected,
+  );
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { validatePolicy } from '../../../../src/features/placements/policy/validation.ts';
 import { refuseOccupiedVmid } from '../../../../src/features/replication/plan/recover.ts';
-import { isUnchangedCopy } from '../../../../src/inventory/kept-images.ts';
+import { isUnchangedCopy } from '../../../../src/inventory/images.ts';
 import { readProfile, type TemplateProfile } from '../../../../src/inventory/lineage/profile.ts';
 import type { TemplateRow } from '../../../../src/inventory/template-rows.ts';
 import { templateRow } from '../../../inventory/support/template-row.ts';
