@@ -91,6 +91,7 @@ export default defineConfig({
       createProgressReporter((line) => process.stdout.write(`${line}\n`), Date),
       ...(durationsFile ? [createDurationReporter(durationsFile)] : []),
     ],
+    globalSetup: './test/support/dashboard-global-setup.ts',
     setupFiles: './test/support/setup.ts',
     // Speeds up the processes that tests start.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'template-hub-compile-cache') },

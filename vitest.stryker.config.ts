@@ -8,6 +8,8 @@ export default defineConfig({
     ...config.test,
     projects: undefined,
     experimental: undefined,
+    // `npm run mutants` builds the dashboard beforehand, because Stryker's concurrent runs share one folder.
+    globalSetup: undefined,
     include: ['test/**/*.test.ts'],
     exclude: ['**/*.{e2e,external}.test.ts'],
   },

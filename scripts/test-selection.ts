@@ -68,6 +68,16 @@ export const gateTests = {
 /** Both parts run these files, with the variants that `test/workflows/gate.ts` chooses for each. */
 export const dividedTests = 'test/workflows/*.scenario.test.ts';
 
+/** The tests that request the dashboard's pages, files or routes, as patterns like those of `gateTests`. */
+export const testsServingDashboard = [
+  'dashboard/**/*.e2e.',
+  'docs/day-two.',
+  'examples/nginx.',
+  'lib/secret-leaks.',
+  'server/access/{permissions,registered-routes}.',
+  'server/auth/login.',
+];
+
 const root = new URL('..', import.meta.url);
 
 /** Lists the test files whose path below `test/` starts with a pattern. */
@@ -93,4 +103,9 @@ export function selectTests(tierPattern: string, part: TestPart | undefined): st
   return globSync(tierPattern, { cwd: root }).filter(
     (file) => divided.has(file) || gate.has(file) === (part === 'gate'),
   );
+}
+
+/** Returns whether any of the test files needs the built dashboard. Their paths start with `test/`. */
+export function needsDashboard(files: readonly string[]): boolean {
+  return testsServingDashboard.flatMap(findTests).some((file) => files.includes(file));
 }

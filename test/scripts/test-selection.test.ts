@@ -1,6 +1,13 @@
 import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { dividedTests, findTests, gateTests, selectTests } from '../../scripts/test-selection.ts';
+import {
+  dividedTests,
+  findTests,
+  gateTests,
+  needsDashboard,
+  selectTests,
+  testsServingDashboard,
+} from '../../scripts/test-selection.ts';
 
 const slowTests = 'test/**/*.{scenario,e2e}.test.ts';
 
@@ -24,4 +31,13 @@ test('the workflows and the tests of removal, recovery and authorization are not
 
 test('the campaigns are not in the gate, except the comparison with the recordings', () => {
   expect(selectTests(slowTests, 'gate').filter((file) => /campaigns\/(?!contract)/.test(file))).toEqual([]);
+});
+
+test.each(testsServingDashboard)('the dashboard is built for a run that includes %s', (start) => {
+  expect(needsDashboard(['test/smoke.test.ts', ...findTests(start)])).toBe(true);
+});
+
+test('the dashboard is not built for `npm test` or the workflows', () => {
+  const quickTests = globSync('test/**/*.test.ts', { exclude: ['**/*.{scenario,e2e,external}.test.ts'] });
+  expect(needsDashboard([...quickTests, ...findTests('workflows/')])).toBe(false);
 });

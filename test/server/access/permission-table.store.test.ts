@@ -1,14 +1,7 @@
-/** Checks that the table is complete. permissions.store.scenario.test.ts checks each row with every kind of caller. */
-import { describe, expect, onTestFinished, test } from 'vitest';
-import { familyChannels } from '../../../src/features/families/channel-source.ts';
+/** Checks that the table has each field. permissions.store.scenario.test.ts checks each row with every kind of caller. */
+import { describe, expect, test } from 'vitest';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
-import { systemClock } from '../../../src/lib/clock.ts';
-import { createHttpApp } from '../../../src/server/app.ts';
-import { createLogger } from '../../../src/telemetry/logger.ts';
-import { startIssuer } from '../../support/issuer.ts';
-import { createOidcConfig } from '../auth/oidc-config.ts';
-import { startHub } from '../start-hub.ts';
-import { mutations, queries, routes, subscriptions } from './documents.ts';
+import { mutations, queries, subscriptions } from './documents.ts';
 import { fieldOf, listRows } from './permission-table.ts';
 
 const schema = createSchema();
@@ -23,30 +16,5 @@ describe('the documented permission table', () => {
     const names = described && 'getFields' in described ? Object.keys(described.getFields()) : [];
     expect(listRows(type).map(fieldOf).toSorted()).toEqual(names.toSorted());
     expect(Object.keys(documents).toSorted()).toEqual(names.toSorted());
-  });
-
-  test('lists exactly the registered routes', async () => {
-    const issuer = await startIssuer();
-    onTestFinished(() => issuer.close());
-    const hub = await startHub({ empty: true });
-    onTestFinished(() => hub.close());
-    const settings = { host: '127.0.0.1', port: 0, oidc: createOidcConfig(issuer) };
-    const logger = createLogger({ level: 'fatal', format: 'json' });
-    const closing = new AbortController();
-    const options = {
-      settings,
-      store: hub.store,
-      services: { channels: familyChannels },
-      logger,
-      clock: systemClock,
-    };
-    const app = createHttpApp(options, closing.signal);
-    const paths = new Set<string>();
-    app.addHook('onRoute', ({ url }) => void paths.add(url));
-    await app.ready();
-    await app.close();
-    const rows = listRows('/').map(({ action }) => action);
-    expect(rows.toSorted()).toEqual([...paths].toSorted());
-    expect(Object.keys(routes).toSorted()).toEqual([...paths].toSorted());
   });
 });
