@@ -11,6 +11,7 @@ export const gateTests = {
   'what people do every day, and the core': [
     'workflows/',
     'portal/term.',
+    'timelines/',
     'app/{main,optional-features,rebuilds,run-start,stages}.',
     'cli/commands/serve/start-and-stop.',
     'docs/api-examples.',
@@ -71,7 +72,7 @@ export const dividedTests = 'test/workflows/*.scenario.test.ts';
 /** The tests that request the dashboard's pages, files or routes, as patterns like those of `gateTests`. */
 export const testsServingDashboard = [
   'dashboard/**/*.e2e.',
-  'docs/day-two.',
+  'docs/{api-examples,day-two}.',
   'examples/nginx.',
   'lib/secret-leaks.',
   'server/access/{permissions,registered-routes}.',
