@@ -66,6 +66,16 @@ export const gateTests = {
   ],
 } satisfies Record<string, readonly string[]>;
 
+/** The slow files that match `gateTests` but run nightly, each with the file in the gate that covers its main path. */
+export const coveredTests: Readonly<Record<string, string>> = {
+  'app/run-start.scenario.': 'timelines/',
+  'features/removals/previous-images.scenario.': 'workflows/undo-week-rebuilds.',
+  'features/replication/recover.scenario.': 'workflows/recovering.',
+  'features/replication/recover-sources.scenario.': 'workflows/undo-week-sources.',
+  'features/status/headline.scenario.': 'workflows/rebuilding.',
+  'inventory/proof/history.scenario.': 'workflows/accidents-older-backups.',
+};
+
 /** Both parts run these files, with the variants that `test/workflows/gate.ts` chooses for each. */
 export const dividedTests = 'test/workflows/*.scenario.test.ts';
 
@@ -100,6 +110,7 @@ export function readTestPart(environment: NodeJS.ProcessEnv): TestPart | undefin
 export function selectTests(tierPattern: string, part: TestPart | undefined): string[] {
   if (!part) return [tierPattern];
   const gate = new Set(Object.values(gateTests).flat().flatMap(findTests));
+  for (const file of Object.keys(coveredTests).flatMap(findTests)) gate.delete(file);
   const divided = new Set(globSync(dividedTests, { cwd: root }));
   return globSync(tierPattern, { cwd: root }).filter(
     (file) => divided.has(file) || gate.has(file) === (part === 'gate'),

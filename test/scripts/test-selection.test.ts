@@ -1,6 +1,7 @@
 import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import {
+  coveredTests,
   dividedTests,
   findTests,
   gateTests,
@@ -20,13 +21,19 @@ test('each slow test runs in either the gate or the nightly stage, unless they d
   expect(selected.toSorted()).toEqual([...globSync(slowTests), ...globSync(dividedTests)].toSorted());
 });
 
-test('the workflows and the tests of removal, recovery and authorization are not left to the nightly stage', () => {
+test('the workflows and the tests of removal, recovery and authorization are in the gate, or covered by a file that is', () => {
   const essential = /workflows\/|remov|\/recover\b|safety-checks|access|auth/;
+  const covered = Object.keys(coveredTests).flatMap(findTests);
   const nightly = [slowTests, 'test/**/*.store.*test.ts'].flatMap((tier) => {
     const gate = selectTests(tier, 'gate');
-    return globSync(tier).filter((file) => !gate.includes(file));
+    return globSync(tier).filter((file) => !gate.includes(file) && !covered.includes(file));
   });
   expect(nightly.filter((file) => essential.test(file.replace('accessibility', '')))).toEqual([]);
+});
+
+test.each(Object.entries(coveredTests))('%s runs nightly, and %s in the gate', (slow, covering) => {
+  expect(selectTests(slowTests, 'nightly')).toContain(findTests(slow)[0]);
+  expect(selectTests(slowTests, 'gate')).toContain(findTests(covering)[0]);
 });
 
 test('the campaigns are not in the gate, except the comparison with the recordings', () => {
