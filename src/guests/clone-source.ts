@@ -1,5 +1,6 @@
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { getAccountUser } from '../domain/account.ts';
+import { isBaseCopyToken } from '../inventory/lineage/base-copies.ts';
 import { fingerprintGeneration, wasCopyReopened } from '../inventory/lineage/generation.ts';
 import { markDescription, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { wasMovedSinceScan } from '../inventory/moves/evidence.ts';
@@ -49,8 +50,7 @@ export async function readSource(context: StepContext, step: StepRow): Promise<S
   if (source.state === 'hidden') throw new StepFailure('give-up', describeHidden(getClonedVmid(step)));
   if (source.state === 'absent' || source.address.kind !== fromRowKind(step.guestKind))
     throw outdatedPlan(step, 'SOURCE_GONE', `Template ${getClonedVmid(step)} was deleted`);
-  if (await hasBecomeClassBase(context, step))
-    throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${step.sourceVmid} was registered as a class base`);
+  if (isPlannedByServer(step)) await assertSameRole(context, step);
   const { address, config } = source;
   // A capture (the step that publishes a class's teacher VM) copies a regular guest, so the checks for templates do not
   // apply. The capture's own phases check the teacher VM before and after the copy.
@@ -62,12 +62,20 @@ export async function readSource(context: StepContext, step: StepRow): Promise<S
   return { address, config, generation };
 }
 
-/** Only its class copies a base. A registration changes nothing in Proxmox, so only the database shows it. */
-async function hasBecomeClassBase({ store }: StepContext, step: StepRow): Promise<boolean> {
-  if (!isPlannedByServer(step) || step.classId !== null) return false;
-  const { clusterId, sourceVmid: vmid } = step;
-  const where = { clusterId, vmid, isClassTemplate: true, state: { not: 'MISSING' } } as const;
-  return (await store.prisma.template.count({ where })) > 0;
+/**
+ * Checks that a base is copied only for its class, and only while its standing order is in force. Neither a
+ * registration nor the deletion of a class changes the template in Proxmox, so only the database shows them.
+ */
+async function assertSameRole({ store }: StepContext, step: StepRow): Promise<void> {
+  const { clusterId, classId, sourceVmid: vmid } = step;
+  const isBase = { clusterId, vmid, isClassTemplate: true, state: { not: 'MISSING' } } as const;
+  if (classId === null) {
+    if ((await store.prisma.template.count({ where: isBase })) === 0) return;
+    throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${vmid} was registered as a class base`);
+  }
+  const hasOrder = { ...isBase, classId, replicate: true, class: { deletedAt: null } };
+  if ((await store.prisma.template.count({ where: hasOrder })) > 0) return;
+  throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${vmid} left its class, or the class was deleted`);
 }
 
 /** A recovery has no original, so its source is the kept copy itself. */
@@ -117,11 +125,11 @@ export function describeCopy(
 }
 
 /**
- * Adds the settings baseline (a digest of the copy's settings, see `inventory/drift.ts`) to the notes of a replica or
- * link copy. For a guest of a class, removes the baseline that it would inherit from its source.
+ * Adds the settings baseline (a digest of the copy's settings, see `inventory/drift.ts`) to the notes of a copy. For any
+ * other guest of a class, removes the baseline that it would inherit from its source.
  */
 function withBaselineNote(step: StepRow, { options }: GuestConfig, description = ''): string {
-  if (step.classId !== null) return writeBaselineNote(description, undefined);
+  if (step.classId !== null && step.kind !== 'REPLICA') return writeBaselineNote(description, undefined);
   const { remove, crossing } = readCloneState(step).recipe;
   const kept = Object.fromEntries(
     Object.entries(withoutAppendedDrives(options)).filter(([key]) => !remove.includes(key)),
@@ -142,7 +150,7 @@ export function describeLineage(step: StepRow, generation: string, classKey?: st
     return { kind: 'link-copy', vmid: remoteVmid, source, generation, transfer, token };
   }
   const classPart = step.classId === null ? {} : { classId: step.classId, classKey };
-  return { kind: toMarkerKind(step.kind), vmid: requireVmid(step), source, generation, token, ...classPart };
+  return { kind: toMarkerKind(step), vmid: requireVmid(step), source, generation, token, ...classPart };
 }
 
 /** Checks the template that the new guest's marker will name: an original, a link copy or a class base template. */
@@ -401,7 +409,8 @@ export function withResult(step: StepRow, template: Guest): string {
   });
 }
 
-function toMarkerKind(kind: StepKind): MarkerKind {
+function toMarkerKind({ kind, token }: StepRow): MarkerKind {
+  if (isBaseCopyToken(token)) return 'class-base';
   const kinds: Partial<Record<StepKind, MarkerKind>> = {
     RECOVER: 'recovery',
     TRANSFER: 'link-copy',

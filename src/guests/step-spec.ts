@@ -68,6 +68,8 @@ export interface UpdateStepSpec extends Required<
   >
 > {
   kind: 'UPDATE';
+  /** Set for a copy of a class base. */
+  classId?: number;
   remoteClusterId?: string;
   remoteNode?: string;
   recipe: UpdateOptions;

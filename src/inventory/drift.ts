@@ -91,7 +91,7 @@ export const freshCopyColumns = {
   diskCreatedAt: null,
 } as const;
 
-/** Checks a template's disks and, for a replica or a link copy, its settings. */
+/** Checks a template's disks and, for a copy, its settings. */
 export function checkDrift(
   { vmid, node, details }: ObservedTemplate,
   context: DriftContext,
@@ -152,19 +152,21 @@ function isSameMachine({ machineId }: TemplateDetails, row: DriftRow | undefined
 }
 
 /**
- * Returns whether a template's settings are synchronized with its source. Class templates keep their initial
- * settings.
+ * Returns whether a template's settings are compared with its source, or with its baseline if the source is gone. That
+ * excludes class bases, and the imported copies of a base without a standing order.
  */
 export function followsSource(vmid: number, { lineages }: DriftContext): boolean {
-  const { role, origin, classId, sourceVmid = 0 } = lineages.get(vmid) ?? {};
+  const { role, origin, classId, sourceVmid = 0, sourceGeneration, baseCopy } = lineages.get(vmid) ?? {};
   if (origin) return true;
+  if (baseCopy) return sourceGeneration !== undefined || baseCopy.baseVmid !== undefined;
   return role === 'replica' && classId === undefined && lineages.get(sourceVmid)?.role !== 'class-base';
 }
 
 /** Returns a copy's expected settings and disks, or undefined if the original of its build cannot be read. */
 function findExpectation(vmid: number, context: DriftContext): Expectation | undefined {
   const { lineages, rows, templatesByVmid } = context;
-  const { origin, sourceVmid = 0, sourceGeneration, sourceReused } = lineages.get(vmid) ?? {};
+  const { origin, sourceVmid = 0, sourceGeneration, sourceReused, baseCopy } = lineages.get(vmid) ?? {};
+  if (baseCopy) return findBaseExpectation(vmid, baseCopy, context);
   const row = rows.get(vmid);
   if (origin) {
     const copy = toLinkCopy(origin, templatesByVmid.get(vmid), row);
@@ -180,6 +182,22 @@ function findExpectation(vmid: number, context: DriftContext): Expectation | und
   if (lineages.get(sourceVmid)?.origin && checkDrift(source, context))
     return findExpectation(sourceVmid, context);
   return describeExpectation(source.details, { source: rows.get(sourceVmid), copy: row });
+}
+
+/** Only a base with a standing order passes its later settings on to its copies. */
+function findBaseExpectation(
+  vmid: number,
+  { state, baseVmid = 0 }: NonNullable<Lineage['baseCopy']>,
+  { rows, templatesByVmid }: DriftContext,
+): Expectation | undefined {
+  const base = templatesByVmid.get(baseVmid);
+  const copy = templatesByVmid.get(vmid)?.details;
+  if (state !== 'PRESENT' || !base?.isRead || !base.details || !copy) return undefined;
+  const expected = describeExpectation(base.details, { source: rows.get(baseVmid), copy: rows.get(vmid) });
+  if (readBaselineNote(copy.description) !== undefined || 'startup' in copy.settings) return expected;
+  // Release 0.11.0 wrote no baseline, and removed `startup` from each copy.
+  const { startup: _startup, ...settings } = expected.settings;
+  return { ...expected, settings };
 }
 
 /** Derives the expected state of a copy from its source. */

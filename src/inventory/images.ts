@@ -25,6 +25,19 @@ export function getImageKey({ buildId, replacedAt, mayBeNewer }: TemplateRow): s
   return `${buildId} ${replacedAt?.getTime() ?? mayBeNewer}`;
 }
 
+/**
+ * Identifies the image of a class base's copy. The build says nothing here, because a base has its original's build ID.
+ * A base can get a new disk without a new generation, so `replacedAt` is needed too.
+ */
+export function getBaseImageKey({
+  classId,
+  sourceVmid,
+  sourceGeneration,
+  replacedAt,
+}: Pick<TemplateRow, 'classId' | 'sourceVmid' | 'sourceGeneration' | 'replacedAt'>): string {
+  return `${classId} ${sourceVmid} ${sourceGeneration} ${replacedAt?.getTime()}`;
+}
+
 /** Returns whether a copy holds its image unchanged. OUTDATED only means that the original's settings changed later. */
 export function isIntactCopy({ integrity }: Pick<TemplateRow, 'integrity'>): boolean {
   return integrity === 'VERIFIED' || integrity === 'OUTDATED';
@@ -47,7 +60,8 @@ export function listHolders(row: TemplateRow, templates: readonly TemplateRow[])
 function holdsImageOf(holder: TemplateRow, row: TemplateRow): boolean {
   if (isSourceOf(holder, row)) return true;
   // A class base has its original's build ID, but other content.
-  if (row.isClassTemplate) return false;
+  if (row.isClassTemplate)
+    return [holder, row].every(isProvenBaseCopy) && getBaseImageKey(holder) === getBaseImageKey(row);
   // Among the originals, a replica relies only on its own.
   const isCandidate = actsAsOriginal(holder) ? actsAsOriginal(row) : isProvenCopy(holder);
   return isCandidate && hasSameImage(holder, row);
@@ -66,6 +80,11 @@ function isProvenCopy(row: TemplateRow): boolean {
   );
 }
 
+/** An imported copy has no source generation, and a reopened one may have other content. */
+function isProvenBaseCopy(row: TemplateRow): boolean {
+  return row.isBaseCopy && row.sourceGeneration !== null && !wasCopyReopened(row);
+}
+
 function hasSameImage(holder: TemplateRow, row: TemplateRow): boolean {
   // A restored copy has lost its lineage, but the copies of a build share a creation time.
   if (row.integrityCode === 'RESTORED')
@@ -79,7 +98,7 @@ function hasSameImage(holder: TemplateRow, row: TemplateRow): boolean {
 }
 
 /** Returns whether a template's node and storages are known to work. Any other template may never return. */
-function isAvailable({ node, storageNames }: TemplateRow, { nodes, storages }: Availability): boolean {
+export function isAvailable({ node, storageNames }: TemplateRow, { nodes, storages }: Availability): boolean {
   const isActive = (name: string) =>
     storages.some((storage) => storage.node === node && storage.name === name && storage.active);
   return (

@@ -4,7 +4,8 @@ import type { TemplateRow } from './template-rows.ts';
 type DiskColumns = Pick<
   TemplateRow,
   'sourceVmid' | 'node' | 'generation' | 'machineId' | 'integrity' | 'diskBytes' | 'diskCreatedAt'
->;
+> &
+  Partial<Pick<TemplateRow, 'replicate'>>;
 
 /**
  * Returns whether a disk of an original was recreated since its row was written. Proxmox reuses the name of a deleted
@@ -19,7 +20,9 @@ export function hasNewDisk(
   { node, details }: Pick<ObservedTemplate, 'node' | 'details'>,
   row: DiskColumns,
 ): boolean {
-  if (row.sourceVmid !== null || details === undefined || details.moves) return false;
+  // A class base with a standing order is the source of its copies, as an original is.
+  const isCopy = row.sourceVmid !== null && !row.replicate;
+  if (isCopy || details === undefined || details.moves) return false;
   const { generation, machineId, diskCreatedAt, diskBytes, missingDisks } = details;
   // A migration recreates the volumes, so a template that has moved is not checked. Without a machine ID, however, a
   // migration looks the same as a rebuild on another node, so the check continues.

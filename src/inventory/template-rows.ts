@@ -63,6 +63,7 @@ export const releasedBaseColumns = {
   classId: null,
   isClassTemplate: false,
   isBaseCopy: false,
+  replicate: false,
   isReplica: false,
   sourceVmid: null,
   sourceNode: null,

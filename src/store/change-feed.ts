@@ -5,6 +5,7 @@ import { z } from 'zod';
  * versions and channels. A `Placements` entry covers all placements in a cluster.
  */
 const feedEntryKinds = [
+  'Class',
   'Cluster',
   'Family',
   'Placements',
@@ -83,6 +84,13 @@ export const feedTriggers: readonly FeedTrigger[] = [
   { kind: 'Cluster', ...clustersTable, columns: exceptTimestamps },
   { kind: 'Cluster', table: 'nodes', ...keyedByCluster, columns: { allBut: [] } },
   { kind: 'Cluster', table: 'replication_policies', ...keyedByCluster, columns: exceptTimestamps },
+  // These columns decide where the copies of a class's bases belong.
+  {
+    kind: 'Class',
+    table: 'classes',
+    ...keyedByRow,
+    columns: { only: ['cluster_id', 'nodes', 'settings', 'pool', 'deleted_at'] },
+  },
   { kind: 'Family', table: 'families', key: 'id', columns: exceptTimestamps },
   { kind: 'Family', table: 'family_versions', key: 'family_id', columns: exceptTimestamps },
   { kind: 'Family', table: 'family_channels', key: 'family_id', columns: exceptTimestamps },

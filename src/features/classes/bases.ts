@@ -37,7 +37,9 @@ export async function findManagedBaseVmids(
   const bases = await database.template.findMany({
     where: { classId, isClassTemplate: true, state: { not: 'MISSING' } },
   });
-  const managed = bases.filter((base) => steps.some((step) => isCreatedBy(base, step)));
+  // Only an imported copy has no source generation.
+  const isOwnCopy = (row: TemplateRow) => row.isBaseCopy && row.sourceGeneration !== null;
+  const managed = bases.filter((base) => isOwnCopy(base) || steps.some((step) => isCreatedBy(base, step)));
   return new Set(managed.map(({ vmid }) => vmid));
 }
 

@@ -18,7 +18,7 @@ import type { ClassRow } from './model.ts';
 /** Dependencies of the class operations that contact Proxmox. */
 export interface ClassContext extends ClassServiceOptions {
   jobs: Pick<JobService, 'submit'>;
-  replicator: Pick<Replicator, 'scan' | 'readPolicies'>;
+  replicator: Pick<Replicator, 'scan' | 'readPolicies' | 'planBase'>;
 }
 
 /** What classes need to know about families and their builds. */
@@ -35,7 +35,7 @@ export interface ClassServiceOptions {
   store: Store;
   familyFacts: FamilyFacts;
   jobs?: Pick<JobService, 'submit'>;
-  replicator?: Pick<Replicator, 'scan' | 'readPolicies'>;
+  replicator?: Pick<Replicator, 'scan' | 'readPolicies' | 'planBase'>;
   /** Proxmox clients, keyed by cluster ID. */
   clients: ReadonlyMap<string, ProxmoxClient>;
   /** The configured limits for teachers. Other clusters have the default limits. */

@@ -119,7 +119,7 @@ export async function findIncompleteGuests(
   const steps = await database.replicationStep.findMany({
     where: {
       classId: { in: [...classIds] },
-      kind: { in: ['CLASS_BASE', 'CLASS_TEACHER', 'CLASS_STUDENT'] },
+      kind: { in: ['REPLICA', 'CLASS_BASE', 'CLASS_TEACHER', 'CLASS_STUDENT'] },
       phase: { in: ['FAILED', 'CANCELLED'] },
       vmid: { not: null },
     },

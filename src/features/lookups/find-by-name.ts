@@ -16,6 +16,7 @@ import {
   isCurrent,
   keepsNameFromBases,
   listBaseCandidates,
+  narrowNamesakes,
   type ClassBase,
 } from './plan/bases.ts';
 import { listSharedIds } from './plan/choose-for-node.ts';
@@ -140,7 +141,7 @@ async function findBaseImage(
   if (await isNameOfOriginal((store.unscoped ?? store).prisma, { clusterId, name }, matches))
     return undefined;
   const current = matches.filter((base) => isCurrent(base, all));
-  const candidates = listBaseCandidates(current, all);
+  const candidates = listBaseCandidates(narrowNamesakes(current, all), all);
   const vmidByClass = new Map([...matches, ...current].map((base) => [getClassKey(base), base.vmid]));
   const pointer = await readPointer(context, candidates.instances, current);
   return {

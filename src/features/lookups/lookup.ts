@@ -105,7 +105,10 @@ async function readVmidWait(
     const where = { clusterId, classId: base.classId, OR: [copies, ...siblings] };
     const serving =
       node === undefined ? [] : [whereStepServes(node, await readUnscopedAvailability(store, clusterId))];
-    return readBaseWait(store.prisma, { ...where, AND: serving });
+    return (
+      (await readOrderWait({ store, now }, instances, node)) ??
+      readBaseWait(store.prisma, { ...where, AND: serving })
+    );
   }
   const cluster = await readClusterEvaluation({ store, clock: { now: () => now } }, clusterId);
   return explainPendingCopy(cluster?.originals.find(({ id }) => id === original?.id)?.placements ?? [], node);
@@ -166,10 +169,13 @@ async function readWait(
   if (pointer?.classId) {
     const onNode =
       typeof request.node === 'string' ? [whereStepServes(request.node, facts.availability)] : [];
-    return readBaseWait(store.prisma, {
-      classId: pointer.classId,
-      OR: [{ name: request.name }, ...onNode],
-    });
+    return (
+      (await readOrderWait(context, facts.instances, request.node ?? undefined)) ??
+      readBaseWait(store.prisma, {
+        classId: pointer.classId,
+        OR: [{ name: request.name }, ...onNode],
+      })
+    );
   }
   const cluster = evaluation.clusters.find(({ id }) => id === clusterIds[0]);
   const byName = request.channel === latestChannel ? { name: request.name } : undefined;
@@ -191,6 +197,22 @@ async function readWait(
     findFamily,
     now,
   });
+}
+
+/**
+ * Describes the copy that a standing order is about to give a node. Teachers cannot read the evaluation, but
+ * `instances` is already limited to the caller's scope.
+ */
+async function readOrderWait(
+  { store, now }: LookupContext,
+  instances: ResolutionFacts['instances'],
+  node: string | undefined,
+): Promise<string | undefined> {
+  const { clusters } = await readEvaluation({ store: store.unscoped ?? store, clock: { now: () => now } });
+  const base = clusters
+    .flatMap(({ bases }) => bases)
+    .find(({ id }) => instances.some((row) => row.id === id));
+  return explainPendingCopy(base?.placements ?? [], node);
 }
 
 /** Matches the steps whose copy will be on a node, or on shared storage that it has. */

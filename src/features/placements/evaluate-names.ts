@@ -55,6 +55,8 @@ export function evaluateNames(
   const sources = new Map(originals.map((original) => [original.vmid, original]));
   const guests = templates.flatMap((row) => {
     const { node } = row;
+    // The copies of class bases are named by `nameBaseCopies`.
+    if (row.isBaseCopy) return [];
     if (node === null || row.generation === null || hasUnknownOrigin(row)) return [];
     const source = inheritsVersion(row) ? sources.get(row.sourceVmid ?? 0) : undefined;
     const versionId = (source ?? row).versionId;

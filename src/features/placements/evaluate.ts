@@ -16,6 +16,7 @@ import { findAliasDemand, listClusterAliases, type ClusterAlias } from './aliase
 import { listDisputedChannels, type DisputedChannel } from './aliases/unconfirmed.ts';
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
 import { createDueFinder } from './due-work.ts';
+import { evaluateBases, nameBaseCopies, type EvaluatedBase } from './evaluate-bases.ts';
 import { evaluateNames, type NameEvaluation } from './evaluate-names.ts';
 import { findCreator } from './names.ts';
 import { listUpdatingCopies } from './placement-lists.ts';
@@ -34,6 +35,7 @@ import type {
   SnapshotTemplate,
   SnapshotVersion,
 } from './snapshot.ts';
+import { selectOwnSteps } from './steps.ts';
 
 /** An original, a link copy or a class base template. */
 export interface EvaluatedOriginal extends SnapshotTemplate {
@@ -83,6 +85,8 @@ export interface ClusterEvaluation
   readonly inactiveStorages: Availability['storages'];
   /** Sorted by VMID, like the other lists of templates. */
   readonly originals: readonly EvaluatedOriginal[];
+  /** The class bases with a standing order. They are not among the `originals`. */
+  readonly bases: readonly EvaluatedBase[];
   /** The originals and copies that a removed family built, by VMID. */
   readonly abandoned: ReadonlyMap<number, AbandonedBuild>;
   /** The replicas that have their original's current image. */
@@ -163,7 +167,8 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...usedAliases,
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
   ]);
-  const updating = listUpdatingCopies(cluster, originals, catalog.links);
+  const bases = evaluateBases(cluster, { revoked: catalog.revoked, blockers });
+  const updating = listUpdatingCopies(cluster, [...originals, ...bases], catalog.links);
   const yields = findYieldingCopies(sharedNames, originals);
   const names = evaluateNames(cluster, catalog, { aliases, originals, updating, ...yields });
   const orphans = templates.filter(({ state }) => state === 'ORPHANED');
@@ -183,6 +188,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     dueWork: cluster.dueWork,
     updating,
     originals,
+    bases,
     abandoned,
     currentReplicas: templates.filter((row) => getTemplateRole(row) === 'replica' && row.state === 'PRESENT'),
     orphans,
@@ -192,6 +198,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...listUnneededReplicas([...replicas.values()], originals, { ...names, policy }),
     aliases,
     ...names,
+    names: new Map([...names.names, ...bases.flatMap((base) => nameBaseCopies(base, cluster, updating))]),
     sharedNames,
     yieldingNodes: yields.yieldingNodes,
     firstScanAt: cluster.firstScanAt,
@@ -341,11 +348,10 @@ function evaluateOriginals(
       hasYielded,
       localStandIns: listLocalStandIns(original, all, policy),
     };
-    // Ignore the failures of an earlier template that had the same VMID. Such a template had another generation.
-    const isOwn = ({ sourceGeneration }: Pick<FailedAttempt, 'sourceGeneration'>) =>
-      (sourceGeneration ?? row.generation) === row.generation;
-    const ownSteps = (stepMap.get(row.vmid) ?? []).filter((step) => step.phase !== 'FAILED' || isOwn(step));
-    const ownFailures = (failureMap.get(row.vmid) ?? []).filter(isOwn);
+    const { steps: ownSteps, failures: ownFailures } = selectOwnSteps(row, {
+      steps: stepMap.get(row.vmid),
+      failures: failureMap.get(row.vmid),
+    });
     const placements = nodes.map((node) =>
       computePlacement({
         original: row,

@@ -17,6 +17,7 @@
  *   the node has the original, a newer original that is merged with it, or enough other replicas.
  * - `placement.ts`: the status of a placement comes from the first of these that exists: a template observed on the
  *   node, an unfinished step, an exclusion, a blocker.
+ * - `bases.ts`: a class base with a standing order is placed like an original, under a policy of its own.
  * - `readiness.ts`: a version is ready once a required node can clone it and no copy is pending. A node or linked
  *   cluster that is offline, or that cannot receive the version, does not delay readiness.
  * - `names.ts`: only the templates of a channel's version get the channel's alias. The old template keeps the alias
@@ -173,7 +174,10 @@ export {
 } from './same-names.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
-export { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
+export { canReplaceReplica, classifyReplicas, isUpToDate } from './replica-classes.ts';
 export { channelName, type DisputedChannel } from './aliases/unconfirmed.ts';
 export { isAvailable, type Standing } from './current-original.ts';
 export { findDisplacingVmids, type RecordedNamesake, type SharedName } from './shared-names.ts';
+export { readBaseOrders, toBaseOrder, type BaseOrder } from './base-orders.ts';
+export { chooseCopyNamePattern, findBaseRequirement, getBasePolicy } from './bases.ts';
+export type { EvaluatedBase } from './evaluate-bases.ts';

@@ -4,6 +4,7 @@
  */
 import type { Blocker } from './blockers.ts';
 import type { WorkTarget } from './due-work.ts';
+import type { EvaluatedBase } from './evaluate-bases.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
 import { awaitsRun, isWanted, needsRepair, needsUpdate, type NodePlacement } from './placement.ts';
 import { listLinkGaps } from './readiness.ts';
@@ -42,7 +43,7 @@ export function listOutstandingWork(
   const links = evaluation.links.filter(({ fromId }) => fromId === cluster.id);
   const context = { cluster, built: evaluation.built, families: evaluation.families, now };
   return [
-    ...cluster.originals.flatMap((original) =>
+    ...[...cluster.originals, ...cluster.bases].flatMap((original) =>
       original.placements.flatMap((placement) => describeCopy(context, original, placement) ?? []),
     ),
     ...listCleanUps(cluster),
@@ -50,7 +51,9 @@ export function listOutstandingWork(
   ];
 }
 
-function fingerprintWork({ id, node, generation, configDigest }: EvaluatedOriginal) {
+type Source = EvaluatedOriginal | EvaluatedBase;
+
+function fingerprintWork({ id, node, generation, configDigest }: Source) {
   return JSON.stringify([id, node, generation, configDigest]);
 }
 
@@ -59,7 +62,7 @@ function fingerprintWork({ id, node, generation, configDigest }: EvaluatedOrigin
  * fingerprint, it makes a copy after a channel's rollback count as new work, which the repetition backoff does not
  * delay.
  */
-function fingerprintChannels({ versionId }: EvaluatedOriginal, families: Evaluation['families']): string {
+function fingerprintChannels({ versionId }: Source, families: Evaluation['families']): string {
   return JSON.stringify(
     families.flatMap(({ channels }) => channels.filter((channel) => channel.versionId === versionId)),
   );
@@ -98,10 +101,10 @@ interface WorkContext extends Pick<Evaluation, 'built' | 'families'> {
  * Returns whether Template Hub has built or recovered an original, or transferred it over a link. Such a template is complete
  * when it appears, so there is no need to wait for further edits.
  */
-function isOwnTemplate(
-  { sourceClusterId, buildId, profile }: EvaluatedOriginal,
-  built: Evaluation['built'],
-): boolean {
+function isOwnTemplate(source: Source, built: Evaluation['built']): boolean {
+  // People make a class base, although it has the build ID of its original.
+  if ('copies' in source) return false;
+  const { sourceClusterId, buildId, profile } = source;
   return sourceClusterId !== null || profile.history === 'RECOVERED' || built.has(buildId ?? '');
 }
 
@@ -109,7 +112,7 @@ function isOwnTemplate(
  * Returns whether any other node has a usable, verified replica of the original. If so, the original has not been
  * edited since that copy was made, because an edit would have made the replica outdated.
  */
-function hasCurrentReplica({ placements }: EvaluatedOriginal): boolean {
+function hasCurrentReplica({ placements }: Source): boolean {
   return placements.some(
     ({ original, isUsable, integrity }) => !original && isUsable && integrity === 'VERIFIED',
   );
@@ -117,7 +120,7 @@ function hasCurrentReplica({ placements }: EvaluatedOriginal): boolean {
 
 function describeCopy(
   { cluster: { isAvailable, blockers }, built, families, now }: WorkContext,
-  original: EvaluatedOriginal,
+  original: Source,
   { node, nodeState, missingReplica, exclusion, isUsable }: NodePlacement,
 ): OutstandingWork | undefined {
   if (missingReplica === undefined || !isWanted(missingReplica, exclusion)) return undefined;
@@ -155,11 +158,15 @@ function describeCopy(
  * its trigger.
  */
 function listCleanUps(cluster: ClusterEvaluation): OutstandingWork[] {
-  const { surplus, replaced, policy, nodes, blockers, isAvailable, isReplicating } = cluster;
+  const { surplus, replaced, bases, policy, nodes, blockers, isAvailable, isReplicating } = cluster;
   // Skip the replicas that a run would not remove: those made by the legacy application (no source generation),
   // those edited by hand or without a marker, those that need approval, and those that represent a version of their
   // own, which a channel may need.
-  const removable = [...surplus, ...(policy.outdated === 'replace' ? replaced : [])].filter(
+  const removable = [
+    ...surplus,
+    ...(policy.outdated === 'replace' ? replaced : []),
+    ...bases.flatMap(({ unneeded }) => unneeded),
+  ].filter(
     ({ sourceGeneration, integrity, hasLostMarker, mayBeNewer, versionId }) =>
       sourceGeneration !== null &&
       integrity !== 'MODIFIED' &&

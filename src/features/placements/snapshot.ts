@@ -25,6 +25,7 @@ import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases/alias.ts';
 import { conflictingGuestsSchema, type ConflictingGuest } from './aliases/conflicts.ts';
+import { readBaseOrders, type BaseOrder } from './base-orders.ts';
 import { blockerInputColumns, choosePolicy } from './blockers.ts';
 import type { Namesake } from './current-original.ts';
 import { parseUpcomingWork, type UpcomingWork, type DueWork } from './due-work.ts';
@@ -111,6 +112,8 @@ const templateColumns = {
   integrityDetail: true,
   ...roleColumns,
   classId: true,
+  isBaseCopy: true,
+  replicate: true,
   sourceVmid: true,
   sourceGeneration: true,
   mayBeNewer: true,
@@ -135,7 +138,11 @@ export interface ClusterSnapshot extends OpenSteps, Availability, UpcomingWork {
   /** False if the last scan found the cluster unreachable or without quorum. */
   readonly isAvailable: boolean;
   readonly nodes: readonly SnapshotNode[];
+  /** `content` has the content types that a storage accepts, separated by commas. */
+  readonly storages: readonly (Availability['storages'][number] & { readonly content?: string })[];
   readonly templates: readonly SnapshotTemplate[];
+  /** The standing orders that are in force, by class ID. */
+  readonly baseOrders?: ReadonlyMap<number, BaseOrder>;
   /** The profiles of the originals and link copies, by template ID. An orphan has that of its lost original. */
   readonly profiles?: ReadonlyMap<number, TemplateProfile>;
   /** For each orphan or link copy whose original is missing: whether the waiting period has ended, by template ID. */
@@ -292,7 +299,7 @@ export async function readClusterSnapshots(
       dueWork: true,
       policy: true,
       nodes: { select: { name: true, state: true, lastErrorCode: true, lastErrorMessage: true } },
-      storages: availabilityColumns.storages,
+      storages: { select: { ...availabilityColumns.storages.select, content: true } },
       planBlockers: true,
       appliedTags: { select: { vmid: true, generation: true } },
       runs: { where: { kind: 'REPLICATION', status: 'RUNNING' }, select: { id: true } },
@@ -305,6 +312,7 @@ export async function readClusterSnapshots(
   const templates = Map.groupBy(rows, ({ clusterId }) => clusterId);
   // A query of its own saves loading these columns for the replicas, which are most of the rows.
   const profiled = Map.groupBy(await readProfiledRows(prisma, clusterIds, now), ({ clusterId }) => clusterId);
+  const baseOrders = await readBaseOrders(prisma, rows);
   const recoveries = await prisma.recoveryState.findMany({ where });
   return clusters.map(({ id, quorate, nodes, storages, ...cluster }) => ({
     id,
@@ -314,6 +322,7 @@ export async function readClusterSnapshots(
     policy: choosePolicy(cluster),
     isAvailable: cluster.status !== 'UNREACHABLE' && quorate !== false,
     templates: templates.get(id) ?? [],
+    baseOrders,
     ...describeProfiledRows(profiled.get(id) ?? [], now),
     ...(steps.get(id) ?? { steps: [], failures: [] }),
     isReplicating: cluster.runs.length > 0,

@@ -52,6 +52,19 @@ export interface OpenSteps {
   readonly failures: readonly FailedAttempt[];
 }
 
+/** Selects the open steps of a template. It ignores the failures of an earlier one with its VMID, which had another generation. */
+export function selectOwnSteps(
+  { vmid, generation }: { readonly vmid: number; readonly generation: string | null },
+  { steps = [], failures = [] }: Partial<OpenSteps>,
+): OpenSteps {
+  const isCurrent = ({ sourceGeneration }: Pick<FailedAttempt, 'sourceGeneration'>) =>
+    (sourceGeneration ?? generation) === generation;
+  return {
+    steps: steps.filter((step) => step.sourceVmid === vmid && (step.phase !== 'FAILED' || isCurrent(step))),
+    failures: failures.filter((failure) => failure.sourceVmid === vmid && isCurrent(failure)),
+  };
+}
+
 /** Reads the open steps of some clusters, by cluster ID. */
 export async function readOpenSteps(
   { replicationStep }: Database,

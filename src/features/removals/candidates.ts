@@ -1,4 +1,6 @@
 import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
+import { readAvailability } from '../../inventory/cloneable.ts';
+import { getBaseImageKey } from '../../inventory/images.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readProfile, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { findStandInBlocker, supersedes } from '../../inventory/lineage/successors.ts';
@@ -20,6 +22,7 @@ import {
 import type { PlannedRemoval } from '../replication/index.ts';
 import { readDatabaseLoss } from './database-loss.ts';
 import type { GateInputs } from './inputs.ts';
+import { findBaseCopyStandIn } from './plan/base-copies.ts';
 import { findPreviousDecision } from './plan/decisions.ts';
 import type { RemovalCandidate, CandidateVersion } from './plan/keep-rules.ts';
 import { hasOnlyCopies, isReplacedBy } from './plan/originals.ts';
@@ -50,7 +53,9 @@ export async function readCandidates<Selected extends SelectedTemplate>(
   const facts = await readFacts(context, clusterId);
   return selected.flatMap((selection) => {
     const row = facts.templates.get(selection.vmid);
-    return row ? { ...describeCandidate(selection, row, facts), selection } : [];
+    if (!row) return [];
+    const describe = row.isBaseCopy ? describeBaseCopy : describeCandidate;
+    return { ...describe(selection, row, facts), selection };
   });
 }
 
@@ -77,6 +82,7 @@ async function readFacts({ store, clock, inputs }: RemovalContext, clusterId: st
   return {
     now: clock.now(),
     databaseLoss,
+    availability: await readAvailability(prisma, clusterId),
     revoked,
     built,
     families,
@@ -143,7 +149,7 @@ function describeCandidate(
     build,
     fingerprint,
     version: version && describeVersion(version, successors, facts),
-    isVerified: !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(row.integrity),
+    isVerified: isUnedited(row),
     alias: facts.aliases.get(vmid),
     isReplacedBySameBuild: replacement?.buildId === build,
     hasLostReplacement: cause === 'REPLACED' && !isReplacedBy(row, source),
@@ -158,6 +164,36 @@ function describeCandidate(
     isDiscarded: facts.abandoned?.get(vmid)?.isDiscarded,
     predatesDatabaseLoss: facts.databaseLoss.includes(build),
     previousDecision: findPreviousDecision(facts.pending.get(vmid), fingerprint),
+  };
+}
+
+function isUnedited({ integrity }: TemplateRow): boolean {
+  return !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(integrity);
+}
+
+/** The copy of a class base has its original's build ID, but none of that build's versions or channels. */
+function describeBaseCopy(
+  { vmid, node, cause }: SelectedTemplate,
+  row: TemplateRow,
+  facts: Facts,
+): RemovalCandidate & { fingerprint: string } {
+  const standIn = findBaseCopyStandIn(row, { ...facts, templates: [...facts.templates.values()] });
+  return {
+    vmid,
+    node,
+    cause,
+    build: getBaseImageKey(row),
+    fingerprint: fingerprintRemoval({ cause, row, version: undefined }, facts),
+    version: undefined,
+    isVerified: isUnedited(row),
+    isReplacedBySameBuild: false,
+    hasLostReplacement: standIn === undefined,
+    isLastCopy: false,
+    channels: [],
+    formerChannels: [],
+    unknownTags: [],
+    predatesDatabaseLoss: false,
+    previousDecision: undefined,
   };
 }
 

@@ -1,9 +1,10 @@
-/** Applies the last-copy rule of `removeReplicas` again when a step executes, which may be hours after its preview. */
+/** Applies the last-copy rules again when a step executes, which may be hours after its plan. */
 import { requireVmid } from '../../guests/index.ts';
 import { readAvailability } from '../../inventory/cloneable.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { finalPhases, StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { findBaseCopyStandIn } from './plan/base-copies.ts';
 import { listStandIns } from './plan/last-copies.ts';
 import { isStillIntact } from './previous-images.ts';
 
@@ -17,6 +18,29 @@ export async function assertNotLastCopy(context: StepContext, step: StepRow): Pr
   }
   const message = `Template ${vmid} is kept because it has become the last copy of its image. To delete the image for good, remove this copy by its VMID`;
   throw new StepFailure('replan', { code: 'LAST_COPY', message });
+}
+
+/**
+ * Checks the automatic removal of a class base's copy. Any other template passes.
+ *
+ * @throws {StepFailure} `SUCCESSOR_NOT_READY` unless Proxmox confirms the template that makes the copy dispensable.
+ */
+export async function assertBaseCopyDispensable(context: StepContext, step: StepRow): Promise<void> {
+  const { prisma } = context.store;
+  const { clusterId } = step;
+  const vmid = requireVmid(step);
+  const templates = await prisma.template.findMany({
+    where: { clusterId, isClassTemplate: true, state: { not: 'MISSING' } },
+  });
+  const copy = templates.find((row) => row.vmid === vmid);
+  if (!copy?.isBaseCopy) return;
+  const standIn = findBaseCopyStandIn(copy, {
+    templates,
+    availability: await readAvailability(prisma, clusterId),
+  });
+  if (standIn && (await ignoreProxmoxError(isStillIntact(context, standIn), 'NODE_UNREACHABLE'))) return;
+  const message = `Template ${vmid} is kept until Proxmox confirms that an intact template replaces it.`;
+  throw new StepFailure('replan', { code: 'SUCCESSOR_NOT_READY', message });
 }
 
 async function readStandIns(

@@ -18,7 +18,7 @@ import type {
   SelectedRemoval,
 } from '../replication/index.ts';
 import { readCandidates, type RemovalContext } from './candidates.ts';
-import { assertNotLastCopy } from './last-copies.ts';
+import { assertBaseCopyDispensable, assertNotLastCopy } from './last-copies.ts';
 import { awaitsNode } from './plan/decisions.ts';
 import { findGateBlockers, findRoutineRemovals } from './plan/gate.ts';
 import { checkKeptCopy } from './previous-images.ts';
@@ -119,6 +119,7 @@ export async function authorizeRemoval(
   const { cause, keepsLastCopy } = readRemoveOptions(step);
   if (keepsLastCopy) await assertNotLastCopy(context, step);
   if (cause === undefined || cause === 'REQUESTED') return;
+  await assertBaseCopyDispensable(context, step);
   const { clusterId } = step;
   const candidates = await readCandidates(context, clusterId, [{ vmid, node, cause, tags }]);
   const reason =

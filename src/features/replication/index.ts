@@ -9,7 +9,7 @@ export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listWarningsToStore } from './findings.ts';
 export { recoverStepHandler } from './handlers/recover-step.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
-export { createReplicationRunHandler } from './handlers/replication-run.ts';
+export { createReplicationRunHandler, findCancelledCopyError } from './handlers/replication-run.ts';
 export { digestPrivileges, digestTemplate } from './plan/attempt-inputs.ts';
 export {
   buildClusterModel,
@@ -75,6 +75,7 @@ export {
 export { createScheduler } from './scheduler.ts';
 export { createReplicator } from './service.ts';
 export type {
+  BasePlan,
   ApprovalRequest,
   DeferredRemoval,
   PlanLine,

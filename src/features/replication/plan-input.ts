@@ -1,10 +1,16 @@
 /** Reads what the replication planner needs from the database. */
 
 import { readTemplateRows } from '../../inventory/template-rows.ts';
-import { finalPhases, type EngineCluster } from '../../jobs/index.ts';
-import { hasBuildDate, readClusterEvaluation, type FailedAttempt } from '../placements/index.ts';
-import { withoutFamilies, type PlanInput, type PlanRequest } from './plan/types.ts';
-import type { ReplicationRuntime } from './runtime.ts';
+import { finalPhases } from '../../jobs/index.ts';
+import {
+  hasBuildDate,
+  readBaseOrders,
+  readClusterEvaluation,
+  type FailedAttempt,
+} from '../placements/index.ts';
+import { assumeRegistered } from './plan/bases.ts';
+import { withoutFamilies, type PlanInput } from './plan/types.ts';
+import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 
 /** The planning inputs that do not come from the database. */
 export interface PlanSources extends Pick<PlanInput, 'observation' | 'policy' | 'facts' | 'postponed'> {
@@ -14,7 +20,7 @@ export interface PlanSources extends Pick<PlanInput, 'observation' | 'policy' | 
 
 /** Combines a scan and a policy with the planning inputs from the database. */
 export async function readPlanInput(
-  { engine, cluster, request }: { engine: ReplicationRuntime; cluster: EngineCluster; request?: PlanRequest },
+  { engine, cluster, request, registration }: ScanOptions,
   { ignoreFailures = false, ...sources }: PlanSources,
 ): Promise<PlanInput> {
   const { prisma } = engine.store;
@@ -28,9 +34,10 @@ export async function readPlanInput(
     engine.planning.listOriginalRemovals(cluster.id),
     engine.planning.loadFamilyLookup(cluster.id),
   ]);
-  return {
+  const input = {
     ...sources,
     rows,
+    baseOrders: await readBaseOrders(prisma, rows),
     running,
     failures,
     ...versions,
@@ -38,6 +45,7 @@ export async function readPlanInput(
     findFamily,
     request,
   };
+  return registration?.dryRun ? assumeRegistered(input, registration) : input;
 }
 
 /** Reads a cluster's ID and host, by which its template rows are found, and its name. */
@@ -51,8 +59,8 @@ export async function readFailures(
   context: Pick<ReplicationRuntime, 'store' | 'clock'>,
   clusterId: string,
 ): Promise<FailedAttempt[]> {
-  const { originals = [] } = (await readClusterEvaluation(context, clusterId)) ?? {};
-  return originals.flatMap(({ failures }) => failures);
+  const { originals = [], bases = [] } = (await readClusterEvaluation(context, clusterId)) ?? {};
+  return [...originals, ...bases].flatMap(({ failures }) => failures);
 }
 
 /** Returns the planning inputs that depend on the versions and aliases of families, and on shared names. */
@@ -61,11 +69,11 @@ export async function readVersionFacts(
   clusterId: string,
 ) {
   const evaluation = await readClusterEvaluation(context, clusterId);
-  const { originals = [], yieldingNodes, firstScanAt } = evaluation ?? {};
+  const { originals = [], bases = [], yieldingNodes, firstScanAt } = evaluation ?? {};
   const { retiredOrphans, abandoned, reservedNames, aliasHolders } = evaluation ?? withoutFamilies;
   return {
     retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
-    revoked: new Set(originals.flatMap(({ vmid, isRevoked }) => (isRevoked ? vmid : []))),
+    revoked: new Set([...originals, ...bases].flatMap(({ vmid, isRevoked }) => (isRevoked ? vmid : []))),
     aliases: new Map(originals.flatMap(({ vmid, demand }) => (demand ? [[vmid, demand] as const] : []))),
     standings: new Map(
       originals.flatMap(({ vmid, standing }) => (standing ? [[vmid, standing] as const] : [])),

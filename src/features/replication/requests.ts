@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { actsAsOriginal } from '../../domain/template-role.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { waitForNewTemplates } from '../../inventory/scan/new-templates.ts';
 import { readTemplateRows } from '../../inventory/template-rows.ts';
@@ -161,6 +162,7 @@ export interface NamedScope extends RequestScope {
 /** The VMIDs and node names of one cluster, for validating requests. */
 interface ClusterNames {
   readonly clusterId: string;
+  /** Includes the class bases with a standing order. */
   readonly originals: ReadonlySet<number>;
   readonly classBases: ReadonlySet<number>;
   /** Maps each replica's VMID to the VMID of its source. */
@@ -226,7 +228,7 @@ async function readClusterNames(
   const guests = observation?.guests ?? [];
   return {
     clusterId,
-    originals: new Set(rows.filter((row) => !row.isReplica && !row.isClassTemplate).map(({ vmid }) => vmid)),
+    originals: new Set(rows.filter((row) => actsAsOriginal(row) || row.replicate).map(({ vmid }) => vmid)),
     classBases: new Set(rows.filter(({ isClassTemplate }) => isClassTemplate).map(({ vmid }) => vmid)),
     replicas: new Map(
       rows.filter(({ isReplica }) => isReplica).map(({ vmid, sourceVmid }) => [vmid, sourceVmid]),

@@ -23,6 +23,7 @@ import type { Store } from '../../store/store.ts';
 import type { UpcomingWork, FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
 import type { TrackedWork } from './plan/run-start.ts';
 import type {
+  BaseRegistration,
   GateBlockerCode,
   PendingOriginalRemoval,
   Plan,
@@ -199,6 +200,8 @@ export interface ScanOptions {
   request?: PlanRequest;
   /** The policy to apply. Defaults to the cluster's effective policy. */
   policy?: ReplicationPolicy;
+  /** Set if the plan is for the registration of a class base. */
+  registration?: BaseRegistration;
   /** The lease that guards database writes. Writes fail once the lease is lost. */
   lease?: Pick<Lease, 'guard'>;
   /** Whether a run will execute the plan. Other plans must not change anything in Proxmox. */

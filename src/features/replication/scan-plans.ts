@@ -75,7 +75,8 @@ async function computePlan(
   const { engine, cluster, request } = options;
   const input = await readPlanInput(options, sources);
   const plan = planReplication(input);
-  if (plan.blocker !== undefined) return { plan, awaitingChoice: [] };
+  // A registration queues each removal behind its successor, so only its step can ask the gate.
+  if (plan.blocker !== undefined || options.registration) return { plan, awaitingChoice: [] };
   // The gate requires approval for bulk removals. It is always given the removals of the whole cluster, so that a
   // series of narrow requests cannot bypass that limit.
   const whole = coversCluster(request) ? plan : planReplication({ ...input, request: {} });
@@ -223,7 +224,8 @@ export async function needsRefresh(
   if (evaluation.isReplicating) return false;
   if (evaluation.hasStoredBlockers) return true;
   if (refreshed.has(evaluation)) return false;
-  if (evaluation.originals.some(({ placements }) => placements.some(awaitsCopy))) return true;
+  if ([...evaluation.originals, ...evaluation.bases].some(({ placements }) => placements.some(awaitsCopy)))
+    return true;
   if (evaluation.replaced.some(({ mayBeNewer }) => mayBeNewer)) return true;
   return (await engine.store.prisma.pendingRemoval.count({ where: { clusterId: cluster.id } })) > 0;
 }

@@ -2,6 +2,7 @@ import { expireCache } from '../../inventory/scan/cache.ts';
 import { getCluster, type ClusterScanned, type Engine } from '../../jobs/index.ts';
 import { adoptTemplate, discardTemplateEdits } from './adoption.ts';
 import { createWorkStarter } from './automatic-runs.ts';
+import { planBase } from './base-plans.ts';
 import { recordDelivery } from './deliveries.ts';
 import { readPolicies } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
@@ -24,6 +25,7 @@ export function createReplicator(
     startOutstandingWork: createWorkStarter(engine),
     recordDelivery: (clusterId) => recordDelivery(engine, clusterId),
     plan: (request) => previewPlan(engine, request),
+    planBase: (clusterId, registration) => planBase(engine, clusterId, registration),
     pause: (clusterId, by) => setPaused(engine, clusterId, { by }),
     resume: (clusterId) => setPaused(engine, clusterId, null),
     readPolicies: (clusterIds) => readPolicies(engine, clusterIds),

@@ -1,11 +1,18 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import type { Reason } from '../../domain/reason.ts';
-import type { OriginalBlockerCode } from '../../guests/index.ts';
+import type { OriginalBlockerCode, StepSpec } from '../../guests/index.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { ClusterScanned, GuestKind, RunRow, RunTrigger } from '../../jobs/index.ts';
 import type { EffectivePolicy, PlacementStatus } from '../placements/index.ts';
-import type { GateBlockerCode, PlannedRemoval, PlanRequest } from './plan/types.ts';
+import type {
+  BaseRegistration,
+  GateBlockerCode,
+  Plan,
+  PlannedRemoval,
+  PlannedStep,
+  PlanRequest,
+} from './plan/types.ts';
 
 /** A replication request. Without filters, it covers all templates and nodes that the policies select. */
 export interface ReplicationRequest extends PlanRequest {
@@ -197,6 +204,12 @@ export interface Replicator {
    */
   plan(request: Omit<ReplicationRequest, 'trigger' | 'idempotencyKey'>): Promise<PlanPreview[]>;
   /**
+   * Scans a cluster, and plans the copies of a class base. It queues nothing.
+   *
+   * @throws {JobError} `CLUSTER_NOT_FOUND`
+   */
+  planBase(clusterId: string, registration: BaseRegistration): Promise<BasePlan>;
+  /**
    * Pauses a cluster's replication. Active steps finish, but no new steps start, even after a server restart.
    * `by` is the name of the user who requested the pause.
    */
@@ -295,4 +308,16 @@ export interface RecoveryResult {
   readonly plan: RecoveryPlan;
   /** Undefined for a dry run. */
   readonly run?: RunRow;
+}
+
+/** The part of a cluster's plan that concerns one class base. */
+export interface BasePlan extends Pick<Plan, 'blocker' | 'placements'> {
+  copies: PlannedStep[];
+  remove: PlannedRemoval[];
+  /** The replaced copies that cannot be removed yet. */
+  keep: (PlannedRemoval & { reason: Reason<RemovalBlockerCode> })[];
+  /** The copies, updates and removals, ready to be queued. */
+  steps: StepSpec[];
+  /** The VMIDs of the cluster's guests. */
+  usedVmids: ReadonlySet<number>;
 }

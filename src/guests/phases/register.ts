@@ -75,7 +75,7 @@ export async function recordCreatedTemplate(
   const { sourceVmid, sourceNode, sourceGeneration } = step;
   const lineage = {
     isReplica: true,
-    isClassTemplate: isClassTemplate ?? false,
+    isClassTemplate: isClassTemplate ?? isBaseCopyToken(step.token),
     sourceVmid,
     sourceNode,
     sourceGeneration,
@@ -196,6 +196,7 @@ async function saveTemplate(
     bootCdDrive: null,
     bootIso: null,
     mayBeNewer: false,
+    replicate: false,
     versionId: null,
     ...freshCopyColumns,
     ...unreplacedColumns,

@@ -13,6 +13,8 @@ interface UpdateRequest {
   expected: Settings;
   /** The permissions of the account that would update the copy. If undefined, they are assumed to suffice. */
   permissions: Permissions | undefined;
+  /** Set if the source is a class base. */
+  classId?: number;
 }
 
 /** Plans the in-place update of a drifted copy. Returns undefined if the copy must be replaced instead. */
@@ -21,6 +23,7 @@ export function planUpdate({
   copy,
   expected,
   permissions,
+  classId,
 }: UpdateRequest): Omit<PlannedUpdate, 'basis'> | undefined {
   const { vmid, node, kind, name, details } = copy;
   const { generation } = details;
@@ -39,6 +42,7 @@ export function planUpdate({
     sourceNode: source.node,
     sourceGeneration: source.details.generation,
     targetNode: node,
+    classId,
     recipe: { vmid, node, generation, keys, baseline: digestSettings(details.settings) },
   };
 }

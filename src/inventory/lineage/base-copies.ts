@@ -3,7 +3,7 @@
  * `isBaseCopy` set, and its source VMID and source generation are those of the base rather than of the original.
  *
  * Being a copy is recorded once, because nothing else shows it after the base is gone. Whether a copy still matches its
- * base is never stored: `findMatchingBase` decides that from the current rows.
+ * base follows from the current rows (`findMatchingBase`). `base-copy-states.ts` says what becomes of one that does not.
  */
 import type { TemplateRow } from '../template-rows.ts';
 import { mayHaveChangedSinceCopy, wasCopyReopened } from './generation.ts';
@@ -18,6 +18,7 @@ export const baseColumns = {
   state: true,
   isClassTemplate: true,
   isBaseCopy: true,
+  replicate: true,
   generation: true,
   sourceVmid: true,
   sourceGeneration: true,
@@ -68,8 +69,8 @@ export function isSourceBase(base: Member, row: Member): boolean {
   return base.vmid === row.sourceVmid && isSameClass && isSameCluster(base, row);
 }
 
-/** Returns whether a base still has the content that was copied. Scans and lookups share this comparison. */
-export function isUnchangedSinceCopy(
+/** Returns whether a base still has the content that was copied. */
+function isUnchangedSinceCopy(
   base: Pick<BaseRow, 'generation' | 'reopenedAt' | 'discoveredAt'>,
   copy: Pick<BaseRow, 'sourceGeneration' | 'copiedAt' | 'discoveredAt' | 'createdAt'>,
 ): boolean {
@@ -79,11 +80,21 @@ export function isUnchangedSinceCopy(
   return base.discoveredAt === null || base.discoveredAt <= (copy.discoveredAt ?? copy.createdAt);
 }
 
+/** Returns whether the guest that has a copy's source VMID came after the copy, so that it is another machine. */
+export function isNewerThanCopy(
+  base: Partial<Pick<BaseRow, 'discoveredAt'>>,
+  copy: Pick<BaseRow, 'copiedAt' | 'discoveredAt' | 'createdAt'>,
+): boolean {
+  return (
+    (base.discoveredAt?.getTime() ?? 0) > (copy.copiedAt ?? copy.discoveredAt ?? copy.createdAt).getTime()
+  );
+}
+
 /**
  * Returns whether a scan must record a change of this template in `reopenedAt`, because no source generation would
- * reveal it. That applies to a copy itself, and to the base of an imported copy.
+ * reveal it. That applies to an imported copy and to its base.
  */
 export function needsChangeTime(row: BaseRow, rows: readonly BaseRow[]): boolean {
   const isImportedCopy = (other: BaseRow) => other.isBaseCopy && other.sourceGeneration === null;
-  return row.isBaseCopy || rows.some((other) => isImportedCopy(other) && other.sourceVmid === row.vmid);
+  return isImportedCopy(row) || rows.some((other) => isImportedCopy(other) && other.sourceVmid === row.vmid);
 }

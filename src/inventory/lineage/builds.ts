@@ -4,11 +4,12 @@ import type { ClusterObservation, LinkedOriginals, ObservedTemplate } from '../o
 import type { TemplateRow } from '../template-rows.ts';
 import type { Lineage } from './lineage.ts';
 import { unknownGeneration } from './marker.ts';
+import { isSameBase } from './profile.ts';
 
 /** A cluster's scan, rows and lineages, keyed by VMID. */
 interface BuildContext {
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
-  rows: ReadonlyMap<number, Pick<TemplateRow, 'buildId' | 'generation'>>;
+  rows: ReadonlyMap<number, Pick<TemplateRow, 'buildId' | 'generation'> & Partial<TemplateRow>>;
   lineages: ReadonlyMap<number, Lineage>;
   /** See `readLinkedBuildIds`. */
   linkedBuildIds?: ReadonlySet<string | null>;
@@ -27,7 +28,10 @@ export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): 
   const row = context.rows.get(vmid);
   const lineage = context.lineages.get(vmid);
   const generation = readGeneration(vmid, context);
-  const stored = (row?.generation === generation ? row?.buildId : undefined) ?? undefined;
+  // A base stays a clone of its original's build when its disks change.
+  const isRecorded =
+    row?.generation === generation || (lineage?.role === 'class-base' && isSameBase(details, row));
+  const stored = (isRecorded ? row?.buildId : undefined) ?? undefined;
   const marked = lineage?.marked ? details?.marker?.build : undefined;
   if (lineage === undefined || (lineage.role === 'original' && !lineage.origin)) {
     const linked = details?.equivalentGenerations?.find((id) => context.linkedBuildIds?.has(id));

@@ -19,7 +19,7 @@ export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isCl
   Partial<
     Pick<TemplateRow, 'state' | 'buildId' | 'integrity' | 'previousProfile' | 'mayBeNewer' | 'reopenedAt'>
   > &
-  Partial<Pick<TemplateRow, 'isBaseCopy'>> &
+  Partial<Pick<TemplateRow, 'isBaseCopy' | 'replicate' | 'node' | 'replacedAt' | 'onSharedStorage'>> &
   ProfileRow;
 
 /** A template's role and its relationship to its source. */
@@ -41,6 +41,14 @@ export interface Lineage {
   classKey?: string;
   /** Whether a class base is a copy of another base, which is then its source (see `base-copies.ts`). */
   isBaseCopy?: boolean;
+  /** The state of such a copy (see `base-copy-states.ts`). */
+  baseCopy?: {
+    state: 'PRESENT' | 'OUTDATED' | 'ORPHANED';
+    /** The base whose standing order covers the copy, if any. */
+    baseVmid?: number;
+    /** Whether the copy has disks that the same machine had earlier, of which one copy must stay. */
+    hasEarlierDisks?: boolean;
+  };
   /** Whether the guest has a lineage marker that was written for it rather than inherited by cloning. */
   marked: boolean;
   /** Whether the marker was added to an existing guest that Template Hub did not create. */

@@ -6,7 +6,8 @@
  *    is still an original then becomes a replica if its name follows the legacy convention (`legacy.ts`).
  * 2. Detach previous images from their source, and describe the remote original of each link copy.
  * 3. If a copy's source was deleted or changed, find its new source: a link copy of the same build (`link-copies.ts`),
- *    otherwise a rebuild (`orphans.ts`). Without either, the copy is an orphan. A copy of a class base gets no new source.
+ *    otherwise a rebuild (`orphans.ts`). Without either, the copy is an orphan. A copy of a class base gets no new source,
+ *    only a state (`base-copy-states.ts`).
  * 4. Turn each link copy that another one replaces into an outdated replica of that one (`link-copies.ts`).
  * 5. Point each replica of a replica at the original.
  *
@@ -16,7 +17,8 @@ import { getTemplateRole } from '../../domain/template-role.ts';
 import type { TrustRule } from '../../domain/trust.ts';
 import type { LinkedOriginals } from '../observation.ts';
 import { isPreviousImage } from '../previous-images.ts';
-import { isBaseCopyToken, isUnchangedSinceCopy } from './base-copies.ts';
+import { isBaseCopyToken } from './base-copies.ts';
+import { resolveBaseCopies } from './base-copy-states.ts';
 import { findLegacyReplicas } from './legacy.ts';
 import type { Lineage, LineageIndex, LineageRow, LineageTemplate, PolicyRules } from './lineage-index.ts';
 import { addLinkedOriginal, followLinkCopy, indexLinkCopies, supersedeLinkCopies } from './link-copies.ts';
@@ -85,13 +87,12 @@ export function resolveLineage(input: LineageInput): Map<number, Lineage> {
   const linkCopies = indexLinkCopies(index);
   const followRebuild = createRebuildFollower(index);
   for (const [vmid, lineage] of lineages) {
-    if (lineage.isPrevious) continue;
+    if (lineage.isPrevious || lineage.isBaseCopy) continue;
     // A published base is a copy of a teacher's VM, not of the template that has its source VMID.
     if (isPublished(lineage)) lineages.set(vmid, { ...lineage, sourceReused: true });
-    else if (lineage.isBaseCopy)
-      lineages.set(vmid, { ...lineage, sourceReused: isBaseReplaced(vmid, index) });
     else lineages.set(vmid, followLinkCopy(vmid, linkCopies, index) ?? followRebuild(vmid, lineage));
   }
+  for (const [vmid, lineage] of resolveBaseCopies(index)) lineages.set(vmid, lineage);
 
   // Steps 4 and 5.
   const chains = supersedeLinkCopies(index);
@@ -184,18 +185,6 @@ function lineageFromRow({
   const hasSource = sourceVmid !== null && sourceVmid !== vmid;
   if (role === 'replica' && (hasSource || state === 'PREVIOUS')) return { role, ...copy };
   return { role: 'original', marked: false };
-}
-
-/** Returns whether the source VMID of a base's copy now holds a template other than the base that was copied. */
-function isBaseReplaced(vmid: number, { at, templates, rows, lineages }: LineageIndex): boolean {
-  const { sourceVmid = 0, sourceGeneration = null } = lineages.get(vmid) ?? {};
-  const source = templates.get(sourceVmid);
-  const generation = source?.details?.generation ?? rows.get(sourceVmid)?.generation;
-  if (!source || !generation) return false;
-  const unrecorded = { createdAt: new Date(at), discoveredAt: null, copiedAt: null, reopenedAt: null };
-  const base = { ...unrecorded, ...rows.get(sourceVmid), generation };
-  const copy = { ...unrecorded, ...rows.get(vmid), sourceGeneration };
-  return lineages.get(sourceVmid)?.role !== 'class-base' || !isUnchangedSinceCopy(base, copy);
 }
 
 /** Returns the lineage of a previous image, which follows no original, or undefined for any other template. */

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { TemplateHistory, type Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
-import type { ObservedTemplate } from '../observation.ts';
+import type { ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { fromRowKind, type TemplateRow } from '../template-rows.ts';
 import { isDataDisk, listStorageNames } from './generation.ts';
 
@@ -137,9 +137,25 @@ export function isNewlyDiscovered(
   // If the storage reports no creation times, only the task history may show a restore under the same VMID.
   if (history === 'RESTORED' && row.history && row.history !== 'RESTORED') return true;
   if (details === undefined || !row.generation || row.generation === details.generation) return false;
-  // A new generation alone does not prove a new guest, because resizing a disk also changes it. The identity decides,
-  // which a restore changes too. A guest without a machine ID has nothing by which it could be recognized.
-  return details.machineId === undefined || details.identity !== row.identity;
+  return !hasSameIdentity(details, row);
+}
+
+type Identity = Pick<TemplateDetails, 'machineId' | 'identity'>;
+
+/**
+ * A new generation alone does not prove a new guest, because resizing a disk also changes it. The identity decides,
+ * which a restore changes too. A guest without a machine ID has nothing by which it could be recognized.
+ */
+function hasSameIdentity({ machineId, identity }: Identity, row: GuestColumns): boolean {
+  return machineId !== undefined && identity === row.identity;
+}
+
+/** Returns whether a guest is the class base or copy that a row describes, whatever has happened to its disks. */
+export function isSameBase(
+  guest: Identity | undefined,
+  row: (GuestColumns & { isClassTemplate?: boolean }) | undefined,
+): boolean {
+  return guest !== undefined && row?.isClassTemplate === true && hasSameIdentity(guest, row);
 }
 
 /** Returns what a template's integrity says about it as a `StandInCandidate`. */

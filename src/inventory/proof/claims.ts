@@ -1,7 +1,7 @@
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { readRegularName } from '../assigned-name.ts';
-import { fingerprintGeneration, fingerprintIdentity } from '../lineage/generation.ts';
+import { fingerprintGeneration, fingerprintIdentity, fingerprintMachine } from '../lineage/generation.ts';
 import { findLegacyReplicas } from '../lineage/legacy.ts';
 import { findMarkers, parseMarker, parseTransitMarker } from '../lineage/marker.ts';
 import type { ClusterObservation } from '../observation.ts';
@@ -15,13 +15,14 @@ export function listClaims({ templates, nodes }: ClusterObservation): LineageCla
   );
   return templates.flatMap(({ vmid, name, details }) => {
     if (details === undefined) return [];
-    const { identity, generation, description } = details;
+    const { identity, machineId, generation, description } = details;
     const markers = findMarkers(description);
     return {
       vmid,
       name,
       template: true,
       identity,
+      machineId,
       generation,
       marker: markers.findLast((marker) => marker.vmid === vmid),
       // A clone of an adopted original is treated like a clone of any other original.
@@ -43,6 +44,7 @@ export function readClaim(
     name: readRegularName(vmid, config) ?? '',
     template,
     identity: fingerprintIdentity(options),
+    machineId: fingerprintMachine(options),
     generation: fingerprintGeneration(kind, config),
     marker: parseMarker(description, vmid) ?? parseTransitMarker(description, { vmid, clusterId }),
   };

@@ -3,6 +3,7 @@ import type { TemplateHistory } from '../../../prisma/generated/sqlite/enums.ts'
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
+import { isSameBase } from '../lineage/profile.ts';
 import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { ProofContext } from './first-use.ts';
@@ -55,7 +56,7 @@ export async function addHistories(
 function needsHistory(template: ObservedTemplate, row: EvidenceRow | undefined): boolean {
   const { isRead, details } = template;
   const isCopy = details?.marker !== undefined && details.marker.kind !== 'original';
-  if (!isRead || !details || isCopy) return false;
+  if (!isRead || !details || isCopy || isSameBase(details, row)) return false;
   if (row?.generation !== details.generation) return true;
   return !row.isReplica && (row.history === null || row.node !== template.node || hasNewDisk(template, row));
 }

@@ -12,6 +12,7 @@ import {
   type Marker,
   type MarkerKind,
 } from '../lineage/marker.ts';
+import { isSameBase } from '../lineage/profile.ts';
 import { isPublished } from '../lineage/publication.ts';
 import type { LineageProof } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
@@ -23,6 +24,8 @@ export interface LineageClaim {
   template: boolean;
   /** A hash that distinguishes this guest from others that reuse its VMID (see `fingerprintIdentity`). */
   identity: string | undefined;
+  /** See `fingerprintMachine`. */
+  machineId?: string;
   generation: string;
   /** The lineage marker that contains this guest's VMID. */
   marker?: Marker;
@@ -41,6 +44,7 @@ export const evidenceColumns = {
   generation: true,
   node: true,
   machineId: true,
+  identity: true,
   diskBytes: true,
   diskCreatedAt: true,
   history: true,
@@ -177,11 +181,12 @@ function toLegacyMarker({ vmid, identity: guest }: LineageClaim, source: number)
 
 /** Returns the row if it describes this guest, rather than an earlier guest with the same VMID. */
 function findOwnRow(
-  { vmid, generation, identity }: LineageClaim,
+  { vmid, generation, identity, machineId }: LineageClaim,
   { row, steps }: Evidence,
 ): EvidenceRow | undefined {
   if (row === undefined) return undefined;
-  if (row.generation !== null) return row.generation === generation ? row : undefined;
+  if (row.generation !== null)
+    return row.generation === generation || isSameBase({ identity, machineId }, row) ? row : undefined;
   // No scan has read the guest since its row was written.
   const step = row.copiedAt && steps.findLast((candidate) => candidate.isDone && candidate.vmid === vmid);
   return (step?.identity ?? identity) === identity ? row : undefined;

@@ -34,6 +34,8 @@ export function toTemplateColumns(
   const { name, node, kind, tags, pool, details } = template;
   const isNew = isNewlyDiscovered(template, row);
   const followsDeletion = row?.state === 'MISSING' && row.name === name;
+  const lineageColumns = toLineageColumns(lineage, row, context);
+  const isSameClassBase = !isNew && lineageColumns.isClassTemplate && lineageColumns.classId === row?.classId;
   return {
     name,
     node,
@@ -54,7 +56,9 @@ export function toTemplateColumns(
     ...toSuccessionColumns(lineage),
     diskCreatedAt: hasOtherVolumes(template, row) ? null : undefined,
     diskRecord: details && formatDiskRecord(details, row, context.observation.at),
-    ...toLineageColumns(lineage, row, context),
+    ...lineageColumns,
+    // A scan can end a standing order, but never restores one.
+    replicate: isSameClassBase ? undefined : false,
     ...(details && toDetailColumns(details)),
     ...(details && toStorageColumns(details, node, row, context.observation)),
   };
@@ -88,6 +92,12 @@ export function toSuccessionColumns({
 }: Lineage) {
   const generation = origin?.generation ?? sourceGeneration;
   return { sourceProfile: formatProfile(sourceProfile && { ...sourceProfile, generation }), mayBeNewer };
+}
+
+/** Dates the scan at `at` in which a copy stops matching its class base. That time tells its disks from later ones. */
+export function toReplacedColumns({ baseCopy }: Lineage, row: TemplateRow | undefined, at: number) {
+  if (!baseCopy) return {};
+  return { replacedAt: baseCopy.state === 'PRESENT' ? null : (row?.replacedAt ?? new Date(at)) };
 }
 
 const originalColumns = {

@@ -8,7 +8,7 @@ import { resolveBuildId } from '../lineage/builds.ts';
 import { mayHaveChangedSinceCopy } from '../lineage/generation.ts';
 import { isImportedVmidReused, outdatesLegacyReplicas } from '../lineage/legacy.ts';
 import { resolveLineage, type Lineage, type PolicyRules } from '../lineage/lineage.ts';
-import { isNewlyDiscovered, readProfile } from '../lineage/profile.ts';
+import { isNewlyDiscovered, isSameBase, readProfile } from '../lineage/profile.ts';
 import { isPublished } from '../lineage/publication.ts';
 import { isLeftToRetention, shareFamily, type FamilyLookup } from '../lineage/successors.ts';
 import { findLinkedLoss, findLinkedState, toLinkCopy } from '../link-originals.ts';
@@ -19,6 +19,7 @@ import type { TemplateRow } from '../template-rows.ts';
 import { computeOrphanedAt } from '../waiting-period.ts';
 import {
   findChangedColumns,
+  toReplacedColumns,
   toSuccessionColumns,
   toTemplateColumns,
   type RowContext,
@@ -130,6 +131,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
       }),
       ...toTemplateColumns(template, { row, lineage, state }, context),
       ...toDeadlineColumns(state, row, { at: observation.at, days: input.policyRules?.keepPreviousDays }),
+      ...toReplacedColumns(lineage, row, observation.at),
       ...toDriftColumns(template, scan),
       ...assessIntegrity(template.vmid, scan),
       comparedSettings: toComparedSettings(template, scan, input.hasLinks),
@@ -161,7 +163,9 @@ function countsAsReopened(
   { rows, templatesByVmid }: ReconcileInput & RowContext,
 ): boolean {
   if (hasNewDisk(template, row) || outdatesLegacyReplicas(template, row, rows)) return true;
-  return isRowStale(row, templatesByVmid) && needsChangeTime(row, rows);
+  // Drift detection reports a changed disk only on a copy that it can recognize.
+  if (row.isBaseCopy && isRowStale(row, templatesByVmid)) return true;
+  return hasOtherContent(row, templatesByVmid) && needsChangeTime(row, rows);
 }
 
 /** Checks whether a row was verified after this scan started. A slow scan must not overwrite newer data. */
@@ -184,6 +188,11 @@ function choosePrimaryRow(
 
 /** Returns whether the template at a row's VMID was replaced, which invalidates the stored lineage. */
 function isRowStale(row: TemplateRow, templatesByVmid: ReadonlyMap<number, ObservedTemplate>): boolean {
+  return hasOtherContent(row, templatesByVmid) && !isSameBase(templatesByVmid.get(row.vmid)?.details, row);
+}
+
+/** Returns whether the template at a row's VMID is another guest, or has other disks. */
+function hasOtherContent(row: TemplateRow, templatesByVmid: ReadonlyMap<number, ObservedTemplate>): boolean {
   const template = templatesByVmid.get(row.vmid);
   if (!template?.isRead) return false;
   const { name, details } = template;
@@ -227,6 +236,7 @@ function computeState({
 }: StateInput): TemplateRow['state'] {
   const { role, sourceVmid, sourceGeneration, origin } = lineage;
   if (lineage.isPrevious) return 'PREVIOUS';
+  if (lineage.baseCopy) return lineage.baseCopy.state;
   // A link copy keeps its state unless `findLinkedState` finds its original.
   if (origin !== undefined) return row?.state === 'OUTDATED' ? row.state : 'PRESENT';
   if (lineage.sourceReused) return role !== 'replica' && isPublished(lineage) ? 'PRESENT' : 'ORPHANED';
@@ -308,7 +318,7 @@ function updateUnobservedRow(
   },
 ): void {
   if (row.state === 'MISSING') return;
-  const { sourceReused } = resolved ?? {};
+  const { sourceReused, baseCopy } = resolved ?? {};
   const isReplica = getTemplateRole(row) === 'replica';
   // The original may have been rebuilt under another VMID.
   const sourceVmid = (isReplica && row.sourceGeneration !== null && resolved?.sourceVmid) || row.sourceVmid;
@@ -317,10 +327,12 @@ function updateUnobservedRow(
     marked: false,
     isPrevious: row.state === 'PREVIOUS',
     sourceReused,
+    baseCopy,
     sourceVmid: sourceVmid ?? undefined,
     sourceGeneration: row.sourceGeneration ?? undefined,
   };
-  const mayChange = row.state === 'PRESENT' || sourceReused || (isReplica && resolved?.sourceProfile);
+  const mayChange =
+    row.state === 'PRESENT' || sourceReused || baseCopy || (isReplica && resolved?.sourceProfile);
   const state =
     mayChange || sourceVmid !== row.sourceVmid ? computeState({ lineage, row, ...scanned }) : row.state;
   const columns = findChangedColumns(row, {
@@ -328,6 +340,7 @@ function updateUnobservedRow(
     state,
     orphanedAt: row.sourceClusterId ? undefined : resolveOrphanedAt(state, { lineage, row, ...scanned }),
     sourceVmid,
+    ...toReplacedColumns(lineage, row, scanned.at),
     ...(resolved && toSuccessionColumns(resolved)),
   });
   if (columns === undefined) return;
@@ -382,7 +395,7 @@ function markRowMissing(row: TemplateRow, { observation, result, isDuplicate }: 
   const detail = isDuplicate && 'duplicate of another template record';
   result.updates.push({
     id: row.id,
-    columns: { state: 'MISSING', missingSince, clusterId, reopenedAt },
+    columns: { state: 'MISSING', missingSince, clusterId, reopenedAt, replicate: false },
   });
   const { id, vmid, node } = row;
   result.changes.push({ kind: 'MISSING', rowId: id, vmid, name: getProxmoxName(row), node, detail });

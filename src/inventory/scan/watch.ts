@@ -7,6 +7,7 @@ import { hasSucceeded, listClusterTasks, type TaskStatus } from '../../proxmox/e
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import { isIncompleteName } from '../lineage/incomplete-name.ts';
+import { registeredToken, type Marker } from '../lineage/marker.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { isLifecycleChange } from '../proof/lifecycle.ts';
 import { fingerprintRow, type ScanSummary, type TemplateCache } from './cache.ts';
@@ -38,11 +39,10 @@ export function summarizeScan(
   resources: ClusterResources,
   { templates, gone }: ClusterObservation,
 ): ScanSummary {
-  const copies = new Set(
-    templates.flatMap(({ vmid, details }) =>
-      (details?.marker?.kind ?? 'original') === 'original' ? [] : vmid,
-    ),
-  );
+  // People edit a registered class base as they do an original.
+  const isCopy = (marker?: Marker) =>
+    marker && marker.kind !== 'original' && marker.token !== registeredToken;
+  const copies = new Set(templates.flatMap(({ vmid, details }) => (isCopy(details?.marker) ? vmid : [])));
   const originals = templates.flatMap(({ kind, node, vmid, isRead, details }) =>
     isRead && details && !copies.has(vmid) ? { kind, node, vmid, digest: details.digest } : [],
   );

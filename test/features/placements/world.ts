@@ -74,6 +74,8 @@ export function original(version: number, change: Change = {}): SnapshotTemplate
     versionId: version,
     isReplica: false,
     isClassTemplate: false,
+    isBaseCopy: false,
+    replicate: false,
     classId: null,
     sourceVmid: null,
     sourceClusterId: null,

@@ -10,6 +10,7 @@ const base: BaseRow = {
   state: 'PRESENT',
   isClassTemplate: true,
   isBaseCopy: false,
+  replicate: false,
   generation: 'base',
   sourceVmid: 9000,
   sourceGeneration: 'original',

@@ -23,6 +23,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     originalTemplateId: null,
     isClassTemplate: false,
     isBaseCopy: false,
+    replicate: false,
     classId: null,
     machineId: null,
     identity: null,

@@ -1,16 +1,18 @@
-/** Queues the run that copies a registered base to the nodes of its class. */
+/** Queues the urgent run that gives a registered base its first copies. Ordinary replication keeps them current. */
 import { z } from 'zod';
 import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { toNewStep } from '../../../guests/index.ts';
-import { formatBaseCopyToken } from '../../../inventory/lineage/base-copies.ts';
+import { fromRowKind, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import { createToken } from '../../../lib/token.ts';
-import { loadBaseCopyPlan, readBaseToCopy } from '../base-copy-loader.ts';
+import type { Database } from '../../../store/database.ts';
+import { toBaseOrder } from '../../placements/index.ts';
 import { findLiveClass, type ClassContext, type DeployableClass } from '../context.ts';
 import { ClassError } from '../errors.ts';
-import { toClassStepSpecs } from '../handlers/step-specs.ts';
-import type { SkippedNode } from '../plan/base-copies.ts';
+import { assertCopyable, listSkippedNodes, toGuestPlan } from '../plan/base-payload.ts';
+import { assertEnoughVmids } from '../plan/deployment.ts';
 import type { ClassPlan } from '../plan/types.ts';
+import { assertPoolUsable } from '../privileges.ts';
 import { findIncompleteGuests } from '../state.ts';
 import type { ClassTemplateRegistration } from './registration.ts';
 import { createActiveRunError, formatNextRunKey } from './submission.ts';
@@ -36,22 +38,24 @@ const runRequestSchema = z.object({ vmid: z.int(), generation: z.string().nullab
  * Plans the missing copies of a base and queues their run. If a run is already copying the base, returns that run.
  * The bases of a class can be copied at the same time, but not during another operation on the class.
  *
- * @throws {ClassError} `CLASS_BUSY`, `CLASS_DELETED`, `COPY_NOT_POSSIBLE`, and the errors of `loadBaseCopyPlan`
+ * @throws {ClassError} `CLASS_BUSY`, `CLASS_DELETED`, `COPY_NOT_POSSIBLE`, and the errors of `planCopies`
  */
 export async function copyBase(context: ClassContext, request: CopyRequest): Promise<BaseCopyResult> {
   const { prisma } = context.store;
   const { classId, clusterId, vmid, trigger, dryRun } = request;
   const classRow = await readCopyingClass(context, request);
-  const base = await readBaseToCopy(prisma, request);
+  const base = await readBase(prisma, request);
   const runs = await prisma.replicationRun.findMany({ where: { classId }, orderBy: { id: 'desc' } });
   const copying = findCopyingRun(classRow, runs, base);
   // A new plan would count the space and the VMIDs of the unfinished copies twice.
   if (copying) return { run: dryRun ? undefined : copying };
-  const { skipped, ...changes } = await loadBaseCopyPlan(context, classRow, base);
-  const plan = { ...changes, rollBack: await findIncompleteGuests(prisma, classId) };
-  const result = { plan, copyErrors: skipped.map((node) => describeSkippedNode(vmid, node)) };
+  const planned = await planCopies(context, classRow, request);
+  const rollBack = await findIncompleteGuests(prisma, classId);
+  const plan = { ...toGuestPlan(planned, fromRowKind(base.kind)), rollBack };
+  const result = { plan, copyErrors: listSkippedNodes(planned) };
   if (dryRun) return result;
-  if (plan.create.length + plan.remove.length + plan.rollBack.length === 0) return result;
+  if (planned.steps.length + rollBack.length === 0)
+    return { ...result, run: await findActiveRun(prisma, request) };
   try {
     const run = await context.jobs.submit({
       kind: 'CLASS_REPLICATE',
@@ -60,13 +64,9 @@ export async function copyBase(context: ClassContext, request: CopyRequest): Pro
       classId,
       idempotencyKey: formatNextRunKey(classRow, runs[0]?.id ?? 0),
       request: { vmid, generation: base.generation, token: createToken(context.random) },
-      steps: toClassStepSpecs(classRow, plan, () => formatBaseCopyToken(createToken(context.random))).map(
-        toNewStep,
-      ),
+      steps: planned.steps.map(toNewStep),
       rollBack: plan.rollBack.map(({ stepId }) => stepId),
       onCreated: async (database) => {
-        // An imported class may have no cluster yet, and its deletion must find the copies.
-        await database.class.update({ where: { id: classId }, data: { clusterId } });
         // A class without guests is deleted without a run, so the idempotency key does not reveal that.
         await findLiveClass(database, classId);
       },
@@ -79,6 +79,36 @@ export async function copyBase(context: ClassContext, request: CopyRequest): Pro
     if (newer === 0) throw error;
     return copyBase(context, request);
   }
+}
+
+/** @throws {ClassError} `SOURCE_NOT_USABLE` */
+async function readBase(database: Database, { clusterId, vmid }: CopyRequest): Promise<TemplateRow> {
+  const row = await database.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
+  if (row) return row;
+  throw new ClassError('SOURCE_NOT_USABLE', 'The last scan did not find it. Scan the cluster and try again.');
+}
+
+/** @throws {ClassError} `POOL_NOT_FOUND`, `VMID_RANGE_TOO_SMALL`, and the errors of `assertCopyable` */
+async function planCopies(context: ClassContext, classRow: DeployableClass, { vmid, dryRun }: CopyRequest) {
+  const { clusterId, vmidFirst: first, vmidLast: last } = classRow;
+  await assertPoolUsable(context, classRow);
+  const planned = await context.replicator.planBase(clusterId, {
+    vmid,
+    order: toBaseOrder(classRow),
+    dryRun,
+  });
+  assertCopyable(planned);
+  assertEnoughVmids({ spec: { vmids: { first, last } }, taken: planned.usedVmids }, planned.copies.length);
+  return planned;
+}
+
+/** Returns the run that is copying or updating the base already, so that the caller can wait for it. */
+async function findActiveRun(database: Database, { classId, clusterId, vmid }: CopyRequest) {
+  const step = await database.replicationStep.findFirst({
+    where: { clusterId, classId, sourceVmid: vmid, kind: { in: ['REPLICA', 'UPDATE'] }, finishedAt: null },
+    select: { run: true },
+  });
+  return step?.run;
 }
 
 /** Returns the active run that copies the base. @throws {ClassError} `CLASS_BUSY` if another run is in the way. */
@@ -116,11 +146,6 @@ async function readCopyingClass(
     vmidFirst: classRow.vmidFirst ?? replicaRange.first,
     vmidLast: classRow.vmidLast ?? replicaRange.last,
   };
-}
-
-function describeSkippedNode(vmid: number, { node, code, message }: SkippedNode): ClassError {
-  const text = `Node ${node} gets no copy of template ${vmid}. ${message}. Repeat the registration once that is fixed, or remove the node from the class.`;
-  return new ClassError(code, text, { field: ['replicate'] });
 }
 
 /** Reports that no copy was started, in words that cannot be mistaken for a failed registration. */

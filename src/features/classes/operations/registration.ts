@@ -28,6 +28,7 @@ import {
   findOwnerId,
   findRegisteredBuild,
   findReplicatedVmid,
+  hasStandingOrder,
   isMarkedAs,
   isRepeated,
   rejectBaseCopy,
@@ -276,7 +277,11 @@ async function recordRegistration(
 ): Promise<TemplateRow> {
   const { original, existingRow, host, confirmed, now } = facts;
   const { clusterId, vmid, node, classId, sourceVmid, name } = registration;
+  const replicate = hasStandingOrder(existingRow, facts.owner, facts.registration);
+  // An imported class may have no cluster yet, and its deletion must find the copies.
+  if (replicate) await database.class.update({ where: { id: classId }, data: { clusterId } });
   const lineage = {
+    replicate,
     isReplica: true,
     isClassTemplate: true,
     isBaseCopy: false,

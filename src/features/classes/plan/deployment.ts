@@ -139,7 +139,10 @@ export function assertCloneable(facts: ClassFacts, [first]: readonly PlannedGues
 }
 
 /** Throws `VMID_RANGE_TOO_SMALL` if the class's range has too few free VMIDs. */
-export function assertEnoughVmids({ spec, taken }: ClassFacts, needed: number): void {
+export function assertEnoughVmids(
+  { spec, taken }: Pick<ClassFacts, 'taken'> & { spec: Pick<ClassFacts['spec'], 'vmids'> },
+  needed: number,
+): void {
   const free = countFree(spec.vmids, taken);
   if (free >= needed) return;
   const { first, last } = spec.vmids;

@@ -65,6 +65,19 @@ export function isRepeated(row: RegistrationRow | null, { classId, sourceVmid }:
   return row?.isClassTemplate === true && row.classId === classId && row.sourceVmid === sourceVmid;
 }
 
+/**
+ * Returns whether a base has a standing order after its registration. Leaving out `replicate` cancels no order, but an
+ * order does not pass to another class. A class has its nodes in one cluster, so a base elsewhere gets none.
+ */
+export function hasStandingOrder(
+  row: Pick<TemplateRow, 'replicate' | 'classId'> | null,
+  owner: Pick<ClassRow, 'id' | 'clusterId'>,
+  { replicate, clusterId }: { replicate: boolean; clusterId: string },
+): boolean {
+  if ((owner.clusterId ?? clusterId) !== clusterId) return false;
+  return replicate || (row?.replicate === true && row.classId === owner.id);
+}
+
 /** Returns whether a marker already states this class and original. A marker without a class key matches by ID. */
 export function isMarkedAs(
   marker: Marker | undefined,

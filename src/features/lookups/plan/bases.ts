@@ -10,6 +10,8 @@ export interface ClassBase extends ServableTemplate {
   /** Null if the class is unknown, as after the loss of the database. */
   readonly classId: number | null;
   readonly isBaseCopy: boolean;
+  /** Whether the base has a standing order. */
+  readonly replicate: boolean;
   /** For a copy, the ID of its base, or null if it no longer matches that base. For any other base, its own ID. */
   readonly baseId: number | null;
   /** Whether Template Hub made the base. Otherwise it was registered or imported. */
@@ -58,12 +60,15 @@ export function getClassKey({ id, classId, clusterId, clusterIp }: ClassBase): s
 }
 
 /**
- * Returns whether two bases have the same content. A copy matches only its base and that base's other copies. Other
- * bases are compared by build ID. Registered bases must also have the same name, because they keep their original's
+ * Returns whether two bases have the same content. A copy matches only its base and that base's other copies, and a
+ * base with a standing order only its copies.
+ *
+ * Other bases are compared by build ID. Registered bases must also have the same name, because they keep their original's
  * build ID even if their disks were changed.
  */
 function hasSameContent(a: ClassBase, b: ClassBase): boolean {
-  if (a.isBaseCopy || b.isBaseCopy) return (a.baseId ?? a.id) === (b.baseId ?? b.id);
+  if ([a, b].some(({ isBaseCopy, replicate }) => isBaseCopy || replicate))
+    return (a.baseId ?? a.id) === (b.baseId ?? b.id);
   if (getClassKey(a) !== getClassKey(b) || a.isManaged !== b.isManaged || a.buildId !== b.buildId)
     return false;
   return a.isManaged ? a.revision === b.revision : a.name === b.name;
@@ -86,6 +91,20 @@ export function isCurrent(base: ClassBase, bases: readonly ClassBase[]): boolean
         other.revision === base.revision && other.buildId !== base.buildId && other.addedAt > base.addedAt,
     );
   return base.revision === base.latestRevision && !isReplaced;
+}
+
+/**
+ * Narrows the current bases and copies with one name to those that the name means. If the newest base has a standing
+ * order, the name gives its content on every node. Otherwise it means all of them, as where each node has its own.
+ */
+export function narrowNamesakes(
+  named: readonly ClassBase[],
+  bases: readonly ClassBase[],
+): readonly ClassBase[] {
+  const [newest] = bases
+    .filter(({ id }) => named.some(({ baseId }) => baseId === id))
+    .sort((a, b) => b.addedAt - a.addedAt || b.id - a.id);
+  return newest?.replicate ? named.filter(({ baseId }) => baseId === newest.id) : named;
 }
 
 /**

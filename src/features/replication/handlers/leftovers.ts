@@ -145,6 +145,8 @@ export function assignUntrackedClones(
 }
 
 function canAdopt({ marker, address }: MarkedClone, step: PlannedStep): boolean {
+  // An untracked clone has a replica's marker, so it cannot become the copy of a class base.
+  if (step.classId !== undefined) return false;
   const sameSource = marker.source === step.sourceVmid && marker.generation === step.sourceGeneration;
   const isOnRoute =
     address.node === step.targetNode || (step.migrate !== undefined && address.node === step.cloneSourceNode);

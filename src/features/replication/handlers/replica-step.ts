@@ -6,9 +6,12 @@ import {
   recordCreatedTemplate,
   type CloneStepSpec,
 } from '../../../guests/index.ts';
+import { formatBaseCopyToken } from '../../../inventory/lineage/base-copies.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import type { StepHandler } from '../../../jobs/index.ts';
-import { formatAttemptInputs, type ReplicationPolicy } from '../../placements/index.ts';
+import type { Random } from '../../../lib/clock.ts';
+import { createToken } from '../../../lib/token.ts';
+import { formatAttemptInputs } from '../../placements/index.ts';
 import type { PlannedStep } from '../plan/types.ts';
 
 /** Handles REPLICA steps, which copy a template to another node of the same cluster. */
@@ -23,12 +26,14 @@ export const replicaStepHandler: StepHandler = {
   },
 };
 
+/** Creates the token of a planned step. It tells the copy of a class base from a replica. */
+export function createStepToken({ classId }: PlannedStep, random: Random): string {
+  const token = createToken(random);
+  return classId === undefined ? token : formatBaseCopyToken(token);
+}
+
 /** Converts a planned replica to a step spec for the job engine. */
-export function toReplicaStepSpec(
-  step: PlannedStep,
-  policy: ReplicationPolicy,
-  token: string,
-): CloneStepSpec {
+export function toReplicaStepSpec(step: PlannedStep, token: string): CloneStepSpec {
   const { clone, migrate, prepare, bandwidthLimit, storages } = step;
   return {
     kind: 'REPLICA',
@@ -59,7 +64,7 @@ export function toReplicaStepSpec(
       insert: prepare.insert,
       remove: prepare.remove,
       set: step.tags && { tags: step.tags.join(';') },
-      vmids: policy.vmidRange,
+      vmids: step.vmidRange,
       storages,
       content: step.content,
       sources: step.sources,

@@ -50,7 +50,7 @@ import {
   reopenStep,
   type Reopening,
 } from './leftovers.ts';
-import { toReplicaStepSpec } from './replica-step.ts';
+import { createStepToken, toReplicaStepSpec } from './replica-step.ts';
 
 /** Creates the handler that plans REPLICATION runs and their follow-up steps. */
 export function createReplicationRunHandler(engine: ReplicationRuntime): RunHandler {
@@ -153,13 +153,17 @@ function findFailedRead(
  */
 async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promise<PlanFailure | undefined> {
   const request = readManualRequest(run);
-  const { originals = [], blockers = [] } = (await readClusterEvaluation(engine, run.clusterId)) ?? {};
+  const {
+    originals = [],
+    bases = [],
+    blockers = [],
+  } = (await readClusterEvaluation(engine, run.clusterId)) ?? {};
   const unneeded = new Set(
     originals.flatMap(({ vmid, supersededBy }) =>
       supersededBy !== undefined && !request?.vmids?.includes(vmid) ? vmid : [],
     ),
   );
-  const reasons = originals.flatMap((original) =>
+  const reasons = [...originals, ...bases].flatMap((original) =>
     original.placements.flatMap(({ node, missingReplica }) => {
       // OUTDATED_KEPT does not count as blocked, because the policy itself asks to keep the outdated replica.
       const isBlocked =
@@ -189,7 +193,7 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
  * Returns the error of the first step that was cancelled because its source was deleted or changed after planning.
  * A run with such a step has not done all of its work.
  */
-async function findCancelledCopyError(
+export async function findCancelledCopyError(
   { store }: ReplicationRuntime,
   { id: runId }: RunRow,
 ): Promise<PlanFailure | undefined> {
@@ -248,7 +252,7 @@ async function planFollowUp(context: ReplicationRunContext, run: RunRow): Promis
   );
   const copies = await findFollowUpCopies(context, run.id, scan);
   const specs = [
-    ...copies.map((step) => toReplicaStepSpec(step, scan.policy, createToken(context.engine.random))),
+    ...copies.map((step) => toReplicaStepSpec(step, createStepToken(step, context.engine.random))),
     ...(await planLateCloneRemovals(context, run, scan)),
     ...removals.steps,
   ];
@@ -324,11 +328,11 @@ async function buildStepSpecs(
   const { adopted, surplus, rest } = assignUntrackedClones(steps, clones);
   return [
     ...adopted.map(({ step, untracked: { marker, address } }): PlannedStepSpec => ({
-      ...toReplicaStepSpec(step, policy, marker.token),
+      ...toReplicaStepSpec(step, marker.token),
       vmid: address.vmid,
       adoptedIn: 'CLONING',
     })),
-    ...rest.map((step) => toReplicaStepSpec(step, policy, createToken(random))),
+    ...rest.map((step) => toReplicaStepSpec(step, createStepToken(step, random))),
     ...scan.plan.updates.map((update) => ({ ...update, token: createToken(random) })),
     ...surplus.map((clone) => toCloneRemoval(clone, random)),
   ];

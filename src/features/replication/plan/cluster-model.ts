@@ -20,6 +20,10 @@ export interface ClusterModel {
   storages: StorageMap;
   /** The original templates and class base templates, sorted by VMID. */
   sources: PlanTemplate[];
+  /** The copies of class bases, sorted by VMID. */
+  baseCopies: PlanTemplate[];
+  /** Set if the only source is a base with a standing order (see `bases.ts`): the ID of its class. */
+  classId?: number;
   /** Lists the other originals that have the same name and can be used instead of `source` (see `groupSameNames`). */
   listSameNames(source: PlanTemplate): readonly PlanTemplate[];
   /**
@@ -76,7 +80,7 @@ export function buildClusterModel({
   const items = joinTemplates({ observation, rows: alive, findFamily }, lineages);
   // The standings come from the stored policy, but a preview may plan with another.
   const sources = items
-    .filter(({ lineage }) => lineage.role !== 'replica')
+    .filter(({ lineage }) => lineage.role !== 'replica' && !lineage.isBaseCopy)
     .map((item) => ({
       ...item,
       standing: policy.sameName === 'merge' ? standings?.get(item.vmid) : undefined,
@@ -87,6 +91,7 @@ export function buildClusterModel({
     nodes,
     storages: createStorageMap(observation.storages),
     sources,
+    baseCopies: items.filter(({ lineage }) => lineage.isBaseCopy),
     listSameNames: groupSameNames<PlanTemplate>(
       sources.filter(({ lineage }) => lineage.role === 'original'),
       policy,
@@ -94,14 +99,19 @@ export function buildClusterModel({
     replicas: Map.groupBy(replicas, ({ lineage, node }) =>
       formatPlacementKey(lineage.sourceReused ? undefined : lineage.sourceVmid, node),
     ),
-    running: new Map(
-      running
-        .filter(({ kind }) => kind === 'REPLICA' || kind === 'UPDATE')
-        .map((step) => [formatPlacementKey(step.sourceVmid, step.targetNode), step]),
-    ),
+    running: indexRunningSteps(running),
     gone,
     facts,
   };
+}
+
+/** Returns `ClusterModel.running` for some unfinished steps. */
+export function indexRunningSteps(steps: readonly RunningStep[]): ClusterModel['running'] {
+  return new Map(
+    steps
+      .filter(({ kind }) => kind === 'REPLICA' || kind === 'UPDATE')
+      .map((step) => [formatPlacementKey(step.sourceVmid, step.targetNode), step]),
+  );
 }
 
 /** Removes duplicate legacy rows for the same VMID, preferring the row that has a source VMID. */
@@ -217,6 +227,7 @@ export type ObservedPlanTemplate = PlanTemplate & { observed: NonNullable<PlanTe
  * known to differ, or if the source was turned into a regular guest or got a new disk after the copy was made.
  */
 export function isSameBuild({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
+  if (lineage.baseCopy) return lineage.baseCopy.state === 'PRESENT';
   if (mayHaveChangedSinceCopy(source.row, row)) return false;
   const generation = source.observed?.details.generation ?? source.row?.generation ?? undefined;
   const { sourceGeneration } = lineage;

@@ -64,8 +64,11 @@ export function findRepairExclusion(
 export function planReplicaUpdate(
   replica: PlanTemplate,
   source: PlanTemplate,
-  { input }: PlanContext,
+  { input, model }: PlanContext,
 ): UpdateDraft | undefined {
+  // An imported copy of a class base is overwritten only on request. Otherwise its node gets a new copy.
+  const isImported = replica.lineage.isBaseCopy && replica.lineage.sourceGeneration === undefined;
+  if (isImported && replica.row?.editDecision !== 'RESTORING') return undefined;
   if (
     replica.integrity !== 'OUTDATED' ||
     source.integrity !== 'VERIFIED' ||
@@ -78,6 +81,7 @@ export function planReplicaUpdate(
     copy: replica.observed,
     expected: source.observed.details.settings,
     permissions: input.facts?.permissions,
+    classId: model.classId,
   };
   return draftUpdate(request, { ...input, now: input.observation.at, copy: replica });
 }

@@ -8,10 +8,12 @@ import {
   classifyReplicas,
   describeModifiedCopy,
   describeSeparateBuilds,
+  findBaseRequirement,
   findRequirement,
   findSeparateBuilds,
   findSharedStorages,
   groupMergedOriginals,
+  isUpToDate,
   listLocalStandIns,
   outdatedKept,
   permitsUpdate,
@@ -54,7 +56,7 @@ export function evaluatePlacement(
   const classes = classifyNodeReplicas(pair, { input, model });
   const current = [...classes.current, ...classes.surplus];
   const present = isOwnNode ? source : current[0];
-  const { replicas: needed, exclusion } = findRequirement(...toRequirementInput(pair, { input, model }));
+  const { replicas: needed, exclusion } = findNodeRequirement(pair, { input, model });
   const isComplete = current.length >= needed || exclusion !== undefined;
   const common = { sourceVmid: source.vmid, sourceName: getProxmoxName(source), node: node.name };
   if (present && isComplete) return { placement: { ...common, status: 'PRESENT', vmid: present.vmid } };
@@ -109,6 +111,26 @@ function toRequiredOriginal(source: PlanTemplate, input: PlanInput): RequiredOri
     withdrawal: input.retired.has(vmid) ? 'RETIRED' : input.revoked.has(vmid) ? 'REVOKED' : undefined,
     demand: input.aliases.get(vmid),
   };
+}
+
+/** Applies the requirement rule of originals, or that of a class base with a standing order. */
+function findNodeRequirement(pair: CopyCandidate, { input, model }: PlanContext) {
+  const [source, node, context] = toRequirementInput(pair, { input, model });
+  if (model.classId === undefined) return findRequirement(source, node, context);
+  const currentCopies = [...model.replicas.values()]
+    .flat()
+    .filter((copy) => isUpToDate(withState(copy, pair.source)))
+    .sort((a, b) => a.vmid - b.vmid)
+    .map((copy) => toRequiredOriginal(copy, input));
+  return findBaseRequirement(source, node, {
+    ...context,
+    nodes: model.nodes.map(({ name }) => name),
+    currentCopies,
+  });
+}
+
+function withState(replica: PlanTemplate, source: PlanTemplate) {
+  return { ...replica, state: isSameBuild(replica, source) ? 'PRESENT' : 'OUTDATED' } as const;
 }
 
 function toRequirementInput(
@@ -168,11 +190,10 @@ function findCopyBlocker(pair: CopyCandidate, { input, model }: PlanContext): Re
 /** Applies `classifyReplicas` to the observed replicas of a template on a node. */
 export function classifyNodeReplicas({ source, node }: CopyCandidate, context: PlanContext) {
   const { input, model } = context;
-  const replicas = (model.replicas.get(formatPlacementKey(source.vmid, node)) ?? []).map(
-    (replica) => ({ ...replica, state: isSameBuild(replica, source) ? 'PRESENT' : 'OUTDATED' }) as const,
+  const replicas = (model.replicas.get(formatPlacementKey(source.vmid, node)) ?? []).map((replica) =>
+    withState(replica, source),
   );
-  const requirement =
-    replicas.length > 0 ? findRequirement(...toRequirementInput({ source, node }, context)) : undefined;
+  const requirement = replicas.length > 0 ? findNodeRequirement({ source, node }, context) : undefined;
   const isServing = ({ vmid }: PlanTemplate) => vmid === requirement?.servedBy;
   return classifyReplicas(replicas, {
     isServedByCopy: source.standing === 'CURRENT' && model.listSameNames(source).some(isServing),

@@ -2,7 +2,8 @@ import type { Reason } from '../../../domain/reason.ts';
 import { createSpaceLedger, type PlannedUpdate, type SpaceLedger } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { decideRetry, findFailure, findUnknownPolicyNames, formatWorkKey } from '../../placements/index.ts';
-import { buildClusterModel, type PlanContext } from './cluster-model.ts';
+import { listBaseContexts } from './bases.ts';
+import { buildClusterModel, type PlanContext, type PlanTemplate } from './cluster-model.ts';
 import { listRepairWarnings } from './drift.ts';
 import {
   evaluatePlacement,
@@ -26,32 +27,49 @@ export function planReplication(input: PlanInput): Plan {
   const model = buildClusterModel(input);
   const blocker = findClusterBlocker(input);
   const ledger = createSpaceLedger(observation.storages, policy);
-  const evaluations = model.sources
-    .flatMap((source) => model.nodes.map((node) => evaluatePlacement({ source, node }, { input, model })))
-    .sort(bySizeDescending);
-  const results = evaluations.map((evaluation) => planPlacement(evaluation, { input, model, ledger }));
-  const drafts = blocker ? [] : results.flatMap(({ draft }) => draft ?? []);
-  const steps = addSources(drafts, { input, model, ledger });
-  const removals = blocker
-    ? { now: [], later: [], deferred: [] }
-    : planReplicaRemovals({ input, model }, steps);
+  const bases = listBaseContexts({ input, model });
+  const baseVmids = new Set(bases.flatMap((base) => base.model.sources.map(({ vmid }) => vmid)));
+  const sources = model.sources.filter(({ vmid }) => !baseVmids.has(vmid));
+  // The originals reserve their space first, so that their plan does not depend on any base.
+  const parts = [
+    planTemplates(sources, { input, model, ledger }),
+    ...bases.map((base) => planTemplates(base.model.sources, { ...base, ledger })),
+  ];
+  const work = blocker ? [] : parts;
   const originals = blocker ? { ready: [], deferred: [] } : planOriginalRemovals({ input, model });
   return {
     clusterId: observation.clusterId,
     blocker,
-    placements: results.map(({ placement }) => placement).sort(bySourceAndNode),
-    steps,
-    storageUse: sumStorageUse(drafts),
-    updates: blocker ? [] : results.flatMap(({ update }) => update ?? []),
+    placements: parts.flatMap(({ placements }) => placements).sort(bySourceAndNode),
+    steps: work.flatMap(({ steps }) => steps),
+    storageUse: sumStorageUse(work.flatMap(({ drafts }) => drafts)),
+    updates: work.flatMap(({ updates }) => updates),
     warnings: findUnknownPolicyNames(policy, {
       nodes: observation.nodes.map(({ name }) => name),
       storages: [...new Set(observation.storages.map(({ name }) => name))],
       templates: model.sources,
     }),
     notes: listSameNameNotes({ input, model }),
-    removals: [...removals.now, ...originals.ready],
-    deferredRemovals: [...removals.deferred, ...originals.deferred],
-    laterRemovals: removals.later,
+    removals: [...work.flatMap(({ removals }) => removals.now), ...originals.ready],
+    deferredRemovals: [...work.flatMap(({ removals }) => removals.deferred), ...originals.deferred],
+    laterRemovals: work.flatMap(({ removals }) => removals.later),
+  };
+}
+
+/** Plans the copies, updates and removals of the templates that share a policy. */
+function planTemplates(sources: readonly PlanTemplate[], context: PlanningContext) {
+  const results = sources
+    .flatMap((source) => context.model.nodes.map((node) => evaluatePlacement({ source, node }, context)))
+    .sort(bySizeDescending)
+    .map((evaluation) => planPlacement(evaluation, context));
+  const drafts = results.flatMap(({ draft }) => draft ?? []);
+  const steps = addSources(drafts, context);
+  return {
+    placements: results.map(({ placement }) => placement),
+    drafts,
+    steps,
+    updates: results.flatMap(({ update }) => update ?? []),
+    removals: planReplicaRemovals(context, steps),
   };
 }
 

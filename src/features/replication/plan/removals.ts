@@ -93,6 +93,8 @@ function decideRemoval(
   if (lineage.isSuperseded && isReferencedByMarker(vmid, model))
     return lineage.mayBeNewer ? { removal: { ...removal, cause: 'REPLACED' }, when: 'LATER' } : undefined;
   const when = isBusy ? undefined : scheduleRemoval(vmid, { source, node }, { input, model, planned });
+  // Any of these copies may become the one that stays, which is decided when its successor arrives.
+  if (when === 'LATER' && lineage.baseCopy?.hasEarlierDisks) return undefined;
   return when && { removal: { ...removal, cause: 'REPLACED' }, when };
 }
 
@@ -111,8 +113,9 @@ function scheduleRemoval(
   const mayReplace = context.input.policy.outdated === 'replace';
   if (mayReplace && isAmong(outdated) && context.planned.has(formatPlacementKey(source.vmid, node)))
     return 'LATER';
-  // A class decides for itself which copies of its base it needs.
-  const isSurplus = isAmong(surplus) && source.lineage.role === 'original' && source.observed;
+  // The replicas from before a template's registration as a class base are left to the administrator.
+  const isMaintained = source.lineage.role === 'original' || context.model.classId !== undefined;
+  const isSurplus = isAmong(surplus) && isMaintained && source.observed;
   if (!isSurplus && !(mayReplace && isAmong(replaced))) return undefined;
   const hasDisks = ({ observed }: PlanTemplate) => observed?.details.missingDisks?.length === 0;
   const originals = [source, ...listReplacingOriginals({ source, node }, context)];
@@ -178,6 +181,7 @@ function describeCopyRemoval(
     name: getProxmoxName(names),
     sourceVmid,
     markerToken,
+    classId: model.classId,
   } as const;
 }
 

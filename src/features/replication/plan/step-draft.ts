@@ -138,6 +138,8 @@ function buildDraft(
 }
 
 function planPool({ source, policy, model }: DraftRequest): ReturnType<typeof choosePool> {
+  // The pool of a class is meant to give its users access to the copies, whether or not they may clone the base.
+  if (model.classId !== undefined && policy.pool !== undefined) return { pool: policy.pool, warnings: [] };
   const { facts = unknownFacts } = model;
   const choice = choosePool(facts, locateOriginal(source, policy), policy);
   if ('reason' in choice) return choice;
@@ -197,7 +199,7 @@ function buildStep(
   { source, reference, target, policy, model, replacesVmid, reservedNames, yieldsName }: DraftRequest,
   { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
 ): Omit<PlannedStep, 'inputs' | 'expected'> {
-  const { vmid, name, lineage } = source;
+  const { vmid, name } = source;
   const { observed } = reference;
   const pattern = yieldsName ? namesakePattern : policy.namePattern;
   const originalTags = yieldsName ? [] : observed.tags;
@@ -218,13 +220,13 @@ function buildStep(
     migrate: route.migrate,
     prepare,
     name: avoidAliases(pattern, { name, node: target, vmid }, reservedNames),
-    // The replicas of a class base keep the tags of the class.
-    tags: lineage.classId === undefined ? computeInitialTags(policy.tags, originalTags) : undefined,
+    tags: computeInitialTags(policy.tags, originalTags),
     bytes: copy.observed.details.diskBytes,
     bandwidthLimit: policy.bandwidthLimit,
     storages: [...new Set([...listSourceStorageKeys(copy, model), ...writtenStorages])].sort(),
     replacesVmid,
-    classId: lineage.classId,
+    classId: model.classId,
+    vmidRange: policy.vmidRange,
   };
 }
 

@@ -17,9 +17,10 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type {
   AbandonedBuild,
   AliasDemand,
+  AttemptInputs,
+  BaseOrder,
   FailedAttempt,
   PlacementStatus,
-  AttemptInputs,
   ReplicationPolicy,
   Standing,
 } from '../../placements/index.ts';
@@ -123,7 +124,9 @@ export interface PlannedStep {
   storages: string[];
   /** The outdated replica to remove once this step is done. */
   replacesVmid?: number;
+  /** Set for a copy of a class base. */
   classId?: number;
+  vmidRange?: ReplicationPolicy['vmidRange'];
   inputs: AttemptInputs;
 }
 
@@ -141,6 +144,8 @@ export interface PlannedRemoval {
   cause: 'REPLACED' | 'ORPHANED' | 'EXPIRED' | 'RETIRED' | 'RETIRED_ORIGINAL';
   /** The expected name and generation of the original, verified just before removal. */
   original?: RetiredOriginal;
+  /** Set for a copy of a class base. */
+  classId?: number;
   removeAfter?: Date;
 }
 
@@ -229,7 +234,8 @@ export interface PlanRow
 }
 
 /** An unfinished step. Its `vmid` is null until it has claimed one. */
-export type RunningStep = Pick<ReplicationStep, 'kind' | 'sourceVmid' | 'targetNode' | 'vmid'>;
+export type RunningStep = Pick<ReplicationStep, 'kind' | 'sourceVmid' | 'targetNode' | 'vmid'> &
+  Partial<Pick<ReplicationStep, 'classId'>>;
 
 /** What families add to a plan. Each fact is required, so that no caller can forget one. */
 interface FamilyPlanFacts {
@@ -270,6 +276,8 @@ export interface PlanInput extends FamilyPlanFacts {
   policy: ReplicationPolicy;
   rows: readonly PlanRow[];
   running: readonly RunningStep[];
+  /** The standing orders that are in force, by class ID. */
+  baseOrders?: ReadonlyMap<number, BaseOrder>;
   /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
   firstScanAt?: number;
   /** VMIDs of the recorded originals that do not count as separate builds (see `hasBuildDate`). */
@@ -286,6 +294,14 @@ export interface PlanInput extends FamilyPlanFacts {
   postponed?: ReadonlySet<string>;
   /** Limits the plan's steps to the requested placements. In ON_DEMAND mode, copies require a request. */
   request?: PlanRequest;
+}
+
+/** The registration of a class base with a standing order. */
+export interface BaseRegistration {
+  readonly vmid: number;
+  readonly order: BaseOrder;
+  /** Whether the registration was only validated, and not recorded. */
+  readonly dryRun: boolean;
 }
 
 /** A source VMID and a target node. */

@@ -161,7 +161,7 @@ test('copies nothing if the base is rebuilt after planning', async () => {
   const result = await register();
   await rebuild();
   expect((await register()).copyErrors).toMatchObject([{ code: 'CLASS_BUSY' }]);
-  expect(await finish(result)).toBe('FAILED');
+  expect(await finish(result)).toBe('BLOCKED');
   expect(listCopies()).toEqual([]);
   expect(await prisma.class.findFirst()).toMatchObject({ state: 'DRAFT' });
 });

@@ -40,7 +40,7 @@ async function overtake(
     logger: { info: silent, warn: silent },
     jobs,
     replicator: {
-      readPolicies: (ids) => replicator.readPolicies(ids),
+      ...replicator,
       scan: async (id) => {
         const reports = await replicator.scan(id);
         scanned.resolve();

@@ -18,13 +18,13 @@ import { buildStep } from '../support/rows.ts';
 const vmid = 4711;
 
 /** Converts a planned step to its database row. */
-function toRow(planned: PlannedStep, policy: Parameters<typeof toReplicaStepSpec>[1]): StepRow {
+function toRow(planned: PlannedStep): StepRow {
   const {
     kind,
     token,
     parameters = '',
     ...columns
-  } = { ...toNewStep(toReplicaStepSpec(planned, policy, 'token')), runId: 1, clusterId: 'lab' };
+  } = { ...toNewStep(toReplicaStepSpec(planned, 'token')), runId: 1, clusterId: 'lab' };
   const row = { ...buildStep(), kind: kind ?? 'REMOVE', token, parameters, vmid };
   return Object.assign(row, { ...columns, vmid });
 }
@@ -34,8 +34,7 @@ function check(test: (planned: PlannedStep, row: StepRow) => void): void {
   fc.assert(
     fc.property(withLimit, ([input, bandwidthLimit]) => {
       const policy = { ...input.policy, bandwidthLimit };
-      for (const planned of planReplication({ ...input, policy }).steps)
-        test(planned, toRow(planned, policy));
+      for (const planned of planReplication({ ...input, policy }).steps) test(planned, toRow(planned));
     }),
     { numRuns: 300 },
   );

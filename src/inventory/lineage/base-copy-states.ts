@@ -1,0 +1,129 @@
+/**
+ * Decides the state of each copy of a class base. Scans store it, and plans and the evaluation act on it.
+ *
+ * | Case      | Condition                                                                  | State    |
+ * | --------- | -------------------------------------------------------------------------- | -------- |
+ * | Current   | `findMatchingBase` finds its base. Its settings are a matter of integrity  | PRESENT  |
+ * | Unowned   | It was imported or reopened, or its base is gone or has no standing order  | ORPHANED |
+ * | Rebuilt   | Another guest was registered under its base's VMID and name                | OUTDATED |
+ * | Unrelated | Another guest was registered under its base's VMID, with another name      | ORPHANED |
+ * | Kept      | It is the one copy that stays of its base's earlier disks, and is replaced | ORPHANED |
+ * | Earlier   | Any other copy of its base's earlier disks                                 | OUTDATED |
+ *
+ * Replication replaces and removes the outdated copies, and never touches an orphan.
+ */
+import { getBaseImageKey, isIntactCopy } from '../images.ts';
+import type { TemplateRow } from '../template-rows.ts';
+import { findMatchingBase, isNewerThanCopy, isSourceBase, type BaseRow } from './base-copies.ts';
+import { wasCopyReopened } from './generation.ts';
+import type { Lineage, LineageIndex } from './lineage-index.ts';
+import { isNewlyDiscovered, parseProfile, readProfile, type TemplateProfile } from './profile.ts';
+
+/** An existing base or copy. A copy's `state` is the one that was last stored. */
+export interface ClassTemplate
+  extends BaseRow, Pick<TemplateRow, 'name' | 'node' | 'integrity' | 'replacedAt' | 'onSharedStorage'> {
+  /** For a copy, the last known name of the guest that it was copied from. */
+  readonly sourceName?: string;
+}
+
+type CopyState = NonNullable<Lineage['baseCopy']>;
+
+/** Applies the table above. `templates` has at least the bases and copies of the copy's class. */
+export function classifyBaseCopy(copy: ClassTemplate, templates: readonly ClassTemplate[]): CopyState {
+  const matching = findMatchingBase(copy, templates);
+  if (matching) return { state: 'PRESENT', ...(matching.replicate && { baseVmid: matching.vmid }) }; // Current
+  const base = templates.find((other) => other.replicate && isSourceBase(other, copy));
+  if (!base || copy.sourceGeneration === null || wasCopyReopened(copy)) return { state: 'ORPHANED' }; // Unowned
+  if (isNewerThanCopy(base, copy))
+    return base.name === copy.sourceName
+      ? { state: 'OUTDATED', baseVmid: base.vmid } // Rebuilt
+      : { state: 'ORPHANED' }; // Unrelated
+  if (chooseKeptCopy(copy, base, templates) === copy) return { state: 'ORPHANED' }; // Kept
+  return { state: 'OUTDATED', baseVmid: base.vmid, hasEarlierDisks: true }; // Earlier
+}
+
+/**
+ * Chooses the copy that stays among those with the same disks as `copy`: the first intact one to get a successor. It
+ * remains the choice for as long as it is intact. Returns undefined until there is one.
+ */
+function chooseKeptCopy(copy: ClassTemplate, base: ClassTemplate, templates: readonly ClassTemplate[]) {
+  const candidates = templates
+    .filter((other) => other.isBaseCopy && getBaseImageKey(other) === getBaseImageKey(copy))
+    .filter((other) => isIntactCopy(other) && !wasCopyReopened(other) && !findMatchingBase(other, templates))
+    .sort((a, b) => a.vmid - b.vmid);
+  return (
+    candidates.find(({ state }) => state === 'ORPHANED') ??
+    candidates.find((other) => hasSuccessor(other, base, templates))
+  );
+}
+
+/** Returns whether the base, or another verified copy of it, is on a copy's node or on shared storage. */
+export function hasSuccessor(
+  copy: ClassTemplate,
+  base: ClassTemplate,
+  templates: readonly ClassTemplate[],
+): boolean {
+  return templates
+    .filter((other) => other !== copy && other.integrity === 'VERIFIED')
+    .filter((other) => other.node === copy.node || other.onSharedStorage)
+    .some((other) => findMatchingBase(other, templates) === base);
+}
+
+/** Returns the lineages of a cluster's base copies with their states, by VMID. */
+export function resolveBaseCopies(index: LineageIndex): Map<number, Lineage> {
+  const templates = [...index.lineages]
+    .filter(([vmid, { role }]) => role === 'class-base' && !index.gone.has(vmid))
+    .map(([vmid, lineage]) => ({ ...describeClassTemplate(vmid, lineage, index), lineage }));
+  const resolved = new Map<number, Lineage>();
+  for (const members of Map.groupBy(templates, ({ classId }) => classId).values())
+    for (const copy of members.filter(({ isBaseCopy }) => isBaseCopy)) {
+      const baseCopy = classifyBaseCopy(copy, members);
+      const sourceReused = baseCopy.state !== 'PRESENT';
+      const sourceProfile = sourceReused ? recallBase(copy, index) : undefined;
+      resolved.set(copy.vmid, { ...copy.lineage, baseCopy, sourceReused, sourceProfile });
+    }
+  return resolved;
+}
+
+/** Describes a base or copy as it will be recorded after the scan. */
+function describeClassTemplate(vmid: number, lineage: Lineage, index: LineageIndex): ClassTemplate {
+  const scannedAt = new Date(index.at);
+  const template = index.templates.get(vmid);
+  const stored = index.rows.get(vmid);
+  const isNew = template !== undefined && isNewlyDiscovered(template, stored);
+  const row = stored?.isClassTemplate ? stored : undefined;
+  const isBaseCopy = lineage.isBaseCopy === true;
+  // A scan can find a copy before its step has recorded it. A base always needs its row, because a class ID in a
+  // marker may date from a lost database.
+  const markedClassId = isBaseCopy ? lineage.classId : undefined;
+  const described = {
+    vmid,
+    clusterId: null,
+    clusterIp: null,
+    classId: row ? row.classId : (markedClassId ?? null),
+    name: template?.name ?? row?.name ?? '',
+    node: template?.node ?? row?.node ?? null,
+    state: row?.state === 'ORPHANED' ? row.state : ('PRESENT' as const),
+    integrity: row?.integrity ?? 'VERIFIED',
+    onSharedStorage: row?.onSharedStorage ?? null,
+    isClassTemplate: true,
+    isBaseCopy,
+    replicate: !isNew && row?.replicate === true,
+    generation: template?.details?.generation ?? row?.generation ?? null,
+    sourceVmid: lineage.sourceVmid ?? null,
+    sourceGeneration: lineage.sourceGeneration ?? null,
+    createdAt: row?.createdAt ?? scannedAt,
+    discoveredAt: isNew ? scannedAt : (row?.discoveredAt ?? null),
+    copiedAt: row?.copiedAt ?? null,
+    reopenedAt: row?.reopenedAt ?? null,
+    replacedAt: row?.replacedAt ?? scannedAt,
+  };
+  return { ...described, sourceName: isBaseCopy ? recallBase(described, index)?.name : undefined };
+}
+
+/** Describes the base that a copy was made from. The copy's row remembers it once another guest has taken its row. */
+function recallBase(copy: BaseRow, { rows }: LineageIndex): TemplateProfile | undefined {
+  const source = rows.get(copy.sourceVmid ?? 0);
+  if (source && !isNewerThanCopy(source, copy)) return readProfile(source);
+  return parseProfile(rows.get(copy.vmid)?.sourceProfile);
+}
