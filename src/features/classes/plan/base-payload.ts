@@ -81,7 +81,7 @@ export function assertCopyable({ blocker, placements }: BasePlan): void {
 }
 
 /** Returns an error for each node that needs a copy, but cannot get one at present. It does not hold up the others. */
-export function listSkippedNodes({ placements }: BasePlan): ClassError[] {
+export function listSkippedNodes({ placements }: Pick<BasePlan, 'placements'>): ClassError[] {
   return placements.flatMap(({ sourceVmid, node, status, reason }) => {
     if (
       !reason ||

@@ -166,6 +166,30 @@ test('copies nothing if the base is rebuilt after planning', async () => {
   expect(await prisma.class.findFirst()).toMatchObject({ state: 'DRAFT' });
 });
 
+test('refuses the copies if the VMID range is too small', async () => {
+  const { register, prisma } = await open();
+  await prisma.class.updateMany({ data: { vmidFirst: 10_000, vmidLast: 10_000 } });
+  expect((await register()).copyErrors).toMatchObject([{ code: 'VMID_RANGE_TOO_SMALL' }]);
+});
+
+test('a registration is copied during a pause, and lists a replaced copy that cannot be removed', async () => {
+  const { lab, server, drive, prisma, register, rebuild, listCopies } = await open();
+  const finish = async ({ run }: BaseCopyResult) =>
+    (await drive(server.jobs.finished(run?.id ?? 0)))?.outcome;
+  await drive(server.jobs.start());
+  await prisma.cluster.updateMany({ data: { paused: true } });
+  await finish(await register());
+  const [held, free] = listCopies().map(({ vmid }) => vmid);
+  await lab.simulator.control({ do: 'set-guest', vmid: held ?? 0, config: { protection: '1' } });
+  await rebuild();
+  const expected = { remove: [{ vmid: free }], keep: [{ vmid: held, reason: 'PROTECTED' }] };
+  expect((await register({ dryRun: true })).plan).toMatchObject(expected);
+  const result = await register();
+  expect(result.plan).toMatchObject(expected);
+  expect(await finish(result)).toBe('SUCCEEDED');
+  expect(listCopies()).toHaveLength(3);
+});
+
 test('an imported class uses the replica range', async () => {
   const { register, finish, listCopies, prisma } = await open();
   await prisma.class.updateMany({

@@ -4,6 +4,7 @@ import {
   isCurrent,
   keepsNameFromBases,
   listBaseCandidates,
+  narrowNamesakes,
   type ClassBase,
 } from '../../../../src/features/lookups/plan/bases.ts';
 import { formatBaseCopyToken } from '../../../../src/inventory/lineage/base-copies.ts';
@@ -34,6 +35,8 @@ const unmatched = { isBaseCopy: true, baseId: null };
 
 test.each<[string, Change, Change, number[]]>([
   ['a sibling', {}, {}, [1, 2]],
+  ['no sibling if it has a standing order', { replicate: true }, {}, [1]],
+  ['no sibling with a standing order', {}, { replicate: true }, [1]],
   ['no other name', {}, { name: 'exam' }, [1]],
   ['no other build', {}, { buildId: 'b' }, [1]],
   ['no other class', {}, { classId: 2 }, [1]],
@@ -142,4 +145,12 @@ test.each([
   ['its own replica', false, template(2, { isReplica: true, sourceVmid: 1 }), 'ORPHANED'],
 ] as const)('a base leaves its name to %s: %s', (_title, expected, other, state) => {
   expect(keepsNameFromBases({ ...other, state }, [base(1)])).toBe(expected);
+});
+
+test.each([
+  ['only the newest base if that has a standing order', true, [2]],
+  ['all bases otherwise', false, [1, 2]],
+])('a shared name means %s', (_title, replicate, expected) => {
+  const bases = [base(1), base(2, { replicate })];
+  expect(toIds(narrowNamesakes(bases, bases))).toEqual(expected);
 });

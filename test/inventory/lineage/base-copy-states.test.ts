@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { classifyBaseCopy, type ClassTemplate } from '../../../src/inventory/lineage/base-copy-states.ts';
+import { baseRow, copyRow, earlierCopyRow as earlier } from '../support/class-rows.ts';
+
+const base = baseRow();
+const later = new Date(5);
+const rebuilt = baseRow({ discoveredAt: later });
+const successor = copyRow(602);
+const kept = { state: 'ORPHANED' } as const;
+
+test.each<[string, ClassTemplate, ClassTemplate[], string]>([
+  ['matches its base', copyRow(502), [base], 'PRESENT'],
+  ['matches a base without an order', copyRow(502), [baseRow({ replicate: false })], 'PRESENT'],
+  ['has lost its base', copyRow(502), [], 'ORPHANED'],
+  ['has a base in another class', copyRow(502), [baseRow({ classId: 2 })], 'ORPHANED'],
+  ['has lost its class with the database', copyRow(502, { classId: null }), [base], 'ORPHANED'],
+  ['was reopened', copyRow(502, { reopenedAt: later }), [base], 'ORPHANED'],
+  ['has a base with a new disk of the same size', copyRow(502), [baseRow({ reopenedAt: later })], 'OUTDATED'],
+  ['differs from a base without an order', earlier(502), [baseRow({ replicate: false })], 'ORPHANED'],
+  [
+    'was imported and differs',
+    earlier(502, { sourceGeneration: null }),
+    [baseRow({ reopenedAt: later })],
+    'ORPHANED',
+  ],
+  ['has a rebuilt base', { ...earlier(502, kept), sourceName: 'net' }, [rebuilt, successor], 'OUTDATED'],
+  ['has another base under its VMID', { ...earlier(502), sourceName: 'web' }, [rebuilt], 'ORPHANED'],
+  ["does not know its former base's name", earlier(502), [rebuilt], 'ORPHANED'],
+  ['awaits its successor', earlier(502), [base, copyRow(603)], 'OUTDATED'],
+  ['has only an edited successor', earlier(502), [base, copyRow(602, { integrity: 'MODIFIED' })], 'OUTDATED'],
+  ['is the first with a successor', earlier(502), [base, successor, earlier(493)], 'ORPHANED'],
+  ['is beside its base', earlier(501), [base], 'ORPHANED'],
+  ['has a shared successor', earlier(502), [base, copyRow(603, { onSharedStorage: true })], 'ORPHANED'],
+  ['is kept, and has lost its successor', earlier(502, kept), [base], 'ORPHANED'],
+  ['is not the kept one', earlier(502), [base, successor, earlier(503, kept)], 'OUTDATED'],
+  [
+    'takes over from a damaged one',
+    earlier(502),
+    [base, successor, earlier(503, { ...kept, integrity: 'DISK_MISSING' })],
+    'ORPHANED',
+  ],
+  [
+    'has other disks than the kept one',
+    earlier(502),
+    [base, successor, earlier(503, { ...kept, replacedAt: later })],
+    'ORPHANED',
+  ],
+])('a copy that %s', (_title, copy, others, state) => {
+  expect(classifyBaseCopy(copy, [copy, ...others]).state).toBe(state);
+});
