@@ -31,6 +31,7 @@ import {
   chooseImage,
   chooseTarget,
   draftRecovery,
+  refuseBaseRecovery,
   refuseOccupiedVmid,
   refuseRecovery,
   type RecoveryDraft,
@@ -106,6 +107,7 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
   const scanned = await scanCluster(options);
   const images = await readKeptImages(prisma, cluster.id);
   await checkOriginalOnline(options, choice, images, scanned);
+  await checkNotClassBase(options, choice, images);
   const image = chooseImage(images, choice);
   await checkBuild(engine, image);
   const observation = await readSizes(cluster.client, scanned, {
@@ -148,6 +150,21 @@ async function scanCluster(options: ScanOptions): Promise<ClusterObservation> {
   if (isReached(observation) && observation.quorate !== false) return observation;
   const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'it has no quorum';
   throw new JobError('CLUSTER_UNREACHABLE', `Cannot use cluster "${options.cluster.id}": ${cause}`);
+}
+
+/** Refuses to recover a class base, unless an original had the same name. */
+async function checkNotClassBase(
+  { engine, cluster }: ScanOptions,
+  { name }: RecoveryChoice,
+  images: readonly KeptImage[],
+): Promise<void> {
+  if (images.some(({ original }) => original.name === name)) return;
+  const copies = await engine.store.prisma.template.findMany({
+    where: { clusterId: cluster.id, isBaseCopy: true },
+    orderBy: { vmid: 'asc' },
+  });
+  const refusal = refuseBaseRecovery(name, copies);
+  if (refusal) throw refusal;
 }
 
 /** Refuses to recover an original that Proxmox still lists on an offline node. Its replicas are not kept images yet. */

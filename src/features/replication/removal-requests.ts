@@ -29,6 +29,7 @@ import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { listLostNames } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { readPlanInput } from './plan-input.ts';
+import { listBaseCopyWarnings } from './plan/base-removals.ts';
 import { buildClusterModel, type PlanContext } from './plan/cluster-model.ts';
 import { planExclusion } from './plan/exclusion.ts';
 import { listExcludedReplicas } from './plan/placement-rules.ts';
@@ -66,7 +67,7 @@ export const removalRunHandler: RunHandler = {
 
 /**
  * Queues the removal of replicas and reports which removals are currently blocked. The run skips those. Only
- * `vmids` can select the last copy of an image.
+ * `vmids` can select the last copy of an image, or a copy of a class base.
  *
  * @throws {JobError} `INVALID_RUN_REQUEST`, `TEMPLATE_NOT_FOUND`, `NOT_A_REPLICA`, `CLUSTER_NOT_FOUND`,
  * `CONFIRMATION_NEEDED` or `CLUSTER_UNREACHABLE`.
@@ -105,6 +106,7 @@ export async function removeReplicas(
     ...templates
       .filter(({ vmid, state }) => state === 'PREVIOUS' && removed.has(vmid))
       .map((row) => `${formatTemplate(row)} is a previous image, and cannot be made again.`),
+    ...listBaseCopyWarnings({ templates, availability, selected: removed }),
   ];
   const remaining = retirement
     ? listStayingOnStorage(retirement, await readStudentGuests(cluster, retirement))
@@ -372,7 +374,11 @@ function toRequestedRemoval(
       `${formatTemplate(row)} is an original; only replicas can be removed.`,
     );
   }
-  if (getTemplateRole(row) === 'class-base') {
+  if (row.replicate) {
+    const message = `${formatTemplate(row)} is a registered base, which Template Hub never deletes. Delete it in Proxmox, and then remove its copies by their VMIDs.`;
+    throw new JobError('NOT_A_REPLICA', message);
+  }
+  if (getTemplateRole(row) === 'class-base' && !row.isBaseCopy) {
     const owner = row.classId === null ? 'a class' : `class ${row.classId}`;
     throw new JobError(
       'NOT_A_REPLICA',

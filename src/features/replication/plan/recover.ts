@@ -18,6 +18,7 @@ import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import { isUnchangedCopy } from '../../../inventory/images.ts';
 import type { KeptImage } from '../../../inventory/kept-images.ts';
+import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
 import { readProfile } from '../../../inventory/lineage/profile.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import { toRowKind, type TemplateRow } from '../../../inventory/template-rows.ts';
@@ -69,6 +70,23 @@ export function chooseImage(all: readonly KeptImage[], { name, from }: RecoveryC
     : new JobError('TEMPLATE_NOT_FOUND', `${from} is not a kept copy of ${name}. ${choices}`, {
         field: ['from'],
       });
+}
+
+/**
+ * Explains how to get a class base back from its orphaned copies, which never become an original. Returns undefined if
+ * none of the `templates` is such a copy of a base with that name or VMID.
+ */
+export function refuseBaseRecovery(name: string, templates: readonly TemplateRow[]): JobError | undefined {
+  const copies = templates
+    .filter(
+      ({ isBaseCopy, state, integrity }) =>
+        isBaseCopy && state === 'ORPHANED' && integrity !== 'DISK_MISSING',
+    )
+    .filter((copy) => readLostProfile(copy).name === name || String(copy.sourceVmid) === name);
+  if (copies.length === 0) return undefined;
+  const places = copies.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
+  const reason = `It was the base of a class, and these copies of it are kept: ${places}. To use one, make a full clone of it in Proxmox, convert the clone to a template, and register that with "template-hub class register-template"`;
+  return refuseRecovery(name, reason);
 }
 
 export interface RecoveryFacts {

@@ -12,6 +12,7 @@ import { actsAsOriginal, getTemplateRole } from '../../../domain/template-role.t
 import { matchesSelector } from '../../../domain/template-selector.ts';
 import { findOrigin, isSameTemplate, type Origin } from '../../../inventory/lineage/origin.ts';
 import { parseProfile, readProfile } from '../../../inventory/lineage/profile.ts';
+import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../../placements/index.ts';
 import type { RemainingGroup, ReplicaRemoval, ReplicaSelection } from '../types.ts';
 
@@ -64,9 +65,19 @@ export function listRemaining(
     ...classes.flatMap((owner) => {
       const others = [...rows, ...leftovers].filter(({ classId }) => classId === owner.id);
       const guests = [...new Map([...others, ...owner.machines].map((row) => [row.vmid, row])).values()];
-      return isRetired(findClassOrigin(owner, templates))
-        ? group(guests, adviseClass(owner, 'The class works without the template.'))
-        : group(guests.filter(isOnRetiredNode), adviseClass(owner, describeClassMove(owner)));
+      // A list of VMIDs may leave a template without replicas, but does not say that its classes are over.
+      if (!selection.vmids && isRetired(findClassOrigin(owner, templates)))
+        return group(guests, adviseClass(owner, 'The class works without the template.'));
+      const bases = rows.filter(
+        (row) => row.classId === owner.id && isOnRetiredNode(row) && isReplicated(row),
+      );
+      const rest = guests.filter(
+        (guest) => isOnRetiredNode(guest) && !bases.some(({ vmid }) => vmid === guest.vmid),
+      );
+      return [
+        ...group(rest, adviseClass(owner, describeClassMove(owner))),
+        ...bases.flatMap((row) => group([row], adviseBaseMove(row, owner, facts))),
+      ];
     }),
     ...[...Map.groupBy(replicas, ({ state }) => state === 'PREVIOUS')].flatMap(([arePrevious, copies]) =>
       group(copies, adviseReplicas(copies, arePrevious, clusterId)),
@@ -134,6 +145,44 @@ function describeClassMove({ nodes }: Class): string {
   return `To keep the class, migrate these guests in Proxmox${edit}. Linked clones on ZFS or a directory must be detached first: delete their snapshots, and move their disks to another storage with --delete 1.`;
 }
 
+/** Returns whether a template is a base with a standing order, or a base's copy that Template Hub made. */
+function isReplicated({ replicate, isBaseCopy, sourceGeneration }: Template): boolean {
+  return replicate || (isBaseCopy && sourceGeneration !== null);
+}
+
+/** Takes a base or a copy off an excluded node. A class that names the node would get another copy there. */
+function adviseBaseMove(row: Template, owner: Class, facts: RemainingFacts): Advice {
+  const named = splitNames(owner.nodes);
+  const included = listIncludedNodes(facts);
+  const kept = named.filter((node) => !findNodeExclusion(facts.policy, node));
+  const nodes = kept.length > 0 ? kept : included;
+  const edit =
+    named.includes(row.node ?? '') && nodes.length > 0
+      ? [`template-hub class edit ${owner.id} --node ${nodes.join(' ')}`]
+      : [];
+  const first = edit.length > 0 ? ' First take this node out of the class, or it gets a new copy.' : '';
+  if (row.isBaseCopy && row.state === 'PRESENT')
+    return {
+      code: 'CLASS',
+      reason: `A copy of a base of the class ${owner.name}.${first} Remove the copy once no linked clone needs it.`,
+      commands: [...edit, formatRemoveCommand([row], facts.clusterId)],
+    };
+  const subject = row.isBaseCopy ? 'Possibly the last copy of an earlier base' : 'A base';
+  const target = included.find((node) => nodes.includes(node));
+  return {
+    code: 'CLASS',
+    reason: `${subject} of the class ${owner.name}.${first} Migrate the template, after any linked clones of it.`,
+    commands: [...edit, ...(target ? [formatMigrateCommand(row, target)] : [])],
+  };
+}
+
+/** Lists the online nodes that the policy does not exclude. */
+function listIncludedNodes({ nodes, policy }: RemainingFacts): string[] {
+  return nodes.flatMap(({ name, state }) =>
+    state === 'ONLINE' && !findNodeExclusion(policy, name) ? name : [],
+  );
+}
+
 /** Returns the command that removes replicas, even if they are the last copies of their images. */
 export function formatRemoveCommand(copies: readonly { vmid: number }[], clusterId: string): string {
   return `template-hub replicate remove ${copies.map(({ vmid }) => vmid).join(' ')} --cluster ${clusterId}`;
@@ -161,15 +210,15 @@ function adviseReplicas(copies: readonly Template[], arePrevious: boolean, clust
   };
 }
 
-function adviseMove(original: Template, { nodes, policy }: RemainingFacts): Advice {
-  const target = nodes.find(({ name, state }) => state === 'ONLINE' && !findNodeExclusion(policy, name));
+function adviseMove(original: Template, facts: RemainingFacts): Advice {
+  const [target] = listIncludedNodes(facts);
   const link = original.sourceClusterId
     ? " It came over a link: also remove this node from the link's endpoints."
     : '';
   return {
     code: 'ORIGINAL',
     reason: `An original, which Template Hub never moves. Migrate it to another node, after any linked clones of it.${link}`,
-    commands: target ? [formatMigrateCommand(original, target.name)] : [],
+    commands: target ? [formatMigrateCommand(original, target)] : [],
   };
 }
 

@@ -41,7 +41,7 @@ const reasons = {
     'An original, which Template Hub never moves. Its replicas are copied again after a move, and a promoted version must be promoted again.',
   BUILT: "Built by a family. Also change the family's source.storage if it names this storage.",
   LINK_COPY: "Sent over a link. Also change the link's storage if it names this one.",
-  CLASS: "Part of a class. Also change the class's storage if it names this one.",
+  CLASS: 'Part of a class. A class that names this storage keeps putting new bases and copies on it.',
   OTHER_REPLICA: 'A replica that cannot be removed now, but can be moved.',
   LAST_COPY: 'The last copy of an image that has no intact original online.',
   PREVIOUS_IMAGE: 'A previous image. Move it after the originals, whose moves can add more previous images.',
