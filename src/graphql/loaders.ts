@@ -242,7 +242,10 @@ export function createLoaders(options: LoaderOptions): Loaders {
     machineRevision: createLoader<number, number | null>((ids) => readRevisions(store.prisma, ids), null),
     currentBaseIds: createLoader<number, number[]>((ids) => readCurrentBaseIds(store.prisma, ids), []),
     deployedClassState: createLoader((ids) => readDeployedStates(store.prisma, ids), 'DRAFT'),
-    classFailures: createLoader<number, ClassFailure[]>((ids) => readClassFailures(store.prisma, ids), []),
+    classFailures: createLoader<number, ClassFailure[]>(
+      async (ids) => readClassFailures(store.prisma, ids, await readAllBases(options)),
+      [],
+    ),
     incompleteGuests: createLoader<number, IncompleteGuest[]>(
       async (ids) => Map.groupBy(await findIncompleteGuests(store.prisma, ...ids), ({ classId }) => classId),
       [],
@@ -293,6 +296,15 @@ function createFamilyLoaders(options: LoaderOptions) {
       [],
     ),
   };
+}
+
+/**
+ * Reads the bases with a standing order, whatever the access scope, because a teacher's evaluation has no clusters.
+ * Look them up only by the IDs of classes or templates that the caller has read.
+ */
+async function readAllBases({ store, clock }: LoaderOptions) {
+  const { clusters } = await readEvaluation({ store: store.unscoped ?? store, clock });
+  return clusters.flatMap(({ bases }) => bases);
 }
 
 function createEvaluationLoaders(options: LoaderOptions) {

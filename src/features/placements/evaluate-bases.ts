@@ -45,6 +45,19 @@ export function evaluateBases(cluster: ClusterSnapshot, facts: BaseFacts): Evalu
   });
 }
 
+/** Returns the base with a standing order of which a template is a current or outdated copy. */
+export function findOrderedBase(
+  copy: Pick<SnapshotTemplate, 'vmid'>,
+  cluster: { readonly bases: readonly EvaluatedBase[] } | undefined,
+): EvaluatedBase | undefined {
+  return cluster?.bases.find(({ copies }) => copies.some(({ vmid }) => vmid === copy.vmid));
+}
+
+/** Lists the nodes that need a base, but have neither it nor a usable copy. */
+export function listBaseGaps({ placements }: EvaluatedBase): string[] {
+  return placements.flatMap(({ node, required, isUsable }) => (required && !isUsable ? node : []));
+}
+
 /** Includes the copies of copies, which the legacy application made. */
 function listCopies(source: SnapshotTemplate, copies: readonly SnapshotTemplate[]): SnapshotTemplate[] {
   return copies
@@ -92,7 +105,12 @@ function evaluateBase(
         (item) => item.subject === 'replicas' && item.templateId === id && item.node === node.name,
       ),
     });
-    return { placement, sharingNode: requirement.sharingNode };
+    // A node that the class has left keeps its copy, but is not owed a current one.
+    const isLeft = requirement.exclusion?.code === 'EXCLUDED_NODE' && placement.missingReplica !== undefined;
+    return {
+      placement: isLeft ? { ...placement, required: false } : placement,
+      sharingNode: requirement.sharingNode,
+    };
   });
   const placements = results.map(({ placement, sharingNode }) => {
     const shared = results.find((other) => other.placement.node === sharingNode)?.placement;

@@ -91,7 +91,7 @@ export interface ClusterEvaluation
   readonly abandoned: ReadonlyMap<number, AbandonedBuild>;
   /** The replicas that have their original's current image. */
   readonly currentReplicas: readonly SnapshotTemplate[];
-  /** The replicas whose original is gone. */
+  /** The replicas whose original is gone, without class bases and their copies. */
   readonly orphans: readonly SnapshotTemplate[];
   /** The replicas that are kept after a rebuild, so that it can be undone. */
   readonly previousImages: readonly SnapshotTemplate[];
@@ -171,7 +171,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
   const updating = listUpdatingCopies(cluster, [...originals, ...bases], catalog.links);
   const yields = findYieldingCopies(sharedNames, originals);
   const names = evaluateNames(cluster, catalog, { aliases, originals, updating, ...yields });
-  const orphans = templates.filter(({ state }) => state === 'ORPHANED');
+  const orphans = templates.filter(({ state, isClassTemplate }) => state === 'ORPHANED' && !isClassTemplate);
   const storageNames = [
     ...new Set(cluster.storages.flatMap(({ name, enabled }) => (enabled ? name : []))),
   ].sort();

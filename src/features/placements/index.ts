@@ -180,4 +180,4 @@ export { isAvailable, type Standing } from './current-original.ts';
 export { findDisplacingVmids, type RecordedNamesake, type SharedName } from './shared-names.ts';
 export { readBaseOrders, toBaseOrder, type BaseOrder } from './base-orders.ts';
 export { chooseCopyNamePattern, findBaseRequirement, getBasePolicy } from './bases.ts';
-export type { EvaluatedBase } from './evaluate-bases.ts';
+export { findOrderedBase, listBaseGaps, type EvaluatedBase } from './evaluate-bases.ts';

@@ -1,5 +1,5 @@
 /** Derives a run's title, such as `windows-11 to 7 nodes`, from its steps. */
-import type { ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
 import type { Store } from '../../store/store.ts';
 
 /**
@@ -42,7 +42,12 @@ function describeTargets(work: readonly RunWork[]): string {
 
 /** Reads the titles of runs by run ID. Omits the runs that have none. */
 export async function readRunTitles(store: Store, runIds: readonly number[]): Promise<Map<number, string>> {
-  const where = { runId: { in: [...new Set(runIds)] }, classId: null, kind: { in: titledKinds.flat() } };
+  const where: Prisma.ReplicationStepWhereInput = {
+    runId: { in: [...new Set(runIds)] },
+    kind: { in: titledKinds.flat() },
+    // Of the work for classes, only the upkeep of their bases counts. A class's own run is named after its kind.
+    OR: [{ classId: null }, { kind: { not: 'REMOVE' }, run: { classId: null } }],
+  };
   // Aggregate in the database, because a run can have thousands of steps and its title is sent with every progress
   // event.
   const [sources, targets] = await Promise.all([

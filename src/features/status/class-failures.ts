@@ -1,6 +1,7 @@
 import type { ReplicationRun, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Database } from '../../store/database.ts';
+import { listBaseGaps, type EvaluatedBase } from '../placements/index.ts';
 
 /** A cause of failure in the latest run of a class. */
 export interface ClassFailure {
@@ -29,15 +30,21 @@ const nextActions: Readonly<Record<string, string>> = {
   NOT_STARTED: 'start the VMs',
   ACCESS_NOT_GRANTED: "set the student's Proxmox user again",
   CLASS_PUBLISH: 'publish the class again',
-  CLASS_REPLICATE: 'register the base template again with replicate',
+  CLASS_REPLICATE: 'wait for the next attempt or register the base template again with replicate',
   CLASS_RESET: 'reset the VMs again',
   CLASS_DELETE: 'delete the class again',
 } satisfies Partial<Record<ProblemCode | ReplicationRun['kind'], string>>;
 
-/** Returns the causes of failure in the latest run of each class, keyed by class ID. Omits classes without runs. */
+/**
+ * Returns the causes of failure in the latest run of each class, keyed by class ID. Omits classes without runs.
+ *
+ * @param bases - A run that copied a base counts only for the gaps that these still have, because later replication
+ *   runs fill gaps without belonging to the class. The status passes none, because it reports each gap by itself.
+ */
 export async function readClassFailures(
   { replicationRun }: Pick<Database, 'replicationRun'>,
   classIds: readonly number[],
+  bases: readonly EvaluatedBase[] = [],
 ): Promise<Map<number, ClassFailure[]>> {
   const latest = await replicationRun.groupBy({
     by: ['classId'],
@@ -57,21 +64,38 @@ export async function readClassFailures(
             },
           ],
         },
-        select: { name: true, errorCode: true, errorMessage: true },
+        select: { name: true, sourceVmid: true, targetNode: true, errorCode: true, errorMessage: true },
         orderBy: { id: 'asc' },
       },
     },
   });
   return new Map(
-    runs.flatMap((run) => (run.classId === null ? [] : [[run.classId, listFailures(run, run.steps)]])),
+    runs.flatMap(({ steps, ...run }) => {
+      if (run.classId === null) return [];
+      const failures =
+        run.kind === 'CLASS_REPLICATE' ? listCopyFailures(run, steps, bases) : listFailures(run, steps);
+      return [[run.classId, failures]];
+    }),
   );
 }
 
-/** Groups the failures of a run by code, in step order. */
-function listFailures(
+type FailedStep = Pick<ReplicationStep, 'name' | 'sourceVmid' | 'targetNode' | 'errorCode' | 'errorMessage'>;
+
+function listCopyFailures(
   run: ReplicationRun,
-  steps: readonly Pick<ReplicationStep, 'name' | 'errorCode' | 'errorMessage'>[],
+  steps: readonly FailedStep[],
+  bases: readonly EvaluatedBase[],
 ): ClassFailure[] {
+  const gaps = bases
+    .filter(({ classId }) => classId === run.classId)
+    .flatMap((base) => listBaseGaps(base).map((node) => `${base.vmid} ${node}`));
+  const open = steps.filter(({ sourceVmid, targetNode }) => gaps.includes(`${sourceVmid} ${targetNode}`));
+  const isHealed = steps.length > 0 ? open.length === 0 : gaps.length === 0;
+  return isHealed ? [] : listFailures(run, open);
+}
+
+/** Groups the failures of a run by code, in step order. */
+function listFailures(run: ReplicationRun, steps: readonly FailedStep[]): ClassFailure[] {
   const describe = (code: string, message: string | null | undefined, guests: string[]) => ({
     runId: run.id,
     code,

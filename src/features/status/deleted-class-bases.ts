@@ -14,9 +14,10 @@ export const readDeletedClassBases: ProblemSource = async ({ prisma }, clusterId
   return bases.flatMap(({ class: owner, ...base }) => {
     // Bases that Template Hub has yet to remove are reported with the class or as pending removals.
     if (owner?.state !== 'DELETED' || owner.leftoverGuests.some(({ vmid }) => vmid === base.vmid)) return [];
-    const alternatives = isPublished(base)
-      ? ''
-      : ', adopt it as an original, or register it for another class';
+    const alternatives =
+      isPublished(base) || base.isBaseCopy
+        ? ''
+        : ', adopt it as an original, or register it for another class';
     return createProblem(base, {
       kind: 'DEGRADED',
       severity: 'INFO',

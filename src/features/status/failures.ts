@@ -36,9 +36,9 @@ export function addRetries(
   now: number,
 ): Problem[] {
   const failed = new Map(
-    clusters.map(({ id, originals }) => [
+    clusters.map(({ id, originals, bases }) => [
       id,
-      originals.flatMap(({ vmid, failures }) => (failures.length > 0 ? vmid : [])),
+      [...originals, ...bases].flatMap(({ vmid, failures }) => (failures.length > 0 ? vmid : [])),
     ]),
   );
   const skipWait = (step: RemedyStep): RemedyStep => {

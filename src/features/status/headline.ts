@@ -4,7 +4,13 @@ import { needsAction, type Problem } from '../../domain/problem.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { estimateRunEnd, measureRun, type RunRow, type RunWait } from '../../jobs/index.ts';
-import type { ClusterEvaluation, EvaluatedOriginal, Evaluation, NodePlacement } from '../placements/index.ts';
+import type {
+  ClusterEvaluation,
+  EvaluatedBase,
+  EvaluatedOriginal,
+  Evaluation,
+  NodePlacement,
+} from '../placements/index.ts';
 
 export interface Headline {
   /** `OK` means that nothing is lacking. `INFO` means that something is, but that nobody has to act. */
@@ -22,6 +28,9 @@ export interface Headline {
 /** A replication run in the status `RUNNING`, with the reason why it is not progressing, if any. */
 type StartedRun = Parameters<typeof estimateRunEnd>[0] &
   Pick<RunRow, 'clusterId'> & { readonly wait: Pick<RunWait, 'reason'> | null };
+
+/** A template that replication copies to other nodes. */
+type Source = EvaluatedOriginal | EvaluatedBase;
 
 export interface HeadlineFacts {
   /** Most severe first, as `listProblems` returns them. */
@@ -123,7 +132,7 @@ function describeInventory({ clusters, problems }: HeadlineFacts): Headline {
   const exceptions = [
     offline.length > 0 && `${formatNodes(offline)} ${offline.length === 1 ? 'is' : 'are'} off`,
     unknown.length > 0 && `the state of ${formatNodes(unknown)} is unknown`,
-    describeUncloneable(originals),
+    describeUncloneable([...originals, ...clusters.flatMap(({ bases }) => bases)]),
     problems.some(({ code, severity }) => code === 'NEVER_SCANNED' && severity === 'INFO') &&
       'a first scan is under way',
     problems.some(({ code }) => code === 'TRANSFER_SCHEDULED') && 'a transfer waits for a later run',
@@ -152,7 +161,7 @@ function describeWaiting(problems: readonly Problem[]): string | undefined {
 }
 
 /** Names the templates that an online node needs but cannot clone, for example because no server is running. */
-function describeUncloneable(originals: readonly EvaluatedOriginal[]): string | undefined {
+function describeUncloneable(originals: readonly Source[]): string | undefined {
   const copies = originals.flatMap((original) =>
     original.placements
       .filter(({ required, cloneable, nodeState }) => required && !cloneable && nodeState === 'ONLINE')
@@ -166,7 +175,7 @@ function describeUncloneable(originals: readonly EvaluatedOriginal[]): string | 
 
 /** A copy of an original that a node or a linked cluster lacks. */
 interface Copy {
-  readonly original: EvaluatedOriginal;
+  readonly original: Source;
   /** Null for a transfer over a link. */
   readonly node: string | null;
   /** Whether the node already has an outdated replica. */
@@ -177,27 +186,35 @@ interface Copy {
   readonly startsAt: number | null;
 }
 
-function toCopy(original: EvaluatedOriginal, { node, missingReplica, startsAt }: NodePlacement): Copy {
+function toCopy(original: Source, { node, missingReplica, startsAt }: NodePlacement): Copy {
   const hasStep = missingReplica?.status === 'WAITING' || missingReplica?.status === 'IN_PROGRESS';
   return { original, node, isUpdate: missingReplica?.unusable !== undefined, hasStep, startsAt };
 }
 
 /** Lists the copies and transfers that are in a run, or for which the server will start a run by itself. */
-function listPendingCopies({ id, originals }: ClusterEvaluation, links: Evaluation['links'] = []): Copy[] {
+function listPendingCopies(
+  { id, originals, bases }: ClusterEvaluation,
+  links: Evaluation['links'] = [],
+): Copy[] {
   const outgoing = links.flatMap(({ fromId, transfers = [] }) => (fromId === id ? transfers : []));
   const planned = new Map(outgoing.map((work) => [work.vmid, work]));
-  return originals.filter(actsAsOriginal).flatMap((original) => {
-    const replicas = original.placements
-      .filter(({ status, isImminent }) => isImminent || status === 'WAITING')
-      .map((placement) => toCopy(original, placement));
+  const ofOriginals = originals.filter(actsAsOriginal).flatMap((original) => {
+    const replicas = listPendingPlacements(original);
     const hasStep = original.transfersTo.length > 0;
     const due = planned.get(original.vmid);
     const transfer = { original, node: null, isUpdate: false, hasStep, startsAt: due?.startsAt ?? null };
     return hasStep || due ? [...replicas, transfer] : replicas;
   });
+  return [...ofOriginals, ...bases.flatMap(listPendingPlacements)];
 }
 
-function listOriginals(copies: readonly Copy[]): EvaluatedOriginal[] {
+function listPendingPlacements(source: Source): Copy[] {
+  return source.placements
+    .filter(({ status, isImminent }) => isImminent || status === 'WAITING')
+    .map((placement) => toCopy(source, placement));
+}
+
+function listOriginals(copies: readonly Copy[]): Source[] {
   return [...new Set(copies.map(({ original }) => original))];
 }
 

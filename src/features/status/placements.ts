@@ -14,9 +14,11 @@ import {
   findFailure,
   findPlacementBlocker,
   isDerivable,
+  listBaseGaps,
   listLinkGaps,
   type Blocker,
   type ClusterEvaluation,
+  type EvaluatedBase,
   type EvaluatedOriginal,
   type Evaluation,
   type FailedAttempt,
@@ -31,11 +33,32 @@ import { describeInUse } from './in-use.ts';
 import { addSentence, advise, updatePending, type Topic } from './problem.ts';
 import { isRevokedWithoutVersion, readRevokedOriginals } from './revoked-originals.ts';
 
+/** A template that replication copies to other nodes. */
+type Source = EvaluatedOriginal | EvaluatedBase;
+
 /**
- * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
- * separately.
+ * Reports each online node where a required replica, or a copy of a class base, is missing or outdated. Unavailable
+ * nodes are reported separately.
  */
-export function listCopyProblems({
+export function listCopyProblems(cluster: ClusterEvaluation): Problem[] {
+  return [
+    ...listReplicaProblems(cluster),
+    ...cluster.bases.flatMap((base) => listBaseProblems(base, cluster)),
+  ];
+}
+
+function listBaseProblems(base: EvaluatedBase, cluster: ClusterEvaluation): Problem[] {
+  const gaps = listBaseGaps(base);
+  return base.placements.flatMap((placement) => {
+    const problem = describeCopy(cluster, base, placement);
+    if (!problem) return [];
+    return gaps.includes(placement.node)
+      ? addBlockedTemplate(problem, base)
+      : { ...problem, severity: 'INFO' };
+  });
+}
+
+function listReplicaProblems({
   id,
   policy,
   originals,
@@ -66,7 +89,7 @@ export function listCopyProblems({
 }
 
 /** Records whose copy or transfer is held up, so that the name survives when problems are merged by their cause. */
-function addBlockedTemplate(problem: Problem, original: EvaluatedOriginal | undefined): Problem {
+function addBlockedTemplate(problem: Problem, original: Source | undefined): Problem {
   // Planned work and warnings hold nothing up.
   if (!original || problem.kind === 'PENDING' || problem.kind === 'DEGRADED') return problem;
   const template = formatTemplate(original);
@@ -174,7 +197,7 @@ const statusProblems: Partial<Record<PlacementStatus, CopyProblem>> = {
 
 /** Returns the failure that keeps a node from having its replica, unless it is lifted or something else is in the way. */
 function findCopyFailure(
-  { vmid: sourceVmid, failures }: EvaluatedOriginal,
+  { vmid: sourceVmid, failures }: Source,
   { node, missingReplica }: NodePlacement,
 ): FailedAttempt | undefined {
   const copy = findFailure(failures, { kind: 'REPLICA', sourceVmid, node });
@@ -187,7 +210,7 @@ function findCopyFailure(
 
 function describeCopy(
   { id: clusterId, policy, updating }: Pick<ClusterEvaluation, 'id' | 'policy' | 'updating'>,
-  original: EvaluatedOriginal,
+  original: Source,
   placement: NodePlacement,
 ): Problem | undefined {
   const { vmid, node: sourceNode } = original;
@@ -245,11 +268,7 @@ function describeCopy(
 }
 
 /** Names no node, because the problems of one template on several nodes are merged. */
-function summarizeCopy(
-  original: EvaluatedOriginal,
-  problem: CopyProblem,
-  why: Pick<Problem, 'code' | 'cause'>,
-): string {
+function summarizeCopy(original: Source, problem: CopyProblem, why: Pick<Problem, 'code' | 'cause'>): string {
   const statement = `${formatTemplate(original)}: ${problem.message}`;
   if (why.code === problem.code) return statement;
   // The code of an outdated replica says why it is still there, not why it is outdated.

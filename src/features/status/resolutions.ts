@@ -14,7 +14,7 @@ export interface EndedProblem extends Pick<Problem, 'key' | 'clusterId' | 'code'
 export interface PresentState {
   readonly problems: readonly Problem[];
   /** The problem's cluster, if it is configured. */
-  readonly cluster: Pick<ClusterEvaluation, 'policy' | 'nodes' | 'originals'> | undefined;
+  readonly cluster: Pick<ClusterEvaluation, 'policy' | 'nodes' | 'originals' | 'bases'> | undefined;
   readonly storages: readonly Pick<Storage, 'node' | 'name' | 'active'>[];
   /** The names of the families that are in use. */
   readonly families: readonly string[];
@@ -61,8 +61,10 @@ function findNodeDoubt(name: string, { subject, vmid }: EndedProblem, present: P
   );
   if (subject.startsWith('storage ') && !isActive) return `The ${subject} is not active on ${name}`;
   if (subject !== 'replicas' || !vmid) return undefined;
-  const original = cluster.originals.find((row) => row.vmid === vmid);
+  const original = [...cluster.originals, ...cluster.bases].find((row) => row.vmid === vmid);
   const placement = original?.placements.find(({ node }) => node === name);
+  if (!placement && present.hasTemplate)
+    return `${name} no longer needs a copy of ${nameTemplate(vmid, present)}`;
   if (!placement) return `${name} needs no copy, because ${nameTemplate(vmid, present)} was deleted`;
   if (placement.cloneable) return undefined;
   return `${name} cannot clone ${nameTemplate(vmid, present)}: ${placement.reason ?? 'It has no usable copy'}`;

@@ -7,12 +7,17 @@
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { findIntegrityExclusion, readEvaluation, type EvaluatedOriginal } from '../placements/index.ts';
+import {
+  findIntegrityExclusion,
+  readEvaluation,
+  type EvaluatedBase,
+  type EvaluatedOriginal,
+} from '../placements/index.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { createDeleteRemedy } from './template-remedies.ts';
 
 /** Returns whether `readRevokedOriginals` reports an original. One of doubtful origin has a problem of its own. */
-export function isRevokedWithoutVersion(original: EvaluatedOriginal): boolean {
+export function isRevokedWithoutVersion(original: EvaluatedOriginal | EvaluatedBase): boolean {
   const isOriginal = getTemplateRole(original) === 'original' && !findIntegrityExclusion(original);
   return isOriginal && original.isRevoked && original.versionId === null;
 }

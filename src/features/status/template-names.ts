@@ -9,7 +9,7 @@ import { isSharedCause } from './causes.ts';
 
 /**
  * Sets `templateName` on each problem whose VMID is that of a template in the store's access scope. A replica goes by
- * its original's name. Call this before grouping, which keeps only the first VMID.
+ * its original's name, and a base's copy by the base's. Call this before grouping, which keeps only the first VMID.
  */
 export async function addTemplateNames(
   { prisma }: Store,
@@ -27,15 +27,16 @@ export async function addTemplateNames(
       name: true,
       assignedName: true,
       state: true,
+      isBaseCopy: true,
       sourceVmid: true,
       sourceProfile: true,
     },
   });
   const originals = new Map(
-    clusters.flatMap((cluster) => cluster.originals).map((row) => [locate(row), row]),
+    clusters.flatMap((cluster) => [...cluster.originals, ...cluster.bases]).map((row) => [locate(row), row]),
   );
   const readName = (row: (typeof rows)[number]) => {
-    if (getTemplateRole(row) !== 'replica') return getProxmoxName(row);
+    if (getTemplateRole(row) !== 'replica' && !row.isBaseCopy) return getProxmoxName(row);
     const original = originals.get(locate({ ...row, vmid: row.sourceVmid }));
     // An unrelated template may have the VMID of an orphan's original.
     return original && row.state !== 'ORPHANED' ? getProxmoxName(original) : readLostName(row);

@@ -1,5 +1,6 @@
 /** Detects problems with existing templates. */
 
+import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { cliStep, createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
@@ -16,6 +17,7 @@ import {
   type Evaluation,
 } from '../placements/index.ts';
 import { findRepairExclusion } from '../replication/index.ts';
+import { readOrphanedBaseCopies, suggestForSpareCopy } from './base-copies.ts';
 import { readEmptyBootDrives } from './boot-isos.ts';
 import { createRunRemedy } from './causes.ts';
 import { readClassBaseReplicas } from './class-base-replicas.ts';
@@ -67,6 +69,8 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       integrity: { not: 'VERIFIED' },
       // No run can update a replica whose original is gone. `readLostOriginals` reports it.
       NOT: { state: 'ORPHANED', integrity: 'OUTDATED', isReplica: true },
+      // Nothing serves or repairs the other copies of bases, which have notes of their own.
+      OR: [{ isBaseCopy: false }, { state: { not: 'ORPHANED' }, ...whereNotOfDeletedClass }],
     },
   });
   const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
@@ -90,6 +94,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     const exclusion = findRepairExclusion(guest, cluster);
     const isLost = code === 'DISK_MISSING' && !guest.isReplica && guest.sourceClusterId === null;
     const { note, ...suggestion }: Suggestion =
+      suggestForSpareCopy(guest, cluster) ??
       forLostStorage.get(guest.id) ??
       (isLost ? suggestForDamagedBuild(guest, evaluation) : undefined) ??
       (isLost ? suggestForDiskless(guest, cluster) : undefined) ??
@@ -216,7 +221,7 @@ function suggestRepair(
   const source = isReplica ? null : sourceClusterId;
   if (source && visible?.includes(source) === false) return { note: 'Its source cluster must resend it' };
   if (source) return { remedies: [createRunRemedy(source, 'Repair', sourceVmid)] };
-  if (integrity === 'DISK_MISSING' && !isReplica)
+  if (integrity === 'DISK_MISSING' && (!isReplica || guest.replicate))
     return suggestAdvice(
       'Restore it from a backup, or create it again',
       createDeleteRemedy('If nobody needs it, delete it with its remaining disks', [guest]),
@@ -289,6 +294,7 @@ export const templateTopic: Topic = {
     readUnrecoverableImages,
     readMergedOriginals,
     readClassBaseReplicas,
+    readOrphanedBaseCopies,
     readDeletedClassBases,
     readEmptyBootDrives,
   ],

@@ -42,7 +42,8 @@ export async function readReplicaLags(
   now: number,
 ): Promise<MetricSample[]> {
   const outdated = await prisma.template.findMany({
-    where: { isReplica: true, state: 'OUTDATED' },
+    // Students' linked clones can hold the replaced copy of a base for a whole term.
+    where: { isReplica: true, isBaseCopy: false, state: 'OUTDATED' },
     select: {
       clusterId: true,
       updatedAt: true,

@@ -5,7 +5,7 @@ import { defaultPolicy } from '../../../src/features/placements/index.ts';
 import { describeResolution, type PresentState } from '../../../src/features/status/resolutions.ts';
 
 const node = { name: 'a', state: 'ONLINE', lastErrorCode: null, lastErrorMessage: null } as const;
-const cluster = { policy: defaultPolicy, nodes: [node], originals: [] };
+const cluster = { policy: defaultPolicy, nodes: [node], originals: [], bases: [] };
 const storages = [{ node: 'a', name: 'thin', active: true }];
 const healthy = { cluster, storages, problems: [], families: ['debian'], hasTemplate: true };
 const report = (subject: string, code: ProblemCode, vmid?: number) =>

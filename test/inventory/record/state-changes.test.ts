@@ -7,6 +7,7 @@ const intact = {
   integrity: 'VERIFIED',
   integrityDetail: null,
   editDecision: null,
+  isBaseCopy: false,
 } as const;
 
 test.each<[Columns, Columns, string[]]>([

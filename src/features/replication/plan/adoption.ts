@@ -63,6 +63,8 @@ export function planAdoption(input: AdoptionInput): Adoption {
   }
   if (integrity === 'UNVERIFIED')
     return asOriginal ? { columns: verified, marker: null } : acceptClaim(input);
+  if (row.isBaseCopy && (asOriginal || integrity !== 'MODIFIED'))
+    rejectAdoption(row, 'It is a copy of a class base. To use its content, register a full clone of it.');
   if (asOriginal) return replaceOriginal(input);
   if (integrity === 'MODIFIED') return { columns: { editDecision: 'ACCEPTING' } };
   return rejectAdoption(

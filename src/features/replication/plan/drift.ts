@@ -7,11 +7,13 @@ import { digest } from '../../../lib/digest.ts';
 import {
   decideRetry,
   findFailure,
+  findOrderedBase,
   findVersionExclusion,
   formatAttemptInputs,
   needsRepair,
   permitsUpdate,
   type ClusterEvaluation,
+  type NodePlacement,
   type RetryDecision,
 } from '../../placements/index.ts';
 import { digestPrivileges } from './attempt-inputs.ts';
@@ -39,13 +41,17 @@ export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason 
 }
 
 /**
- * Returns why no run will repair a replica or link copy, for example because its version is retired or the policy
- * excludes its node. Returns undefined if neither the version nor the policy prevents a repair.
+ * Returns why no run will repair a replica, link copy or base's copy, for example because its version is retired or
+ * the policy excludes its node. Returns undefined if neither the version nor the policy prevents a repair.
  */
 export function findRepairExclusion(
-  copy: Pick<TemplateRow, 'vmid' | 'node' | 'state' | 'isReplica' | 'sourceVmid'>,
-  cluster: Pick<ClusterEvaluation, 'originals'> | undefined,
+  copy: Pick<TemplateRow, 'vmid' | 'node' | 'state' | 'isReplica' | 'isBaseCopy' | 'sourceVmid'>,
+  cluster: Pick<ClusterEvaluation, 'originals' | 'bases'> | undefined,
 ): Reason | undefined {
+  if (copy.isBaseCopy) {
+    const base = findOrderedBase(copy, cluster);
+    return base ? findNodeRepairExclusion(base.placements, copy.node) : withoutOrder;
+  }
   const original = cluster?.originals.find(
     ({ vmid }) => vmid === (copy.isReplica ? copy.sourceVmid : copy.vmid),
   );
@@ -53,7 +59,19 @@ export function findRepairExclusion(
   // For a link copy, only its version matters. This cluster's policy applies to the link copy's replicas, but not
   // to the link copy itself.
   if (!copy.isReplica) return findVersionExclusion(original);
-  const exclusion = original.placements.find(({ node }) => node === copy.node)?.exclusion;
+  return findNodeRepairExclusion(original.placements, copy.node);
+}
+
+const withoutOrder: Reason = {
+  code: 'NOT_REQUIRED_BY_CLASS',
+  message: 'Its base is not registered for replication',
+};
+
+function findNodeRepairExclusion(
+  placements: readonly NodePlacement[],
+  node: string | null,
+): Reason | undefined {
+  const exclusion = placements.find((placement) => placement.node === node)?.exclusion;
   return permitsUpdate(exclusion) ? undefined : exclusion;
 }
 
