@@ -1,4 +1,5 @@
 /** The whole application on simulated time. A release records its fixture here, and later versions continue from it. */
+import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
@@ -30,7 +31,7 @@ interface SiteOptions {
   readonly world: World;
   /** The content of the clusters file. */
   readonly clustersFile: object;
-  readonly mirror: Mirror;
+  readonly mirror?: Mirror;
   /** The start of simulated time, in epoch milliseconds. */
   readonly now: number;
 }
@@ -43,11 +44,13 @@ const problemsSchema = z.object({
   ),
 });
 
+const resolutionSchema = z.object({ result: z.object({ vmid: z.int().nullable() }) });
+
 /** Opens the database, which upgrades it, without starting the server. */
 export async function openSite(options: SiteOptions) {
   const { folder, world, mirror } = options;
   const clock = new ManualClock(options.now);
-  const simulator = createSimulator({ world, clock, random: Math.random, download: mirror.fetch });
+  const simulator = createSimulator({ world, clock, random: Math.random, download: mirror?.fetch });
   const lifetime = new ServerLifetime();
   const errors: string[] = [];
   const output = new Writable({
@@ -111,14 +114,21 @@ export async function openSite(options: SiteOptions) {
       await settle();
     },
     /** Publishes `image-<number>`. A higher number is newer. */
-    publish: (number: number) =>
-      mirror.publish('debian-13', {
+    publish: (number: number) => {
+      assert(mirror);
+      return mirror.publish('debian-13', {
         image: createSimulatedImage({ name: `image-${number}` }),
         date: new Date(Date.UTC(2026, 10, number)),
-      }),
+      });
+    },
     /** Returns the version that was built from `image-<number>`. */
     findVersion: async (number: number) =>
       (await prisma.imageBuild.findFirstOrThrow({ orderBy: { id: 'asc' }, skip: number - 1 })).version,
+    /** Returns the VMID of the template to clone on a node, or null if the lookup fails. */
+    resolve: async (vmid: number, node: string) => {
+      const query = parse(`{ result: resolveTemplate(vmid: ${vmid}, node: "${node}") { vmid } }`);
+      return resolutionSchema.parse(await drive(api.request(query, {}))).result.vmid;
+    },
     listProblems: async () => {
       const data = await drive(api.request(parse('{ problems { key severity message acknowledged } }'), {}));
       return problemsSchema.parse(data).problems;
