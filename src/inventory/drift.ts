@@ -194,10 +194,19 @@ function findBaseExpectation(
   const copy = templatesByVmid.get(vmid)?.details;
   if (state !== 'PRESENT' || !base?.isRead || !base.details || !copy) return undefined;
   const expected = describeExpectation(base.details, { source: rows.get(baseVmid), copy: rows.get(vmid) });
-  if (readBaselineNote(copy.description) !== undefined || 'startup' in copy.settings) return expected;
-  // Release 0.11.0 wrote no baseline, and removed `startup` from each copy.
-  const { startup: _startup, ...settings } = expected.settings;
-  return { ...expected, settings };
+  if (readBaselineNote(copy.description) !== undefined) return expected;
+  return { ...expected, settings: withCopyingEffects(expected.settings, copy) };
+}
+
+/**
+ * Returns a base's settings as release 0.11.0 left them on a copy, for which it wrote no baseline. It removed `startup`,
+ * and could not always restore the boot order after ejecting an ISO (see `withoutAppendedDrives`).
+ */
+function withCopyingEffects(base: Settings, { settings, earlierBootOrders }: TemplateDetails): Settings {
+  const { startup: _startup, ...withoutStartup } = base;
+  const kept = 'startup' in settings ? base : withoutStartup;
+  const { boot } = settings;
+  return boot !== undefined && earlierBootOrders?.includes(base['boot'] ?? '') ? { ...kept, boot } : kept;
 }
 
 /** Derives the expected state of a copy from its source. */

@@ -106,6 +106,8 @@ export interface TemplateDetails {
   /** The disks whose volumes do not exist, for display. Null if the check failed, undefined if it has not run. */
   missingDisks?: string[] | null;
   settings: Settings;
+  /** See `readEarlierBootOrders`. */
+  earlierBootOrders?: string[];
   /**
    * Digest of all options as Proxmox shows them, with the cloud-init password masked. Set only if the template has such
    * a password. If `digest` changes while this value does not, the password was changed.

@@ -34,12 +34,21 @@ export function readSettings(options: Options): Settings {
 export function withoutAppendedDrives(options: Options): Options {
   const baseline = readBaselineNote(options['description'] ?? '');
   if (baseline === undefined) return options;
-  for (let earlier = options; ;) {
-    const [, boot, drive = ''] = /^(order=.+);(\w+)$/.exec(earlier['boot'] ?? '') ?? [];
-    if (boot === undefined || !options[drive]?.startsWith('none,')) return options;
-    earlier = { ...options, boot };
-    if (digestSettings(hashOptions(earlier)) === baseline) return earlier;
-  }
+  const candidates = listShorterBootOrders(options).map((boot) => ({ ...options, boot }));
+  return candidates.find((earlier) => digestSettings(hashOptions(earlier)) === baseline) ?? options;
+}
+
+/** Lists the values that the `boot` setting may have had before ISOs were ejected. Returns undefined if there are none. */
+export function readEarlierBootOrders(options: Options): string[] | undefined {
+  const orders = listShorterBootOrders(options);
+  return orders.length > 0 ? orders.map(digest) : undefined;
+}
+
+/** Drops the empty CD drives from the end of the boot order, one by one. */
+function listShorterBootOrders(options: Options): string[] {
+  const [, boot, drive = ''] = /^(order=.+);(\w+)$/.exec(options['boot'] ?? '') ?? [];
+  if (boot === undefined || !options[drive]?.startsWith('none,')) return [];
+  return [boot, ...listShorterBootOrders({ ...options, boot })];
 }
 
 function hashOptions(options: Options): Settings {

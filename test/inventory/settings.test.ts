@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import {
   diffSettings,
   mapBridges,
+  readEarlierBootOrders,
   readSettings,
   withBridges,
   writeBaselineNote,
@@ -53,3 +54,19 @@ test.for([
     expect(diffSettings(copy, original)).toEqual(keys);
   },
 );
+
+test.for([
+  ['order=scsi0;ide0;ide1', ['order=scsi0;ide0', 'order=scsi0']],
+  ['order=ide0;scsi0', undefined],
+  ['order=scsi0;ide2', undefined],
+] as const)('before ISOs were ejected, %s may have been %o', ([boot, earlier]) => {
+  const drives = {
+    scsi0: 'a:b',
+    ide0: 'none,media=cdrom',
+    ide1: 'none,media=cdrom',
+    ide2: 'a:iso/a.iso,media=cdrom',
+  };
+  expect(readEarlierBootOrders({ ...drives, boot })).toEqual(
+    earlier?.map((order) => readSettings({ boot: order })['boot']),
+  );
+});

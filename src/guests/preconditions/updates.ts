@@ -30,6 +30,8 @@ export function planUpdate({
   // The masked password may have changed together with the visible settings, and only cloning copies it.
   if ('cipassword' in expected) return undefined;
   const keys = listDifferences(details, expected);
+  // Proxmox deletes `bootdisk` when a boot order is set (`update_vm_api` in qemu-server), so only a clone gets both.
+  if (keys.includes('boot') && 'bootdisk' in expected) return undefined;
   const granted = permissions && (permissions[`/vms/${vmid}`] ?? permissions['/vms'] ?? {});
   const canSet = (key: string) =>
     listUpdatePrivileges(kind, key).some((privilege) => granted === undefined || privilege in granted);

@@ -19,7 +19,7 @@ import {
 import { toRegularName } from '../lineage/incomplete-name.ts';
 import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type TemplateDetails } from '../observation.ts';
-import { digestSettings, readSettings } from '../settings.ts';
+import { digestSettings, readEarlierBootOrders, readSettings } from '../settings.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
 import { isRereadDue, type ScanInterval } from './schedule.ts';
 
@@ -123,6 +123,7 @@ export function toTemplateDetails(
     marker: parseMarker(config.description, vmid),
     disks: config.disks,
     settings: readSettings(config.options),
+    earlierBootOrders: readEarlierBootOrders(config.options),
     visibleDigest:
       'cipassword' in config.options ? digestSettings({ ...config.options, digest: '' }) : undefined,
     diskBytes: copied.reduce((sum, disk) => sum + (disk.size ?? 0), 0),
