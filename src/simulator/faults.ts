@@ -132,6 +132,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
   }),
   /** Stops statistics updates from `node`, or from all nodes if `node` is omitted. */
   z.object({ kind: z.literal('stale-resources'), node: z.string().optional() }),
+  /** For 2 s after each statistics update, every second guest list shows the earlier statistics again. */
+  z.object({ kind: z.literal('resources-step-back') }),
   /** Simulates another client taking the requested VMID just before a clone starts. */
   z.object({
     kind: z.literal('vmid-taken'),

@@ -260,6 +260,17 @@ describe('fault injection', () => {
     expect((await lab.finish(await cloneOverHttps())).exit).toBe('OK');
   });
 
+  test('the resources-step-back fault shows the earlier statistics again for two seconds', async () => {
+    const isRenamed = async () =>
+      (await lab.send('GET', '/api2/json/cluster/resources?type=vm')).body.includes('renamed');
+    await lab.fault({ kind: 'resources-step-back' });
+    await lab.control({ do: 'set-guest', vmid: 100, config: { name: 'renamed' } });
+    await lab.control({ do: 'broadcast' });
+    expect([await isRenamed(), await isRenamed()]).toEqual([true, false]);
+    await lab.clock.advance(2000);
+    expect([await isRenamed(), await isRenamed()]).toEqual([true, true]);
+  });
+
   test('the stale-resources fault stops the cluster resource list from updating', async () => {
     await lab.fault({ kind: 'stale-resources' });
     await lab.control({ do: 'set-guest', vmid: 100, config: { name: 'renamed' } });

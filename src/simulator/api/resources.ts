@@ -3,11 +3,16 @@ import type { Guest } from '../engine/guests.ts';
 import { describeNodeState, describeServiceState, isHaActive } from '../engine/high-availability.ts';
 import { listZones } from '../engine/networks.ts';
 import type { GuestStatistics } from '../engine/statistics-cache.ts';
-import { findStatistics, hasStatistics } from '../engine/statistics.ts';
+import { findStatistics, hasStatistics, takeCachedStatistics } from '../engine/statistics.ts';
 import { ApiResult } from '../http/envelope.ts';
 import { isUsable, measureReportedSpace, type Space } from '../storage/access.ts';
 import { hasSharedContent } from '../storage/kinds.ts';
 import type { ApiCall } from './call.ts';
+
+interface ListCall extends ApiCall {
+  /** Replaces the current statistics of the guests. */
+  readonly cached?: ReadonlyMap<number, GuestStatistics>;
+}
 
 /** Handles `GET /cluster/resources`. Metrics come from each node's most recent status broadcast. */
 export function listResources(call: ApiCall): ApiResult {
@@ -147,6 +152,8 @@ function listSdnRows({ cluster, identity, contacted }: ApiCall): object[] {
 /** Returns the guest rows as comma-separated JSON, cached per caller until the state changes. */
 function joinGuestRows(call: ApiCall): string {
   const { cluster, identity } = call;
+  const cached = takeCachedStatistics(cluster);
+  if (cached) return serializeGuestRows({ ...call, cached }, new Map()).join(',');
   const texts = getRowCache(cluster);
   const pools = [...cluster.pools.values()].map((pool) => `${pool.id}=${[...pool.guests].join()}`);
   const caller = `${identity.user}!${identity.token ?? ''}`;
@@ -165,7 +172,7 @@ function getPartitionKey({ cluster, contacted }: ApiCall): string {
 }
 
 /** Serializes the guest rows, sorted lexicographically by VMID. */
-function serializeGuestRows(call: ApiCall, texts: Map<string, string>): string[] {
+function serializeGuestRows(call: ListCall, texts: Map<string, string>): string[] {
   const { cluster, identity } = call;
   return cluster.guests
     .list()
@@ -182,7 +189,7 @@ function getRowCache({ clock, guests, statistics }: Cluster): Map<string, string
   return statistics.rows.texts;
 }
 
-function describeGuest(call: ApiCall, guest: Guest, texts: Map<string, string>): string {
+function describeGuest(call: ListCall, guest: Guest, texts: Map<string, string>): string {
   const { cluster, identity } = call;
   const pool = cluster.findPool(`/vms/${guest.vmid}`);
   const visiblePool =
@@ -194,7 +201,7 @@ function describeGuest(call: ApiCall, guest: Guest, texts: Map<string, string>):
 }
 
 /** Builds a guest's `/cluster/resources` entry. The name, status and metrics may be up to 10 s old. */
-function composeGuestRow(call: ApiCall, guest: Guest, pool: string): object {
+function composeGuestRow(call: ListCall, guest: Guest, pool: string): object {
   const lock = guest.config.get('lock');
   const tags = guest.config.get('tags');
   return {
@@ -207,9 +214,12 @@ function composeGuestRow(call: ApiCall, guest: Guest, pool: string): object {
 }
 
 /** Builds a guest's entry in a pool's member list. */
-export function describeMember({ cluster, contacted }: ApiCall, { vmid, type, node }: Guest): object {
+export function describeMember(
+  { cluster, contacted, cached }: ListCall,
+  { vmid, type, node }: Guest,
+): object {
   const location = { id: `${type}/${vmid}`, type, vmid, node };
-  const statistics = findStatistics(cluster, { vmid, viewer: contacted });
+  const statistics = cached ? cached.get(vmid) : findStatistics(cluster, { vmid, viewer: contacted });
   if (!statistics) return { ...location, status: 'unknown' };
   const { at: _at, ...metrics } = statistics;
   return { ...location, ...metrics };

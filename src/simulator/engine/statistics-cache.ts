@@ -20,6 +20,12 @@ export class Statistics {
   /** A counter that is incremented on every statistics broadcast. */
   generation = 0;
   nextTick: number;
+  /** What one API worker still has from before the last broadcast, and the number of guest lists since then. */
+  workerCache?: {
+    readonly guests: ReadonlyMap<number, GuestStatistics>;
+    readonly until: number;
+    lists: number;
+  };
   /** The cached JSON rows of `/cluster/resources`. `stamp` is used to detect whether they are stale. */
   rows: { readonly stamp: string; readonly texts: Map<string, string> } = { stamp: '', texts: new Map() };
 

@@ -8,6 +8,8 @@ import type { GuestMetrics, GuestStatistics } from './statistics-cache.ts';
 /** Milliseconds between status broadcasts. */
 export const broadcastInterval = 10_000;
 const statisticsTtlMs = 300_000;
+/** Each of pveproxy's workers caches the statistics for this long (`rrd_dump` in pve-cluster). */
+const workerCacheMs = 2000;
 
 /**
  * Updates the cached statistics if a periodic broadcast is due. Calling this function before every read and
@@ -38,6 +40,8 @@ export function broadcast(
   );
   if (senders.size === 0) return;
   statistics.generation += 1;
+  if (cluster.faults.find('resources-step-back'))
+    statistics.workerCache = { guests: new Map(statistics.guests), until: at + workerCacheMs, lists: 0 };
   for (const node of senders) {
     statistics.nodes.set(node, at);
     if (reachesAllNodes(cluster, node)) statistics.received.set(node, at);
@@ -56,6 +60,16 @@ export function broadcast(
     });
     statistics.guestNodes.add(guest.node);
   }
+}
+
+/** Counts a guest list, and returns the earlier statistics if it is the turn of the worker that has cached them. */
+export function takeCachedStatistics({
+  statistics: { workerCache },
+  clock,
+}: Cluster): ReadonlyMap<number, GuestStatistics> | undefined {
+  if (workerCache === undefined || clock.now() >= workerCache.until) return undefined;
+  workerCache.lists += 1;
+  return workerCache.lists % 2 === 0 ? workerCache.guests : undefined;
 }
 
 /** Returns the configured guest name, or the Proxmox default. */
