@@ -9,6 +9,7 @@ import {
   isAttached,
   planPendingRemovals,
   savePreservedSettings,
+  withBaseCopies,
 } from '../features/classes/index.ts';
 import type { LinkService } from '../features/links/index.ts';
 import { handOverBeforeRemoval } from '../features/names/index.ts';
@@ -127,7 +128,7 @@ function createJobHandlers(
   const classRun: RunHandler = { checkRetry: checkClassRetry, onFinished };
   return {
     steps: {
-      REPLICA: replicaStepHandler,
+      REPLICA: withBaseCopies(replicaStepHandler),
       RECOVER: recoverStepHandler,
       TRANSFER: links.stepHandler,
       UPDATE: createUpdateStepHandler(links.remoteCopies),

@@ -51,6 +51,7 @@ export async function readSource(context: StepContext, step: StepRow): Promise<S
   if (source.state === 'absent' || source.address.kind !== fromRowKind(step.guestKind))
     throw outdatedPlan(step, 'SOURCE_GONE', `Template ${getClonedVmid(step)} was deleted`);
   if (isPlannedByServer(step)) await assertSameRole(context, step);
+  if (step.kind === 'CLASS_STUDENT') await assertNotWithdrawn(context, step);
   const { address, config } = source;
   // A capture (the step that publishes a class's teacher VM) copies a regular guest, so the checks for templates do not
   // apply. The capture's own phases check the teacher VM before and after the copy.
@@ -76,6 +77,22 @@ async function assertSameRole({ store }: StepContext, step: StepRow): Promise<vo
   const hasOrder = { ...isBase, classId, replicate: true, class: { deletedAt: null } };
   if ((await store.prisma.template.count({ where: hasOrder })) > 0) return;
   throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${vmid} left its class, or the class was deleted`);
+}
+
+/** Checks that no scan since the plan has found a student's source to be a copy that differs from its base. */
+async function assertNotWithdrawn({ store }: StepContext, step: StepRow): Promise<void> {
+  const { clusterId, sourceVmid: vmid } = step;
+  const withdrawn = await store.prisma.template.count({
+    where: {
+      clusterId,
+      vmid,
+      isBaseCopy: true,
+      state: { not: 'MISSING' },
+      NOT: { state: 'PRESENT', integrity: 'VERIFIED' },
+    },
+  });
+  if (withdrawn > 0)
+    throw outdatedPlan(step, 'SOURCE_CHANGED', `Copy ${vmid} stopped matching its base template`);
 }
 
 /** A recovery has no original, so its source is the kept copy itself. */

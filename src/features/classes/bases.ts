@@ -17,13 +17,27 @@ export async function readBases(
   return rows.flatMap((row) => (row.node === null ? [] : [{ ...row, node: row.node }]));
 }
 
-/** Returns the bases that a deployment may clone, which excludes the copies that no longer match their base. */
+/** Returns the bases that a deployment may clone, which excludes the copies whose disks or settings differ. */
 export async function readDeployableBases(
   database: Pick<Database, 'template'>,
   classRow: Pick<ClassRow, 'id' | 'clusterId'>,
 ): Promise<(TemplateRow & { node: string })[]> {
   const rows = await readBases(database, classRow);
-  return rows.filter((row) => findMatchingBase(row, rows) !== undefined);
+  return rows
+    .filter(({ isBaseCopy, integrity }) => !isBaseCopy || integrity === 'VERIFIED')
+    .filter((row) => findMatchingBase(row, rows) !== undefined);
+}
+
+/** Ends the standing orders of a deleted class once it has no run left whose cancellation could withdraw the deletion. */
+export async function endStandingOrders(
+  database: Pick<Database, 'template'>,
+  classId: number,
+): Promise<void> {
+  const isFinal = { deletedAt: { not: null }, runs: { none: { status: { not: 'FINISHED' } } } } as const;
+  await database.template.updateMany({
+    where: { classId, replicate: true, class: isFinal },
+    data: { replicate: false },
+  });
 }
 
 /** Returns the VMIDs of the existing base templates that Template Hub itself created for a class. */

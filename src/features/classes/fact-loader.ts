@@ -1,5 +1,5 @@
 import { readReservedVmids } from '../../guests/index.ts';
-import { readAvailability } from '../../inventory/cloneable.ts';
+import { findCloneBlocker, readAvailability } from '../../inventory/cloneable.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { findMatchingBase } from '../../inventory/lineage/base-copies.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
@@ -148,16 +148,23 @@ function toClassSpec(classRow: DeployableClass): ClassSpec {
 async function readBaseFacts(database: Database, classRow: DeployableClass): Promise<BaseFacts[]> {
   const rows = await readDeployableBases(database, classRow);
   const managedVmids = await findManagedBaseVmids(database, classRow.id);
-  return rows.map((row) => ({
-    vmid: row.vmid,
-    node: row.node,
-    name: row.name,
-    generation: row.generation ?? undefined,
-    // A copy is as current as its base, and stays for the clients that clone it.
-    sourceGeneration: findMatchingBase(row, rows)?.sourceGeneration ?? undefined,
-    removable: managedVmids.has(row.vmid) && !row.isBaseCopy,
-    damaged: row.integrity === 'DISK_MISSING',
-  }));
+  const availability = await readAvailability(database, classRow.clusterId);
+  const nodeNames = availability.nodes.map(({ name }) => name);
+  return rows.map((row) => {
+    const base = findMatchingBase(row, rows);
+    const nodes = nodeNames.filter((node) => !findCloneBlocker(row, node, availability));
+    return {
+      vmid: row.vmid,
+      node: row.node,
+      name: row.name,
+      generation: row.generation ?? undefined,
+      // A copy is as current as its base, and stays for the clients that clone it.
+      sourceGeneration: base?.sourceGeneration ?? undefined,
+      removable: managedVmids.has(row.vmid) && !row.isBaseCopy,
+      damaged: row.integrity === 'DISK_MISSING',
+      order: base?.replicate ? { baseVmid: base.vmid, nodes } : undefined,
+    };
+  });
 }
 
 /** Returns the nodes of a cluster and their storages as of the last scan. */

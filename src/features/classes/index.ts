@@ -9,6 +9,7 @@
 export { readRevisions } from './bases.ts';
 export { findClass, type FamilyFacts } from './context.ts';
 export { ClassError, RosterError } from './errors.ts';
+export { withBaseCopies } from './handlers/base-copy-steps.ts';
 export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
 export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';
 export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';

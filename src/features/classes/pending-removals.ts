@@ -1,5 +1,7 @@
+import { whereOfDeletedClass } from '../../domain/class-deletion.ts';
 import { isCode } from '../../domain/problem-codes.ts';
 import {
+  markForRemoval,
   readMarkedClass,
   deleteLeftoverRecord,
   readPendingRemovals,
@@ -11,6 +13,7 @@ import {
 } from '../../guests/index.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
+import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { createRetryingClient } from './context.ts';
 import { inspectClassGuest, type ClassGuestInspection } from './guest-inspection.ts';
@@ -25,6 +28,25 @@ export function toPendingRemoval(
   if (clusterId === null || vmid === null) return undefined;
   const identity = { node: node ?? '', name: name ?? String(vmid) };
   return { clusterId, vmid, kind, ...identity, role, classId, number, baseVmid };
+}
+
+/**
+ * Leaves the copies that the deletion of their class did not plan for to the next replication run. An automatic run does
+ * not make a class busy, so it can finish a copy at any time. Whichever is recorded later, the copy or the deletion,
+ * calls this. It does nothing unless the class is deleted.
+ */
+export async function markLateCopies(
+  database: Database,
+  { classId, vmids }: { classId: number; vmids: readonly number[] },
+  now: Date,
+): Promise<void> {
+  const copies = await database.template.findMany({
+    where: { ...whereOfDeletedClass, classId, isBaseCopy: true, vmid: { in: [...vmids] } },
+  });
+  const member = { classId, role: 'BASE', number: null, baseVmid: null } as const;
+  for (const { clusterId, vmid, kind, node, name } of copies)
+    if (clusterId !== null && node !== null)
+      await markForRemoval(database, { ...member, clusterId, vmid, kind, node, name }, now);
 }
 
 /**

@@ -118,7 +118,7 @@ async function registerAndCopy(
     return { ...registered, ...(await mapProxmoxErrors(() => copyBase(requireOnline(context), request))) };
   } catch (error) {
     if (!(error instanceof ClassError || error instanceof JobError)) throw error;
-    return { ...registered, copyErrors: [describeCopyFailure(request, error)] };
+    return { ...registered, copyErrors: [describeCopyFailure(registered, error)] };
   }
 }
 

@@ -18,7 +18,8 @@ export async function computeClassState(
   const classRow = await database.class.findUnique({ where: { id: classId } });
   if (classRow === null || (await hasActiveRun(database, classId))) return undefined;
   const last = await database.replicationRun.findFirst({ where: { classId }, orderBy: { id: 'desc' } });
-  if (classRow.state === 'DRAFT' && last?.kind === 'CLASS_REPLICATE') return 'DRAFT';
+  // Copying a base does not deploy a class, and an automatic run is none of the class's runs.
+  if (classRow.state === 'DRAFT' && (last === null || last.kind === 'CLASS_REPLICATE')) return 'DRAFT';
   const isDeletion = last?.kind === 'CLASS_DELETE' || isClassDeleted(classRow);
   return isDeletion ? computeDeletionState(database, classRow) : computeDeploymentState(database, classId);
 }

@@ -7,6 +7,7 @@ import {
   type LeftoverIdentity,
   type PresentGuest,
 } from '../../guests/index.ts';
+import { isBaseCopyToken } from '../../inventory/lineage/base-copies.ts';
 import { isIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../../inventory/observation.ts';
@@ -179,14 +180,15 @@ export type UntrackedGuestAction = 'ADOPT' | 'REAPPEARED' | 'REMOVE' | 'REPORT';
  * because class IDs are not unique across installations.
  */
 export function decideUntrackedGuestAction({
+  marker,
   step,
   removed = false,
   found,
   slot,
 }: UntrackedGuest): UntrackedGuestAction {
   const isMachine = step?.kind === 'CLASS_STUDENT' || step?.kind === 'CLASS_TEACHER';
-  if (step === undefined || found === undefined || (!isMachine && step.kind !== 'CLASS_BASE'))
-    return 'REPORT';
+  const isBase = step?.kind === 'CLASS_BASE' || isBaseCopyToken(marker.token);
+  if (step === undefined || found === undefined || (!isMachine && !isBase)) return 'REPORT';
   const isClassActive = found.state !== 'DELETED' && found.state !== 'DELETING';
   const isFree = slot !== undefined && (slot.vmid === null || slot.state === 'MISSING');
   if (isMachine && isClassActive && isFree && step.phase === 'DONE') return 'ADOPT';

@@ -24,7 +24,10 @@ export async function readPlanInput(
   { ignoreFailures = false, ...sources }: PlanSources,
 ): Promise<PlanInput> {
   const { prisma } = engine.store;
-  const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
+  // A registration overtakes the copies that a background run has not started. Those steps then cancel themselves.
+  const waiting = { kind: 'REPLICA', phase: 'PLANNED', run: { kind: 'REPLICATION' } } as const;
+  const overtaken = registration && { ...waiting, sourceVmid: registration.vmid };
+  const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] }, NOT: overtaken };
   const clusterKey = await readClusterKey(engine, cluster.id);
   const [rows, running, failures, versions, pendingRemovals, findFamily] = await Promise.all([
     readTemplateRows(prisma, clusterKey),

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { waitForNewTemplates } from '../../inventory/scan/new-templates.ts';
+import { inspectRequestedGuests, withRequestedTemplates } from '../../inventory/scan/new-templates.ts';
 import { readTemplateRows } from '../../inventory/template-rows.ts';
 import {
   announceRuns,
@@ -195,9 +195,12 @@ export async function resolveClusters(
   const scanned = await Promise.all(
     scope.clusters.map(async (cluster) => {
       // The scan reports a cluster that cannot be read.
-      await ignoreProxmoxError(waitForNewTemplates(cluster.client, vmids));
-      cluster.cache.guests.expire(vmids);
-      return readClusterNames(engine, cluster.id, await engine.stages.scanOnce({ engine, cluster }));
+      const requested = await ignoreProxmoxError(inspectRequestedGuests(cluster.client, vmids));
+      if (requested?.refusal) throw new JobError('TEMPLATE_NOT_FOUND', requested.refusal);
+      const observation = await withRequestedTemplates(cluster.cache, requested?.templates ?? [], () =>
+        engine.stages.scanOnce({ engine, cluster }),
+      );
+      return readClusterNames(engine, cluster.id, observation);
     }),
   );
   const error = findUnknownName(scanned, scope);

@@ -1,4 +1,5 @@
 import { expireCache } from '../../inventory/scan/cache.ts';
+import { withRequestedTemplates } from '../../inventory/scan/new-templates.ts';
 import { getCluster, type ClusterScanned, type Engine } from '../../jobs/index.ts';
 import { adoptTemplate, discardTemplateEdits } from './adoption.ts';
 import { createWorkStarter } from './automatic-runs.ts';
@@ -20,7 +21,7 @@ export function createReplicator(
   parts: Pick<Replicator, 'approveRemovals'>,
 ): Replicator {
   return {
-    scan: (clusterId) => scanClusters(engine, clusterId),
+    scan: (clusterId, vmids) => scanClusters(engine, clusterId, vmids),
     request: (request) => requestReplication(engine, request),
     startOutstandingWork: createWorkStarter(engine),
     recordDelivery: (clusterId) => recordDelivery(engine, clusterId),
@@ -41,13 +42,19 @@ export function createReplicator(
   };
 }
 
-function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<ClusterScanned[]> {
+function scanClusters(
+  engine: ReplicationRuntime,
+  clusterId?: string,
+  vmids: readonly number[] = [],
+): Promise<ClusterScanned[]> {
   const clusters = clusterId === undefined ? [...engine.clusters.values()] : [getCluster(engine, clusterId)];
   return Promise.all(
     clusters.map(async (cluster) => {
       expireCache(cluster.cache);
       cluster.client.retryCredentials();
-      const observation = await engine.stages.scanAndRefresh({ engine, cluster });
+      const observation = await withRequestedTemplates(cluster.cache, vmids, () =>
+        engine.stages.scanAndRefresh({ engine, cluster }),
+      );
       return {
         clusterId: cluster.id,
         reached: observation.reachable && !observation.guestsHidden,

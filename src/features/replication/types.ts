@@ -184,8 +184,13 @@ export interface PolicyChangeResult extends EffectivePolicy {
 
 /** The replication service. The runs that it queues are executed and controlled by the `JobService`. */
 export interface Replicator {
-  /** Scans one or all clusters without replicating. @throws {JobError} `CLUSTER_NOT_FOUND` */
-  scan(clusterId?: string): Promise<ClusterScanned[]>;
+  /**
+   * Scans one or all clusters without replicating.
+   *
+   * @param vmids - Templates to read even if Proxmox still lists them as regular guests.
+   * @throws {JobError} `CLUSTER_NOT_FOUND`
+   */
+  scan(clusterId?: string, vmids?: readonly number[]): Promise<ClusterScanned[]>;
   /**
    * Queues a run for each requested cluster, or extends a run that is already queued.
    *

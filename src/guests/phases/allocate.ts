@@ -110,7 +110,8 @@ async function findReservedVmid(
     where: { clusterId, vmid, kind: { not: 'REMOVE' }, phase: { not: 'DONE' } },
   });
   if (holder === null) return (await isVmidFree(client, vmid, signal)) ? vmid : undefined;
-  if (holder.classId !== classId) return undefined;
+  // An automatic run can claim a VMID for a base's copy while a deployment is being planned.
+  if (holder.classId !== classId || holder.kind === 'REPLICA') return undefined;
   const message = `Cannot create ${name} until incomplete guest ${vmid} is removed. ${holder.errorMessage ?? ''}`;
   throw new StepFailure('leave', { code: 'VMID_TAKEN', message });
 }

@@ -53,6 +53,8 @@ export interface TemplateCache {
   contradictions: ReadonlySet<string>;
   /** The pool of each possible template at the last scan, by VMID. */
   pools: ReadonlyMap<number, string | undefined>;
+  /** See `withRequestedTemplates`. */
+  requested: Set<number>;
   /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
   free: Set<number>;
   /** VMIDs that are in use but absent from the cluster's resource list. */
@@ -76,6 +78,7 @@ export function createTemplateCache(): TemplateCache {
     listings: new VolumeListings(),
     contradictions: new Set(),
     pools: new Map(),
+    requested: new Set(),
     free: new Set(),
     taken: new Set(),
     conflicts: [],

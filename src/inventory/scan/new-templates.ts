@@ -1,42 +1,68 @@
+/**
+ * Lets a request name a template that is only seconds old. The cluster's resource list shows a conversion about 10 s
+ * late (`pvestatd` in pve-manager), and can then step back, because each API worker caches the statistics for 2 s
+ * (`rrd_dump` in pve-cluster). Only a guest's VMID and node are current there.
+ */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { listTemplateResources, type GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
+import { listTemplateResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import type { TemplateCache } from './cache.ts';
 
-/** Two updates of the list. This leaves most of a mutation's 60 s for the scan that follows. */
-const maxWaitMs = 20_000;
-const pollIntervalMs = 1000;
+interface RequestedGuests {
+  /** The VMIDs whose configuration has the template flag, and whose conversion has ended. */
+  readonly templates: number[];
+  /** Why the request must be repeated later. Set if one of the guests is being converted. */
+  readonly refusal?: string;
+}
 
 /**
- * Waits until a scan can find those of the given guests that are templates. A scan relies on the cluster's resource
- * list, which shows a conversion about 10 s later than the guest's configuration does (`pvestatd` in pve-manager).
- * Stops waiting after `maxWaitMs`, so the caller must judge by the result of its scan.
+ * Asks the nodes which of the given guests are templates. Omits those whose configuration cannot be read.
  *
- * @returns Whether any of the guests is a template.
- * @throws {ProxmoxError} If the list cannot be read.
+ * @throws {ProxmoxError} If the list of guests or of tasks cannot be read.
  */
-export async function waitForNewTemplates(client: ProxmoxClient, vmids: readonly number[]): Promise<boolean> {
-  const { clock } = client;
-  const deadline = clock.now() + maxWaitMs;
-  const templates: GuestResource[] = [];
-  for (const guest of await listGuests(client, vmids)) {
-    const isTemplate = guest.template || (await ignoreProxmoxError(getGuestConfig(client, guest)))?.template;
-    if (isTemplate) templates.push(guest);
-  }
-  let pending = listPendingVmids(templates);
-  while (pending.length > 0 && clock.now() < deadline) {
-    await clock.sleep(pollIntervalMs);
-    pending = listPendingVmids(await listGuests(client, pending));
-  }
-  return templates.length > 0;
-}
-
-async function listGuests(client: ProxmoxClient, vmids: readonly number[]): Promise<GuestResource[]> {
-  if (vmids.length === 0) return [];
+export async function inspectRequestedGuests(
+  client: ProxmoxClient,
+  vmids: readonly number[],
+): Promise<RequestedGuests> {
+  const templates: number[] = [];
+  if (vmids.length === 0) return { templates };
   const { guests } = await listTemplateResources(client, { vmids: new Set(vmids) });
-  return guests.filter(({ vmid }) => vmids.includes(vmid));
+  for (const guest of guests.filter(({ vmid }) => vmids.includes(vmid))) {
+    const config = await ignoreProxmoxError(getGuestConfig(client, guest));
+    if (config === undefined) continue;
+    if (await isBeingConverted(client, guest)) {
+      const refusal = `Guest ${guest.vmid} is still being converted to a template. Try again when that task has ended.`;
+      return { templates, refusal };
+    }
+    if (config.template) templates.push(guest.vmid);
+  }
+  return { templates };
 }
 
-function listPendingVmids(guests: readonly GuestResource[]): number[] {
-  return guests.filter(({ template }) => template !== true).map(({ vmid }) => vmid);
+/** The flag does not tell, because Proxmox sets it before it converts the disks (`template` in qemu-server). */
+async function isBeingConverted(client: ProxmoxClient, { kind, node, vmid }: GuestAddress): Promise<boolean> {
+  const typefilter = kind === 'qemu' ? 'qmtemplate' : 'vztemplate';
+  const tasks = await listNodeTasks(client, node, { source: 'active', typefilter, vmid });
+  return tasks.some(({ type, running }) => running && type === typefilter);
+}
+
+/**
+ * Runs a scan that reads the given templates, whatever the list says. So does every scan that starts meanwhile, because
+ * it may be recorded in place of this one. Later scans read them because they have rows.
+ */
+export async function withRequestedTemplates<Result>(
+  cache: TemplateCache,
+  vmids: readonly number[],
+  scan: () => Promise<Result>,
+): Promise<Result> {
+  cache.guests.expire(vmids);
+  for (const vmid of vmids) cache.requested.add(vmid);
+  try {
+    return await scan();
+  } finally {
+    for (const vmid of vmids) cache.requested.delete(vmid);
+  }
 }

@@ -131,7 +131,8 @@ async function collectGuests(
   const guests = resources.guests.sort((a, b) => a.vmid - b.vmid);
   const known = new Set(options.known.map(({ vmid }) => vmid));
   pruneCache(cache, guests);
-  const isExpected = ({ vmid, template }: GuestResource) => template !== false || known.has(vmid);
+  const alwaysRead = known.union(cache.requested);
+  const isExpected = ({ vmid, template }: GuestResource) => template !== false || alwaysRead.has(vmid);
   // The list's name and template flag lag by about 10 s (`pvestatd` in pve-manager), so a copy that looks incomplete
   // may be finished.
   const candidates = guests.filter((row) => isExpected(row) || isIncompleteName(row.name));

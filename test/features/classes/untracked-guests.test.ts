@@ -37,6 +37,14 @@ it.each<[string, string, Partial<UntrackedGuest>]>([
     { removed: true, found: { id: 5, state: 'DELETED' } },
   ],
   ['ADOPT', 'the guest was removed but its class still needs the VM', { removed: true }],
+  [
+    'REMOVE',
+    'the guest is an incomplete copy of a base',
+    {
+      marker: { ...marker, kind: 'class-base', token: 'base-copy-t' },
+      step: { ...step, kind: 'REPLICA', phase: 'FAILED' },
+    },
+  ],
   ['REPORT', 'no known step created the guest', { step: undefined }],
   ['REPORT', 'the class is unknown', { found: undefined }],
   ['REPORT', 'the guest was not created for a class', { step: { ...step, kind: 'REPLICA' } }],

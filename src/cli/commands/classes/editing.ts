@@ -134,7 +134,7 @@ export function registerClassAttachments(group: Command, context: CliContext): v
       parseTemplateArgument,
     )
     .option('--write-marker', "record the template's origin in its notes")
-    .option('--replicate', "copy it to the class's nodes that cannot clone it")
+    .option('--replicate', "keep current copies on the class's nodes until the class is deleted")
     .option('--dry-run', 'validate without making changes')
     .action((reference: string, vmid: number, options: TemplateOptions) =>
       registerTemplate(reference, vmid, options, context),

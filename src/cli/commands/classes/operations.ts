@@ -6,6 +6,7 @@ import { parsePositiveInt } from '../../arguments.ts';
 import { confirmByName, type Confirmation } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { UsageError } from '../../errors.ts';
+import { createNote } from '../../output/text.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { runFields } from '../replication/run-view.ts';
 import { addWatchOptions, followRuns, assertRunsSucceeded } from '../replication/run-watcher.ts';
@@ -59,6 +60,8 @@ const removeDocument = graphql(mutation('removeStudents', '...ClassRunFields'), 
 type OperationPayload = ResultOf<typeof classRunFields>;
 
 interface ClassOperation {
+  /** Whether the user sees the plan's warnings before being asked to confirm. */
+  readonly warnsFirst?: boolean;
   /** Name or ID of the class. */
   readonly reference: string;
   readonly send: (
@@ -130,7 +133,11 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     .action((reference: string, options: OperationOptions) => {
       const send: ClassOperation['send'] = (api, classId, flags) =>
         mutate(api, deleteDocument, { classId, ...flags });
-      return runOperation({ reference, send, describe: describeDeletion }, options, context);
+      return runOperation(
+        { reference, send, describe: describeDeletion, warnsFirst: true },
+        options,
+        context,
+      );
     });
 }
 
@@ -170,6 +177,10 @@ async function confirmOperation(
 ): Promise<string | undefined> {
   if (operation.describe === undefined || options.dryRun) return undefined;
   const classView = await findClass(api, id);
+  if (operation.warnsFirst && !options.yes && !options.json) {
+    const { plan } = await operation.send(api, id, { dryRun: true });
+    for (const warning of plan?.warnings ?? []) writeBlocks(context, [createNote('warning:', warning)]);
+  }
   await confirmByName({ options, ...operation.describe(classView) }, context);
   return classView.name;
 }

@@ -13,6 +13,7 @@ import { createToken } from '../../../lib/token.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import type { PlannerContext } from '../../replication/index.ts';
+import { endStandingOrders } from '../bases.ts';
 import { createRetryingClient } from '../context.ts';
 import type { ClassRow } from '../model.ts';
 import { inspectPendingRemovals, toPendingRemoval } from '../pending-removals.ts';
@@ -74,7 +75,8 @@ export async function finishClassRun(database: Database, run: RunRow, now: Date)
   if (kind === 'CLASS_DELETE' && classId !== null)
     await database.classMachine.deleteMany({ where: { classId, vmid: null } });
   await recordFailedRemovals(database, run, now);
-  for (const id of await listClasses(database, run)) {
+  const ids = await listClasses(database, run);
+  for (const id of ids) {
     const state = await computeClassState(database, id);
     if (state === undefined) continue;
     await database.class.update({ where: { id }, data: { state } });
@@ -83,6 +85,7 @@ export async function finishClassRun(database: Database, run: RunRow, now: Date)
       await database.class.updateMany({ where: { id, deletedAt: null }, data: { deletedAt: now } });
   }
   if (kind === 'CLASS_DELETE' && run.outcome === 'CANCELLED') await withdrawDeletion(database, run);
+  for (const id of ids) await endStandingOrders(database, id);
 }
 
 /** Cancelling the run that began a deletion keeps what is left of the class, so that a mistake can be repaired. */

@@ -9,6 +9,7 @@ import { isBaseCopyToken } from '../../../inventory/lineage/base-copies.ts';
 import type { StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
 import { mergeClassSettings, type MachineRow } from '../model.ts';
+import { markLateCopies } from '../pending-removals.ts';
 
 /** Returns the database row of the guest that a step creates. Ignores manually attached guests. */
 export function findMachineRow(database: Database, step: StepRow): Promise<MachineRow | null> {
@@ -70,14 +71,15 @@ export async function isAttached(
   return (await database.classMachine.count({ where: { clusterId, vmid, managed: false } })) > 0;
 }
 
-/** Records a base template that a step has created. */
+/** Records a base template, or a copy of one, that a step has created. */
 export async function recordClassBase(database: Database, step: StepRow, now: Date): Promise<void> {
-  const { clusterId, vmid } = step;
+  const { clusterId, classId, vmid } = step;
   if (vmid !== null) await clearVmidReferences(database, { clusterId, vmid });
   // A copy of a base brings no new content into the class.
   if (!isBaseCopyToken(step.token)) await incrementGeneration(database, step);
   if (readCloneState(step).recipe.capture) await recordPublication(database, step);
   await recordCreatedTemplate(database, step, { now, isClassTemplate: true, detail: 'class base' });
+  if (classId !== null && vmid !== null) await markLateCopies(database, { classId, vmids: [vmid] }, now);
 }
 
 /** Puts a publication in force. Bases that are missing on other nodes can now be copied from its first base. */

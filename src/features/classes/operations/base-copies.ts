@@ -14,7 +14,7 @@ import { assertEnoughVmids } from '../plan/deployment.ts';
 import type { ClassPlan } from '../plan/types.ts';
 import { assertPoolUsable } from '../privileges.ts';
 import { findIncompleteGuests } from '../state.ts';
-import type { ClassTemplateRegistration } from './registration.ts';
+import type { ClassTemplateRegistration, RegistrationResult } from './registration.ts';
 import { createActiveRunError, formatNextRunKey } from './submission.ts';
 
 export interface BaseCopyResult {
@@ -149,8 +149,14 @@ async function readCopyingClass(
 }
 
 /** Reports that no copy was started, in words that cannot be mistaken for a failed registration. */
-export function describeCopyFailure({ vmid, dryRun }: CopyRequest, cause: ClassError | JobError): ClassError {
-  const message = `Template ${vmid} ${dryRun ? 'can be' : 'is'} registered, but its copies cannot start. ${cause.message}`;
+export function describeCopyFailure(
+  { registration: { vmid }, template }: RegistrationResult,
+  cause: ClassError | JobError,
+): ClassError {
+  const outlook = template?.replicate
+    ? ' They follow automatically as soon as they can, without another call.'
+    : '';
+  const message = `Template ${vmid} ${template ? 'is' : 'can be'} registered, but its copies cannot start now.${outlook} ${cause.message}`;
   const code = cause instanceof ClassError ? cause.code : 'COPY_NOT_POSSIBLE';
   return new ClassError(code, message, { field: ['replicate'], cause });
 }

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import { isClassDeleted } from '../../../domain/class-deletion.ts';
 import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { formatProfile, readProfile } from '../../../inventory/lineage/profile.ts';
-import { waitForNewTemplates } from '../../../inventory/scan/new-templates.ts';
+import { inspectRequestedGuests } from '../../../inventory/scan/new-templates.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { createToken } from '../../../lib/token.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
@@ -140,8 +140,11 @@ async function findOrScanSource(context: ClassContext, address: OriginalAddress)
     return await findUsableOriginal(context.store.prisma, address);
   } catch (error) {
     const client = getRetryingClient(context, address.clusterId);
-    if (!(error instanceof ClassError) || !(await waitForNewTemplates(client, [address.vmid]))) throw error;
-    await context.replicator.scan(address.clusterId);
+    if (!(error instanceof ClassError)) throw error;
+    const { templates, refusal } = await inspectRequestedGuests(client, [address.vmid]);
+    if (refusal) throw new ClassError('SOURCE_NOT_USABLE', refusal, { field: ['sourceVmid'] });
+    if (templates.length === 0) throw error;
+    await context.replicator.scan(address.clusterId, templates);
     return findUsableOriginal(context.store.prisma, address);
   }
 }

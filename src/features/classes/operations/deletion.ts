@@ -1,8 +1,9 @@
 import { markForRemoval } from '../../../guests/index.ts';
+import { readAvailability } from '../../../inventory/cloneable.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { Database } from '../../../store/database.ts';
-import { findManagedBaseVmids, readBases } from '../bases.ts';
+import { endStandingOrders, findManagedBaseVmids, readBases } from '../bases.ts';
 import {
   findClass,
   findDeployableClass,
@@ -26,8 +27,9 @@ import {
   type MachineRow,
   type TemplateRow,
 } from '../model.ts';
-import { inspectPendingRemovals, toPendingRemoval } from '../pending-removals.ts';
+import { inspectPendingRemovals, markLateCopies, toPendingRemoval } from '../pending-removals.ts';
 import { listHeldBases, planClassDeletion, planDeletion, type ClassGuest } from '../plan/deletion.ts';
+import { listLastCopyWarnings } from '../plan/last-copies.ts';
 import type { GuestPlan } from '../plan/types.ts';
 import { computeDeletionState, computeDeploymentState } from '../state.ts';
 import { submitClassRequest, type ClassResult } from './submission.ts';
@@ -48,7 +50,7 @@ export async function deleteClass(context: ClassContext, input: DeleteClassInput
   });
 }
 
-/** Puts the deletion in force, and leaves the bases that linked clones hold to later replication runs. */
+/** Puts the deletion in force, and leaves late copies and the bases that linked clones hold to later replication runs. */
 async function recordDeletion(
   database: Database,
   plan: GuestPlan,
@@ -60,6 +62,9 @@ async function recordDeletion(
   const base = { clusterId, classId, kind: toRowKind(plan.guestKind), number: null, baseVmid: null };
   for (const { role, vmid, node, name, reason: code, message } of listHeldBases(plan))
     await markForRemoval(database, { ...base, role, vmid, node, name, reason: { code, message } }, now);
+  const planned = new Set([...plan.remove, ...plan.keep].map(({ vmid }) => vmid));
+  const unplanned = (await findManagedBaseVmids(database, classId)).difference(planned);
+  await markLateCopies(database, { classId, vmids: [...unplanned] }, now);
 }
 
 /** Removes students from a class, and deletes the guests that Template Hub created for them. */
@@ -132,7 +137,26 @@ async function loadDeletionPlan(context: ClassContext, classRow: ClassRow): Prom
   const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
   const others = pendingRemovals.filter(({ vmid }) => !members.some((guest) => guest.vmid === vmid));
   const guestKind = (await isContainer(context, classRow)) ? 'lxc' : 'qemu';
-  return planClassDeletion({ guestKind, guests: [...members, ...others] });
+  const plan = planClassDeletion({ guestKind, guests: [...members, ...others] });
+  return { ...plan, warnings: await readLastCopyWarnings(context.store.prisma, classRow.clusterId, plan) };
+}
+
+/** A copy counts even if its removal must wait, because nobody is asked again. */
+async function readLastCopyWarnings(
+  database: Database,
+  clusterId: string,
+  plan: GuestPlan,
+): Promise<string[]> {
+  const templates = await database.template.findMany({
+    where: { clusterId, state: { not: 'MISSING' } },
+    orderBy: { vmid: 'asc' },
+  });
+  const selected = new Set([...plan.remove, ...plan.attempt, ...listHeldBases(plan)].map(({ vmid }) => vmid));
+  return listLastCopyWarnings({
+    templates,
+    selected,
+    availability: await readAvailability(database, clusterId),
+  });
 }
 
 async function inspectMachine(
@@ -165,8 +189,9 @@ async function inspectBases(
   isSelected: (base: TemplateRow) => boolean = () => true,
 ): Promise<ClassGuest[]> {
   const { prisma } = context.store;
-  const managedVmids = await findManagedBaseVmids(prisma, classRow.id);
+  // In the other order, a copy that is finished in between would count as someone else's.
   const rows = await readBases(prisma, classRow);
+  const managedVmids = await findManagedBaseVmids(prisma, classRow.id);
   return Promise.all(
     rows.filter(isSelected).map(async ({ vmid, node, name }): Promise<ClassGuest> => {
       const inspection = await inspectClassGuest(client, { vmid, owner: classRow });
@@ -192,4 +217,5 @@ async function markDeleted(database: Database, classRow: ClassRow): Promise<void
   await database.classMachine.deleteMany({ where: { classId: classRow.id, vmid: null } });
   const state = await computeDeletionState(database, classRow);
   await database.class.update({ where: { id: classRow.id }, data: { state } });
+  await endStandingOrders(database, classRow.id);
 }

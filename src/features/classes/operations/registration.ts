@@ -9,9 +9,10 @@ import {
   unknownGeneration,
   type Marker,
 } from '../../../inventory/lineage/marker.ts';
+import { parseProfile } from '../../../inventory/lineage/profile.ts';
 import { readGeneration } from '../../../inventory/moves/evidence.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
-import { waitForNewTemplates } from '../../../inventory/scan/new-templates.ts';
+import { inspectRequestedGuests } from '../../../inventory/scan/new-templates.ts';
 import type { Vault } from '../../../lib/vault.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
@@ -31,6 +32,7 @@ import {
   hasStandingOrder,
   isMarkedAs,
   isRepeated,
+  keepsRecordedSource,
   rejectBaseCopy,
   rejectConflictingMarker,
   rejectOwnSource,
@@ -43,13 +45,16 @@ import { findOriginal } from '../source.ts';
 type RegistrationRequest = z.output<typeof registerClassTemplateSchema>;
 type Registration = RegistrationRequest & { clusterId: string; node: string };
 
-interface RegistrationFacts {
+interface RegisteredSource {
+  original: Pick<TemplateRow, 'vmid' | 'name' | 'node'>;
+  /** The build that the base holds. */
+  build: SourceBuild;
+}
+
+interface RegistrationFacts extends RegisteredSource {
   /** Its `sourceVmid` is that of `original`, even if the request names a replica. */
   registration: Registration;
   owner: ClassRow;
-  original: TemplateRow;
-  /** The build that the base holds. */
-  build: SourceBuild;
   existingRow: TemplateRow | null;
   host: string;
   /** The template as read from Proxmox. Undefined in offline mode. */
@@ -76,14 +81,15 @@ export interface RegistrationResult {
 
 /**
  * Registers an existing template as a base template of a class. The operation is idempotent. Unless the server is
- * offline, it first waits until Proxmox lists the template and scans the cluster, even in a dry run.
+ * offline, it first scans the cluster, even in a dry run.
  *
  * @throws {ClassError}
  * - `INVALID_INPUT` if a value is invalid, the VMIDs are equal, the template belongs to a family, its marker
  *   must be replaced but `writeMarker` is false, or neither the input nor the class names a cluster
  * - `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND`
  * - `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE` or `BELONGS_TO_ANOTHER_CLASS` for `vmid`
- * - `SOURCE_NOT_USABLE` if `vmid` is not verified, is a copy of a base, or was published from a teacher VM
+ * - `SOURCE_NOT_USABLE` if `vmid` is being converted, is not verified, is a copy of a base, or was published from a
+ *   teacher VM
  * - `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE` for `sourceVmid`
  * @throws {ProxmoxError} If a request fails. The class service converts it to `PROXMOX_FAILURE`.
  */
@@ -147,31 +153,32 @@ async function validateRegistration(
   rejectOwnSource(request);
   const located = { ...request, clusterId, node: request.node ?? (await findNode(context, clusterId, vmid)) };
   const { existingRow, confirmed } = await scanTemplate(context, located);
-  // The class may have been deleted during the wait.
+  // The class may have been deleted during the scan.
   await findLiveClass(prisma, classId);
   await rejectFamilyMember(prisma, located);
   rejectPublishedBase(existingRow, request);
   await rejectOtherOwner(prisma, request, { existingRow, confirmed });
-  const { source, original } = await findSource(prisma, located);
+  const { original, build } =
+    (await recallSource(prisma, located, existingRow)) ?? (await findSource(prisma, located, existingRow));
   const registration = { ...located, sourceVmid: original.vmid };
   rejectOwnSource(registration);
   rejectBaseCopy(existingRow);
   rejectUnverified(existingRow, vmid, await readTrustRule(prisma, clusterId));
   if (!request.writeMarker) rejectConflictingMarker(confirmed?.marker, registration);
-  const build = findRegisteredBuild(existingRow, source, original);
   return { registration, owner, original, build, existingRow, host: cluster.host, confirmed };
 }
 
 type ScannedTemplate = Pick<RegistrationFacts, 'existingRow' | 'confirmed'>;
 
 /**
- * Scans the cluster as soon as Proxmox lists the template. The returned row describes this guest, and never an earlier
+ * Scans the cluster if the guest is a template. The returned row describes this guest, and never an earlier
  * one with its VMID. In offline mode, the caller's input is trusted, and the row is returned as it is stored.
  *
  * The scan records a new base as an original. Automatic runs leave a new original alone for a minute (see the
  * debounce in `replication/plan/run-start.ts`), so nothing slow may come between the scan and the registration.
  *
- * @throws {ClassError} `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, or `SOURCE_NOT_USABLE` if no scan has read the template
+ * @throws {ClassError} `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, or `SOURCE_NOT_USABLE` if the template is being converted
+ * or no scan has read it
  */
 async function scanTemplate(
   context: ClassServiceOptions,
@@ -183,16 +190,39 @@ async function scanTemplate(
   if (context.replicator === undefined) return { existingRow: await readRow() };
 
   const client = getRetryingClient(context, clusterId);
-  const [scan] = (await waitForNewTemplates(client, [vmid])) ? await context.replicator.scan(clusterId) : [];
+  const { templates, refusal } = await inspectRequestedGuests(client, [vmid]);
+  if (refusal) throw new ClassError('SOURCE_NOT_USABLE', refusal, { field: ['vmid'] });
+  const [scan] = templates.length > 0 ? await context.replicator.scan(clusterId, templates) : [];
   const confirmed = await confirmTemplate(client, registration);
   const row = await readRow();
   const guest = { address: confirmed.guest, config: confirmed.config };
   const generation = await readGeneration(client, guest, row);
   if (row?.generation === generation && row.state !== 'MISSING') return { existingRow: row, confirmed };
 
-  const reason = scan?.errorMessage ?? 'Proxmox does not list it as a finished template yet';
+  const reason = scan?.errorMessage ?? 'it is unfinished, or has just changed';
   const message = `Cannot register template ${vmid}, because no scan has read it: ${reason}. Try again.`;
   throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] }).suggest('template-hub status');
+}
+
+/** Returns the recorded source of a base, if `keepsRecordedSource` applies. That original need not exist any more. */
+async function recallSource(
+  database: Database,
+  registration: Registration,
+  row: TemplateRow | null,
+): Promise<RegisteredSource | undefined> {
+  if (!row?.sourceVmid) return undefined;
+  const { clusterId } = registration;
+  const named = await database.template.findFirst({
+    where: { clusterId, vmid: registration.sourceVmid, state: { not: 'MISSING' } },
+  });
+  if (!keepsRecordedSource(row, registration, named)) return undefined;
+  const { sourceVmid: vmid, sourceNode: node, sourceGeneration, buildId } = row;
+  const recorded =
+    parseProfile(row.sourceProfile) ?? (await database.template.findFirst({ where: { clusterId, vmid } }));
+  return {
+    original: { vmid, node, name: recorded?.name ?? `VM ${vmid}` },
+    build: { sourceGeneration, buildId },
+  };
 }
 
 /**
@@ -203,14 +233,15 @@ async function scanTemplate(
 async function findSource(
   database: Database,
   { clusterId, sourceVmid }: Registration,
-): Promise<{ source: TemplateRow; original: TemplateRow }> {
+  row: TemplateRow | null,
+): Promise<RegisteredSource> {
   // A clone of a base may have been edited, so it cannot count as a copy.
   const advice =
     'To get that base on other nodes, register it with replicate: true. For a base with other content, specify the original template.';
   const source = await findOriginal(database, { clusterId, vmid: sourceVmid }, advice);
   const vmid = findReplicatedVmid(source);
   const original = vmid === null ? source : await findOriginal(database, { clusterId, vmid }, advice);
-  return { source, original };
+  return { original, build: findRegisteredBuild(row, source, original) };
 }
 
 /**
@@ -293,12 +324,14 @@ async function recordRegistration(
     ...facts.build,
   };
   const location = { node, clusterId, clusterIp: host };
+  // A base's state says what became of its source, so it stays with that source.
+  const hasSameSource = existingRow?.isClassTemplate && existingRow.sourceVmid === sourceVmid;
   const data = {
     ...lineage,
     ...location,
     name,
     assignedName: confirmed ? null : undefined,
-    state: confirmed && ('PRESENT' as const),
+    state: confirmed && !hasSameSource ? ('PRESENT' as const) : undefined,
   };
   const row = existingRow
     ? await database.template.update({ where: { id: existingRow.id }, data })

@@ -27,14 +27,22 @@ export interface BaseRequest {
 
 /**
  * Chooses a base template for each node and plans the creation of any that are missing. Each node needs its
- * own base unless the storage is shared.
+ * own base unless the storage is shared. A base with a standing order serves all nodes, and only replication copies it.
+ *
+ * @throws {ClassError} `COPY_NOT_POSSIBLE` if a node has no current copy of such a base, and the errors of `planCopy`
  */
 export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: BaseRequest): BasePlan {
   const online = new Set(facts.nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
   const acceptsOlder = !refresh && !facts.source.publication;
-  const eligible = facts.bases.filter(
-    (base) => online.has(base.node) && !base.damaged && (acceptsOlder || isCurrentBase(facts, base)),
-  );
+  const accepted = facts.bases.filter((base) => acceptsOlder || isCurrentBase(facts, base));
+  const eligible = accepted.filter((base) => online.has(base.node) && !base.damaged);
+  const ordered = accepted.filter(({ vmid, order }) => order?.baseVmid === vmid);
+  const chosen = ordered.find((base) => isCurrentBase(facts, base)) ?? ordered[0];
+  if (chosen)
+    return {
+      create: [],
+      choices: new Map(nodes.map((node) => [node, chooseHolder(chosen, node, eligible)])),
+    };
   const choices = new Map<string, BaseChoice>();
   const planned = new Map<string, PlannedGuest>();
   for (const node of nodes) {
@@ -52,6 +60,15 @@ export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: B
     choices.set(node, { node: baseNode, baseKey: base.key });
   }
   return { create: [...planned.values()], choices };
+}
+
+/** Chooses the base itself or one of its copies for a node. Any other template would give students other content. */
+function chooseHolder({ vmid, name }: BaseFacts, node: string, eligible: readonly BaseFacts[]): BaseChoice {
+  const holders = eligible.filter(({ order }) => order?.baseVmid === vmid && order.nodes.includes(node));
+  const source = holders.find((holder) => holder.node === node) ?? holders[0];
+  if (source) return { node: source.node, source };
+  const message = `Node ${node} has no current copy of base template ${name} (${vmid}). Try again when replication has made it. If that does not happen, check the base's state in the class's details.`;
+  throw new ClassError('COPY_NOT_POSSIBLE', message);
 }
 
 /**

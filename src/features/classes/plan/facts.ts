@@ -100,6 +100,12 @@ export interface BaseFacts extends SourceTemplate {
   removable: boolean;
   /** Whether a disk of the base template is missing, so that it cannot be cloned. */
   damaged?: boolean;
+  /** Set for a base with a standing order, and for its current copies. */
+  order?: {
+    baseVmid: number;
+    /** The nodes on which this template can be cloned at present. */
+    nodes: readonly string[];
+  };
 }
 
 /** An existing student guest. */

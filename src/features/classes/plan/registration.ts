@@ -60,6 +60,25 @@ export function findRegisteredBuild(
   return { sourceGeneration: source.sourceGeneration ?? original.generation, buildId };
 }
 
+/**
+ * Returns whether a base that is registered again for its class keeps its recorded source. Only naming another original
+ * corrects it. A replica does not, because it may since have lost its original or followed a rebuild.
+ *
+ * @param named - The existing template with the request's `sourceVmid`, if there is one.
+ */
+export function keepsRecordedSource(
+  row: RegistrationRow,
+  { classId }: Pick<BaseRequest, 'classId'>,
+  named: RegistrationRow | null,
+): boolean {
+  const isBaseOfClass = row.isClassTemplate && !row.isBaseCopy && row.classId === classId;
+  if (!isBaseOfClass || row.state === 'MISSING') return false;
+  if (named === null) return true;
+  // An imported base has no build on record yet, and takes it from its source.
+  if (row.sourceGeneration === null && row.state !== 'ORPHANED') return false;
+  return named.vmid === row.sourceVmid || getTemplateRole(named) === 'replica';
+}
+
 /** Returns whether the template is already recorded as a base of this class and original. */
 export function isRepeated(row: RegistrationRow | null, { classId, sourceVmid }: BaseRequest): boolean {
   return row?.isClassTemplate === true && row.classId === classId && row.sourceVmid === sourceVmid;

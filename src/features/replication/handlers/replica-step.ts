@@ -15,7 +15,7 @@ import { formatAttemptInputs } from '../../placements/index.ts';
 import type { PlannedStep } from '../plan/types.ts';
 
 /** Handles REPLICA steps, which copy a template to another node of the same cluster. */
-export const replicaStepHandler: StepHandler = {
+export const replicaStepHandler = {
   ...cloneStepTraits,
   phases: {
     ...cloneStepPhases,
@@ -24,7 +24,7 @@ export const replicaStepHandler: StepHandler = {
       recordCreatedTemplate(database, step, { now: current }),
     ),
   },
-};
+} satisfies StepHandler;
 
 /** Creates the token of a planned step. It tells the copy of a class base from a replica. */
 export function createStepToken({ classId }: PlannedStep, random: Random): string {

@@ -20,7 +20,7 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
     sourceVmid: t.int({
       required: true,
       description:
-        'VMID of the template that the base template was cloned from. A replica is recorded as its original, with the build that the replica holds.',
+        'VMID of the template that the base template was cloned from. A replica is recorded as its original, with the build that the replica holds. A repeated call keeps the recorded source, even if that is gone, unless it names another original.',
     }),
     node: t.string({ description: 'Node that hosts the template. By default, the node is looked up.' }),
     name: t.string({
@@ -35,7 +35,7 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
     replicate: t.boolean({
       defaultValue: false,
       description:
-        'Whether to copy the template, as `<name>-replica`, to each node of the class that can clone neither it nor a base template with its content. Repeating the call fills only the gaps, and removes the copies that no longer match the template. The copies are deleted with the class.',
+        "Whether to keep the template's disks and current settings on every node of the class, in copies named `<name>-replica`. This is a standing order: the first copies start at once, and replication updates, replaces and adds copies without another call. It ends when the class or the template is deleted, and a later call without `replicate` does not cancel it. The copies are deleted with the class.",
     }),
     dryRun: dryRunField(
       t,
@@ -64,7 +64,7 @@ const RegisterClassTemplatePayload = definePayload<RegistrationResult & BaseCopy
   'RegisterClassTemplatePayload',
   {
     errorsDescription:
-      'Errors the client can correct. Empty on success. An error for the field `replicate` means that the registration stands, but that some or all of the copies were not started.',
+      'Errors the client can correct. Empty on success. An error for the field `replicate` means that the registration stands, but that some or all of the copies were not started. Replication makes them once it can, unless the template is in another cluster than the class.',
     listPartialErrors: ({ copyErrors = [] }) =>
       copyErrors.map(({ code, field, message }) => ({ code, field: ['input', ...field], message })),
     fields: (t) => ({
@@ -92,7 +92,7 @@ const RegisterClassTemplatePayload = definePayload<RegistrationResult & BaseCopy
         type: ReplicationRunRef,
         nullable: true,
         description:
-          'The run that copies the template, which an earlier call may have started. Null without `replicate`, in a dry run, or if no copy is needed or can start.',
+          'The run that copies the template, which an earlier call or automatic replication may have started. Null without `replicate`, in a dry run, or if no copy is needed or can start.',
         resolve: ({ result }) => result?.run,
       }),
     }),
@@ -105,7 +105,7 @@ defineMutation('registerClassTemplate', {
   authScopes: { admin: true },
   args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
   description:
-    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` or `replicate` is true. To undo a registration, call `adoptTemplate` with `asOriginal`.\n\nUser errors: `INVALID_INPUT` (also if the template belongs to a family, or has a conflicting lineage marker and `writeMarker` is false), `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND` and `PROXMOX_FAILURE`. For `vmid`: `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS` and `SOURCE_NOT_USABLE` (not verified, a copy of a base template, or published from a teacher VM). For `sourceVmid`: `SOURCE_NOT_FOUND` and `CLASS_TEMPLATE_AS_SOURCE`. For `replicate`: `NO_NODE` or `NO_SPACE` for each node that is left out, and `CLASS_BUSY`, `CLUSTER_UNREACHABLE`, `COPY_NOT_POSSIBLE`, `NO_QUORUM`, `OFFLINE`, `POOL_NOT_FOUND`, `PROXMOX_FAILURE`, `SOURCE_NOT_USABLE` or `VMID_RANGE_TOO_SMALL` if no copy can start.',
+    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` or `replicate` is true. To undo a registration, call `adoptTemplate` with `asOriginal`.\n\nUser errors: `INVALID_INPUT` (also if the template belongs to a family, or has a conflicting lineage marker and `writeMarker` is false), `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND` and `PROXMOX_FAILURE`. For `vmid`: `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS` and `SOURCE_NOT_USABLE` (still being converted, not verified, a copy of a base template, or published from a teacher VM). For `sourceVmid`: `SOURCE_NOT_FOUND` and `CLASS_TEMPLATE_AS_SOURCE`. For `replicate`: `NO_NODE` or `NO_SPACE` for each node that is left out, and `CLASS_BUSY`, `CLUSTER_UNREACHABLE`, `COPY_NOT_POSSIBLE`, `NO_QUORUM`, `OFFLINE`, `POOL_NOT_FOUND`, `PROXMOX_FAILURE`, `SOURCE_NOT_USABLE` or `VMID_RANGE_TOO_SMALL` if no copy can start.',
   run: ({ input }, context) =>
     requireService(context, 'classes').registerClassTemplate({
       ...dropNulls(input),

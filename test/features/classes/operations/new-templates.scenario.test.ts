@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { timeLimits } from '../../../../src/graphql/execution/time-limits.ts';
 import { listClusterResources } from '../../../../src/proxmox/endpoints/cluster-resources.ts';
 import { cloneGuest, convertToTemplate, deleteGuest } from '../../../../src/proxmox/endpoints/guest-tasks.ts';
 import { waitForTask } from '../../../../src/proxmox/tasks/polling.ts';
@@ -83,8 +82,8 @@ describe('a template whose conversion has just ended', () => {
     const { replicator, jobs } = environment;
     const scanOnly = replicator.scan.bind(replicator);
     // The worst case: an automatic run is planned between the scan and the registration.
-    vi.spyOn(replicator, 'scan').mockImplementation(async (id) => {
-      const reports = await scanOnly(id);
+    vi.spyOn(replicator, 'scan').mockImplementation(async (id, vmids) => {
+      const reports = await scanOnly(id, vmids);
       await replicator.startOutstandingWork();
       await replicator.request({ trigger: 'INTERVAL' });
       await jobs.settled();
@@ -108,15 +107,21 @@ describe('a template whose conversion has just ended', () => {
     expect(await countCopies()).toBe(1);
   });
 
-  it("is refused within a mutation's time limit if the list never shows it", async () => {
-    await open();
-    const { id } = await createClass();
-    await makeBase();
-    await environment.simulator.control({ do: 'fault-on', fault: { kind: 'stale-resources' } });
-    const startedAt = environment.clock.now();
-    await expect(register(id)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
-    expect(environment.clock.now() - startedAt).toBeLessThan(timeLimits.mutation / 2);
-  });
+  it.each(['resources-step-back', 'stale-resources'] as const)(
+    'is registered, and keeps its order, despite %s',
+    async (kind) => {
+      await open();
+      const { id } = await createClass();
+      await makeBase();
+      await environment.simulator.control({ do: 'fault-on', fault: { kind } });
+      await sleep(broadcastInterval - (environment.clock.now() % broadcastInterval));
+      await register(id, { node: base.node, replicate: true });
+      await scan();
+      await scan();
+      expect([await isListed(), await isListed()]).toContain(false);
+      expect(await findRow(base.vmid)).toMatchObject({ state: 'PRESENT', replicate: true });
+    },
+  );
 
   it('is refused outside the trust rule', async () => {
     await open();
@@ -141,6 +146,47 @@ describe('a template whose conversion has just ended', () => {
     expect(await isListed()).toBe(false);
     await replicate(base.vmid);
     expect(await environment.store.prisma.template.count({ where: { sourceVmid: base.vmid } })).toBe(1);
+  });
+});
+
+it('refuses a template while its conversion runs, and accepts it afterwards even with plain disks', async () => {
+  await open();
+  const { simulator, client } = environment;
+  const { id } = await createClass();
+  const vmid = unmanagedVmid;
+  await simulator.control({ do: 'fault-on', fault: { kind: 'storage-locked', storage: 'data' } });
+  const upid = await environment.drive(convertToTemplate(client, { kind: 'qemu', node: 'pve1', vmid }));
+  await sleep(1000);
+  expect(environment.guests().find((guest) => guest.vmid === vmid)?.config['template']).toBe('1');
+  await expect(register(id, { vmid })).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
+  await expect(createClass(vmid)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
+  await expect(replicate(vmid)).rejects.toMatchObject({ code: 'TEMPLATE_NOT_FOUND' });
+
+  await runTask(Promise.resolve(upid));
+  expect(await register(id, { vmid })).toMatchObject({ classId: id, linkedClones: false });
+});
+
+it('keeps the recorded source of a repeated registration, whatever has become of it', async () => {
+  await open();
+  const { simulator } = environment;
+  const { id } = await createClass();
+  await makeBase();
+  await register(id, { sourceVmid: replica });
+  const { sourceGeneration, buildId } = await findRow(base.vmid);
+  const lineage = { sourceVmid: original, sourceGeneration, buildId };
+  for (const vmid of [original, replica]) {
+    await simulator.control({ do: 'remove-guest', vmid });
+    for (const sourceVmid of [original, replica])
+      expect(await register(id, { sourceVmid })).toMatchObject(lineage);
+  }
+
+  const unrelated = { ...createGuestInput(original, { storage: 'data', bytes: 2 ** 20 }), template: true };
+  await simulator.control({ do: 'add-guest', guest: unrelated });
+  await sleep(broadcastInterval);
+  const input = { classId: id, vmid: base.vmid, sourceVmid: original };
+  expect(await environment.drive(environment.classes.registerClassTemplate(input))).toMatchObject({
+    registration: { sourceName: 'debian-12' },
+    template: { ...lineage, state: 'ORPHANED' },
   });
 });
 

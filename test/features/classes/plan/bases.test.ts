@@ -80,3 +80,32 @@ describe('planBases on shared storage', () => {
     expect(plan(facts, ['pve1']).chosen).toEqual({ pve1: 'base-pve1' });
   });
 });
+
+describe('planBases with a standing order', () => {
+  const holder = (vmid: number, node: string, baseVmid: number, nodes = [node]): BaseFacts => ({
+    ...base(vmid, node),
+    order: { baseVmid, nodes },
+  });
+  const nodes = ['pve1', 'pve2'];
+
+  it('uses one base on all nodes', () => {
+    const bases = [holder(1, 'pve1', 1), holder(2, 'pve2', 2), holder(3, 'pve2', 1)];
+    expect(plan(createClassFacts({ bases }), nodes)).toEqual({ chosen: { pve1: 1, pve2: 3 }, create: [] });
+  });
+
+  it('uses a base on shared storage, although the original is local', () => {
+    const bases = [holder(1, 'pve1', 1, nodes)];
+    expect(plan(createClassFacts({ bases }), nodes).chosen).toEqual({ pve1: 1, pve2: 1 });
+  });
+
+  it.each([false, true])('fills no gap with other content (refresh: %s)', (refresh) => {
+    const facts = createClassFacts({ bases: [holder(1, 'pve1', 1), base(2, 'pve2')] });
+    expect(() => plan(facts, nodes, refresh)).toThrow(expect.objectContaining({ code: 'COPY_NOT_POSSIBLE' }));
+  });
+
+  it('leaves the base for a rebuilt original only on request', () => {
+    const facts = createClassFacts({ bases: [{ ...holder(1, 'pve1', 1), sourceGeneration: 'old' }] });
+    expect(plan(facts, ['pve1']).chosen).toEqual({ pve1: 1 });
+    expect(plan(facts, ['pve1'], true).chosen).toEqual({ pve1: 'base-pve1' });
+  });
+});

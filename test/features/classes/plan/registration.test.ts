@@ -5,8 +5,10 @@ import {
   findOwnerId,
   findRegisteredBuild,
   findReplicatedVmid,
+  hasStandingOrder,
   isMarkedAs,
   isRepeated,
+  keepsRecordedSource,
   rejectBaseCopy,
   rejectConflictingMarker,
   rejectOwnSource,
@@ -162,4 +164,38 @@ test.each<[Partial<Marker> | undefined, string | undefined]>([
   [{ source: 200 }, 'INVALID_INPUT'],
 ])('keeping a marker with %j gives the error %s', (change, code) => {
   expect(catchCode(() => rejectConflictingMarker(change && { ...marker, ...change }, request))).toBe(code);
+});
+
+test.each<[string, boolean, Partial<Row>, Row | null]>([
+  ['its original', true, {}, original],
+  ['a template that is gone', true, {}, null],
+  ['a replica that lost its original', true, {}, { ...replica, state: 'ORPHANED' }],
+  ['a replica that follows a rebuild', true, {}, { ...replica, state: 'OUTDATED', sourceVmid: 200 }],
+  ['another original', false, {}, { ...original, vmid: 200 }],
+  ['another class', false, { classId: 2 }, original],
+  ['a missing row', false, { state: 'MISSING' }, null],
+  ['a template that is no base', false, { isClassTemplate: false }, null],
+  ['a copy of a base', false, { isBaseCopy: true }, null],
+  ['no recorded build', false, { sourceGeneration: null }, original],
+  [
+    'no recorded build and a reused source VMID',
+    true,
+    { sourceGeneration: null, state: 'ORPHANED' },
+    original,
+  ],
+])('a registration with %s keeps the recorded source: %s', (_title, expected, change, named) => {
+  expect(keepsRecordedSource({ ...base, ...change }, request, named)).toBe(expected);
+});
+
+test.each([
+  ['a first call with replicate', true, null, 'lab', true],
+  ['a first call without it', false, null, 'lab', false],
+  ['a later call with it', true, { replicate: false, classId: 1 }, 'lab', true],
+  ['two calls without it', false, { replicate: false, classId: 1 }, 'lab', false],
+  ['a later call that leaves it out', true, { replicate: true, classId: 1 }, 'lab', false],
+  ["an earlier class's order", false, { replicate: true, classId: 2 }, 'lab', false],
+  ['a class without a cluster', true, null, null, true],
+  ['a class in another cluster', false, null, 'edge', true],
+])('with %s, a base has a standing order: %s', (_title, expected, row, clusterId, replicate) => {
+  expect(hasStandingOrder(row, { id: 1, clusterId }, { replicate, clusterId: 'lab' })).toBe(expected);
 });
