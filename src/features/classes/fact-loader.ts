@@ -162,7 +162,9 @@ async function readBaseFacts(database: Database, classRow: DeployableClass): Pro
       sourceGeneration: base?.sourceGeneration ?? undefined,
       removable: managedVmids.has(row.vmid) && !row.isBaseCopy,
       damaged: row.integrity === 'DISK_MISSING',
-      order: base?.replicate ? { baseVmid: base.vmid, nodes } : undefined,
+      order: base?.replicate
+        ? { baseVmid: base.vmid, discoveredAt: base.discoveredAt?.getTime() ?? 0, nodes }
+        : undefined,
     };
   });
 }

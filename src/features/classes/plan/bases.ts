@@ -36,8 +36,7 @@ export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: B
   const acceptsOlder = !refresh && !facts.source.publication;
   const accepted = facts.bases.filter((base) => acceptsOlder || isCurrentBase(facts, base));
   const eligible = accepted.filter((base) => online.has(base.node) && !base.damaged);
-  const ordered = accepted.filter(({ vmid, order }) => order?.baseVmid === vmid);
-  const chosen = ordered.find((base) => isCurrentBase(facts, base)) ?? ordered[0];
+  const chosen = chooseOrderedBase(facts, accepted);
   if (chosen)
     return {
       create: [],
@@ -60,6 +59,15 @@ export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: B
     choices.set(node, { node: baseNode, baseKey: base.key });
   }
   return { create: [...planned.values()], choices };
+}
+
+/** Prefers a base of the current generation, then the lowest VMID. As in lookups, its name means the newest namesake. */
+function chooseOrderedBase(facts: ClassFacts, bases: readonly BaseFacts[]): BaseFacts | undefined {
+  const ordered = bases.filter(({ vmid, order }) => order?.baseVmid === vmid);
+  const preferred = ordered.find((base) => isCurrentBase(facts, base)) ?? ordered[0];
+  return ordered
+    .toSorted((a, b) => (a.order?.discoveredAt ?? 0) - (b.order?.discoveredAt ?? 0))
+    .findLast(({ name }) => name === preferred?.name);
 }
 
 /** Chooses the base itself or one of its copies for a node. Any other template would give students other content. */

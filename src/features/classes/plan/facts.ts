@@ -103,6 +103,8 @@ export interface BaseFacts extends SourceTemplate {
   /** Set for a base with a standing order, and for its current copies. */
   order?: {
     baseVmid: number;
+    /** When that base was first seen, in epoch milliseconds. */
+    discoveredAt: number;
     /** The nodes on which this template can be cloned at present. */
     nodes: readonly string[];
   };

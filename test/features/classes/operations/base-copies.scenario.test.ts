@@ -206,13 +206,13 @@ test('an imported class uses the replica range', async () => {
 
 test('the registration stands in offline mode and during a deployment', async () => {
   const { context, input, drive, classes, register } = await open();
+  await drive(classes.deployClass({ classId: input.classId, trigger: 'MUTATION' }));
   const offline = createClassService({ ...context, jobs: undefined, replicator: undefined });
   const template = { isClassTemplate: true };
   expect(await offline.registerClassTemplate(input)).toMatchObject({
     template,
     copyErrors: [{ code: 'OFFLINE' }],
   });
-  await drive(classes.deployClass({ classId: input.classId, trigger: 'MUTATION' }));
   expect(await register()).toMatchObject({ template, copyErrors: [{ code: 'CLASS_BUSY' }] });
 });
 

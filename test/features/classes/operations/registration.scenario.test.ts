@@ -105,7 +105,9 @@ describe('registerClassTemplate', () => {
           template: true,
           name,
         };
-        await simulator.control({ do: 'add-guest', guest });
+        // With its earlier UUID, a base would be the same machine with a larger disk.
+        const config = { ...guest.config, smbios1: `uuid=11111111-0000-4000-8000-00000000${vmid}` };
+        await simulator.control({ do: 'add-guest', guest: { ...guest, config } });
         await simulator.control({ do: 'broadcast' });
       };
       const first = await register(id);

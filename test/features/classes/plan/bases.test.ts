@@ -84,13 +84,18 @@ describe('planBases on shared storage', () => {
 describe('planBases with a standing order', () => {
   const holder = (vmid: number, node: string, baseVmid: number, nodes = [node]): BaseFacts => ({
     ...base(vmid, node),
-    order: { baseVmid, nodes },
+    order: { baseVmid, discoveredAt: baseVmid, nodes },
   });
   const nodes = ['pve1', 'pve2'];
 
   it('uses one base on all nodes', () => {
     const bases = [holder(1, 'pve1', 1), holder(2, 'pve2', 2), holder(3, 'pve2', 1)];
     expect(plan(createClassFacts({ bases }), nodes)).toEqual({ chosen: { pve1: 1, pve2: 3 }, create: [] });
+  });
+
+  it('uses the newest of the bases that share a name', () => {
+    const bases = [holder(1, 'pve1', 1), { ...holder(2, 'pve1', 2), name: 'base-1' }];
+    expect(plan(createClassFacts({ bases }), ['pve1']).chosen).toEqual({ pve1: 2 });
   });
 
   it('uses a base on shared storage, although the original is local', () => {

@@ -188,14 +188,24 @@ test.each<[string, boolean, Partial<Row>, Row | null]>([
 });
 
 test.each([
-  ['a first call with replicate', true, null, 'lab', true],
-  ['a first call without it', false, null, 'lab', false],
-  ['a later call with it', true, { replicate: false, classId: 1 }, 'lab', true],
-  ['two calls without it', false, { replicate: false, classId: 1 }, 'lab', false],
-  ['a later call that leaves it out', true, { replicate: true, classId: 1 }, 'lab', false],
-  ["an earlier class's order", false, { replicate: true, classId: 2 }, 'lab', false],
-  ['a class without a cluster', true, null, null, true],
-  ['a class in another cluster', false, null, 'edge', true],
-])('with %s, a base has a standing order: %s', (_title, expected, row, clusterId, replicate) => {
+  ['a first call with replicate', true, null, { clusterId: 'lab', replicate: true }],
+  ['a first call without it', false, null, { clusterId: 'lab', replicate: false }],
+  ['a later call with it', true, { replicate: false, classId: 1 }, { clusterId: 'lab', replicate: true }],
+  ['two calls without it', false, { replicate: false, classId: 1 }, { clusterId: 'lab', replicate: false }],
+  [
+    'a later call that leaves it out',
+    true,
+    { replicate: true, classId: 1 },
+    { clusterId: 'lab', replicate: false },
+  ],
+  [
+    "an earlier class's order",
+    false,
+    { replicate: true, classId: 2 },
+    { clusterId: 'lab', replicate: false },
+  ],
+  ['a class without a cluster', true, null, { clusterId: null, replicate: true }],
+  ['a class in another cluster', false, null, { clusterId: 'edge', replicate: true }],
+])('with %s, a base has a standing order: %s', (_title, expected, row, { clusterId, replicate }) => {
   expect(hasStandingOrder(row, { id: 1, clusterId }, { replicate, clusterId: 'lab' })).toBe(expected);
 });
