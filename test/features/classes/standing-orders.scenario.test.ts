@@ -161,7 +161,11 @@ describe('a registration and a replication run make each copy once', () => {
     expect(listCopies()).toHaveLength(2);
     await lab.drive(lab.replicator.resume(clusterId));
     await settle();
-    expect(listCopies()).toHaveLength(2);
+    const steps = await lab.store.prisma.replicationStep.findMany({
+      where: { sourceVmid: base, run: { kind: 'REPLICATION' } },
+      orderBy: { id: 'asc' },
+    });
+    expect(steps.map(({ phase }) => phase)).toEqual(['DONE', 'CANCELLED']);
   });
 
   it('if the failed run of the registration is retried', async () => {
