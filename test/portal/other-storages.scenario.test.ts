@@ -1,12 +1,16 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { changeBase, changeSurroundings } from './changes.ts';
 import { importAndStart } from './support/site.ts';
 import { playTerms } from './term.ts';
 
-test.each(['lvmthin', 'directory'] as const)(
-  'each student gets the right disk in each term, on %s storage',
-  async (storage) => {
+describe.each(['lvmthin', 'directory'] as const)('on %s storage', (storage) => {
+  test.each([
+    ['the right disk in each term', playTerms],
+    ['the disks and settings of a base that changes', changeBase],
+    ['the base while its surroundings change', changeSurroundings],
+  ])('each student gets %s', async (_title, play) => {
     const portal = await importAndStart(storage);
-    await playTerms(portal);
+    await play(portal);
     expect(await portal.listWarnings()).toEqual([]);
-  },
-);
+  });
+});

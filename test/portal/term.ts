@@ -1,13 +1,9 @@
 /** Three terms in the life of a lab portal. The assertions are soft, so that one run shows every wrong answer. */
 import { ok } from 'node:assert/strict';
 import { expect } from 'vitest';
-import type { Portal } from './support/portal.ts';
-import { copyMs, importedBase, legacyReplica, nodes, original } from './support/site.ts';
+import { replicationIntervalMs, type Portal } from './support/portal.ts';
+import { importedBase, legacyReplica, nodes, original, promisedMs } from './support/site.ts';
 
-/** The time within which every node must have a new template: two minutes, and a clone and a migration for each. */
-const promisedMs = 2 * 60_000 + (nodes.length - 1) * 2 * copyMs;
-/** By default, a replication run starts this often. It removes the copies that linked clones no longer hold. */
-const replicationIntervalMs = 30 * 60_000;
 const rebuilt = { ...original, content: 'ubuntu, second build' };
 
 type Template = typeof original;

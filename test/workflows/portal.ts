@@ -1,6 +1,8 @@
 /** The course of `test/portal`, in a form that also runs on a real cluster. */
 import { equal, ok } from 'node:assert/strict';
+import { z } from 'zod';
 import { describeError } from '../../src/lib/hub-error.ts';
+import { getGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import { listStorageContent } from '../../src/proxmox/endpoints/storages.ts';
 import type { GuestAddress } from '../../src/proxmox/guests/address.ts';
 import type { Administrator } from './support/administrator.ts';
@@ -111,8 +113,83 @@ async function teach(admin: Administrator, course: Course, term: string): Promis
   await expectNoStrayVolumes(admin);
 }
 
+/** Returns a VM's memory in MiB and the size of its disk, such as `512, 32M`. */
+async function readHardware({ client }: Lab, guest: GuestAddress): Promise<string> {
+  const { options } = await getGuestConfig(client, guest);
+  return `${options['memory']}, ${options['scsi0']?.match(/size=(\w+)/)?.[1]}`;
+}
+
+/** Waits until each node is offered a template with this hardware, and the base has this many copies. */
+function waitForCopies(
+  admin: Administrator,
+  base: GuestAddress,
+  { hardware, copies }: { hardware: string; copies: number },
+): Promise<void> {
+  const { lab } = admin;
+  const findDefect = async (guests: readonly { name: string }[]) => {
+    for (const node of lab.nodes) {
+      // One lookup, because several could disagree while a real server works.
+      const { vmid, reason } = await lab.query(
+        `{ result: resolveTemplate(vmid: ${base.vmid}, node: "${node}") { vmid reason } }`,
+        z.object({ vmid: z.int().nullable(), reason: z.string().nullable() }),
+      );
+      if (vmid === null) return `${node} is offered no base: ${reason}`;
+      // A deleted copy is offered until a scan has missed it.
+      const found = await readHardware(lab, { ...base, node, vmid }).catch(describeError);
+      if (found !== hardware) return `${node} is offered ${vmid} with "${found}" instead of "${hardware}"`;
+    }
+    const count = guests.filter(({ name }) => name.includes(baseName)).length - 1;
+    return count === copies ? undefined : `The base has ${count} copies instead of ${copies}`;
+  };
+  return admin.waitUntil(findDefect);
+}
+
+/**
+ * A term in which the base is changed, and the portal never repeats its call. The students take turns with one VMID,
+ * which leaves the class enough for an old and a new copy on each node.
+ */
+async function teachWithChanges(admin: Administrator, { original, baseVmid }: Course): Promise<void> {
+  const { lab } = admin;
+  const label = `${lab.namePrefix}summer`;
+  const studentVmid = baseVmid + 1;
+  const { databaseId } = await createClass(admin, {
+    name: className,
+    sourceVmid: original.vmid,
+    firstVmid: studentVmid + 1,
+  });
+  const made = await makeBase(admin, { vmid: baseVmid, classId: databaseId, label });
+  const findOffered = async (node: string) => {
+    const vmid = await lookUpBase(lab, made, node);
+    ok(vmid, `${node} is offered no base`);
+    return { ...made, node, vmid };
+  };
+  const expectStudents = async (hardware: string, { oldCopies }: { oldCopies: number }) => {
+    await waitForCopies(admin, made, { hardware, copies: lab.nodes.length - 1 + oldCopies });
+    for (const node of lab.nodes) {
+      const student = await admin.makeLinkedClone(await findOffered(node), 'student', studentVmid);
+      await expectLabel(lab, [student], label);
+      equal(await readHardware(lab, student), hardware);
+      await admin.delete(student);
+    }
+  };
+
+  // On a directory, Proxmox can resize only a template that was migrated.
+  const base = await admin.migrate(made, lab.nodes[0]);
+  await admin.edit(base, { memory: '768' });
+  await expectStudents('768, 32M', { oldCopies: 0 });
+  await admin.resize(base, 64);
+  await expectStudents('768, 64M', { oldCopies: 1 });
+  await admin.delete(await findOffered(lab.nodes[1]));
+  await expectStudents('768, 64M', { oldCopies: 1 });
+
+  await mutate(admin, `deleteClass(input: { classId: ${databaseId}, confirm: "${className}" })`, '', {});
+  await admin.delete(base);
+  await admin.expectServed();
+  await expectNoStrayVolumes(admin);
+}
+
 const repeatedCourse: Workflow = {
-  title: "give a portal's course in two terms",
+  title: "give a portal's course in three terms",
   namePattern: '<name>-replica',
   async run(admin) {
     const { nodes } = admin.lab;
@@ -125,6 +202,7 @@ const repeatedCourse: Workflow = {
       firstVmid: admin.takeVmid(),
     };
     for (const term of ['autumn', 'spring']) await teach(admin, course, term);
+    await teachWithChanges(admin, course);
   },
 };
 

@@ -12,17 +12,21 @@ import {
 } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { listGuests } from '../../../src/proxmox/endpoints/guests.ts';
 import { listStorageContent } from '../../../src/proxmox/endpoints/storages.ts';
-import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
+import { listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
+import type { GuestAddress, GuestKind } from '../../../src/proxmox/guests/address.ts';
 import { drive, type ManualClock } from '../../support/manual-clock.ts';
 import type { Labels } from '../../workflows/support/lab.ts';
-import { runTask } from '../../workflows/support/tasks.ts';
+import type { Cluster } from './cluster.ts';
 
 interface Site {
   /** Template Hub's address. */
   readonly url: string;
   readonly client: ProxmoxClient;
   readonly clock: ManualClock;
+  readonly cluster: Cluster;
   readonly labels: Labels;
+  /** The kind of all guests. */
+  readonly kind: GuestKind;
   /** The storage of all guests. */
   readonly storage: string;
   /** Whether every node can clone every template. */
@@ -42,6 +46,8 @@ interface NewBase extends Omit<Template, 'content'> {
   readonly material: string;
   /** Whether Template Hub is asked to copy it to the other nodes. */
   readonly replicate?: boolean;
+  readonly writeMarker?: boolean;
+  readonly pool?: string;
 }
 
 /** Returns the VMID of the template to clone on a node, if there is one. */
@@ -56,13 +62,19 @@ const classShape = z.object({
 });
 const classIds = z.object({ databaseId: z.int() });
 
+const resolutionShape = z.object({
+  vmid: z.int().nullable(),
+  node: z.string().nullable(),
+  reasonCode: z.string().nullable(),
+});
+
+export type Resolution = z.infer<typeof resolutionShape>;
+
+/** By default, a replication run starts this often. It removes the copies that linked clones no longer hold. */
+export const replicationIntervalMs = 30 * 60_000;
 const firstStudentVmid = 500;
 /** During a clone of this length, Proxmox and Template Hub both come to know the guest as a VM. */
 const minCloneMs = 20_000;
-
-function toAddress({ vmid, node }: Vm): GuestAddress {
-  return { kind: 'qemu', vmid, node };
-}
 
 /** Resolves when an HTTP server of this process receives its next request. */
 async function waitForRequest(): Promise<void> {
@@ -75,7 +87,7 @@ async function waitForRequest(): Promise<void> {
 
 export class Portal {
   readonly #site: Site;
-  readonly #students: Vm[] = [];
+  #students: (Vm & { readonly templateVmid: number })[] = [];
 
   constructor(site: Site) {
     this.#site = site;
@@ -83,6 +95,20 @@ export class Portal {
 
   get hasSharedStorage(): boolean {
     return this.#site.isShared;
+  }
+
+  get cluster(): Cluster {
+    return this.#site.cluster;
+  }
+
+  get storage(): string {
+    return this.#site.storage;
+  }
+
+  /** The lookup of "Connect a portal". */
+  resolve(vmid: number, node: string): Promise<Resolution> {
+    const field = `resolveTemplate(vmid: ${vmid}, node: "${node}", clusterId: "lab")`;
+    return this.query(`{ result: ${field} { vmid node reasonCode } }`, resolutionShape);
   }
 
   byVmid(vmid: number): Lookup {
@@ -112,10 +138,16 @@ export class Portal {
 
   /** Gives a student a linked clone of a template, and returns the content of its disk. */
   async cloneStudent(templateVmid: number, node: string): Promise<string> {
-    const student = { vmid: firstStudentVmid + this.#students.length, node };
+    return this.#read(await this.addStudent(templateVmid, node));
+  }
+
+  /** Gives a student a linked clone of a template. */
+  async addStudent(templateVmid: number, node: string): Promise<Vm> {
+    const last = this.#students.at(-1);
+    const student = { vmid: last ? last.vmid + 1 : firstStudentVmid, node, templateVmid };
     await this.#clone(templateVmid, student, { name: 'student', full: false });
     this.#students.push(student);
-    return this.#read(student);
+    return student;
   }
 
   /** Returns the content of each VM that `cloneStudent` has made. */
@@ -123,20 +155,22 @@ export class Portal {
     return Promise.all(this.#students.map((student) => this.#read(student)));
   }
 
-  /** Deletes the VMs that `cloneStudent` has made. The next students get their VMIDs. */
-  async deleteStudents(): Promise<void> {
-    for (const student of this.#students.splice(0)) await this.delete(student);
+  /** Deletes the VMs that `cloneStudent` has made, or those of one template. The next students get their VMIDs. */
+  async deleteStudents(vmid?: number): Promise<void> {
+    const leaving = this.#students.filter(({ templateVmid }) => vmid === undefined || templateVmid === vmid);
+    this.#students = this.#students.filter((student) => !leaving.includes(student));
+    for (const student of leaving) await this.delete(student);
   }
 
   /** @param input - The fields of `CreateClassInput` besides the cluster, in GraphQL's syntax. */
   async createClass(input: string): Promise<z.infer<typeof classIds>> {
-    const payload = await this.#mutate('createClass', `clusterId: "lab", ${input}`, 'class { databaseId }');
+    const payload = await this.mutate('createClass', `clusterId: "lab", ${input}`, 'class { databaseId }');
     return classIds.parse(payload['class']);
   }
 
   readClass(id: number): Promise<z.infer<typeof classShape>> {
     const fields = 'teacherMachine { vmid node } students { vmid node } baseTemplates { vmid node name }';
-    return this.#query(`{ result: class(id: "${id}") { ${fields} } }`, classShape);
+    return this.query(`{ result: class(id: "${id}") { ${fields} } }`, classShape);
   }
 
   /** Returns the content of each student VM that Template Hub has deployed. */
@@ -151,63 +185,64 @@ export class Portal {
    */
   async makeBase(
     { classId, sourceVmid }: { classId: number; sourceVmid: number },
-    { material, replicate = false, ...base }: NewBase,
+    { material, replicate = false, writeMarker = false, pool, ...base }: NewBase,
   ): Promise<void> {
     const { clock } = this.#site;
     const templateVmid = await this.byVmid(sourceVmid)(base.node);
     ok(templateVmid, `${base.node} has no template for ${sourceVmid}`);
     const startedAt = clock.now();
-    await this.#clone(templateVmid, base, { name: base.name, full: true });
+    await this.#clone(templateVmid, base, { name: base.name, full: true, pool });
     ok(clock.now() - startedAt > minCloneMs, 'The simulated clone was faster than a real one');
     await this.install(base, material);
     await this.#convert(base);
     await this.run(
       'registerClassTemplate',
-      `classId: ${classId}, vmid: ${base.vmid}, sourceVmid: ${sourceVmid}, replicate: ${replicate}`,
+      `classId: ${classId}, vmid: ${base.vmid}, sourceVmid: ${sourceVmid}, replicate: ${replicate},
+       writeMarker: ${writeMarker}`,
     );
   }
 
   /** Appends ` + <material>` to a VM's content. */
   async install(vm: Vm, material: string): Promise<void> {
     const content = `${await this.#read(vm)} + ${material}`;
-    await this.#site.labels.writeLabel(toAddress(vm), content);
+    await this.#site.labels.writeLabel(this.#toAddress(vm), content);
   }
 
   /** Deletes a template, and makes it again under the same VMID. */
   async rebuild(template: Template): Promise<void> {
     await this.delete(template);
     const set = { name: template.name, memory: 512, scsi0: `${this.#site.storage}:${32 / 1024}` };
-    await this.#runTask((client) => createVm(client, toAddress(template), { set }));
-    await this.#site.labels.writeLabel(toAddress(template), template.content);
+    await this.cluster.runTask((client) => createVm(client, this.#toAddress(template), { set }));
+    await this.#site.labels.writeLabel(this.#toAddress(template), template.content);
     await this.#convert(template);
   }
 
   delete(vm: Vm): Promise<void> {
-    return this.#runTask((client) => deleteGuest(client, toAddress(vm)));
+    return this.cluster.runTask((client) => deleteGuest(client, this.#toAddress(vm)));
   }
 
   /** Returns as soon as the deletion is accepted. */
   async deleteClass(id: number, name: string): Promise<void> {
-    await this.#mutate('deleteClass', `classId: ${id}, confirm: "${name}"`);
+    await this.mutate('deleteClass', `classId: ${id}, confirm: "${name}"`);
   }
 
   /** Executes a mutation, and waits until the run that it has started, if any, has succeeded. */
   async run(mutation: string, input: string): Promise<void> {
-    const payload = await this.#mutate(mutation, input, 'run { id }');
+    const payload = await this.mutate(mutation, input, 'run { id }');
     const run = z.object({ id: z.string() }).nullable().parse(payload['run']);
     if (!run) return;
     const source = `{ result: replicationRun(id: "${run.id}") { outcome } }`;
     let outcome: string | null = null;
     while (outcome === null) {
       await this.wait(5000);
-      ({ outcome } = await this.#query(source, z.object({ outcome: z.string().nullable() })));
+      ({ outcome } = await this.query(source, z.object({ outcome: z.string().nullable() })));
     }
     equal(outcome, 'SUCCEEDED', `The run of ${mutation} has ended with ${outcome}`);
   }
 
   /** Lists the names of a node's VMs and templates, sorted. */
   async listNames(node: string): Promise<string[]> {
-    const guests = await listGuests(this.#site.client, { kind: 'qemu', node });
+    const guests = await listGuests(this.#site.client, { kind: this.#site.kind, node });
     return guests.map(({ name = '' }) => name).toSorted();
   }
 
@@ -222,9 +257,12 @@ export class Portal {
   }
 
   async listWarnings() {
+    return (await this.listProblems()).filter(({ severity }) => severity !== 'INFO');
+  }
+
+  listProblems() {
     const shape = z.array(z.object({ severity: z.string(), code: z.string(), message: z.string() }));
-    const problems = await this.#query('{ result: problems { severity code message } }', shape);
-    return problems.filter(({ severity }) => severity !== 'INFO');
+    return this.query('{ result: problems { severity code message } }', shape);
   }
 
   wait(ms: number): Promise<void> {
@@ -232,36 +270,46 @@ export class Portal {
     return drive(clock, clock.sleep(ms));
   }
 
+  /** Lets the next scheduled run after `days` do its work, without the cost of the idle polls before it. */
+  async skipToNextRun({ days = 0 } = {}): Promise<void> {
+    this.#site.clock.skip(days * 24 * 3_600_000 + replicationIntervalMs);
+    await this.wait(3 * 60_000);
+  }
+
+  #toAddress({ vmid, node }: Vm): GuestAddress {
+    return { kind: this.#site.kind, vmid, node };
+  }
+
   #read(vm: Vm): Promise<string> {
-    return this.#site.labels.readLabel(toAddress(vm));
+    return this.#site.labels.readLabel(this.#toAddress(vm));
   }
 
   /** Proxmox refuses a template of another node, unless its storage is shared. */
-  async #clone(templateVmid: number, clone: Vm, options: { name: string; full: boolean }): Promise<void> {
+  async #clone(
+    templateVmid: number,
+    clone: Vm,
+    options: { name: string; full: boolean; pool?: string },
+  ): Promise<void> {
     const { guests } = await listClusterResources(this.#site.client);
     const template = guests.find(({ vmid }) => vmid === templateVmid);
     ok(template, `Template ${templateVmid} does not exist`);
     const parameters = { ...options, newid: clone.vmid, target: clone.node };
-    await this.#runTask((client) => cloneGuest(client, toAddress(template), parameters));
+    await this.cluster.runTask((client) => cloneGuest(client, this.#toAddress(template), parameters));
   }
 
+  /** For a container, Proxmox shows the task only in its list. */
   #convert(vm: Vm): Promise<void> {
-    return this.#runTask(async (client) => z.string().parse(await convertToTemplate(client, toAddress(vm))));
-  }
-
-  #runTask(start: (client: ProxmoxClient) => Promise<string>): Promise<void> {
-    const { client, clock } = this.#site;
-    const context = { client, now: () => clock.now(), sleep: (ms: number) => clock.sleep(ms) };
-    return drive(
-      clock,
-      runTask(context, () => start(client)),
-    );
+    return this.cluster.runTask(async (client) => {
+      const upid = await convertToTemplate(client, this.#toAddress(vm));
+      const filter = { source: 'all', vmid: vm.vmid, typefilter: 'vztemplate' } as const;
+      return upid ?? z.string().parse((await listNodeTasks(client, vm.node, filter))[0]?.upid);
+    });
   }
 
   /** Fails on a user error. Time passes meanwhile, because a mutation may wait for a scan. */
-  async #mutate(name: string, input: string, selection = ''): Promise<Record<string, unknown>> {
+  async mutate(name: string, input: string, selection = ''): Promise<Record<string, unknown>> {
     const source = `mutation { result: ${name}(input: { ${input} }) { ${selection} userErrors { message } } }`;
-    const response = this.#query(source, z.record(z.string(), z.unknown()));
+    const response = this.query(source, z.record(z.string(), z.unknown()));
     // Otherwise simulated seconds would pass while the request is on its way, which amounts to a pause.
     await Promise.race([waitForRequest(), response]);
     const payload = await drive(this.#site.clock, response);
@@ -270,10 +318,10 @@ export class Portal {
   }
 
   async #queryVmid(field: string): Promise<number | undefined> {
-    return (await this.#query(`{ result: ${field} { vmid } }`, vmidShape))?.vmid ?? undefined;
+    return (await this.query(`{ result: ${field} { vmid } }`, vmidShape))?.vmid ?? undefined;
   }
 
-  async #query<Result>(query: string, shape: z.ZodType<Result>): Promise<Result> {
+  async query<Result>(query: string, shape: z.ZodType<Result>): Promise<Result> {
     const headers = { 'content-type': 'application/json' };
     const response = await this.#fetch('/graphql', {
       method: 'POST',

@@ -233,6 +233,13 @@ export class Administrator {
     return { ...guest, node };
   }
 
+  /** Like `qm disk resize`, for a VM's system disk. */
+  resize(guest: GuestAddress, sizeMib: number): Promise<void> {
+    const path = buildPath('nodes', guest.node, guest.kind, guest.vmid, 'resize');
+    const parameters = { disk: 'scsi0', size: `${sizeMib}M` };
+    return this.#run(() => this.lab.client.call({ method: 'PUT', path, parameters, schema: upidSchema }));
+  }
+
   /** Like `qm disk move` or `pct move-volume`. */
   moveDisk(guest: GuestAddress, { drive, storage, deletesSource, whileMoving }: DiskMove): Promise<void> {
     const [action, key] =
