@@ -35,6 +35,7 @@ import {
   type Replicator,
 } from '../features/replication/index.ts';
 import { createRemoveStepHandler, createUpdateStepHandler, type RemovalHooks } from '../guests/index.ts';
+import { requireScan } from '../inventory/scan/watch.ts';
 import { createJobService, type JobHandlers, type JobService, type RunHandler } from '../jobs/index.ts';
 import type { LinkJobs, OptionalFeatures } from './optional-features.ts';
 import { createScanStages, type ScanStageOptions } from './scan-stages.ts';
@@ -145,7 +146,16 @@ function createJobHandlers(
       BUILD: buildRun,
       CLASS_DEPLOY: classRun,
       CLASS_STUDENTS: classRun,
-      CLASS_REPLICATE: { ...classRun, findBlocked: (run) => findCancelledCopyError(runtime, run) },
+      CLASS_REPLICATE: {
+        ...classRun,
+        findBlocked: (run) => findCancelledCopyError(runtime, run),
+        onFinished: async (database, run) => {
+          await onFinished(database, run);
+          // The watch compares with the last scan, so it would miss the deletion of a copy that no scan has seen.
+          const cluster = runtime.clusters.get(run.clusterId);
+          if (cluster) requireScan(cluster.cache, []);
+        },
+      },
       CLASS_RESET: classRun,
       CLASS_PUBLISH: classRun,
       CLASS_DELETE: classRun,

@@ -134,7 +134,7 @@ export async function detectChange(
 }
 
 /** Makes every poll report a change until a scan has read these guests again, as no later poll would see it itself. */
-function requireScan(cache: TemplateCache, guests: readonly { vmid: number }[]): void {
+export function requireScan(cache: TemplateCache, guests: readonly { vmid: number }[]): void {
   cache.guests.expire(guests.map(({ vmid }) => vmid));
   cache.lastScan = undefined;
 }
