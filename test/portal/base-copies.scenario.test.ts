@@ -72,12 +72,12 @@ test("one copy on the class's shared storage follows a local base", async () => 
   const course = await startCourse(portal, { classInput: 'storage: "nas"' });
   await course.expectStudents('at the start');
   await course.change('an edit', () => cluster.edit(vmid, { memory: 8192 }), { memory: 8192 });
-  await course.change('a resize', () => cluster.resize(vmid, 5), { disks: [{ ...firstDisk, size: '5G' }] });
+  await course.change('a resize', () => cluster.resize(vmid, 40), { disks: [{ ...firstDisk, size: '40M' }] });
   await portal.deleteStudents();
   await portal.skipToNextRun();
   expect(course.listCopies().map(({ config }) => config['scsi0'])).toEqual([
     expect.stringMatching(/^nas:.*size=32M/),
-    expect.stringMatching(/^nas:.*size=5G/),
+    expect.stringMatching(/^nas:.*size=40M/),
   ]);
   await course.expectStudents('in the end');
   expect(await portal.listWarnings()).toEqual([]);

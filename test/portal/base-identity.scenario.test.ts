@@ -32,8 +32,8 @@ test.each([
   const portal = await importAndStart('lvmthin', { guestKind });
   const course = await startCourse(portal, { classInput: onTwoNodes, writeMarker });
   course.nodes = ['pve1', 'pve2'];
-  await course.change('a resize', () => portal.cluster.resize(vmid, 5), {
-    disks: [{ ...firstDisk, size: '5G' }],
+  await course.change('a resize', () => portal.cluster.resize(vmid, 40), {
+    disks: [{ ...firstDisk, size: '40M' }],
   });
   await portal.wait(noticeMs);
   expect(await readRole(portal)).toBe('CLASS_BASE');

@@ -34,13 +34,13 @@ export async function changeBase(portal: Portal): Promise<void> {
   // Linked clones tie a template to its node. On a directory, Proxmox can resize only a template that was migrated.
   await portal.deleteStudents(vmid);
   await course.change('a migration', () => cluster.migrate(vmid, 'pve2'));
-  const larger = { ...firstDisk, size: '5G' };
-  await course.change('a resize', () => cluster.resize(vmid, 5), { disks: [larger] });
+  const larger = { ...firstDisk, size: '40M' };
+  await course.change('a resize', () => cluster.resize(vmid, 40), { disks: [larger] });
   const addDisk = async () => {
-    await cluster.edit(vmid, { scsi1: `${portal.storage}:1` });
+    await cluster.edit(vmid, { scsi1: `${portal.storage}:${8 / 1024}` });
     await cluster.control({ do: 'write-data', vmid, disk: 'scsi1', image: 'exercises' });
   };
-  await course.change('an added disk', addDisk, { disks: [larger, { content: 'exercises', size: '1G' }] });
+  await course.change('an added disk', addDisk, { disks: [larger, { content: 'exercises', size: '8M' }] });
   await endCourse(course);
 }
 

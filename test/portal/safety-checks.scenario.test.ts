@@ -5,7 +5,7 @@ import { importAndStart, promisedMs, startSite } from './support/site.ts';
 
 const { vmid } = base;
 const copyName = `${base.name}-replica`;
-const larger = { ...firstDisk, size: '5G' };
+const larger = { ...firstDisk, size: '40M' };
 
 /** Lists the disks of the copies that have given up their name. */
 function listOldDisks(course: Course) {
@@ -24,14 +24,14 @@ test('one old copy stays after each change of the disks, and keeps its name unti
     const named = listNamedNodes();
     for (const node of ['pve2', 'pve3']) if (!named.includes(node)) unnamed.add(node);
   };
-  await course.change('a resize', () => cluster.resize(vmid, 5), { disks: [larger] });
+  await course.change('a resize', () => cluster.resize(vmid, 40), { disks: [larger] });
   await portal.wait(noticeMs);
   expect(listOldDisks(course)).toEqual([firstDisk]);
 
   const replaceDisk = async () => {
     await cluster.edit(vmid, {}, ['scsi0']);
     await cluster.edit(vmid, {}, ['unused0']);
-    await cluster.edit(vmid, { scsi0: `${portal.storage}:5` });
+    await cluster.edit(vmid, { scsi0: `${portal.storage}:${40 / 1024}` });
     await cluster.control({ do: 'write-data', vmid, image: 'week 2' });
   };
   await course.change('a new disk of the same size', replaceDisk, {
@@ -59,7 +59,7 @@ test('a planned removal spares an old copy if the kept one is deleted meanwhile'
     for (const kept of old.filter((other) => other !== planned))
       await cluster.simulator.control({ do: 'remove-guest', vmid: kept });
   };
-  await course.change('a resize', () => cluster.resize(vmid, 5), { disks: [larger] });
+  await course.change('a resize', () => cluster.resize(vmid, 40), { disks: [larger] });
   await portal.wait(noticeMs);
   await portal.skipToNextRun();
   expect(listOldDisks(course)).toEqual([firstDisk]);

@@ -95,11 +95,11 @@ export class Cluster implements RequestHandler {
     return drive(this.#clock, updateGuestConfig(this.#client, this.locate(vmid), { set, remove }));
   }
 
-  /** Grows the system disk to `gib` GiB. */
-  resize(vmid: number, gib: number): Promise<void> {
+  /** Grows the system disk to `mib` MiB. */
+  resize(vmid: number, mib: number): Promise<void> {
     const guest = this.locate(vmid);
     const key = guest.kind === 'lxc' ? 'rootfs' : 'scsi0';
-    return this.runTask((client) => resizeDisk(client, guest, { drive: key, gib }));
+    return this.runTask((client) => resizeDisk(client, guest, { drive: key, gib: mib / 1024 }));
   }
 
   migrate(vmid: number, target: string): Promise<void> {
