@@ -27,6 +27,7 @@ export const gateTests = {
     'features/families/handlers/',
     'features/replication/{excluded-replicas,restored-database,reused-vmid}.',
     'features/classes/untracked-guests.',
+    'portal/safety-checks.',
     'features/status/guarded-destroy.',
     'guests/removal/',
     'guests/{hidden-guests,lost-marker,ownership,planned-guest,volumes}.',

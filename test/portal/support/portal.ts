@@ -211,7 +211,12 @@ export class Portal {
   /** Deletes a template, and makes it again under the same VMID. */
   async rebuild(template: Template): Promise<void> {
     await this.delete(template);
-    const set = { name: template.name, memory: 512, scsi0: `${this.#site.storage}:${32 / 1024}` };
+    const set = {
+      name: template.name,
+      memory: 512,
+      net0: 'virtio,bridge=vmbr0,tag=10',
+      scsi0: `${this.#site.storage}:${32 / 1024}`,
+    };
     await this.cluster.runTask((client) => createVm(client, this.#toAddress(template), { set }));
     await this.#site.labels.writeLabel(this.#toAddress(template), template.content);
     await this.#convert(template);
