@@ -214,6 +214,7 @@ export class Portal {
     const set = {
       name: template.name,
       memory: 512,
+      boot: 'order=scsi0',
       net0: 'virtio,bridge=vmbr0,tag=10',
       scsi0: `${this.#site.storage}:${32 / 1024}`,
     };
