@@ -4,7 +4,7 @@ import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import { hasYieldedName } from '../../inventory/assigned-name.ts';
 import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { listCopyConditions } from '../../inventory/lineage/relatives.ts';
-import { getBuildKey, type Build } from '../../inventory/revocations.ts';
+import type { Build } from '../../inventory/revocations.ts';
 import { loadClusterPreference, whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import { readEvaluation } from '../placements/index.ts';
@@ -22,6 +22,7 @@ import { listSharedIds } from './plan/choose-for-node.ts';
 import {
   getOriginalVmid,
   listMatchingOriginals,
+  listNamedBuilds,
   listSkippedIds,
   sortDisplacedLast,
 } from './plan/namesakes.ts';
@@ -164,16 +165,13 @@ async function isNameOfOriginal(
   return (await prisma.class.count({ where: { id, sourceName: name } })) > 0;
 }
 
-/**
- * Builds the pointer for a template name. Revocations are read from the usable templates if there are any, so that a
- * revoked build does not fail the lookup of another build with the same name.
- */
+/** Builds the pointer for a template name. */
 async function readPointer(
   context: ChannelContext,
   usable: readonly Build[],
   named: readonly Build[],
 ): Promise<ImagePointer> {
-  const buildIds = (usable.length > 0 ? usable : named).map(getBuildKey);
+  const buildIds = listNamedBuilds(usable, named);
   const revocation = await context.store.prisma.revokedBuild.findFirst({
     where: { revokedFrom: { not: null }, buildId: { in: buildIds } },
   });

@@ -212,6 +212,17 @@ test('a base of a revoked build is not returned', async () => {
   expect(await lookUp('base')).toEqual(nodes.map(() => 'REVOKED'));
 });
 
+test('a revoked build fails the lookup of its name only until another build has that name', async () => {
+  const { prisma } = hub.store;
+  await prisma.revokedBuild.create({ data: { buildId: 'a', revokedFrom: new Date(0) } });
+  expect(await lookUp('debian')).toEqual(nodes.map(() => 'REVOKED'));
+  await prisma.template.create({
+    data: { clusterId, vmid: 9001, node: 'pve1', name: 'debian', buildId: 'b' },
+  });
+  const [onOwnNode] = await lookUp('debian');
+  expect(onOwnNode).toBe(9001);
+});
+
 test('a VMID gives another node the replica on shared storage, but a name follows the policy', async () => {
   await register(102, 'pve2', { isClassTemplate: false, classId: null, ...onNas });
   expect(await lookUp(9000)).toEqual([9000, 102, 102]);

@@ -171,3 +171,13 @@ test('a replica that has yielded its name is found only by VMID', async () => {
   await hub.store.prisma.template.updateMany({ where: { vmid: 100 }, data: { name } });
   expect(await lookUp()).toMatchObject({ nearest: { vmid: 100 }, named: [{ vmid: 9000 }] });
 });
+
+test('an original does not lead to the replicas of its VMID in another cluster', async () => {
+  const { prisma } = hub.store;
+  await prisma.cluster.create({ data: { id: 'edge', name: 'edge', host: 'edge.test' } });
+  await prisma.template.create({
+    data: { clusterId: 'edge', vmid: 200, node: 'edge1', name: 'rocky', isReplica: true, sourceVmid: 9000 },
+  });
+  const found = await findServableWithReplicas(prisma, { clusterId, vmid: 9000 });
+  expect(found.map(({ vmid }) => vmid)).toEqual([100, 9000]);
+});

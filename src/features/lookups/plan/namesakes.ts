@@ -1,4 +1,5 @@
 /** Which image a node gets if several originals have the same name. */
+import { getBuildKey, type Build } from '../../../inventory/revocations.ts';
 import type { ClusterEvaluation, EvaluatedOriginal } from '../../placements/index.ts';
 import type { ServableTemplate } from './types.ts';
 
@@ -109,4 +110,12 @@ export function sortDisplacedLast(
     ...displaced.flatMap(({ row }) => row ?? []),
   ].map(({ id }) => id);
   return templates.toSorted((a, b) => last.indexOf(a.id) - last.indexOf(b.id));
+}
+
+/**
+ * Lists the keys of the builds that a name means. Only the usable templates count if there are any, so that a revoked
+ * build does not fail the lookup of another build with the same name.
+ */
+export function listNamedBuilds(usable: readonly Build[], named: readonly Build[]): string[] {
+  return (usable.length > 0 ? usable : named).map(getBuildKey);
 }

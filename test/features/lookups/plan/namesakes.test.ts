@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import {
   listMatchingOriginals,
+  listNamedBuilds,
   listServingIds,
   listSkippedIds,
   sortDisplacedLast,
@@ -76,4 +77,14 @@ test('a node keeps using its replica beside a merged original that is not newer'
 test.each(['displaced', 'in another pool'] as const)('a namesake that is %s is listed last', (key) => {
   const templates = [200, 203, 100, 102].map((id) => template(id));
   expect(toIds(sortDisplacedLast(templates, [arrange(key).cluster]))).toEqual([100, 102, 203, 200]);
+});
+
+const oldBuild = { id: 1, buildId: 'old' };
+const newBuild = { id: 2, buildId: 'new' };
+
+test.each([
+  ['only its usable build', [newBuild], ['new']],
+  ['all its builds if none is usable', [], ['old', 'new']],
+])('a name means %s', (_title, usable, expected) => {
+  expect(listNamedBuilds(usable, [oldBuild, newBuild])).toEqual(expected);
 });
