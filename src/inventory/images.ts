@@ -45,11 +45,12 @@ export function listHolders(row: TemplateRow, templates: readonly TemplateRow[])
 }
 
 function holdsImageOf(holder: TemplateRow, row: TemplateRow): boolean {
+  if (holder.integrity === 'UNVERIFIED') return false;
   if (isSourceOf(holder, row)) return true;
   // A class base has its original's build ID, but other content.
   if (row.isClassTemplate) return false;
   // Among the originals, a replica relies only on its own.
-  const isCandidate = actsAsOriginal(holder) ? actsAsOriginal(row) : isProvenCopy(holder);
+  const isCandidate = actsAsOriginal(holder) ? actsAsOriginal(row) : isReplicaWithLineage(holder);
   return isCandidate && hasSameImage(holder, row);
 }
 
@@ -59,11 +60,9 @@ function isSourceOf(source: TemplateRow, copy: TemplateRow): boolean {
   return hasSourceRole && copy.isReplica && copy.state === 'PRESENT' && copy.sourceVmid === source.vmid;
 }
 
-/** Nothing proves the content of a legacy or unverified replica. */
-function isProvenCopy(row: TemplateRow): boolean {
-  return (
-    getTemplateRole(row) === 'replica' && row.sourceGeneration !== null && row.integrity !== 'UNVERIFIED'
-  );
+/** Nothing proves the content of a legacy replica. */
+function isReplicaWithLineage(row: TemplateRow): boolean {
+  return getTemplateRole(row) === 'replica' && row.sourceGeneration !== null;
 }
 
 function hasSameImage(holder: TemplateRow, row: TemplateRow): boolean {

@@ -81,6 +81,12 @@ test.each<[string, Change, Change, number[]]>([
   ['a class base', { isClassTemplate: true }, {}, []],
   ['the copy of a class base', { isClassTemplate: true, sourceVmid: 2 }, { isClassTemplate: true }, [2]],
   ['a restored copy', { ...restored, builtAt }, { builtAt }, [2]],
+  [
+    'a restored copy beside another one',
+    { ...restored, builtAt },
+    { ...restored, builtAt, integrity: 'UNVERIFIED' },
+    [],
+  ],
   ['a restored copy without a creation time', restored, {}, []],
 ])('the holders of %s', (_name, copy, other, expected) => {
   const { templates } = createFacts({}, [copy, other]);
