@@ -74,6 +74,7 @@ export const coveredTests: Readonly<Record<string, string>> = {
   'features/replication/recover-sources.scenario.': 'workflows/undo-week-sources.',
   'features/status/headline.scenario.': 'workflows/rebuilding.',
   'inventory/proof/history.scenario.': 'workflows/accidents-older-backups.',
+  'workflows/real/main.e2e.': 'workflows/core.',
 };
 
 /** Both parts run these files, with the variants that `test/workflows/gate.ts` chooses for each. */
