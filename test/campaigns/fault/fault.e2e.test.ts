@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { runBases } from './bases/run.ts';
 import { runBuilds, type Stage } from './builds/run.ts';
 import { runFamilies } from './families/run.ts';
 import { planLinks } from './links/plan-links.ts';
@@ -69,6 +70,24 @@ test('a cross-cluster link transfers each template exactly once despite server c
 test('class VMs never get the wrong disk image when their base template is replaced', async () => {
   const run = { kind: 'source', workload: 'classes', change: 'replace', when: 'before', seed: 1 } as const;
   expect(await executePlannedRun(run)).toMatchObject({ clean: true, violations: emptyViolations() });
+});
+
+test('a class that is deleted during an automatic copy of its base leaves nothing', async () => {
+  // `npm run fault -- --bases` makes every kind of change, while requests fail.
+  const { violations, killedAt, notes } = await runBases({
+    kind: 'bases',
+    storage: 'zfs',
+    seed: 1,
+    share: 0,
+    stages: [
+      { action: 'register', disruption: 'crash', atWrite: 3 },
+      { action: 'resize', disruption: 'next stage', atWrite: 3 },
+      { action: 'delete class', disruption: 'crash', atWrite: 1 },
+    ],
+  });
+  expect(violations).toEqual(emptyViolations());
+  expect(killedAt).toHaveLength(2);
+  expect(notes).toHaveLength(1);
 });
 
 test('resolveTemplate returns only valid templates across server crashes', async () => {

@@ -5,6 +5,7 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { createRandom } from '../../features/replication/support/random.ts';
+import { planBaseRuns } from './bases/plan.ts';
 import { planBuildRuns } from './builds/plan.ts';
 import { planFamilyRuns } from './families/plan.ts';
 import { planLinks } from './links/plan-links.ts';
@@ -24,6 +25,7 @@ import { runYearCampaign } from './year/campaign.ts';
 
 const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] [--classes] [--two-servers] [--scenario NAME] [--only INDEX]
        npm run -s fault -- --publishing [--runs 30] [--seed 1] [--share 0.2]
+       npm run -s fault -- --bases [--runs 20] [--seed 1] [--share 0.2]
        npm run -s fault -- --families [--runs 100] [--seed 1]
        npm run -s fault -- --builds [--runs 100] [--seed 1] [--share 0.2]
        npm run -s fault -- --links [--runs 300] [--seed 1] [--share 0.2]
@@ -39,6 +41,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 --builds       build cloud images while servers crash, tasks fail and users interfere
 --links        replicate between clusters while servers crash and transfers fail
 --publishing   run only the third of --classes in which a teacher publishes and resets VMs
+--bases        run only the quarter of --classes in which a teacher changes registered bases
 --people       mix human actions with runs and crashes, and check what is served and deleted
 --shapes       run the quick start on generated clusters, and clone by name on every node
 --year         leave a server unattended with weekly images, and check the nodes and the status
@@ -60,6 +63,7 @@ const { values } = parseArgs({
     scenario: { type: 'string', default: 'replication' },
     classes: { type: 'boolean', default: false },
     publishing: { type: 'boolean', default: false },
+    bases: { type: 'boolean', default: false },
     families: { type: 'boolean', default: false },
     builds: { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
@@ -80,7 +84,9 @@ const { values } = parseArgs({
   },
 });
 
-const campaign = (['families', 'links', 'builds', 'publishing'] as const).find((name) => values[name]);
+const campaign = (['families', 'links', 'builds', 'publishing', 'bases'] as const).find(
+  (name) => values[name],
+);
 const names = campaign ? [] : values.classes ? ['classes', 'classes-shared'] : [values.scenario];
 const runs = Number(values.runs ?? (values.year ? 3 : 500));
 const [seed, share, workers] = [values.seed, values.share, values.workers].map(Number);
@@ -114,7 +120,9 @@ const publishingRuns = await planPublishingRuns({
   seed,
   share: share ?? 0.2,
 });
-const otherRuns = runs - sourceRuns.length - publishingRuns.length;
+const baseShare = values.bases ? 1 : values.classes && !values['two-servers'] ? 1 / 4 : 0;
+const baseRuns = planBaseRuns({ runs: Math.floor(runs * baseShare), seed, share: share ?? 0.2 });
+const otherRuns = runs - sourceRuns.length - publishingRuns.length - baseRuns.length;
 const plan: RunPlan = values.families
   ? await planFamilyRuns({ runs, seed: seed ?? 1 })
   : values.links
@@ -132,7 +140,7 @@ for (const [index, scenario] of names.entries()) {
     plan.sites.push(...planned.sites);
   }
 }
-plan.runs.push(...sourceRuns, ...publishingRuns);
+plan.runs.push(...sourceRuns, ...publishingRuns, ...baseRuns);
 const chosen = plan.runs.filter((_, index) => values.only === undefined || index === Number(values.only));
 const shares = Object.entries({
   process: 'with a separate server process',

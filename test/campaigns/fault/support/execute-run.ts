@@ -1,3 +1,4 @@
+import { runBases } from '../bases/run.ts';
 import { runBuilds } from '../builds/run.ts';
 import { runFamilies } from '../families/run.ts';
 import { runLinks } from '../links/run-links.ts';
@@ -28,6 +29,7 @@ export async function executePlannedRun(run: PlannedRun): Promise<RunReport> {
     }
     if (run.kind === 'links') return await retryUntilKilled(run, (seed) => runLinks({ ...run, seed }));
     if (run.kind === 'source') return toReport(await runSourceFault(run));
+    if (run.kind === 'bases') return toReport(await runBases(run));
     if (run.kind === 'builds') return toReport(await runBuilds(run));
     if (run.kind === 'publishing') return toReport(await runPublishing(run));
     if (run.kind === 'quarter') return toReport(await runFamilies(run));

@@ -1,5 +1,6 @@
 import { createRandom } from '../../../features/replication/support/random.ts';
 import type { KillPoint } from '../../../support/environment/server-lifetime.ts';
+import type { BaseRun } from '../bases/plan.ts';
 import type { BuildRun } from '../builds/run.ts';
 import type { LinkRun } from '../links/link-run.ts';
 import type { PublishingRun } from '../publishing/run.ts';
@@ -14,6 +15,7 @@ export type PlannedRun =
   | { kind: 'two-servers'; scenario: string; seed: number }
   | ({ kind: 'links' } & Omit<LinkRun, 'observe' | 'trace'>)
   | SourceRun
+  | BaseRun
   | BuildRun
   | PublishingRun
   | { kind: 'quarter'; seed: number; killAt: readonly KillPoint[] }
