@@ -35,9 +35,11 @@ export function nameState(code: string): string {
 
 /**
  * Names the state of a template itself, or the kind of a change to it. There, `MISSING` means that the template was
- * deleted, whereas as a placement status it means that a node lacks a copy.
+ * deleted, whereas as a placement status it means that a node lacks a copy. The copy of a class base can be
+ * `ORPHANED` although nothing was deleted.
  */
-export function nameTemplateState(code: string): string {
+export function nameTemplateState(code: string, template?: { readonly isBaseCopy?: boolean }): string {
+  if (code === 'ORPHANED' && template?.isBaseCopy) return 'Copy kept';
   return code === 'MISSING' ? 'Deleted' : nameState(code);
 }
 

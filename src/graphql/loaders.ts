@@ -307,6 +307,11 @@ async function readAllBases({ store, clock }: LoaderOptions) {
   return clusters.flatMap(({ bases }) => bases);
 }
 
+/** A reason can name storages, privileges and other people's guests. */
+function omitReason(placement: Placement): Placement {
+  return { ...placement, reason: null, reasonCode: null };
+}
+
 function createEvaluationLoaders(options: LoaderOptions) {
   return {
     versionBlockers: createLoader<number, Gap[]>(async (ids) => {
@@ -314,8 +319,12 @@ function createEvaluationLoaders(options: LoaderOptions) {
       return new Map(ids.map((id) => [id, listVersionBlockers(evaluation, id)]));
     }, []),
     placements: createLoader<number, readonly Placement[]>(async () => {
-      const { clusters } = await readEvaluation(options);
-      return new Map(clusters.flatMap((cluster) => [...listPlacements(cluster)]));
+      const [{ clusters }, allBases] = await Promise.all([readEvaluation(options), readAllBases(options)]);
+      const bases = allBases.map(({ id, clusterId, placements }) => {
+        const mayReadCluster = clusters.some((cluster) => cluster.id === clusterId);
+        return [id, mayReadCluster ? placements : placements.map(omitReason)] as const;
+      });
+      return new Map([...clusters.flatMap((cluster) => [...listPlacements(cluster)]), ...bases]);
     }, []),
     displacedByVmid: createLoader<number, number | null>(async () => {
       const { clusters } = await readEvaluation(options);

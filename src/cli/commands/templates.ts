@@ -311,6 +311,7 @@ const pageDocument = graphql(`
         sourceNode
         sourceClusterId
         isClassTemplate
+        isBaseCopy
         classId
         diskBytes
         storages
@@ -363,7 +364,7 @@ function templateRow(template: TemplateView, hasClusters: boolean): Cell[] {
     hasClusters ? (template.clusterId ?? template.clusterIp) : null,
     template.node ?? 'unknown',
     formatRole(template),
-    problem ? formatState(problem, getTemplateStateLabel(problem)) : null,
+    problem ? formatState(problem, getTemplateStateLabel(problem, template)) : null,
     template.diskBytes === null ? null : formatBytes(template.diskBytes),
     toDateCell(template.lastVerifiedAt),
   ];
@@ -404,7 +405,10 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
     ['node', template.node],
     ['role', formatRole(template)],
     ['source node', template.isReplica ? template.sourceNode : null],
-    ['state', getTemplateStateLabel(findProblem(template) ?? (template.isReplica ? 'PRESENT' : 'ORIGINAL'))],
+    [
+      'state',
+      getTemplateStateLabel(findProblem(template) ?? (template.isReplica ? 'PRESENT' : 'ORIGINAL'), template),
+    ],
     ['displaced by', template.displacedByVmid?.toString() ?? null],
     ['integrity', getStateLabel(template.integrity)],
     ['reason', template.integrityDetail],

@@ -43,8 +43,8 @@ export function getStateLabel(code: string): string {
 }
 
 /** Returns the result of `nameTemplateState` in lower case. */
-export function getTemplateStateLabel(code: string): string {
-  return nameTemplateState(code).toLowerCase();
+export function getTemplateStateLabel(code: string, template?: { readonly isBaseCopy: boolean }): string {
+  return nameTemplateState(code, template).toLowerCase();
 }
 
 export function formatPlacementStatus(code: string): Text {

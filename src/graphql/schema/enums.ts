@@ -33,7 +33,8 @@ export const TemplateState = defineEnum<stored.TemplateState>('TemplateState', {
     MISSING: 'A complete scan of the cluster found that the template no longer exists in Proxmox.',
     OUTDATED: 'The template is a replica whose source has changed since the replica was created.',
     PREVIOUS: 'The template is the kept copy of an image that a rebuild has replaced. No lookup returns it.',
-    ORPHANED: 'The template is a replica whose source no longer exists.',
+    ORPHANED:
+      'The template is a replica whose source no longer exists, or a kept copy of what a class base held earlier.',
   },
 });
 

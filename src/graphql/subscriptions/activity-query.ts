@@ -199,7 +199,9 @@ async function readOriginals(
   const wholeClusters = clusterIds.length > 0 ? [{ clusterId: { in: [...clusterIds] } }] : [];
   if (locations.length + wholeClusters.length === 0) return [];
   const originals = await prisma.template.findMany({
-    where: { isReplica: false, OR: [...locations, ...wholeClusters] },
+    where: {
+      AND: [{ OR: [{ isReplica: false }, { replicate: true }] }, { OR: [...locations, ...wholeClusters] }],
+    },
     select: { id: true },
     // Fetch one extra row to detect whether the limit is exceeded.
     take: maxChanges + 1,

@@ -3,10 +3,14 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createTemplateHub } from '../../../src/app/main.ts';
 import { loadConfig } from '../../../src/config/loader.ts';
+import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { readRunTitles } from '../../../src/features/replication/run-titles.ts';
 import { computeHeadline } from '../../../src/features/status/headline.ts';
 import { readStatus } from '../../../src/features/status/index.ts';
+import { Budget } from '../../../src/graphql/execution/budget.ts';
+import { createLoaders } from '../../../src/graphql/loaders.ts';
 import { readClusterScanStates, readReplicaLags } from '../../../src/server/metrics/store-statistics.ts';
+import { createScopedStore } from '../../../src/store/scoped-store.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { openScenario } from '../../support/environment/scenario.ts';
@@ -17,8 +21,17 @@ const base = 9100;
 const failingMigration = { kind: 'task-fails', type: 'qmigrate', message: 'unknown' } as const;
 
 /** Opens two nodes with class 1, and the template `net` on pve1. */
-async function open({ isRegistered = true } = {}) {
-  const lab = await openScenario('one-template');
+async function open({ isRegistered = true, isZfs = false } = {}) {
+  const lab = await openScenario('one-template', {
+    change: (cluster) => ({
+      ...cluster,
+      storages: cluster.storages.map((storage) =>
+        isZfs && storage.type === 'lvmthin'
+          ? { ...storage, type: 'zfspool', options: { pool: 'rpool/data' } }
+          : storage,
+      ),
+    }),
+  });
   const store = await openStore({ url: `file:${join(lab.folder, 'data', 'template-hub.db')}` });
   onTestFinished(() => store.close());
   const succeed = async (command: string) => {
@@ -74,6 +87,32 @@ test('a failed first copy is one problem, which ends with its retry', async () =
   expect(await lab.readProblems()).toEqual([]);
   expect(await lab.hubJson('class', 'show', '1')).toMatchObject({ failures: [] });
   expect([...(await readRunTitles(lab.store, [2, 3]))]).toEqual([[3, expect.stringMatching(/^net.* pve2$/)]]);
+});
+
+test('a class gives the state of its base on each node, and no reasons to a teacher', async () => {
+  const lab = await open({ isRegistered: false });
+  await lab.apply({ do: 'fault-on', fault: failingMigration });
+  await lab.register();
+  const shown = await lab.hubJson('class', 'show', '1');
+  const failed = { node: 'pve2', status: 'FAILED', reason: expect.any(String) };
+  expect(shown).toMatchObject({ baseTemplates: [{ vmid: base, placements: [{ cloneable: true }, failed] }] });
+
+  const { id } = await lab.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
+  const store = createScopedStore(lab.store, { clusters: null, hub: false, ownerId: 'token:1' });
+  const { placements } = createLoaders({
+    store,
+    services: { channels: familyChannels },
+    clock: lab.clock,
+    budget: new Budget(Infinity),
+  });
+  expect(await placements.load(id)).toMatchObject([
+    { cloneable: true },
+    { ...failed, reason: null, reasonCode: null },
+  ]);
+
+  await lab.delete(base);
+  await lab.succeed('scan');
+  expect(await lab.hubJson('class', 'show', '1')).toMatchObject({ baseTemplates: [] });
 });
 
 test('a failed update is a problem, which ends with its retry', async () => {
@@ -160,6 +199,25 @@ test.each(['memory', 'ostype'] as const)('discarding repairs a copy with edited 
   expect(lab.guests().filter(({ config }) => config[key] === value)).toEqual([]);
 });
 
+test('a replaced copy that a linked clone holds is only a note', async () => {
+  const lab = await open({ isZfs: true });
+  const copy = await lab.findCopy();
+  await lab.admin('POST', `/nodes/pve2/qemu/${copy}/clone`, { newid: '500', full: '0' });
+  await lab.set(base, { memory: '4096' });
+  await lab.succeed('replicate run');
+  expect(await lab.readProblems()).toMatchObject([
+    { code: 'TEMPLATES_IN_USE', severity: 'INFO', vmid: copy },
+  ]);
+
+  await lab.hub('class', 'delete', '1', '--yes');
+  await lab.set(copy, { memory: '512' });
+  await lab.succeed('replicate run');
+  expect(await lab.readProblems()).toMatchObject([
+    { code: 'BASE_OF_DELETED_CLASS', vmid: base },
+    { code: 'TEMPLATES_IN_USE', vmid: copy },
+  ]);
+});
+
 test('an outdated copy on a node that the class has left is only a note', async () => {
   const lab = await open();
   await lab.succeed('class edit 1 --node pve1');
@@ -210,4 +268,6 @@ test('the copies that a lost database leaves are a note', async () => {
   expect(await lab.readProblems()).toMatchObject([
     { code: 'BASE_COPIES_KEPT', severity: 'INFO', vmid: copy },
   ]);
+  await lab.succeed(`replicate remove ${copy} --yes`);
+  expect(await lab.readProblems()).toEqual([]);
 });

@@ -1,3 +1,4 @@
+import { listBaseLines } from '../../../domain/base-lines.ts';
 import { isInUse } from '../../../domain/in-use.ts';
 import { nameVmState } from '../../../domain/state-names.ts';
 import { collectPages, type ApiClient } from '../../api/client.ts';
@@ -88,6 +89,7 @@ export const classFields = graphql(
         vmid
         node
         name
+        isBaseCopy
       }
       machines {
         databaseId
@@ -173,6 +175,26 @@ const detailsDocument = graphql(
     query ($id: ID!) {
       class(id: $id) {
         ...ClassFields
+        baseTemplates {
+          vmid
+          node
+          name
+          state
+          integrity
+          isBaseCopy
+          placements {
+            node
+            nodeState
+            status
+            integrity
+            cloneable
+            required
+            isOriginal
+            vmid
+            reasonCode
+            reason
+          }
+        }
         status: machines {
           databaseId
           power
@@ -254,12 +276,14 @@ function classRow(classView: ClassView): Cell[] {
 
 /** Formats a class with its base templates and VMs. */
 export function describeClassDetails(classView: Awaited<ReturnType<typeof findClass>>): Block[] {
-  const bases = classView.baseTemplates.map((base): Cell[] => [
+  const baseLines = listBaseLines(classView.baseTemplates, classView.failures);
+  const bases = baseLines.map((base): Cell[] => [
     'base',
     null,
     base.name,
     base.vmid,
     base.node,
+    base.state && formatState(base.state.code, base.state.label.toLowerCase()),
   ]);
   const machines = classView.machines.map((machine): Cell[] => [
     machine.role.toLowerCase(),
@@ -290,8 +314,11 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
           ),
         ]
       : []),
-    `${pluralize(countExisting(classView), 'VM')}, ${pluralize(bases.length, 'base')}${missing > 0 ? `, ${pluralize(missing, 'VM')} to deploy` : ''}`,
+    `${pluralize(countExisting(classView), 'VM')}, ${pluralize(classView.baseTemplates.filter(({ isBaseCopy }) => !isBaseCopy).length, 'base')}${missing > 0 ? `, ${pluralize(missing, 'VM')} to deploy` : ''}`,
     ...describeNextStep(classView),
+    ...baseLines.flatMap(({ name, node, reason }) =>
+      reason ? [warningLine(`${name} on ${node}: ${reason}`)] : [],
+    ),
     ...[...new Set(reasons)].map(warningLine),
     ...classView.failures.flatMap(({ runId, guests, message, remedy }) => [
       warningLine(

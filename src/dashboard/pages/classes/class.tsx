@@ -1,5 +1,6 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
+import { listBaseLines } from '../../../domain/base-lines.ts';
 import { isCode } from '../../../domain/problem-codes.ts';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { Fact } from '../../components/fact.tsx';
@@ -9,6 +10,7 @@ import { Card, PageHeader } from '../../components/page.tsx';
 import { formatReason, Lines } from '../../components/plan-lines.tsx';
 import { RunProgress } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
+import { StateTag } from '../../components/state-tag.tsx';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { pluralize } from '../../texts/format.ts';
@@ -24,7 +26,11 @@ import { Students, type ClassDialog } from './students.tsx';
 /** Shows a class with its guests, runs and actions. */
 export function ClassPage() {
   const number = Math.max(0, parseInteger(useRoute().params['id'] ?? ''));
-  const result = useQuery(classDocument, { id: String(number) }, { kinds: ['classes'] });
+  const result = useQuery(
+    classDocument,
+    { id: String(number) },
+    { kinds: ['classes', 'templates', 'clusters'] },
+  );
   return (
     <QueryResult result={result}>
       {({ class: classView }) =>
@@ -76,6 +82,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
       )}
       <div class="grid">
         <Facts classView={classView} />
+        <Bases classView={classView} />
         <OtherGuests classView={classView} />
       </div>
       {runs.length > 0 && (
@@ -208,15 +215,28 @@ function Facts({ classView }: { classView: ClassView }) {
   );
 }
 
-/** Shows the base templates, and any guests that are partially created or awaiting removal. */
+/** Shows the base templates, and the state on each node of those that replication keeps current. */
+function Bases({ classView }: { classView: ClassView }) {
+  const lines = listBaseLines(classView.baseTemplates, classView.failures);
+  if (lines.length === 0) return null;
+  return (
+    <Card title="Base templates">
+      <ul class="lines">
+        {lines.map(({ name, vmid, node, state, reason }, index) => (
+          <li key={index}>
+            {[name, vmid && `(${vmid})`, node && `on ${node}`].filter(Boolean).join(' ')}{' '}
+            {state && <StateTag state={state.code} name={state.label} />} {reason && <small>{reason}</small>}
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}
+
+/** Shows any guests that are partially created or awaiting removal. */
 function OtherGuests({ classView }: { classView: ClassView }) {
-  const { baseTemplates, incompleteGuests, pendingRemovals } = classView;
+  const { incompleteGuests, pendingRemovals } = classView;
   const lists = {
-    'Base templates': baseTemplates.map(({ name, vmid, node }) =>
-      [name, vmid === null ? null : `(${vmid})`, node === null ? null : `on ${node}`]
-        .filter(Boolean)
-        .join(' '),
-    ),
     'Partially created guests (the next run will delete them)': incompleteGuests.map(
       ({ name, node, message }) => formatReason(name, node, message),
     ),

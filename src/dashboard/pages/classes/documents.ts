@@ -59,6 +59,21 @@ export const classDocument = graphql(
           vmid
           name
           node
+          state
+          integrity
+          isBaseCopy
+          placements {
+            node
+            nodeState
+            status
+            integrity
+            cloneable
+            required
+            isOriginal
+            vmid
+            reasonCode
+            reason
+          }
         }
         teacherMachine {
           ...Machine

@@ -1,3 +1,4 @@
+import { getDisplayState } from '../../../domain/display-state.ts';
 import { isCode } from '../../../domain/problem-codes.ts';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { compareNames } from '../../texts/format.ts';
@@ -9,20 +10,6 @@ export type FilterName = (typeof filterNames)[number];
 
 /** Criteria for filtering templates. A field that is not set matches every template. */
 export type Filter = Partial<Record<FilterName | 'text', string>>;
-
-/** Returns the state to show for a template on a node. Only what can be cloned is shown as in order. */
-export function getDisplayState(placement: Placement): DisplayState {
-  const { isOriginal, status, nodeState, integrity, cloneable, required } = placement;
-  if (isCode(placement.reasonCode, 'ORIGINAL_MISSING')) return 'DELETED';
-  if (status === 'EXCLUDED') return isCode(placement.reasonCode, 'ON_DEMAND') ? 'ON_DEMAND' : status;
-  if (nodeState === 'OFFLINE') return 'OFFLINE';
-  if (status !== 'PRESENT' && status !== 'SHARED' && status !== 'OUTDATED') return status;
-  if (integrity !== null && integrity !== 'VERIFIED') return integrity;
-  if (status === 'OUTDATED') return status;
-  // Only a revocation makes an intact copy on an online node both unusable and unwanted.
-  if (!cloneable) return status === 'PRESENT' && !required ? 'REVOKED' : 'UNUSABLE';
-  return isOriginal ? 'ORIGINAL' : status;
-}
 
 /** Returns the VMID of the original or replica on a node, but not one that is only reserved for a copy. */
 export function findVmid({ vmid, integrity }: Placement): number | null {

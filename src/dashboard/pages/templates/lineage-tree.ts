@@ -19,6 +19,7 @@ export const lineageFields = graphql(`
     }
     isReplica
     isClassTemplate
+    isBaseCopy
     sourceVmid
     sourceClusterId
     class {

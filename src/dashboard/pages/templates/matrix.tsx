@@ -1,4 +1,5 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { getDisplayState } from '../../../domain/display-state.ts';
 import { useHasBeenVisible, useIncrementalCount, useWidth } from '../../components/hooks.ts';
 import { memo, useRenderCache } from '../../components/memo.tsx';
 import { Menu } from '../../components/menu.tsx';
@@ -10,7 +11,6 @@ import { useClusterNames } from '../../live/use-clusters.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
 import { placementLabels } from '../../texts/states.ts';
 import { listOtherNames, useAliases, type FamilyAliases } from './aliases.ts';
-import { getDisplayState } from './filter.ts';
 import { chooseLayout } from './matrix-layout.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 import { RemoveSheet } from './replica-sheets.tsx';

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { getDisplayState } from '../../../domain/display-state.ts';
 import { nameState } from '../../../domain/state-names.ts';
 import { Fact } from '../../components/fact.tsx';
 import { ProgressBar, TransferStats } from '../../components/progress.tsx';
@@ -11,7 +12,7 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { copyMethodLabels, placementLabels } from '../../texts/states.ts';
-import { findReplica, findVmid, getDisplayState, isCopyable } from './filter.ts';
+import { findReplica, findVmid, isCopyable } from './filter.ts';
 import { RemoveSheet, ReplicateSheet, DiscardEditsSheet } from './replica-sheets.tsx';
 import { getTemplatePath } from './template-tag.tsx';
 

@@ -40,6 +40,7 @@ const listDocument = graphql(`
         }
         isReplica
         isClassTemplate
+        isBaseCopy
         source {
           id
         }

@@ -13,7 +13,8 @@ export function getTemplatePath({
 type TaggedTemplate = Pick<
   LineageRow,
   'state' | 'integrity' | 'displacedByVmid' | 'isReplica' | 'version' | 'clusterNode'
->;
+> &
+  Partial<Pick<LineageRow, 'isBaseCopy'>>;
 
 /** Renders a badge with a template's state, in the words of the matrix. `isQuiet` omits it if all is well. */
 export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; isQuiet?: boolean }) {
@@ -23,7 +24,7 @@ export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; i
   if (clusterNode && clusterNode.state !== 'ONLINE') return <StateTag state={clusterNode.state} />;
   if (integrity === 'OUTDATED') return <StateTag state="OUTDATED" />;
   if (integrity !== 'VERIFIED') return <StateTag state={integrity} color="warn" />;
-  if (state !== 'PRESENT') return <StateTag state={state} />;
+  if (state !== 'PRESENT') return <StateTag state={state} name={nameTemplateState(state, template)} />;
   if (displacedByVmid !== null) return <StateTag state="DISPLACED" />;
   return isQuiet ? null : <StateTag state={isReplica ? 'PRESENT' : 'ORIGINAL'} />;
 }

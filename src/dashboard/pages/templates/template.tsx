@@ -34,6 +34,7 @@ const templateDocument = graphql(
     query TemplatePage($clusterId: String!, $vmid: Int!) {
       template(clusterId: $clusterId, vmid: $vmid) {
         ...TemplateRow
+        isBaseCopy
         integrityDetail
         buildId
         cores

@@ -210,12 +210,16 @@ builder.prismaObjectFields('Class', (t) => ({
   baseTemplates: t.prismaField({
     type: ['Template'],
     description:
-      'The base templates on all nodes: first the current ones, then those that were replaced or deleted, each sorted by database ID. Registered and imported bases are never replaced.',
+      'The existing base templates on all nodes: first the current ones, then those that were replaced, each sorted by database ID. Registered and imported bases are never replaced.',
     resolve: async (query, { id }, _args, { loaders }) => {
       const [bases, currentIds] = await Promise.all([
         loaders.templateList.load({
           parent: { classId: id },
-          query: { ...query, where: { isClassTemplate: true }, orderBy: { id: 'asc' } },
+          query: {
+            ...query,
+            where: { isClassTemplate: true, state: { not: 'MISSING' } },
+            orderBy: { id: 'asc' },
+          },
         }),
         loaders.currentBaseIds.load(id),
       ]);

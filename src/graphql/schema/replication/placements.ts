@@ -102,7 +102,7 @@ builder.prismaObjectField('Template', 'placements', (t) =>
     // The placements of a page are read together. `Placement.template` carries the cost of nested fields.
     complexity: { field: 1, multiplier: 1 },
     description:
-      'The status of an original on each node of its cluster, sorted by node name. For a replica of a deleted original, the list contains only the node that hosts the replica. For all other templates, the list is empty.',
+      'The status of an original on each node of its cluster, sorted by node name. A class base that was registered with `replicate` has the same list, in which teachers get no reasons. For a replica of a deleted original, the list contains only the node that hosts the replica. For all other templates, the list is empty.',
     resolve: ({ id }, _args, { loaders }) => loaders.placements.load(id),
   }),
 );

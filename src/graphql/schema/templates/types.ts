@@ -44,6 +44,10 @@ export const TemplateRef = builder.prismaNode('Template', {
     isClassTemplate: t.exposeBoolean('isClassTemplate', {
       description: 'Whether the template is a class base template or a replica of one.',
     }),
+    isBaseCopy: t.exposeBoolean('isBaseCopy', {
+      description:
+        'Whether the template is a copy of a class base template. `sourceVmid` is then that of the base.',
+    }),
     sourceVmid: t.int({
       ...crossClusterField('Template', 'sourceVmid'),
       description: 'VMID of the original template from which this template was copied.',

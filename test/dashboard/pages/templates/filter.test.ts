@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Placement } from '../../../../src/dashboard/live/fragments.ts';
-import {
-  findVmid,
-  getDisplayState,
-  isReadyToCopy,
-  matches,
-} from '../../../../src/dashboard/pages/templates/filter.ts';
+import { findVmid, isReadyToCopy, matches } from '../../../../src/dashboard/pages/templates/filter.ts';
+import { getDisplayState } from '../../../../src/domain/display-state.ts';
 import { createOriginal } from '../../support/rows.ts';
 
 const createRow = (placement: Partial<Placement>) =>

@@ -15,6 +15,7 @@ function createRow(clusterId: string, vmid: number, overrides: Partial<LineageRo
     clusterNode: null,
     isReplica: false,
     isClassTemplate: false,
+    isBaseCopy: false,
     sourceVmid: null,
     sourceClusterId: null,
     class: null,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { getDisplayState } from '../../../../src/dashboard/pages/templates/filter.ts';
 import { mergeOrphans } from '../../../../src/dashboard/pages/templates/orphans.ts';
+import { getDisplayState } from '../../../../src/domain/display-state.ts';
 import { createOriginal, createOrphan } from '../../support/rows.ts';
 
 test('the orphaned replicas of an original share a row that has every node', () => {
