@@ -61,6 +61,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   lib: [],
   // These files need nothing that a browser lacks.
   dashboard: [
+    'domain/base-lines.ts',
+    'domain/display-state.ts',
     'domain/channel-history.ts',
     'domain/clone-groups.ts',
     'domain/defaults.ts',

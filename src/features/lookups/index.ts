@@ -10,13 +10,13 @@
  * If there is none, `plan/resolution.ts` gives the reason, and `plan/wait.ts` decides whether to try again.
  */
 
-export { readClassBases, readCurrentBaseIds } from './bases.ts';
+export { readCurrentBaseIds } from './bases.ts';
 export type { LookupContext } from './context.ts';
 export type { ChannelSource } from './find-by-channel.ts';
 export { listTemplatesByName } from './find-by-name.ts';
 export { findDistribution, whereRemoteCopyOf } from './find-by-vmid.ts';
 export { lookUpTemplate } from './lookup.ts';
-export { getBaseRevision, listBaseCandidates } from './plan/bases.ts';
+export { getBaseRevision } from './plan/bases.ts';
 export type { Distribution } from './plan/distribution.ts';
 export type { Resolution, ResolutionFacts, ResolutionRequest, ServableTemplate } from './plan/types.ts';
 export { findServable, loadSharedStorageCheck, whereCluster } from './servable.ts';

@@ -9,7 +9,7 @@ import { nodes, original, promisedMs } from './site.ts';
 
 export const base = { vmid: 410, name: 'net-base', node: 'pve1' };
 export const firstDisk = { content: `${original.content} + week 1`, size: '32M' };
-export const firstMachine: Machine = { memory: 512, vlan: 10, address: undefined, disks: [firstDisk] };
+const firstMachine: Machine = { memory: 512, vlan: 10, address: undefined, disks: [firstDisk] };
 
 /** Within this time, the watch has read each of the site's templates, and a scan has followed. */
 export const noticeMs = 75_000;

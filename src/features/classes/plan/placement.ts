@@ -131,7 +131,7 @@ export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabili
 }
 
 /** Returns why a node cannot get guests that are made from the source, if it cannot. */
-export function findClassBlocker(
+function findClassBlocker(
   facts: ClassFacts,
   capabilities: StorageCapabilities,
   node: string,
