@@ -243,7 +243,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
     currentBaseIds: createLoader<number, number[]>((ids) => readCurrentBaseIds(store.prisma, ids), []),
     deployedClassState: createLoader((ids) => readDeployedStates(store.prisma, ids), 'DRAFT'),
     classFailures: createLoader<number, ClassFailure[]>(
-      async (ids) => readClassFailures(store.prisma, ids, await readAllBases(options)),
+      (ids) => readClassFailures(store.prisma, ids, () => readAllBases(options)),
       [],
     ),
     incompleteGuests: createLoader<number, IncompleteGuest[]>(

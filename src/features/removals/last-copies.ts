@@ -1,5 +1,5 @@
 /** Applies the last-copy rules again when a step executes, which may be hours after its plan. */
-import { requireVmid } from '../../guests/index.ts';
+import { requireVmid, type GuestKey } from '../../guests/index.ts';
 import { readAvailability } from '../../inventory/cloneable.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { finalPhases, StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
@@ -25,10 +25,11 @@ export async function assertNotLastCopy(context: StepContext, step: StepRow): Pr
  *
  * @throws {StepFailure} `SUCCESSOR_NOT_READY` unless Proxmox confirms the template that makes the copy dispensable.
  */
-export async function assertBaseCopyDispensable(context: StepContext, step: StepRow): Promise<void> {
+export async function assertBaseCopyDispensable(
+  context: StepContext,
+  { clusterId, vmid }: GuestKey,
+): Promise<void> {
   const { prisma } = context.store;
-  const { clusterId } = step;
-  const vmid = requireVmid(step);
   const templates = await prisma.template.findMany({
     where: { clusterId, isClassTemplate: true, state: { not: 'MISSING' } },
   });

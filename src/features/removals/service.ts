@@ -119,8 +119,8 @@ export async function authorizeRemoval(
   const { cause, keepsLastCopy } = readRemoveOptions(step);
   if (keepsLastCopy) await assertNotLastCopy(context, step);
   if (cause === undefined || cause === 'REQUESTED') return;
-  await assertBaseCopyDispensable(context, step);
   const { clusterId } = step;
+  await assertBaseCopyDispensable(context, { clusterId, vmid });
   const candidates = await readCandidates(context, clusterId, [{ vmid, node, cause, tags }]);
   const reason =
     candidates.length === 0

@@ -38,13 +38,13 @@ const nextActions: Readonly<Record<string, string>> = {
 /**
  * Returns the causes of failure in the latest run of each class, keyed by class ID. Omits classes without runs.
  *
- * @param bases - A run that copied a base counts only for the gaps that these still have, because later replication
+ * @param readBases - A run that copied a base counts only for the gaps that it still has, because later replication
  *   runs fill gaps without belonging to the class. The status passes none, because it reports each gap by itself.
  */
 export async function readClassFailures(
   { replicationRun }: Pick<Database, 'replicationRun'>,
   classIds: readonly number[],
-  bases: readonly EvaluatedBase[] = [],
+  readBases: () => Promise<readonly EvaluatedBase[]> = async () => [],
 ): Promise<Map<number, ClassFailure[]>> {
   const latest = await replicationRun.groupBy({
     by: ['classId'],
@@ -69,6 +69,7 @@ export async function readClassFailures(
       },
     },
   });
+  const bases = runs.some(({ kind }) => kind === 'CLASS_REPLICATE') ? await readBases() : [];
   return new Map(
     runs.flatMap(({ steps, ...run }) => {
       if (run.classId === null) return [];

@@ -58,7 +58,7 @@ describe('parseRecording', () => {
 
   it('rejects a file without valid lines and reports the first error', async () => {
     await expect(readRecording(import.meta.filename)).rejects.toThrow(
-      /No line of .*recording\.test\.ts is a recorded exchange: line 1 is not JSON/,
+      /No line of .*recording\.scenario\.test\.ts is a recorded exchange: line 1 is not JSON/,
     );
   });
 

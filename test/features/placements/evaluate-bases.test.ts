@@ -50,7 +50,7 @@ test.each<[string, SnapshotTemplate[], Partial<World>, string[], string[]]>([
   ['a shared copy that is missing', [], toShared, ['WAITING', 'WAITING'], ['410 pve2']],
   ['a shared copy', [copy(503, { storageNames: 'nas' })], toShared, ['SHARED', 'PRESENT'], []],
   ['a revoked build', [], { revoked: [1] }, ['EXCLUDED', 'EXCLUDED'], []],
-])('the placements and the work with %s', (_title, copies, world, statuses, work) => {
+])('the placements and the work with %s', (_title, copies, world, ...[statuses, work]) => {
   expect(evaluate(copies, world)).toMatchObject({ statuses, work });
 });
 
