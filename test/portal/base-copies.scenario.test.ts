@@ -1,7 +1,7 @@
 /** Where the copies of a registered base go, and how they are repaired. All settings are the defaults. */
 import { expect, test } from 'vitest';
 import { base, firstDisk, noticeMs, startCourse } from './support/course.ts';
-import { importAndStart, nodes } from './support/site.ts';
+import { importAndStart, nodes, promisedMs } from './support/site.ts';
 
 const { vmid } = base;
 
@@ -81,4 +81,34 @@ test("one copy on the class's shared storage follows a local base", async () => 
   ]);
   await course.expectStudents('in the end');
   expect(await portal.listWarnings()).toEqual([]);
+});
+
+test.each([
+  { title: 'a backup locks the base', step: { do: 'set-guest', vmid, config: { lock: 'backup' } } },
+  { title: "the base's node is off", step: { do: 'fault-on', fault: { kind: 'node-off', node: base.node } } },
+] as const)('a node without a copy is told to ask again while $title', async ({ step }) => {
+  const portal = await importAndStart('lvmthin');
+  const course = await startCourse(portal);
+  for (const copy of course.listCopies()) await portal.delete(copy);
+  await portal.cluster.control(step);
+  await portal.wait(noticeMs + promisedMs);
+  expect(await portal.resolve(vmid, 'pve3')).toMatchObject({ vmid: null, reasonCode: 'NOT_CLONEABLE' });
+});
+
+test('a copy is never offered if its base was edited while it was on its way', async () => {
+  const portal = await importAndStart('lvmthin');
+  const { cluster } = portal;
+  const course = await startCourse(portal, { classInput: 'nodes: ["pve1", "pve2"]' });
+  cluster.beforeRequest = async ({ method, path }) => {
+    if (method !== 'POST' || !path.endsWith('/migrate')) return;
+    const config = { net0: 'virtio=BC:24:11:00:00:99,bridge=vmbr0,tag=99' };
+    await cluster.simulator.control({ do: 'set-guest', vmid, config });
+  };
+  await cluster.edit(vmid, { memory: 1024 });
+  await portal.mutate('scanCluster', 'clusterId: "lab"');
+  for (let elapsedMs = 0; elapsedMs < 2 * promisedMs; elapsedMs += 1000) {
+    if ((await portal.resolve(vmid, 'pve2')).reasonCode !== 'NOT_CLONEABLE') break;
+    await portal.wait(1000);
+  }
+  expect(cluster.describe(await course.getOffered('pve2'))).toMatchObject({ memory: 1024, vlan: 99 });
 });

@@ -22,7 +22,7 @@ import type {
   ResolutionRequest,
   VmidRequest,
 } from './plan/types.ts';
-import { explainPendingCopy, explainWait } from './plan/wait.ts';
+import { explainPendingBaseCopy, explainPendingCopy, explainWait } from './plan/wait.ts';
 
 /** The failure reasons that may be temporary, or for which the placements give more detail. */
 const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
@@ -212,7 +212,7 @@ async function readOrderWait(
   const base = clusters
     .flatMap(({ bases }) => bases)
     .find(({ id }) => instances.some((row) => row.id === id));
-  return explainPendingCopy(base?.placements ?? [], node);
+  return explainPendingBaseCopy(base?.placements ?? [], node);
 }
 
 /** Matches the steps whose copy will be on a node, or on shared storage that it has. */

@@ -88,6 +88,7 @@ export {
   type NodePlacement,
   type Placement,
   type PlacementStatus,
+  isSourceDelay,
 } from './placement.ts';
 export { countPlacements, listPlacements, type PlacementCount } from './placement-lists.ts';
 export {

@@ -7,6 +7,7 @@ import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { isInWaitingPeriod } from '../../../inventory/waiting-period.ts';
 import {
   findNodeExclusion,
+  isSourceDelay,
   type ClusterEvaluation,
   type EvaluatedOriginal,
   type Evaluation,
@@ -54,6 +55,18 @@ export function explainPendingCopy(
     .filter((placement) => node === undefined || placement.node === node)
     .find(({ status }) => status === 'WAITING' || status === 'IN_PROGRESS');
   return copy && `Its copy on ${copy.node} is ${copy.status === 'WAITING' ? 'planned' : 'in progress'}.`;
+}
+
+/** Like `explainPendingCopy`, for a class base. Its copy is also on its way while it only waits for the base itself. */
+export function explainPendingBaseCopy(
+  placements: EvaluatedOriginal['placements'],
+  node: string | undefined,
+): string | undefined {
+  const delayed = placements
+    .filter((placement) => node === undefined || placement.node === node)
+    .find(({ reasonCode }) => reasonCode !== null && isSourceDelay(reasonCode));
+  if (!delayed) return explainPendingCopy(placements, node);
+  return `Its copy on ${delayed.node} waits for the base, which is locked or unavailable.`;
 }
 
 function explainWork(subject: LookupSubject, facts: WaitFacts): string | undefined {
