@@ -129,7 +129,10 @@ function createJobHandlers(
   const classRun: RunHandler = { checkRetry: checkClassRetry, onFinished };
   return {
     steps: {
-      REPLICA: withBaseCopies(replicaStepHandler),
+      REPLICA: withBaseCopies(replicaStepHandler, (clusterId, vmid) => {
+        const cluster = runtime.clusters.get(clusterId);
+        if (cluster) requireScan(cluster.cache, [{ vmid }]);
+      }),
       RECOVER: recoverStepHandler,
       TRANSFER: links.stepHandler,
       UPDATE: createUpdateStepHandler(links.remoteCopies),
