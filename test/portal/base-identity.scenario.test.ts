@@ -101,3 +101,17 @@ test('two bases with one name each give their own content, also during a gap', a
   expect(await cloneStudents(portal, vmid)).toEqual(nodes.map(() => firstDisk.content));
   expect(await cloneStudents(portal, next.vmid)).toEqual(nodes.map(() => `${original.content} + week 2`));
 });
+
+test('one copy stays if a base is restored from a backup and registered again', async () => {
+  const portal = await importAndStart('lvmthin');
+  const course = await startCourse(portal, { classInput: onTwoNodes });
+  const old = await course.getOffered('pve2');
+  const vmgenid = '00000000-0000-4000-8000-000000000009';
+  await portal.cluster.control({ do: 'set-guest', vmid, config: { vmgenid } });
+  await portal.cluster.control({ do: 'restore-guest', vmid });
+  const input = `classId: ${course.classId}, vmid: ${vmid}, sourceVmid: ${original.vmid}, replicate: true`;
+  await portal.run('registerClassTemplate', input);
+  await portal.skipToNextRun();
+  const offered = await course.getOffered('pve2');
+  expect(course.listCopies().map((copy) => copy.vmid)).toEqual([old.vmid, offered.vmid]);
+});

@@ -5,8 +5,8 @@
  * | --------- | -------------------------------------------------------------------------- | -------- |
  * | Current   | `findMatchingBase` finds its base. Its settings are a matter of integrity  | PRESENT  |
  * | Unowned   | It was imported or reopened, or its base is gone or has no standing order  | ORPHANED |
- * | Rebuilt   | Another guest was registered under its base's VMID and name                | OUTDATED |
  * | Unrelated | Another guest was registered under its base's VMID, with another name      | ORPHANED |
+ * | Rebuilt   | A new build was registered under its base's VMID and name                  | OUTDATED |
  * | Kept      | It is the one copy that stays of its base's earlier disks, and is replaced | ORPHANED |
  * | Earlier   | Any other copy of its base's earlier disks                                 | OUTDATED |
  *
@@ -21,7 +21,9 @@ import { isNewlyDiscovered, parseProfile, readProfile, type TemplateProfile } fr
 
 /** An existing base or copy. A copy's `state` is the one that was last stored. */
 export interface ClassTemplate
-  extends BaseRow, Pick<TemplateRow, 'name' | 'node' | 'integrity' | 'replacedAt' | 'onSharedStorage'> {
+  extends
+    BaseRow,
+    Pick<TemplateRow, 'name' | 'node' | 'integrity' | 'replacedAt' | 'onSharedStorage' | 'history'> {
   /** For a copy, the last known name of the guest that it was copied from. */
   readonly sourceName?: string;
 }
@@ -34,12 +36,15 @@ export function classifyBaseCopy(copy: ClassTemplate, templates: readonly ClassT
   if (matching) return { state: 'PRESENT', ...(matching.replicate && { baseVmid: matching.vmid }) }; // Current
   const base = templates.find((other) => other.replicate && isSourceBase(other, copy));
   if (!base || copy.sourceGeneration === null || wasCopyReopened(copy)) return { state: 'ORPHANED' }; // Unowned
-  if (isNewerThanCopy(base, copy))
-    return base.name === copy.sourceName
-      ? { state: 'OUTDATED', baseVmid: base.vmid } // Rebuilt
-      : { state: 'ORPHANED' }; // Unrelated
+  if (isNewerThanCopy(base, copy) && base.name !== copy.sourceName) return { state: 'ORPHANED' }; // Unrelated
+  if (isRebuiltSince(base, copy)) return { state: 'OUTDATED', baseVmid: base.vmid }; // Rebuilt
   if (chooseKeptCopy(copy, base, templates) === copy) return { state: 'ORPHANED' }; // Kept
   return { state: 'OUTDATED', baseVmid: base.vmid, hasEarlierDisks: true }; // Earlier
+}
+
+/** Returns whether a base was built after a copy was made. A restored backup is another guest too, but may be older. */
+export function isRebuiltSince(base: ClassTemplate, copy: ClassTemplate): boolean {
+  return isNewerThanCopy(base, copy) && base.history !== 'RESTORED';
 }
 
 /**
@@ -106,6 +111,7 @@ function describeClassTemplate(vmid: number, lineage: Lineage, index: LineageInd
     state: row?.state === 'ORPHANED' ? row.state : ('PRESENT' as const),
     integrity: row?.integrity ?? 'VERIFIED',
     onSharedStorage: row?.onSharedStorage ?? null,
+    history: row?.history ?? null,
     isClassTemplate: true,
     isBaseCopy,
     replicate: !isNew && row?.replicate === true,

@@ -26,6 +26,12 @@ test.each<[string, ClassTemplate, ClassTemplate[], string]>([
   ['has a rebuilt base', { ...earlier(502, kept), sourceName: 'net' }, [rebuilt, successor], 'OUTDATED'],
   ['has another base under its VMID', { ...earlier(502), sourceName: 'web' }, [rebuilt], 'ORPHANED'],
   ["does not know its former base's name", earlier(502), [rebuilt], 'ORPHANED'],
+  [
+    'is the last one from before a restored backup',
+    { ...earlier(502), sourceName: 'net' },
+    [{ ...rebuilt, history: 'RESTORED' }, successor],
+    'ORPHANED',
+  ],
   ['awaits its successor', earlier(502), [base, copyRow(603)], 'OUTDATED'],
   ['has only an edited successor', earlier(502), [base, copyRow(602, { integrity: 'MODIFIED' })], 'OUTDATED'],
   ['is the first with a successor', earlier(502), [base, successor, earlier(493)], 'ORPHANED'],

@@ -1,8 +1,8 @@
 /** When a replication run may remove a copy of a class base. `deleteClass` and requested removals have their own rules. */
 import type { Availability } from '../../../inventory/cloneable.ts';
 import { isAvailable, isIntactCopy, listHolders } from '../../../inventory/images.ts';
-import { findMatchingBase, isNewerThanCopy, isSourceBase } from '../../../inventory/lineage/base-copies.ts';
-import { hasSuccessor } from '../../../inventory/lineage/base-copy-states.ts';
+import { findMatchingBase, isSourceBase } from '../../../inventory/lineage/base-copies.ts';
+import { hasSuccessor, isRebuiltSince } from '../../../inventory/lineage/base-copy-states.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 
 export interface BaseCopyFacts {
@@ -23,7 +23,7 @@ export function findBaseCopyStandIn(
 ): TemplateRow | undefined {
   const base = templates.find((row) => row.replicate && isSourceBase(row, copy));
   if (!base || copy.state === 'ORPHANED' || !hasSuccessor(copy, base, templates)) return undefined;
-  const isRebuilt = copy.state === 'OUTDATED' && isNewerThanCopy(base, copy);
+  const isRebuilt = copy.state === 'OUTDATED' && isRebuiltSince(base, copy);
   const needsOnlyBase =
     findMatchingBase(copy, templates) === base || isRebuilt || copy.integrity === 'DISK_MISSING';
   const candidates = needsOnlyBase

@@ -35,6 +35,7 @@ test.each<[string, TemplateRow, TemplateRow[]]>([
   ['its base is out of reach', copyRow(502), [baseRow({ node: 'pve4' }), successor]],
   ['it is an orphan', earlier(502, { state: 'ORPHANED' }), [base, successor, kept()]],
   ['no scan has tied it to the rebuilt base', earlier(502, { state: 'PRESENT' }), [rebuilt, successor]],
+  ['its base was restored from a backup', earlier(502), [{ ...rebuilt, history: 'RESTORED' }, successor]],
   ['it is the last copy of earlier disks', earlier(502), [base, successor]],
   ['the other copy may be removed too', earlier(502), [base, successor, earlier(503)]],
   ['the kept copy is out of reach', earlier(502), [base, successor, kept({ node: 'pve4' })]],
