@@ -132,8 +132,10 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     clones: online && createCloneService({ ...dependencies, loadFamilyLookup }, stopping.signal),
     doctor: online && createClusterDoctor(options, online, duplicates),
     start: async () => {
+      updateStatistics(options);
       stages.start();
       if (!online) return;
+      online.jobs.events.on('scan', () => updateStatistics(options));
       await online.jobs.start({ shares: true });
       configSync = runConfigSync(dependencies, config, {
         signal: stopping.signal,
@@ -149,6 +151,13 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       });
     },
   };
+}
+
+/** Statistics only make queries faster, so nothing waits for them or fails without them. */
+function updateStatistics({ store, logger }: ClusterServicesOptions): void {
+  store.updateStatistics().catch((error: unknown) => {
+    logger.warn({ err: error }, 'Failed to update the database statistics');
+  });
 }
 
 function createClusterDoctor(

@@ -14,6 +14,8 @@ export interface StoreBackend {
   readonly appliedMigrations: readonly string[];
   /** Whether a write has failed in a way that may mean that the database is unwritable. */
   readonly writes: { hasFailed: boolean };
+  /** Updates the query planner's statistics. Needed only on SQLite. */
+  readonly updateStatistics?: () => Promise<void>;
 }
 
 /**

@@ -50,6 +50,12 @@ export interface Store {
    * autovacuum.
    */
   wipe(): Promise<void>;
+  /**
+   * Updates the statistics from which SQLite chooses indexes, for the tables whose size has changed much. Does nothing
+   * if the database is busy or unwritable, or on PostgreSQL, which relies on autovacuum. Must not be awaited inside a
+   * transaction.
+   */
+  updateStatistics(): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -121,6 +127,7 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
       await prisma.$executeRawUnsafe('VACUUM');
       await prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
     },
+    updateStatistics: async () => backend.updateStatistics?.(),
     close: async () => {
       await prisma.$disconnect();
       await revision.close();

@@ -39,18 +39,31 @@ const maxRetryDelayMs = 50;
 const takeWriteLock = { sql: 'UPDATE leases SET fence = fence WHERE 0', args: [], argTypes: [] };
 const rollBack = { sql: 'ROLLBACK', args: [], argTypes: [] };
 
+/**
+ * Analyzes each table that has no statistics, or has grown or shrunk tenfold since it got them. Otherwise it writes
+ * nothing. See https://sqlite.org/pragma.html#pragma_optimize.
+ */
+const analyzeChangedTables = 'PRAGMA optimize = 0x10002';
+
+interface SqliteAdapterFactory extends SqlDriverAdapterFactory {
+  /** See `Store.updateStatistics`. It uses Prisma's connection, which would not notice another one's update. */
+  readonly updateStatistics: () => Promise<void>;
+}
+
 /** Creates a Prisma driver adapter for SQLite that concurrent requests can share. */
-export function createSqliteAdapter(options: SqliteAdapterOptions): SqlDriverAdapterFactory {
+export function createSqliteAdapter(options: SqliteAdapterOptions): SqliteAdapterFactory {
   // SQLite's own busy timeout would block the event loop.
   const factory = new PrismaBetterSqlite3({ url: `file:${options.file}`, timeout: 0 });
+  let adapter: SerializedAdapter | undefined;
   return {
     provider: factory.provider,
     adapterName: factory.adapterName,
     connect: async () => {
-      const adapter = new SerializedAdapter(await factory.connect(), options);
+      adapter = new SerializedAdapter(await factory.connect(), options);
       await adapter.executeScript(limitPageCache);
       return adapter;
     },
+    updateStatistics: async () => adapter?.updateStatistics(),
   };
 }
 
@@ -101,6 +114,18 @@ class SerializedAdapter implements SqlDriverAdapter {
         throw error;
       }
     });
+  }
+
+  async updateStatistics(): Promise<void> {
+    const release = await this.#acquire();
+    try {
+      await this.#driver.executeScript(analyzeChangedTables);
+    } catch (error) {
+      const code = readSqliteCode(error);
+      if (!code.startsWith('SQLITE_BUSY') && !unwritableSqliteCodes.test(code)) throw error;
+    } finally {
+      release();
+    }
   }
 
   dispose(): Promise<void> {

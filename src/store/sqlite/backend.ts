@@ -45,6 +45,7 @@ export async function openSqlite(
     changes: createSqliteFeed(prisma, revision),
     appliedMigrations,
     writes,
+    updateStatistics: adapter.updateStatistics,
   };
 }
 
