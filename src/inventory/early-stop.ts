@@ -142,10 +142,13 @@ async function hasChangedRows(
   id: string,
   range: { after: string; until: string },
 ): Promise<boolean> {
-  const entries = await changes.read({ ...range, limit: maxChanges });
   // Ignore cluster and run rows, which change all the time: every scan updates its cluster's row, and the timer adds
   // runs even if there is nothing to do.
-  const changed = entries?.filter(({ kind }) => kind !== 'Cluster' && kind !== 'ReplicationRun');
+  const changed = await changes.read({
+    ...range,
+    limit: maxChanges,
+    except: ['Cluster', 'ReplicationRun', 'RunState'],
+  });
   if (!changed || changed.some(({ clusterId }) => (clusterId ?? id) === id)) return true;
   if (changed.length === 0) return false;
   const others = { in: [...new Set(changed.flatMap(({ clusterId }) => clusterId ?? []))] };

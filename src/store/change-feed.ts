@@ -2,7 +2,8 @@ import { z } from 'zod';
 
 /**
  * The kinds of change feed entries, named after Prisma models. A `Family` entry also covers the family's
- * versions and channels. A `Placements` entry covers all placements in a cluster.
+ * versions and channels. A `Placements` entry covers all placements in a cluster. A write to a run or step that
+ * changes more than its progress also produces a `RunState` or `StepState` entry.
  */
 const feedEntryKinds = [
   'Class',
@@ -12,6 +13,8 @@ const feedEntryKinds = [
   'ReplicationRun',
   'ReplicationStep',
   'RevokedBuild',
+  'RunState',
+  'StepState',
   'Template',
   'TemplateChange',
 ] as const;
@@ -36,6 +39,8 @@ export interface FeedRange {
   readonly after: string;
   readonly until: string;
   readonly limit: number;
+  /** The kinds of entries to leave out. They do not count towards the limit. */
+  readonly except?: readonly FeedEntryKind[];
 }
 
 /**
@@ -68,6 +73,7 @@ const keyedByRow = { key: 'id', cluster: 'cluster_id' } as const;
 const keyedByCluster = { key: 'cluster_id', cluster: 'cluster_id' } as const;
 const clustersTable = { table: 'clusters', key: 'id', cluster: 'id' } as const;
 const exceptTimestamps = { allBut: ['updated_at'] } as const;
+const progressColumns = ['updated_at', 'bytes_done', 'bytes_per_second', 'progress_at'];
 
 /** The writes that the change feed records. Timestamps that change on every scan are ignored. */
 export const feedTriggers: readonly FeedTrigger[] = [
@@ -81,6 +87,14 @@ export const feedTriggers: readonly FeedTrigger[] = [
   { kind: 'TemplateChange', table: 'template_changes', ...keyedByRow, columns: { only: [] } },
   { kind: 'ReplicationRun', table: 'replication_runs', ...keyedByRow, columns: exceptTimestamps },
   { kind: 'ReplicationStep', table: 'replication_steps', ...keyedByRow, columns: exceptTimestamps },
+  // These are keyed by row, because on PostgreSQL all writers of a cluster's runs would compete for a shared entry.
+  {
+    kind: 'RunState',
+    table: 'replication_runs',
+    ...keyedByRow,
+    columns: { allBut: [...progressColumns, 'advanced_at', 'overlap_bytes'] },
+  },
+  { kind: 'StepState', table: 'replication_steps', ...keyedByRow, columns: { allBut: progressColumns } },
   { kind: 'Cluster', ...clustersTable, columns: exceptTimestamps },
   { kind: 'Cluster', table: 'nodes', ...keyedByCluster, columns: { allBut: [] } },
   { kind: 'Cluster', table: 'replication_policies', ...keyedByCluster, columns: exceptTimestamps },

@@ -216,6 +216,8 @@ async function pruneChangeBatch(database: Database, cutoff: Date): Promise<numbe
 const historyTables = {
   ReplicationRun: 'replication_runs',
   ReplicationStep: 'replication_steps',
+  RunState: 'replication_runs',
+  StepState: 'replication_steps',
   TemplateChange: 'template_changes',
 };
 

@@ -7,6 +7,7 @@ import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { inTurns } from '../../lib/concurrency.ts';
 import { ShutdownError } from '../../lib/shutdown.ts';
+import type { FeedEntryKind } from '../../store/change-feed.ts';
 import { chunk } from '../../store/chunk.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
@@ -105,6 +106,18 @@ export function createAliasAvoider(context: EvaluationContext, clusterId: string
  */
 const maxChanges = 50_000;
 
+/**
+ * The entries that do not invalidate the cache. Every scan writes its cluster's row, and every progress report writes
+ * a step and its run. A change to those rows that can affect the evaluation also produces a `Placements`, `RunState` or
+ * `StepState` entry, which does invalidate it.
+ */
+const ignoredKinds: readonly FeedEntryKind[] = [
+  'Cluster',
+  'ReplicationRun',
+  'ReplicationStep',
+  'TemplateChange',
+];
+
 /** The number of clusters that are read from the database at once, which limits memory use. */
 const clustersPerSnapshot = 5;
 
@@ -115,11 +128,8 @@ async function refresh(
 ): Promise<CachedEvaluation> {
   const { prisma, changes } = store;
   const cursor = await changes.findEnd(cached?.cursor);
-  const range = cached && { after: cached.cursor, until: cursor, limit: maxChanges };
-  const entries = cached?.cursor === cursor ? [] : range && (await changes.read(range));
-  // Every scan writes its cluster's row, so `Cluster` entries must not invalidate the cache. A change to a column
-  // that affects the evaluation also produces a `Placements` entry, which does invalidate it.
-  const changed = entries?.filter(({ kind }) => kind !== 'Cluster' && kind !== 'TemplateChange');
+  const range = cached && { after: cached.cursor, until: cursor, limit: maxChanges, except: ignoredKinds };
+  const changed = cached?.cursor === cursor ? [] : range && (await changes.read(range));
   const isExpired = ({ changesAt = Infinity }: Pick<ClusterEvaluation, 'changesAt'>) => now >= changesAt;
   if (cached && changed?.length === 0 && ![cached, ...cached.evaluation.clusters].some(isExpired))
     return { ...cached, cursor };

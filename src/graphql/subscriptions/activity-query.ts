@@ -37,13 +37,18 @@ export interface ActivityQuery {
 /** Maximum number of changes or templates in one message. Above this limit, clients must reload. */
 const maxChanges = 500;
 
+/** Each of these entries comes with a `ReplicationRun` or `ReplicationStep` entry for the same row. */
+const redundantKinds: readonly FeedEntryKind[] = ['RunState', 'StepState'];
+
 /** Returns the changes that are visible to the caller. */
 export async function findActivity(query: ActivityQuery): Promise<Activity> {
   const { store, caller, after, until, now, affectsPlacements } = query;
   const empty = { ...noRows, cursor: until, at: new Date(now) };
   const incomplete = { ...empty, complete: false };
   const changed =
-    after === undefined ? undefined : await store.changes.read({ after, until, limit: maxChanges });
+    after === undefined
+      ? undefined
+      : await store.changes.read({ after, until, limit: maxChanges, except: redundantKinds });
   if (!changed) return incomplete;
   if (caller.role === 'TEACHER') return { ...empty, complete: true, ...(await findOwnRuns(query, changed)) };
   const families = await findFamilies(store, caller, listIds(changed, 'Family'));

@@ -32,7 +32,7 @@ export function createPostgresqlFeed(prisma: PrismaClient): ChangeFeed {
       const [{ feed, snapshot, moved }] = feedEndSchema.parse(found);
       return previous === undefined || moved ? `${feed}.${snapshot}` : previous;
     },
-    read: async ({ after, until, limit }) => {
+    read: async ({ after, until, limit, except = [] }) => {
       const [from, to] = [parseCursor(after), parseCursor(until)];
       if (!from || !to || from.feed !== to.feed || from.oldest > to.oldest) return undefined;
       const found =
@@ -40,6 +40,7 @@ export function createPostgresqlFeed(prisma: PrismaClient): ChangeFeed {
         WHERE position >= pg_snapshot_xmin(${from.snapshot}::text::pg_snapshot)
         AND NOT pg_visible_in_snapshot(position, ${from.snapshot}::text::pg_snapshot)
         AND pg_visible_in_snapshot(position, ${to.snapshot}::text::pg_snapshot)
+        AND kind <> ALL (${except}::text[])
         ORDER BY position LIMIT ${limit + 1}`;
       const changed = feedEntriesSchema.parse(found);
       return changed.length > limit ? undefined : changed;

@@ -23,12 +23,14 @@ export function createSqliteFeed(prisma: PrismaClient, revision: Revision): Chan
       if (last?.versions !== versions) last = { versions, end: await readEnd(prisma) };
       return last.end;
     },
-    read: async ({ after, until, limit }) => {
+    read: async ({ after, until, limit, except = [] }) => {
       const [from, to] = [parseCursor(after), parseCursor(until)];
       if (!from || !to || from.feed !== to.feed || from.position > to.position) return undefined;
       const found =
         await prisma.$queryRaw`SELECT kind, row_key AS key, cluster_id AS clusterId FROM changed_rows
-        WHERE position > ${from.position} AND position <= ${to.position} ORDER BY position LIMIT ${limit + 1}`;
+        WHERE position > ${from.position} AND position <= ${to.position}
+        AND kind NOT IN (SELECT value FROM json_each(${JSON.stringify(except)}))
+        ORDER BY position LIMIT ${limit + 1}`;
       const changed = feedEntriesSchema.parse(found);
       return changed.length > limit ? undefined : changed;
     },

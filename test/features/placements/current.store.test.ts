@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { readEvaluation } from '../../../src/features/placements/current.ts';
 import { listPlacements } from '../../../src/features/placements/placement-lists.ts';
+import { updateRunTotals } from '../../../src/jobs/progress.ts';
 import type { AccessScope } from '../../../src/store/access-scope.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
@@ -26,4 +27,53 @@ test('the shared evaluation gives a teacher no placements, and a restricted call
   expect(await listPlacedVmids({ clusters: null })).toEqual([100, 200]);
   expect(await listPlacedVmids({ clusters: null, ownerId: 'token:1' })).toEqual([]);
   expect(await listPlacedVmids({ clusters: ['lab'], ownerId: 'token:1' })).toEqual([]);
+});
+
+async function openWithCopy() {
+  const { store, remove } = await openTemporaryStore();
+  onTestFinished(remove);
+  const { prisma } = store;
+  const clusterId = 'lab';
+  await prisma.cluster.create({ data: { id: clusterId, name: 'Lab', host: 'lab' } });
+  const run = await prisma.replicationRun.create({
+    data: { clusterId, trigger: 'TIMER', status: 'RUNNING' },
+  });
+  const copy = { sourceVmid: 100, targetNode: 'pve2', method: 'LOCAL_MIGRATE', name: 'debian', token: 'a' };
+  await prisma.replicationStep.create({ data: { ...copy, clusterId, runId: run.id } });
+  await updateRunTotals(prisma, run.id);
+  const evaluate = async () => (await readEvaluation({ store, clock: { now: () => 0 } })).clusters[0];
+  return { ...store, run, evaluate };
+}
+
+test('progress keeps the evaluation, and still appears in the change feed', async () => {
+  const { prisma, changes, run, evaluate } = await openWithCopy();
+  const before = await evaluate();
+  const after = await changes.findEnd();
+
+  const progressAt = new Date(1000);
+  await prisma.replicationStep.updateMany({ data: { bytesDone: 5n, bytesPerSecond: 5, progressAt } });
+  await updateRunTotals(prisma, run.id, progressAt);
+  await prisma.replicationRun.updateMany({ data: { overlapBytes: 1n } });
+
+  expect(await evaluate()).toBe(before);
+  const range = { after, until: await changes.findEnd(after) };
+  const [stepEntry, runEntry] = [{ kind: 'ReplicationStep' }, { kind: 'ReplicationRun' }];
+  expect(await changes.read({ ...range, limit: 2 })).toMatchObject([stepEntry, runEntry]);
+  expect(await changes.read({ ...range, limit: 1, except: ['ReplicationRun'] })).toMatchObject([stepEntry]);
+});
+
+test('any other write to a step or run discards the evaluation', async () => {
+  const { prisma, evaluate } = await openWithCopy();
+  const writes = {
+    'a phase with progress': () =>
+      prisma.replicationStep.updateMany({ data: { phase: 'FAILED', bytesDone: 1n } }),
+    'a deleted step': () => prisma.replicationStep.deleteMany(),
+    'a finished run': () => prisma.replicationRun.updateMany({ data: { status: 'FINISHED' } }),
+    'a new run': () => prisma.replicationRun.create({ data: { clusterId: 'lab', trigger: 'TIMER' } }),
+  };
+  for (const [name, write] of Object.entries(writes)) {
+    const before = await evaluate();
+    await write();
+    expect(await evaluate(), name).not.toBe(before);
+  }
 });

@@ -10,7 +10,7 @@ const writeOperation = /^transaction$|^\$executeRaw|\.(?:create|update|upsert|de
 function readFingerprint({ prisma }: Store): Promise<unknown> {
   return prisma.$queryRaw`SELECT
     (SELECT max(position) FROM changed_rows
-      WHERE kind NOT IN ('Cluster', 'TemplateChange', 'ReplicationRun', 'ReplicationStep')) AS inventory,
+      WHERE kind NOT IN ('Cluster', 'TemplateChange', 'ReplicationRun', 'ReplicationStep', 'RunState', 'StepState')) AS inventory,
     (SELECT group_concat(id || status) FROM replication_runs WHERE finished_at IS NULL) AS runs,
     (SELECT group_concat(id || error_code) FROM replication_steps) AS failures,
     (SELECT group_concat(key) FROM problem_records WHERE severity <> 'INFO') AS warnings`;
