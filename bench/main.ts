@@ -15,6 +15,7 @@ const federation = '--clusters 1000 --nodes 3 --templates 10 --servers 4'.split(
 const benchmarks = new Map<string, Benchmark>([
   ['reaction', { file: './reaction.ts', builds: server }],
   ['families', { file: './families.ts', builds: server }],
+  ['lookups', { file: './lookups.ts', builds: server }],
   ['busy', { file: './busy.ts', builds: server }],
   ['dashboard', { file: './dashboard.ts', builds: [...server, 'build-dashboard.ts'] }],
   ['scale', { file: './scale.ts', builds: server }],
