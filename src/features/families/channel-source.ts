@@ -5,8 +5,10 @@ import {
   describeGaps,
   findAliasByName,
   latestChannel,
+  listAliases,
   listGaps,
   listVersionBlockers,
+  mayExpandTo,
   readEvaluation,
   type Evaluation,
 } from '../placements/index.ts';
@@ -38,12 +40,22 @@ async function followAlias(
   // An alias means the same for every caller. This reveals only the name of the family that has it in one of the
   // caller's clusters, because the lookup that follows applies the caller's scope.
   const root = store.unscoped ?? store;
-  const named = await root.prisma.family.findFirst({
-    where: { name, dormant: false },
-    select: { spec: true },
+  const rows = await root.prisma.family.findMany({
+    where: { dormant: false },
+    select: { name: true, spec: true },
   });
-  const home = named ? listHomeClusters(aliasRulesSchema.parse(JSON.parse(named.spec))) : [];
+  const families = rows.map((row) => ({
+    name: row.name,
+    rules: aliasRulesSchema.parse(JSON.parse(row.spec)),
+  }));
+  const named = families.find((family) => family.name === name);
+  const home = named ? listHomeClusters(named.rules) : [];
   if (!home || clusterIds.every((id) => home.includes(id))) return undefined;
+  // An evaluation is costly, and most names are no alias.
+  const patterns = families
+    .filter((family) => family !== named)
+    .flatMap(({ rules }) => Object.values(listAliases(rules)));
+  if (!patterns.some((pattern) => mayExpandTo(pattern, name))) return undefined;
   const { clusters } = await readEvaluation({ store: root, clock: { now: () => now } });
   const [alias] = clusters
     .filter(({ id }) => clusterIds.includes(id))
@@ -60,6 +72,7 @@ async function followAlias(
 }
 
 async function findVersion({ store: { prisma } }: LookupContext, request: ResolutionRequest) {
+  if ((await prisma.family.count({ where: { name: request.name } })) === 0) return undefined;
   // `request.channel` names a channel or, if there is no such channel, a version.
   const whereNamed = { family: { name: request.name }, name: request.channel };
   const channel = await prisma.familyChannel.findFirst({ where: whereNamed, select: { id: true } });
@@ -67,9 +80,6 @@ async function findVersion({ store: { prisma } }: LookupContext, request: Resolu
     where: channel ? { channels: { some: channel } } : whereNamed,
     select: { id: true, name: true, revokedFrom: true, revokedReason: true },
   });
-  const isFamilyVisible =
-    version !== null || (await prisma.family.count({ where: { name: request.name } })) > 0;
-  if (!isFamilyVisible) return undefined;
   const pointer = {
     isChannel: channel !== null,
     version: version?.name ?? null,

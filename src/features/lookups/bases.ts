@@ -1,6 +1,6 @@
 /** Reads class bases for the first step of a lookup. The rules are in `plan/bases.ts`. */
 
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import type { Database } from '../../store/database.ts';
 import { describeBases, isCurrent, type ClassBase } from './plan/bases.ts';
@@ -13,27 +13,37 @@ const whereBase: Prisma.TemplateWhereInput = {
   ...whereNotOfDeletedClass,
 };
 
-/** Reads the bases that match a condition, and all bases of their classes. Both lists are sorted by ID. */
+/** Reads the bases among some templates, and all bases of their classes. Both lists are sorted by ID. */
 export async function readClassBases(
   prisma: Database,
-  where: Prisma.TemplateWhereInput,
+  templates: readonly Pick<Template, 'id' | 'clusterId' | 'classId' | 'isClassTemplate'>[],
 ): Promise<{ matches: ClassBase[]; all: ClassBase[] }> {
-  const found = await prisma.template.findMany({
-    where: { AND: [whereBase, where] },
-    select: { id: true, classId: true },
-  });
+  const found = templates.filter(({ isClassTemplate }) => isClassTemplate);
   if (found.length === 0) return { matches: [], all: [] };
   const ids = found.map(({ id }) => id);
   const inClasses = { classId: { in: [...new Set(found.flatMap(({ classId }) => classId ?? []))] } };
-  const rows = await readWithUsability(prisma, {
-    AND: [whereBase, { OR: [{ id: { in: ids } }, inClasses] }],
-  });
+  const rows = await readWithUsability(
+    prisma,
+    {
+      AND: [whereBase, { OR: [{ id: { in: ids } }, inClasses] }],
+    },
+    { inClustersOf: found },
+  );
   const steps = await prisma.replicationStep.findMany({
     where: { ...inClasses, kind: 'CLASS_BASE', phase: 'DONE' },
     select: { classId: true, vmid: true, sourceGeneration: true, token: true },
   });
   const all = describeBases(rows, steps);
   return { matches: all.filter(({ id }) => ids.includes(id)), all };
+}
+
+/** Applies `readClassBases` to the bases that match a condition. */
+async function findClassBases(prisma: Database, where: Prisma.TemplateWhereInput) {
+  const found = await prisma.template.findMany({
+    where: { AND: [whereBase, where] },
+    select: { id: true, clusterId: true, classId: true, isClassTemplate: true },
+  });
+  return readClassBases(prisma, found);
 }
 
 /** Omits the base copies that no longer match their base. They can be looked up only by their own VMIDs. */
@@ -43,7 +53,7 @@ export async function omitUnmatchedCopies(
 ): Promise<ServableTemplate[]> {
   const ids = templates.filter(({ isClassTemplate }) => isClassTemplate).map(({ id }) => id);
   if (ids.length === 0) return templates;
-  const { matches } = await readClassBases(prisma, { id: { in: ids }, isBaseCopy: true });
+  const { matches } = await findClassBases(prisma, { id: { in: ids }, isBaseCopy: true });
   return templates.filter(({ id }) => !matches.some((copy) => copy.id === id && copy.baseId === null));
 }
 
@@ -52,7 +62,7 @@ export async function readCurrentBaseIds(
   prisma: Database,
   classIds: readonly number[],
 ): Promise<Map<number, number[]>> {
-  const { all } = await readClassBases(prisma, { classId: { in: [...classIds] } });
+  const { all } = await findClassBases(prisma, { classId: { in: [...classIds] } });
   const current = all.filter((base) => isCurrent(base, all));
   return new Map(classIds.map((id) => [id, current.flatMap((base) => (base.classId === id ? base.id : []))]));
 }

@@ -1,6 +1,7 @@
 /** The first step of a lookup by template name. */
+import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
-import { whereActsAsOriginal } from '../../domain/template-role.ts';
+import { actsAsOriginal, roleColumns, whereActsAsOriginal } from '../../domain/template-role.ts';
 import { hasYieldedName } from '../../inventory/assigned-name.ts';
 import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { listCopyConditions } from '../../inventory/lineage/relatives.ts';
@@ -11,6 +12,7 @@ import { readEvaluation } from '../placements/index.ts';
 import { omitUnmatchedCopies, readClassBases } from './bases.ts';
 import { readUnscopedCluster, type LookupContext } from './context.ts';
 import type { ChannelContext } from './find-by-channel.ts';
+import { mayBeSharedName } from './namesakes.ts';
 import {
   getClassKey,
   isCurrent,
@@ -19,7 +21,7 @@ import {
   narrowNamesakes,
   type ClassBase,
 } from './plan/bases.ts';
-import { listSharedIds } from './plan/choose-for-node.ts';
+import { listSharedIds, needsSharedStorage } from './plan/choose-for-node.ts';
 import {
   getOriginalVmid,
   listMatchingOriginals,
@@ -37,10 +39,26 @@ import type {
 import {
   attachedReplica,
   findServable,
-  findServableWithReplicas,
+  readRevokedBuilds,
   whereCluster,
   type ClusterFilter,
 } from './servable.ts';
+
+const namedColumns = {
+  ...roleColumns,
+  id: true,
+  vmid: true,
+  clusterId: true,
+  clusterIp: true,
+  classId: true,
+  buildId: true,
+  state: true,
+} as const;
+
+/** The destination of a lookup, and the existing templates of all clusters that have the requested regular name. */
+interface NameSearch extends Destination {
+  readonly named: readonly Pick<Template, keyof typeof namedColumns>[];
+}
 
 /**
  * Lists the templates that match a name, sorted by ID. A template matches if `name` is its name in Proxmox or its
@@ -57,19 +75,28 @@ export async function findTemplatesByName(
     where: { ...inCluster, name, ...whereActsAsOriginal, state: { not: 'MISSING' } },
     select: { vmid: true, clusterId: true, clusterIp: true },
   });
-  const replicas = listCopyConditions(originals).map((copy) => ({ ...attachedReplica, ...copy }));
-  const named = [{ name }, { proxmoxName: name }].map((match) =>
-    originals.length > 0 ? { ...match, NOT: wherePublished } : match,
-  );
-  const servable = await findServable(prisma, { ...inCluster, OR: [...named, ...replicas] });
+  const servable = await findServable(prisma, { ...inCluster, ...whereMatchesName(name, originals) });
   const found = await omitUnmatchedCopies(prisma, servable);
   const isPreferredCluster = await loadClusterPreference(prisma, {
     ...inCluster,
     OR: [{ name }, { proxmoxName: name }],
   });
-  return found
-    .filter(isPreferredCluster)
-    .filter((row) => !row.isReplica || !hasYieldedName(row.proxmoxName, name));
+  return found.filter(isPreferredCluster).filter((row) => keepsName(row, name));
+}
+
+function whereMatchesName(
+  name: string,
+  originals: readonly Pick<Template, 'vmid' | 'clusterId' | 'clusterIp'>[],
+): Prisma.TemplateWhereInput {
+  const replicas = listCopyConditions(originals).map((copy) => ({ ...attachedReplica, ...copy }));
+  const named = [{ name }, { proxmoxName: name }].map((match) =>
+    originals.length > 0 ? { ...match, NOT: wherePublished } : match,
+  );
+  return { OR: [...named, ...replicas] };
+}
+
+function keepsName({ isReplica, proxmoxName }: ServableTemplate, name: string): boolean {
+  return !isReplica || !hasYieldedName(proxmoxName, name);
 }
 
 /** Lists the result of `findTemplatesByName` for clients, many of which clone the first template. */
@@ -91,38 +118,68 @@ export async function findImageByName(
   request: ResolutionRequest,
   destination: Destination,
 ): Promise<FoundImage | undefined> {
+  const named = await context.store.prisma.template.findMany({
+    where: { AND: [whereListed, whereNotOfDeletedClass], name: request.name, state: { not: 'MISSING' } },
+    select: namedColumns,
+  });
+  const search = { ...destination, named };
+  return (await findBaseImage(context, request, search)) ?? findOriginalImage(context, request, search);
+}
+
+/** Lists the result of `findTemplatesByName` for the destination, without class bases. */
+async function findOriginalsAndReplicas(
+  prisma: Database,
+  name: string,
+  { clusterIds: [clusterId], named }: NameSearch,
+): Promise<ServableTemplate[]> {
+  // The location is unknown, but the lookup still reports a revocation first.
+  if (clusterId === undefined)
+    return (await findTemplatesByName(prisma, { name })).filter(({ isClassTemplate }) => !isClassTemplate);
+  const originals = named.filter((row) => row.clusterId === clusterId && actsAsOriginal(row));
+  const where = { ...whereCluster({ clusterId }), ...whereMatchesName(name, originals) };
+  const found = await findServable(prisma, where, { inClustersOf: [{ clusterId }] });
+  return found.filter((row) => !row.isClassTemplate && keepsName(row, name));
+}
+
+/** Returns whether a lookup must choose between originals or use shared storage, for which it needs the evaluation. */
+async function needsEvaluation(
+  context: LookupContext,
+  { name, node }: ResolutionRequest,
+  { clusterIds: [clusterId], availability, matches }: Destination & { matches: readonly ServableTemplate[] },
+): Promise<boolean> {
+  if (clusterId === undefined || matches.length === 0) return false;
   return (
-    (await findBaseImage(context, request, destination)) ?? findOriginalImage(context, request, destination)
+    new Set(matches.map(getOriginalVmid)).size > 1 ||
+    needsSharedStorage(matches, node, availability) ||
+    mayBeSharedName(context, { clusterId, name })
   );
 }
 
 async function findOriginalImage(
   context: ChannelContext,
-  { name, node }: ResolutionRequest,
-  { clusterIds }: Destination,
+  request: ResolutionRequest,
+  search: NameSearch,
 ): Promise<FoundImage | undefined> {
-  const { prisma } = context.store;
-  const named = await prisma.template.findMany({
-    where: { AND: [whereListed, whereNotOfDeletedClass], name, state: { notIn: ['MISSING', 'PREVIOUS'] } },
-  });
+  const { name, node } = request;
+  const named = search.named.filter(({ state }) => state !== 'PREVIOUS');
   if (named.length === 0) return undefined;
-  const cluster = await readUnscopedCluster(context, clusterIds[0]);
+  const matches = await findOriginalsAndReplicas(context.store.prisma, name, search);
+  const cluster = (await needsEvaluation(context, request, { ...search, matches }))
+    ? await readUnscopedCluster(context, search.clusterIds[0])
+    : undefined;
   const skippedIds = cluster ? listSkippedIds(cluster, name, node) : [];
-  const matches = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
-  const usable = matches.filter(({ id, isClassTemplate }) => !isClassTemplate && !skippedIds.includes(id));
+  const usable = matches.filter(({ id }) => !skippedIds.includes(id));
   const originals = cluster?.originals ?? [];
   const sharedIds = listSharedIds(originals, node);
   const matchingVmids = listMatchingOriginals(usable, { originals, node, sharedIds });
   // If the node can use none of them, all stay, so that the failed lookup can say where the name is available.
-  const ids = usable
+  const instances = usable
     .filter((row) => matchingVmids.length === 0 || matchingVmids.includes(getOriginalVmid(row)))
-    .map(({ id }) => id);
-  // This adds all replicas of the matching originals, including those that have yielded the name.
-  const instances = await findServableWithReplicas(prisma, { id: { in: ids } });
+    .toSorted((a, b) => a.vmid - b.vmid);
   const withoutBases = named.filter(({ isClassTemplate }) => !isClassTemplate);
   return {
     pointer: { ...(await readPointer(context, usable, withoutBases)), matchingVmids },
-    instances: instances.filter(({ id }) => ids.includes(id)),
+    instances,
     sharedIds,
   };
 }
@@ -131,12 +188,13 @@ async function findOriginalImage(
 async function findBaseImage(
   context: ChannelContext,
   { name }: ResolutionRequest,
-  { clusterIds: [clusterId] }: Destination,
+  { clusterIds: [clusterId], named }: NameSearch,
 ): Promise<FoundImage | undefined> {
   if (clusterId === undefined) return undefined;
   const { store } = context;
-  const { matches: named, all } = await readClassBases(store.prisma, { clusterId, name });
-  const matches = named.filter(({ baseId }) => baseId !== null);
+  const inCluster = named.filter((row) => row.clusterId === clusterId);
+  const { matches: bases, all } = await readClassBases(store.prisma, inCluster);
+  const matches = bases.filter(({ baseId }) => baseId !== null);
   if (matches.length === 0) return undefined;
   // An original keeps its name even if it is hidden from the caller, who then merely gets no base.
   if (await isNameOfOriginal((store.unscoped ?? store).prisma, { clusterId, name }, matches))
@@ -169,14 +227,14 @@ async function isNameOfOriginal(
 /** Builds the pointer for a template name. */
 async function readPointer(
   context: ChannelContext,
-  usable: readonly Build[],
+  usable: readonly ServableTemplate[],
   named: readonly Build[],
 ): Promise<ImagePointer> {
   const buildIds = listNamedBuilds(usable, named);
-  const revocation = await context.store.prisma.revokedBuild.findFirst({
-    where: { revokedFrom: { not: null }, buildId: { in: buildIds } },
-  });
-  const revokedFrom = revocation?.revokedFrom ?? null;
+  const builds = usable.length > 0 ? usable : await readRevokedBuilds(context.store.prisma, named);
+  const [revokedFrom = null] = builds
+    .flatMap((build) => build.revokedFrom ?? [])
+    .sort((a, b) => a.getTime() - b.getTime());
   const reason = revokedFrom && (await context.channels.findRevocationReason(context, buildIds));
   return { isChannel: false, version: null, revokedFrom, revokedReason: reason ?? 'no reason is recorded' };
 }

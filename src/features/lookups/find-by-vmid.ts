@@ -2,11 +2,12 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { isSameCluster } from '../../inventory/lineage/relatives.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { loadClusterPreference, whereListed, type ClusterPreference } from '../../store/clusters.ts';
+import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readClusterEvaluation } from '../placements/index.ts';
 import { readClassBases } from './bases.ts';
+import { hasSeveralOriginals } from './namesakes.ts';
 import { listBaseCandidates, type ClassBase } from './plan/bases.ts';
 import {
   listDistributionMembers,
@@ -14,19 +15,16 @@ import {
   toDistribution,
   type Distribution,
 } from './plan/distribution.ts';
+import { preferClusters, type VmidHolder } from './plan/holders.ts';
 import type { Candidates, ServableTemplate } from './plan/types.ts';
-import {
-  attachedReplica,
-  findServable,
-  readWithUsability,
-  whereCluster,
-  type ClusterFilter,
-} from './servable.ts';
+import { findServable, readWithUsability, whereCluster, type ClusterFilter } from './servable.ts';
 
 interface OriginalFilter extends ClusterFilter {
   readonly vmid: number;
   /** The same VMID can exist in several clusters. Those that have this node are preferred. */
   readonly node?: string | null;
+  /** The result of `readVmidHolders` for this filter, if the caller has it already. */
+  readonly holders?: readonly VmidHolder[];
 }
 
 /** The templates that hold the image of a VMID, and their cluster. */
@@ -38,16 +36,39 @@ export interface VmidImage extends Candidates {
   readonly base?: ClassBase;
 }
 
+/** Reads the templates that have the requested VMID, whatever their role and state. */
+export async function readVmidHolders(prisma: Database, filter: OriginalFilter): Promise<VmidHolder[]> {
+  const nodes = { where: { name: filter.node ?? undefined } };
+  const rows = await prisma.template.findMany({
+    where: { ...whereCluster(filter), vmid: filter.vmid },
+    select: {
+      id: true,
+      clusterId: true,
+      classId: true,
+      state: true,
+      isReplica: true,
+      isClassTemplate: true,
+      sourceVmid: true,
+      cluster: { select: { id: true, configured: true, quorate: true, _count: { select: { nodes } } } },
+    },
+  });
+  return rows.map((row) => {
+    const { _count: counts } = row.cluster ?? {};
+    return { ...row, hasNode: typeof filter.node !== 'string' || Boolean(counts?.nodes) };
+  });
+}
+
 /** Finds the image that the VMID of an original, a replica or a class base means. Null if there is none. */
 export async function findImageByVmid(
   context: { store: Store; clock: Pick<Clock, 'now'> },
   filter: OriginalFilter,
 ): Promise<VmidImage | null> {
   const { prisma } = context.store;
-  const distribution = await findDistribution(context, filter);
+  const holders = filter.holders ?? (await readVmidHolders(prisma, filter));
+  const distribution = await findDistribution(context, { ...filter, holders });
   if (distribution) return { ...distribution, clusterId: distribution.original.clusterId };
-  const { matches, all } = await readClassBases(prisma, whereRequested(filter));
-  const base = matches.find(await loadVmidPreference(prisma, filter));
+  const { matches, all } = await readClassBases(prisma, holders.filter(preferClusters(holders)));
+  const [base] = matches;
   return base ? { clusterId: base.clusterId, base, ...listBaseCandidates([base], all) } : null;
 }
 
@@ -63,7 +84,10 @@ export async function findDistribution(
   const { prisma } = context.store;
   const own = await findInstances(prisma, filter);
   if (own === null || own.original.clusterId === null) return own;
-  const cluster = await readClusterEvaluation(context, own.original.clusterId);
+  const { clusterId, name } = own.original;
+  if (!(await hasSeveralOriginals({ store: context.store, now: context.clock.now() }, { clusterId, name })))
+    return own;
+  const cluster = await readClusterEvaluation(context, clusterId);
   const ids = cluster ? listSubstituteIds(cluster, own) : [];
   if (ids.length === 0) return own;
   return { ...own, instances: [...own.instances, ...(await findServable(prisma, { id: { in: ids } }))] };
@@ -74,69 +98,45 @@ export async function findDistribution(
  * original may not be served, unless it has only lost a disk and still has an intact replica.
  */
 export async function findInstances(prisma: Database, filter: OriginalFilter): Promise<Distribution | null> {
-  const isPreferredCluster = await loadVmidPreference(prisma, filter);
-  const found = toDistribution(await findCandidates(prisma, filter), isPreferredCluster);
+  const holders = filter.holders ?? (await readVmidHolders(prisma, filter));
+  const isPreferredCluster = preferClusters(holders);
+  const vmids = holders
+    .filter((row) => isPreferredCluster(row) && !row.isClassTemplate && row.state !== 'MISSING')
+    .flatMap(({ isReplica, sourceVmid }) => (isReplica ? (sourceVmid ?? []) : filter.vmid));
+  if (vmids.length === 0) return null;
+  const where = { ...whereCluster(filter), ...whereOriginalOrReplica(vmids) };
+  const rows = await readWithUsability(prisma, where, { inClustersOf: holders });
+  const listMembers = (vmid: number | null) =>
+    listDistributionMembers(rows.filter((row) => (row.isReplica ? row.sourceVmid : row.vmid) === vmid));
+  const found = toDistribution(listMembers(filter.vmid), isPreferredCluster);
   if (found) return found;
-  const replicas = await findServable(prisma, { ...whereRequested(filter), ...attachedReplica });
-  const replica = replicas.find(isPreferredCluster);
-  if (!replica || replica.sourceVmid === null) return null;
-  const rows = await findCandidates(prisma, { ...filter, vmid: replica.sourceVmid });
+  const replica = rows
+    .filter(({ isReplica, vmid, unusableReason }) => isReplica && vmid === filter.vmid && !unusableReason)
+    .find(isPreferredCluster);
+  if (!replica) return null;
   return toDistribution(
-    rows.filter((row) => isSameCluster(row, replica)),
+    listMembers(replica.sourceVmid).filter((row) => isSameCluster(row, replica)),
     isPreferredCluster,
   );
 }
 
-/** Lists the originals with a VMID, which can exist in several clusters, and their replicas. */
-async function findCandidates(
-  prisma: Database,
-  { vmid, ...cluster }: OriginalFilter,
-): Promise<ServableTemplate[]> {
-  const rows = await readWithUsability(prisma, {
-    ...whereCluster(cluster),
+/** Matches the originals with some VMIDs, which can exist in several clusters, and their replicas. */
+function whereOriginalOrReplica(vmids: number[]): Prisma.TemplateWhereInput {
+  return {
     isClassTemplate: false,
     state: { not: 'ORPHANED' },
-    OR: [
+    OR: [...new Set(vmids)].flatMap((vmid) => [
       { isReplica: false, vmid },
       { isReplica: true, sourceVmid: vmid },
-    ],
-  });
-  return listDistributionMembers(rows);
+    ]),
+  };
 }
 
-/** Lists the IDs of the configured clusters that have both an existing template with the VMID and the node. */
-export async function listClustersWithVmid(prisma: Database, filter: OriginalFilter): Promise<string[]> {
-  const nodes = typeof filter.node === 'string' ? { some: { name: filter.node } } : undefined;
-  const rows = await prisma.template.findMany({
-    where: {
-      AND: [whereRequested(filter), { state: { not: 'MISSING' }, cluster: { configured: true, nodes } }],
-    },
-    select: { clusterId: true },
-  });
-  return [...new Set(rows.flatMap(({ clusterId }) => clusterId ?? []))].sort();
-}
-
-/** Returns whether the template with the VMID holds a revoked build. */
-export async function isVmidRevoked(prisma: Database, filter: OriginalFilter): Promise<boolean> {
-  const isPreferredCluster = await loadVmidPreference(prisma, filter);
-  const rows = await readWithUsability(prisma, whereRequested(filter));
-  return rows.some((row) => isPreferredCluster(row) && row.unusableReason === 'REVOKED');
-}
-
-function whereRequested(filter: OriginalFilter): Prisma.TemplateWhereInput {
-  return { ...whereCluster(filter), vmid: filter.vmid };
-}
-
-/** Narrows `loadClusterPreference` to the clusters that have the requested node, if any. The template's role is ignored. */
-async function loadVmidPreference(prisma: Database, filter: OriginalFilter): Promise<ClusterPreference> {
-  const isPreferredCluster = await loadClusterPreference(prisma, whereRequested(filter));
-  if (typeof filter.node !== 'string') return isPreferredCluster;
-  const withNode = await prisma.template.findMany({
-    where: { AND: [whereRequested(filter), { cluster: { nodes: { some: { name: filter.node } } } }] },
-    select: { clusterId: true },
-  });
-  const nearby = new Set(withNode.filter(isPreferredCluster).map(({ clusterId }) => clusterId));
-  return nearby.size === 0 ? isPreferredCluster : ({ clusterId }) => nearby.has(clusterId);
+/** Returns whether the template with a VMID holds a revoked build. */
+export async function isVmidRevoked(prisma: Database, holders: readonly VmidHolder[]): Promise<boolean> {
+  const ids = holders.filter(preferClusters(holders)).map(({ id }) => id);
+  const rows = await readWithUsability(prisma, { id: { in: ids } }, { inClustersOf: holders });
+  return rows.some(({ unusableReason }) => unusableReason === 'REVOKED');
 }
 
 /** Matches the link copies of an original, including those of a build that the original has replaced. */

@@ -1,21 +1,23 @@
 /** Runs the two steps of a lookup (see `index.ts`), and explains a failure. */
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
-import { readAvailability, type Availability } from '../../inventory/cloneable.ts';
+import type { Availability } from '../../inventory/cloneable.ts';
+import { compareStrings } from '../../lib/compare.ts';
 import type { Database } from '../../store/database.ts';
-import type { Store } from '../../store/store.ts';
 import {
   latestChannel,
   readClusterEvaluation,
   readEvaluation,
   type Evaluation,
 } from '../placements/index.ts';
-import type { LookupContext } from './context.ts';
+import { readUnscopedAvailability, type LookupContext } from './context.ts';
 import { findImageByChannel, type ChannelContext } from './find-by-channel.ts';
 import { findImageByName } from './find-by-name.ts';
-import { findImageByVmid, isVmidRevoked, listClustersWithVmid, type VmidImage } from './find-by-vmid.ts';
+import { findImageByVmid, isVmidRevoked, readVmidHolders, type VmidImage } from './find-by-vmid.ts';
+import { listClustersWithVmid } from './plan/holders.ts';
 import { toRetryLater, resolveTemplate, resolveVmid } from './plan/resolution.ts';
 import type {
+  Destination,
   Resolution,
   ResolutionFacts,
   ResolutionReason,
@@ -32,11 +34,6 @@ const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
   'NOT_ON_NODE',
   'NOT_IN_CLUSTER',
 ]);
-
-/** Teachers cannot read storages. The templates to choose from are already limited to the caller's scope. */
-function readUnscopedAvailability(store: Store, clusterId: string | null = null) {
-  return readAvailability((store.unscoped ?? store).prisma, clusterId);
-}
 
 /** The answer of both steps of a lookup. */
 interface Attempt {
@@ -66,10 +63,10 @@ export async function lookUpTemplate(
 }
 
 async function lookUpName(context: ChannelContext, requested: ResolutionRequest): Promise<Attempt> {
-  const named = await readResolutionFacts(context, requested);
-  const aliased = await context.channels.followAlias(context, requested, named.clusterIds);
-  const request = aliased ?? requested;
-  const facts = aliased ? await readResolutionFacts(context, aliased) : named;
+  const destination = await readDestination(context, requested);
+  const request =
+    (await context.channels.followAlias(context, requested, destination.clusterIds)) ?? requested;
+  const facts = await readResolutionFacts(context, request, destination);
   const resolution = resolveTemplate(request, facts, context.now);
   return { resolution, explain: () => explainFailure(context, request, { facts, resolution }) };
 }
@@ -77,15 +74,19 @@ async function lookUpName(context: ChannelContext, requested: ResolutionRequest)
 async function lookUpVmid(context: LookupContext, request: VmidRequest): Promise<Attempt> {
   const { store, now } = context;
   const { prisma } = store;
-  const image = await findImageByVmid({ store, clock: { now: () => now } }, request);
+  const holders = await readVmidHolders(prisma, request);
+  const image = await findImageByVmid({ store, clock: { now: () => now } }, { ...request, holders });
+  const holder = holders.find(({ clusterId }) => clusterId === image?.clusterId);
+  const availability = await readUnscopedAvailability(store, holder?.cluster);
   const resolution = resolveVmid(request, {
-    clusterIds: await listClustersWithVmid(prisma, request),
+    clusterIds: listClustersWithVmid(holders),
     image,
-    isRevoked: !image?.instances.length && (await isVmidRevoked(prisma, request)),
-    availability: await readUnscopedAvailability(store, image?.clusterId),
+    isRevoked: !image?.instances.length && (await isVmidRevoked(prisma, holders)),
+    availability,
   });
   const explain = async () => {
-    const wait = image && (await readVmidWait(context, image, request.node ?? undefined));
+    const wait =
+      image && (await readVmidWait(context, { ...image, availability }, request.node ?? undefined));
     return wait ? toRetryLater(resolution, wait) : resolution;
   };
   return { resolution, explain };
@@ -94,7 +95,7 @@ async function lookUpVmid(context: LookupContext, request: VmidRequest): Promise
 /** Describes the unfinished copy that will give a node the image of a VMID, if there is one. */
 async function readVmidWait(
   { store, now }: LookupContext,
-  { clusterId, original, base, instances }: VmidImage,
+  { clusterId, original, base, instances, availability }: VmidImage & { availability: Availability },
   node: string | undefined,
 ): Promise<string | undefined> {
   if (clusterId === null) return undefined;
@@ -103,8 +104,7 @@ async function readVmidWait(
     // The bases that Template Hub makes for one revision are copies of the same source, not of each other.
     const siblings = base.isManaged ? [{ sourceGeneration: base.sourceGeneration }] : [];
     const where = { clusterId, classId: base.classId, OR: [copies, ...siblings] };
-    const serving =
-      node === undefined ? [] : [whereStepServes(node, await readUnscopedAvailability(store, clusterId))];
+    const serving = node === undefined ? [] : [whereStepServes(node, availability)];
     return (
       (await readOrderWait({ store, now }, instances, node)) ??
       readBaseWait(store.prisma, { ...where, AND: serving })
@@ -118,30 +118,33 @@ async function readVmidWait(
 export async function readResolutionFacts(
   context: ChannelContext,
   request: ResolutionRequest,
+  knownDestination?: Destination,
 ): Promise<ResolutionFacts> {
-  const clusterIds = await findClusterIds(context.store.prisma, request);
-  const availability = await readUnscopedAvailability(
-    context.store,
-    request.ignoreOutages ? null : clusterIds[0],
-  );
-  const destination = { clusterIds, availability };
+  const destination = knownDestination ?? (await readDestination(context, request));
   let image = await findImageByChannel(context, request, destination);
   if (!image && request.channel === latestChannel)
     image = await findImageByName(context, request, destination);
   return { ...destination, ...(image ?? { pointer: undefined, instances: [] }) };
 }
 
-/** Lists the configured clusters that match the requested node and cluster ID. */
-async function findClusterIds(prisma: Database, { node, clusterId }: ResolutionRequest): Promise<string[]> {
-  const clusters = await prisma.cluster.findMany({
+/** Reads the configured clusters that match the requested node and cluster ID. */
+async function readDestination(
+  { store }: LookupContext,
+  { node, clusterId, ignoreOutages }: ResolutionRequest,
+): Promise<Destination> {
+  const clusters = await store.prisma.cluster.findMany({
     where: {
       configured: true,
       id: clusterId ?? undefined,
       nodes: typeof node === 'string' ? { some: { name: node } } : undefined,
     },
-    select: { id: true },
+    select: { id: true, quorate: true },
   });
-  return clusters.map(({ id }) => id).sort();
+  clusters.sort((a, b) => compareStrings(a.id, b.id));
+  return {
+    clusterIds: clusters.map(({ id }) => id),
+    availability: await readUnscopedAvailability(store, ignoreOutages ? null : clusters[0]),
+  };
 }
 
 /** Explains why a name or a channel gave no template. */

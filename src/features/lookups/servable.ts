@@ -3,8 +3,9 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { whereReplica } from '../../domain/template-role.ts';
-import { findUnusableReason, readRevocations } from '../../inventory/cloneable.ts';
+import { findUnusableReason } from '../../inventory/cloneable.ts';
 import { baseColumns, type BaseRow } from '../../inventory/lineage/base-copies.ts';
+import { getBuildKey, type Build } from '../../inventory/revocations.ts';
 import { areShared, readCloneStorages } from '../../inventory/shared-storage.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
@@ -43,43 +44,65 @@ const columns = {
   isClassTemplate: true,
 } as const;
 
+interface ReadOptions {
+  /** See `findUnusableReason`. */
+  readonly allowOutdated?: boolean;
+  /** Rows that include every cluster whose templates the caller will use. This saves listing the clusters. */
+  readonly inClustersOf?: readonly Pick<ServableTemplate, 'clusterId'>[];
+}
+
 /** Lists the matching templates that may be cloned, sorted by ID. */
 export async function findServable(
   prisma: Database,
   where: Prisma.TemplateWhereInput,
+  options?: ReadOptions,
 ): Promise<ServableTemplate[]> {
-  const rows = await readWithUsability(prisma, { AND: [where, whereNotOfDeletedClass] });
+  const rows = await readWithUsability(prisma, { AND: [where, whereNotOfDeletedClass] }, options);
   return rows.filter(({ unusableReason }) => !unusableReason);
 }
 
-/**
- * Lists the matching templates, sorted by ID, each with the reason why it may not be cloned, if any.
- *
- * @param options - See `findUnusableReason`.
- */
+/** Lists the matching templates, sorted by ID, each with the reason why it may not be cloned, if any. */
 export async function readWithUsability(
   prisma: Database,
   where: Prisma.TemplateWhereInput,
-  options: { readonly allowOutdated?: boolean } = {},
+  { allowOutdated, inClustersOf }: ReadOptions = {},
 ): Promise<(CheckedTemplate & BaseRow)[]> {
   // Steps are read before the templates, so that a removal that finishes in between is not overlooked.
-  const isBeingDeleted = await readDeletions(prisma);
+  const isBeingDeleted = await readDeletions(prisma, inClustersOf);
   const rows = await prisma.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });
-  const isRevoked = await readRevocations(prisma, rows);
-  return rows.map((row) => ({
-    ...row,
-    unusableReason: isBeingDeleted(row)
-      ? ('BEING_DELETED' as const)
-      : findUnusableReason({ ...row, ...options, isRevoked: isRevoked(row) }),
-  }));
+  const revocations = await readRevokedBuilds(prisma, rows);
+  return rows.map((row) => {
+    const revocation = revocations.find(({ buildId }) => buildId === getBuildKey(row));
+    const isRevoked = revocation?.revokesLater === false;
+    return {
+      ...row,
+      revokedFrom: revocation?.revokedFrom,
+      unusableReason: isBeingDeleted(row)
+        ? ('BEING_DELETED' as const)
+        : findUnusableReason({ ...row, allowOutdated, isRevoked }),
+    };
+  });
+}
+
+/** Reads the revocations of some templates' builds, including those that start later. */
+export function readRevokedBuilds(prisma: Database, templates: readonly Build[]) {
+  return prisma.revokedBuild.findMany({
+    where: { revokedFrom: { not: null }, buildId: { in: [...new Set(templates.map(getBuildKey))] } },
+    select: { buildId: true, revokedFrom: true, revokesLater: true },
+  });
 }
 
 /** Returns a test for whether a step is deleting a template at this moment. */
-async function readDeletions(prisma: Database): Promise<(template: ServableTemplate) => boolean> {
+async function readDeletions(
+  prisma: Database,
+  inClustersOf: ReadOptions['inClustersOf'],
+): Promise<(template: ServableTemplate) => boolean> {
   // The index on the phase starts with the cluster ID. Without the IDs, the query would read every step.
-  const clusters = await prisma.cluster.findMany({ select: { id: true } });
+  const clusterIds = inClustersOf
+    ? [...new Set(inClustersOf.flatMap(({ clusterId }) => clusterId ?? []))]
+    : (await prisma.cluster.findMany({ select: { id: true } })).map(({ id }) => id);
   const steps = await prisma.replicationStep.findMany({
-    where: { clusterId: { in: clusters.map(({ id }) => id) }, phase: { in: ['REMOVING', 'ROLLING_BACK'] } },
+    where: { clusterId: { in: clusterIds }, phase: { in: ['REMOVING', 'ROLLING_BACK'] } },
     select: { clusterId: true, vmid: true, sourceVmid: true, kind: true, phase: true },
   });
   return (template) => steps.some((step) => isDeleting(step, template));
@@ -106,7 +129,7 @@ export async function findServableWithReplicas(
   const rows = await readWithUsability(
     prisma,
     { OR: [whereMember, ...whereReplicas] },
-    { allowOutdated: true },
+    { allowOutdated: true, inClustersOf: members },
   );
   return rows.filter(({ unusableReason }) => !unusableReason).toSorted((a, b) => a.vmid - b.vmid);
 }

@@ -52,6 +52,7 @@ export {
   expandAlias,
   latestChannel,
   listAliases,
+  mayExpandTo,
   type AliasDemand,
   type AliasPlacement,
 } from './aliases/alias.ts';

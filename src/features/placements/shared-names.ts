@@ -95,6 +95,7 @@ function isSplitBetweenPools(group: readonly RecordedNamesake[]): boolean {
   );
 }
 
+/** Lookups skip the evaluation if `countNamesakes` finds only one, so it must count whatever is listed here. */
 function listNamesakes(cluster: ClusterSnapshot, originals: readonly Original[]): RecordedNamesake[] {
   const { templates, policy, deleted = [] } = cluster;
   const vmids = new Set<number | null>(originals.map(({ vmid }) => vmid));

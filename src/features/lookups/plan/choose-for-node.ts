@@ -44,6 +44,16 @@ export function chooseForNode(
   return choices[0];
 }
 
+/** Returns whether the best template for a node is on another node. Otherwise `sharedIds` cannot change the choice. */
+export function needsSharedStorage(
+  instances: Candidates['instances'],
+  node: string | null | undefined,
+  availability: Availability,
+): boolean {
+  const choice = chooseForNode({ instances }, node, availability);
+  return typeof node === 'string' && choice !== undefined && choice.template.node !== node;
+}
+
 /**
  * Lists the IDs of the originals that a node clones from shared storage (`sharedStorage: skip`). A lookup by name or
  * channel returns no other template from another node. This keeps it consistent with the placements, and supports

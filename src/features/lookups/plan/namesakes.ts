@@ -1,4 +1,6 @@
 /** Which image a node gets if several originals have the same name. */
+import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { readLostName, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { getBuildKey, type Build } from '../../../inventory/revocations.ts';
 import type { ClusterEvaluation, EvaluatedOriginal } from '../../placements/index.ts';
 import type { ServableTemplate } from './types.ts';
@@ -6,6 +8,38 @@ import type { ServableTemplate } from './types.ts';
 /** Returns the VMID of a replica's original, if it is known, or else the template's own VMID. */
 export function getOriginalVmid({ isReplica, sourceVmid, vmid }: ServableTemplate): number {
   return isReplica && sourceVmid ? sourceVmid : vmid;
+}
+
+type NamesakeRow = Pick<
+  Template,
+  | 'vmid'
+  | 'name'
+  | 'state'
+  | 'isReplica'
+  | 'generation'
+  | 'buildId'
+  | 'sourceVmid'
+  | 'sourceClusterId'
+  | 'sourceProfile'
+>;
+
+/**
+ * Returns an upper bound on the number of namesakes that `decideSharedNames` finds for a name.
+ *
+ * @param rows - A cluster's originals with the name, and the replicas whose original may have had it.
+ */
+export function countNamesakes(name: string, rows: readonly NamesakeRow[]): number {
+  const originals = rows.filter(({ isReplica }) => !isReplica);
+  // The evaluation does not yet know a link copy that no scan has read.
+  const known = originals.filter(
+    (row) => row.state !== 'MISSING' && (row.sourceClusterId === null || row.generation !== null),
+  );
+  const absent = rows
+    .filter(({ isReplica, state }) => isReplica && state !== 'PREVIOUS')
+    .filter(({ state, sourceVmid }) => state === 'ORPHANED' || !known.some(({ vmid }) => vmid === sourceVmid))
+    .filter((row) => stripReplicaSuffix(row.name) === name || readLostName(row) === name)
+    .map(({ sourceVmid, buildId }) => `${sourceVmid} ${buildId}`);
+  return originals.length + new Set(absent).size;
 }
 
 /**

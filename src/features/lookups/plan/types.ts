@@ -55,7 +55,10 @@ export type ServableTemplate = Pick<
   | 'storageNames'
   | 'cloneStorageNames'
   | 'lastVerifiedAt'
->;
+> & {
+  /** When the revocation of its build starts, if there is one. That may be in the future. */
+  readonly revokedFrom?: Date | null;
+};
 
 /** A template with the reason why it may not be cloned, if any. */
 export interface CheckedTemplate extends ServableTemplate {

@@ -41,6 +41,13 @@ export function expandAlias(alias: string, node: string): string {
   return alias.replaceAll('<node>', node);
 }
 
+/** Returns false if an alias cannot expand to a name, whatever the nodes are called. */
+export function mayExpandTo(alias: string, name: string): boolean {
+  const [prefix = '', ...rest] = alias.split('<node>');
+  const suffix = rest.at(-1);
+  return suffix === undefined ? alias === name : name.startsWith(prefix) && name.endsWith(suffix);
+}
+
 /** The replicas of one original that the aliases of its family need. */
 export interface AliasDemand {
   /**
