@@ -1,7 +1,5 @@
-"""One term of a lab portal. Start `npm run demo`, wait for "Try next", then run this file.
-
-docs/guides/legacy-migration.md explains each call.
-"""
+"""One term of a lab portal. Start `npm run demo`, wait for "Try next", then run this file."""
+# docs/guides/legacy-migration.md explains each call.
 import json
 import os
 import ssl
@@ -14,22 +12,42 @@ HUB_URL = os.environ.get("HUB_URL", "http://127.0.0.1:8080")
 HUB_TOKEN = os.environ.get("HUB_TOKEN")  # An administrator's token. The demo needs none.
 PVE_URL = os.environ.get("PVE_URL", "https://127.0.0.1:8006")
 PVE_TOKEN = os.environ.get("PVE_TOKEN", "root@pam!admin=demo")
+PVE_CA_FILE = os.environ.get("PVE_CA_FILE")  # A copy of the cluster's /etc/pve/pve-root-ca.pem.
 CLUSTER, NODES, ORIGINAL_VMID = "alpha", ["pve1", "pve2", "pve3"], 111
 
-PVE_TLS = ssl.create_default_context(cafile=os.environ.get("PVE_CA_FILE"))
-if urlsplit(PVE_URL).hostname == "127.0.0.1":  # The demo's certificate is self-signed.
+PVE_TLS = ssl.create_default_context(cafile=PVE_CA_FILE)
+# An older cluster's CA lacks the key usage extension, which Python 3.13's strict mode demands.
+PVE_TLS.verify_flags &= ~ssl.VERIFY_X509_STRICT  # The chain and host name are still verified.
+IS_DEMO = urlsplit(PVE_URL).hostname == "127.0.0.1" and PVE_TOKEN.endswith("=demo")
+if IS_DEMO and not PVE_CA_FILE:  # The demo's token is public. A real one is never sent unverified.
     PVE_TLS.check_hostname = False
     PVE_TLS.verify_mode = ssl.CERT_NONE
+
+
+def send(request, authorization, tls=None):
+    if authorization:  # A regular header would follow a redirect, even to another host.
+        request.add_unredirected_header("Authorization", authorization)
+    with urlopen(request, timeout=150, context=tls) as response:
+        return json.load(response)
+
+
+def wait_for(field, read, seconds=3600):
+    """Calls `read` until the run or task that it returns has the field, and returns its value."""
+    deadline = time.monotonic() + seconds
+    while (state := read()) is not None:
+        if state.get(field):
+            return state[field]
+        if time.monotonic() > deadline:
+            raise TimeoutError(f"Still running after {seconds} seconds: {state}")
+        time.sleep(0.5)
+    raise LookupError("The run or task was not found")
 
 
 def graphql(query, **variables):
     """Sends an operation to Template Hub, and returns the value of its only field."""
     body = json.dumps({"query": query, "variables": variables}).encode()
     request = Request(f"{HUB_URL}/graphql", body, {"Content-Type": "application/json"})
-    if HUB_TOKEN:
-        request.add_header("Authorization", f"Bearer {HUB_TOKEN}")
-    with urlopen(request, timeout=150) as response:
-        result = json.load(response)
+    result = send(request, HUB_TOKEN and f"Bearer {HUB_TOKEN}")
     if "errors" in result:
         raise RuntimeError(result["errors"])
     return next(iter(result["data"].values()))
@@ -46,29 +64,24 @@ def mutate(mutation, selection, **values):
 
 def wait_for_run(run):
     """Waits for a mutation's run, which is None if there was nothing to do."""
-    while run and run["outcome"] is None:
-        time.sleep(1)
-        run = graphql("query ($id: ID!) { replicationRun(id: $id) { id outcome } }", id=run["id"])
-    if run and run["outcome"] != "SUCCEEDED":
-        raise RuntimeError(f"The run did not succeed: {run}")
+    query = "query ($id: ID!) { replicationRun(id: $id) { id outcome } }"
+    if run and wait_for("outcome", lambda: graphql(query, id=run["id"])) != "SUCCEEDED":
+        raise RuntimeError(f"Run {run['id']} did not succeed")
 
 
 def proxmox(method, path, **parameters):
     body = urlencode(parameters).encode() or None
-    headers = {"Authorization": f"PVEAPIToken={PVE_TOKEN}"}
-    request = Request(f"{PVE_URL}/api2/json{path}", body, headers, method=method)
-    with urlopen(request, timeout=60, context=PVE_TLS) as response:
-        return json.load(response)["data"]
+    request = Request(f"{PVE_URL}/api2/json{path}", body, method=method)
+    return send(request, f"PVEAPIToken={PVE_TOKEN}", PVE_TLS)["data"]
 
 
 def run_task(method, vm, action="", **parameters):
     """Starts a Proxmox task for a VM, and waits until it has ended."""
     node = f"/nodes/{vm['node']}"
     upid = proxmox(method, f"{node}/qemu/{vm['vmid']}{action}", **parameters)
-    while (task := proxmox("GET", f"{node}/tasks/{quote(upid)}/status"))["status"] == "running":
-        time.sleep(0.5)
-    if not task["exitstatus"].startswith(("OK", "WARNINGS")):
-        raise RuntimeError(task["exitstatus"])
+    status = wait_for("exitstatus", lambda: proxmox("GET", f"{node}/tasks/{quote(upid)}/status"))
+    if not status.startswith(("OK", "WARNINGS")):
+        raise RuntimeError(status)
 
 
 def clone(vmid, node, name, full=False):
@@ -97,7 +110,7 @@ def main():
     base = clone(ORIGINAL_VMID, NODES[1], "networks-base", full=True)
     # A teacher would install the course material now, and shut the VM down.
     run_task("POST", base, "/template")
-    registered = mutate("registerClassTemplate", "run { id outcome }", classId=class_id,
+    registered = mutate("registerClassTemplate", "run { id }", classId=class_id,
                         **base, sourceVmid=ORIGINAL_VMID, replicate=True)
     wait_for_run(registered["run"])
     print(f"Registered and copied base {base['vmid']}")
@@ -107,7 +120,7 @@ def main():
     # At the end of the term, the portal deletes what it made, and Template Hub its copies.
     for student in students:
         run_task("DELETE", student)
-    wait_for_run(mutate("deleteClass", "run { id outcome }", classId=class_id, confirm=name)["run"])
+    wait_for_run(mutate("deleteClass", "run { id }", classId=class_id, confirm=name)["run"])
     run_task("DELETE", base)
     print("Deleted the students, the class and its base")
 
