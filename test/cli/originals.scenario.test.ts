@@ -124,13 +124,13 @@ async function openTwoClusters() {
   return lab;
 }
 
-test('two clusters: the run of the one that has the VMID or node is first', async () => {
+test('two clusters: only the one that has the VMID gets a run, and the one that has the node is first', async () => {
   const lab = await openTwoClusters();
   const edgeFirst = [{ clusterId: 'edge' }, { clusterId: 'lab' }];
-  expect(await lab.json('replicate plan --vmid 9200')).toMatchObject(edgeFirst);
+  expect(await lab.json('replicate plan --vmid 9200')).toMatchObject([{ clusterId: 'edge' }]);
   // The later requests join these runs, whose IDs are in the other order.
   expect(await lab.json('replicate run --no-wait')).toMatchObject(edgeFirst.toReversed());
-  expect(await lab.json('replicate run --no-wait --vmid 9200')).toMatchObject(edgeFirst);
+  expect(await lab.json('replicate run --no-wait --vmid 9200')).toMatchObject([{ clusterId: 'edge' }]);
   expect(await lab.json('replicate run --no-wait --node edge2')).toMatchObject(edgeFirst);
 });
 

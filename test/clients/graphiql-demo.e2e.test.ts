@@ -83,8 +83,8 @@ test('in the demo, every tab shows a result, and the mutations copy and register
     NodeDistribution: {
       data: {
         nodeDistribution: { nodes: including({ node: 'pve2', isOriginal: false }) },
-        resolveTemplate: { node: 'pve2' },
-        nearestTemplate: { node: 'pve2' },
+        byName: { node: 'pve2' },
+        byVmid: { node: 'pve2' },
       },
     },
     Stats: { data: { stats: { totalTemplates: stats.total_templates } } },

@@ -1,7 +1,11 @@
 import { z } from 'zod';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { inspectRequestedGuests, withRequestedTemplates } from '../../inventory/scan/new-templates.ts';
+import {
+  inspectRequestedGuests,
+  lacksTemplates,
+  withRequestedTemplates,
+} from '../../inventory/scan/new-templates.ts';
 import { readTemplateRows } from '../../inventory/template-rows.ts';
 import {
   announceRuns,
@@ -21,7 +25,7 @@ import type { PlacementKey, PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { ReplicationRequest } from './types.ts';
 
-/** Queues a replication run for the requested cluster, or for every cluster. See `Replicator.request`. */
+/** Queues a replication run for each cluster that the request applies to. See `Replicator.request`. */
 export async function requestReplication(
   engine: ReplicationRuntime,
   request: ReplicationRequest,
@@ -177,18 +181,19 @@ interface ClusterNames {
 }
 
 /**
- * Returns the clusters of a request, starting with those that are known to have what it names.
+ * Returns the clusters that a request applies to, starting with those that are known to have what it names.
  *
- * Rejects unknown VMIDs and nodes, so that a typo does not produce an empty, successful run. Scans the
- * clusters before rejecting, and accepts the request if any cluster cannot be read.
+ * Rejects VMIDs and nodes that none of them has, so that a typo does not produce an empty, successful run. Scans the
+ * clusters before rejecting, and accepts the request if any of them cannot be read.
  *
  * @throws {JobError} `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`
  */
 export async function resolveClusters(
   engine: ReplicationRuntime,
-  scope: NamedScope,
+  request: NamedScope,
 ): Promise<readonly EngineCluster[]> {
-  if (listNames(scope).length === 0) return scope.clusters;
+  if (listNames(request).length === 0) return request.clusters;
+  const scope = { ...request, clusters: await narrowClusters(request) };
   const stored = await Promise.all(scope.clusters.map((cluster) => readClusterNames(engine, cluster.id)));
   if (findUnknownName(stored, scope) === undefined) return orderClusters(stored, scope);
   const vmids = listNames(scope).flatMap(({ vmid }) => vmid ?? []);
@@ -206,6 +211,17 @@ export async function resolveClusters(
   const error = findUnknownName(scanned, scope);
   if (error && scanned.every(({ mayBeIncomplete }) => !mayBeIncomplete)) throw error;
   return orderClusters(scanned, scope);
+}
+
+/**
+ * Omits the clusters in which none of the requested VMIDs is a template. Only Proxmox can tell, because a template may
+ * be newer than the last scan. If no cluster would remain, all do, so that the refusal can say what each VMID is.
+ */
+async function narrowClusters({ clusters, vmids = [] }: NamedScope): Promise<readonly EngineCluster[]> {
+  if (clusters.length === 1 || vmids.length === 0) return clusters;
+  const isSkipped = await Promise.all(clusters.map(({ client }) => lacksTemplates(client, vmids)));
+  const remaining = clusters.filter((_cluster, index) => !isSkipped[index]);
+  return remaining.length > 0 ? remaining : clusters;
 }
 
 /** A VMID counts for more than a node, because node names often repeat. Equal clusters keep their order. */

@@ -192,7 +192,8 @@ export interface Replicator {
    */
   scan(clusterId?: string, vmids?: readonly number[]): Promise<ClusterScanned[]>;
   /**
-   * Queues a run for each requested cluster, or extends a run that is already queued.
+   * Queues a run for each requested cluster, or extends a run that is already queued. Skips a cluster if Proxmox
+   * shows that none of `vmids` is a template there.
    *
    * @throws {JobError} `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
    * @throws {IdempotencyKeyError} `INVALID_INPUT` if the key is empty or too long

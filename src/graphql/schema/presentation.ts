@@ -49,7 +49,7 @@ const notes: Readonly<Partial<Record<string, string>>> = {
 export function presentSchema(schema: GraphQLSchema): GraphQLSchema {
   const description = [
     'Template Hub tracks the templates of Proxmox VE clusters, and copies each to the nodes that need it.',
-    'Begin with the queries `templates`, `nodeDistribution` and `stats`. To find what to clone on a node, use `resolveTemplate` for a name, and `nearestTemplate` for a VMID.',
+    'Begin with the queries `templates`, `nodeDistribution` and `stats`. To find what to clone on a node, use `resolveTemplate` with a name or a VMID.',
     'The main mutations are `replicate`, `recoverTemplate` and `registerClassTemplate`.',
   ].join('\n\n');
   const config = schema.toConfig();

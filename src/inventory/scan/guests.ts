@@ -184,6 +184,10 @@ export async function findFreeVmids(
 }
 
 /** Returns whether Proxmox confirms that the VMID is free. Returns false if the request fails. */
-async function isVmidFree(client: ProxmoxClient, vmid: number, signal?: AbortSignal): Promise<boolean> {
+export async function isVmidFree(
+  client: ProxmoxClient,
+  vmid: number,
+  signal?: AbortSignal,
+): Promise<boolean> {
   return (await ignoreProxmoxError(getNextId(client, { vmid, signal }))) === vmid;
 }

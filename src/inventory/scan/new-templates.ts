@@ -5,11 +5,14 @@
  */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listTemplateResources } from '../../proxmox/endpoints/cluster-resources.ts';
+import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
-import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { TransportError, withTimeout } from '../../proxmox/http/transport.ts';
 import type { TemplateCache } from './cache.ts';
+import { isVmidFree } from './guests.ts';
 
 interface RequestedGuests {
   /** The VMIDs whose configuration has the template flag, and whose conversion has ended. */
@@ -42,10 +45,60 @@ export async function inspectRequestedGuests(
   return { templates };
 }
 
+/** How long a cluster that hangs may delay a request that is probably meant for another one. */
+const absenceTimeoutMs = 5000;
+
+/**
+ * Returns whether Proxmox shows that none of the VMIDs is a template, or is becoming one. Returns false in any doubt:
+ * without quorum, if a guest is hidden or unreadable, or if the cluster does not answer in time.
+ */
+export async function lacksTemplates(client: ProxmoxClient, vmids: readonly number[]): Promise<boolean> {
+  const limit = { clock: client.clock, ms: absenceTimeoutMs };
+  try {
+    return await withTimeout(limit, (signal) => confirmAbsence(client, new Set(vmids), signal));
+  } catch (error) {
+    if (isProxmoxError(error) || error instanceof TransportError) return false;
+    throw error;
+  }
+}
+
+async function confirmAbsence(
+  client: ProxmoxClient,
+  vmids: ReadonlySet<number>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { quorate } = await getClusterStatus(client, { signal });
+  if (!quorate) return false;
+  const { guests } = await listTemplateResources(client, { vmids, signal });
+  for (const vmid of vmids) {
+    const guest = guests.find((listed) => listed.vmid === vmid);
+    // The list omits the guests that the account may not see, so an unlisted VMID must also be free.
+    const isAbsent = guest
+      ? await isRegularGuest(client, guest, signal)
+      : await isVmidFree(client, vmid, signal);
+    if (!isAbsent) return false;
+  }
+  return true;
+}
+
+async function isRegularGuest(
+  client: ProxmoxClient,
+  guest: GuestAddress,
+  signal: AbortSignal,
+): Promise<boolean> {
+  if (await isBeingConverted(client, guest, signal)) return false;
+  const { template } = await getGuestConfig(client, guest, { signal });
+  return !template;
+}
+
 /** The flag does not tell, because Proxmox sets it before it converts the disks (`template` in qemu-server). */
-async function isBeingConverted(client: ProxmoxClient, { kind, node, vmid }: GuestAddress): Promise<boolean> {
+async function isBeingConverted(
+  client: ProxmoxClient,
+  { kind, node, vmid }: GuestAddress,
+  signal?: AbortSignal,
+): Promise<boolean> {
   const typefilter = kind === 'qemu' ? 'qmtemplate' : 'vztemplate';
-  const tasks = await listNodeTasks(client, node, { source: 'active', typefilter, vmid });
+  const tasks = await listNodeTasks(client, node, { source: 'active', typefilter, vmid, signal });
   return tasks.some(({ type, running }) => running && type === typefilter);
 }
 

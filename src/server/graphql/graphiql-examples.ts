@@ -85,15 +85,15 @@ query NodeDistribution {
     otherClusters
   }
   # What to clone on a node, for a name:
-  resolveTemplate(
+  byName: resolveTemplate(
     name: ${JSON.stringify(name)}
     node: ${JSON.stringify(node)}
   ) { vmid node reason }
   # The same for a VMID:
-  nearestTemplate(vmid: ${vmid}, node: ${JSON.stringify(node)}) {
-    vmid
-    node
-  }
+  byVmid: resolveTemplate(
+    vmid: ${vmid}
+    node: ${JSON.stringify(node)}
+  ) { vmid node reason }
 }
 `;
 }

@@ -25,13 +25,14 @@ const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
     runs: t.field({
       type: [ReplicationRunRef],
       description:
-        'The runs that will perform the replication, one per cluster. Clusters that are known to have the requested VMIDs and nodes come first. A run that was already queued may be reused. Empty in a dry run.',
+        'The runs that will perform the replication, one per cluster that is not skipped. Clusters that are known to have the requested VMIDs and nodes come first. A run that was already queued may be reused. Empty in a dry run.',
       resolve: ({ result }) => [...(result?.runs ?? [])],
     }),
     plans: t.field({
       type: [ReplicationPlan],
       nullable: true,
-      description: 'The replication plans, one per cluster. Null unless `dryRun` is true.',
+      description:
+        'The replication plans, one per cluster that is not skipped. Null unless `dryRun` is true.',
       resolve: ({ result }) => (result?.plans ? [...result.plans] : null),
     }),
   }),
@@ -50,9 +51,13 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
   fields: (t) => ({
     clusterId: t.string({ description: 'Cluster ID. Defaults to all configured clusters.' }),
     vmids: t.intList({
-      description: 'VMIDs of the original templates to replicate. Defaults to all originals.',
+      description:
+        'VMIDs of the original templates to replicate. Defaults to all originals. A cluster is skipped if Proxmox shows, during this request, that none of them is a template there.',
     }),
-    nodes: t.stringList({ description: 'Target nodes. Defaults to all.' }),
+    nodes: t.stringList({
+      description:
+        'Target nodes. Defaults to all. A node is refused if every cluster that is not skipped is known to lack it.',
+    }),
     placements: t.field({
       type: [PlacementInput],
       description:
@@ -72,7 +77,7 @@ defineMutation('replicate', {
   type: ReplicatePayload,
   args: inputArgument(ReplicateInput, 'The original templates to replicate and the nodes to copy them to.'),
   description:
-    'Creates missing replicas in the background and returns immediately. Subscribe to `replicationRun` for progress.\n\nUser errors: `INVALID_INPUT`, `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND` (also for the VMID of a replica), `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT` and `OFFLINE`. An unreachable cluster or a failed copy is reported in the run or plan instead.',
+    'Creates missing replicas in the background, and returns without waiting for them. Subscribe to `replicationRun` for progress.\n\nUser errors: `INVALID_INPUT`, `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND` (also for the VMID of a replica), `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT` and `OFFLINE`. An unreachable cluster or a failed copy is reported in the run or plan instead.',
   run: ({ input }, context) => replicate(input, context),
 });
 

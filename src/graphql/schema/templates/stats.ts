@@ -70,31 +70,36 @@ const StateCount = builder.objectRef<TemplateCount & Pick<Template, 'state'>>('S
 
 const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
   description:
-    'Template statistics. Each template is counted in only one category, so a replica of a class template counts as a class template. Deleted templates are counted separately.',
+    'Template statistics. A template counts whether or not it is verified or can be cloned. Deleted templates count only in `missingTemplates` and `templatesByState`, and those of a removed cluster do not count at all.',
   fields: (t) => ({
     totalTemplates: t.int({
-      description: 'Number of templates, excluding templates that no longer exist in Proxmox.',
+      description:
+        'The sum of `originalTemplates`, `replicaTemplates` and `classTemplates`. Each copy counts, so an original with two replicas counts as three.',
       resolve: ({ present }) => sumCounts(present).count,
     }),
     originalTemplates: t.int({
-      description: 'Number of templates that are neither class templates nor replicas.',
+      description:
+        'Number of originals, including displaced ones, each version of a family, and the copies that links have transferred from other clusters.',
       resolve: ({ present }) => sumCounts(selectRole(present, 'original')).count,
     }),
     replicaTemplates: t.int({
-      description: 'Number of replicas, including previous images and excluding class templates.',
+      description:
+        'Number of replicas, including outdated and orphaned ones and previous images. Unlike `Template.replicas`, it excludes class bases and deleted replicas.',
       resolve: ({ present }) => sumCounts(selectRole(present, 'replica')).count,
     }),
     classTemplates: t.int({
-      description: 'Number of class base templates, including their replicas.',
+      description: 'Number of class bases and their copies, including the kept copies of earlier content.',
       resolve: ({ present }) => sumCounts(selectRole(present, 'class-base')).count,
     }),
     missingTemplates: t.int({
-      description: 'Number of deleted templates: those that a complete scan no longer found in Proxmox.',
+      description:
+        'Number of deleted originals, replicas and class bases that are still on record: those that a complete scan no longer found in Proxmox.',
       resolve: ({ missing }) => sumCounts(missing).count,
     }),
     totalBytes: t.field({
       type: 'BigInt',
-      description: descriptions.bytes,
+      description:
+        'Provisioned size of the templates in `totalTemplates`, in bytes. Unknown sizes count as 0.',
       resolve: ({ present }) => sumCounts(present).bytes,
     }),
     replicaBytes: t.field({
@@ -111,7 +116,7 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     templatesByNode: t.field({
       type: [NodeCount],
       description:
-        'Number and total size of the templates on each node. Nodes with the same name in different clusters are combined.',
+        '`totalTemplates` and `totalBytes` for each node that has a template. Nodes with the same name in different clusters are combined.',
       resolve: ({ present }) =>
         sumCountsBy(present, ({ node }) => node ?? '').map((total) => ({
           ...total,
@@ -120,7 +125,7 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     }),
     templatesByCluster: t.field({
       type: [ClusterCount],
-      description: 'Totals per cluster.',
+      description: '`totalTemplates` and `totalBytes` for each cluster that has a template.',
       resolve: ({ present }) =>
         sumCountsBy(present, ({ clusterId, clusterIp }) => `${clusterId ?? ''} ${clusterIp ?? ''}`),
     }),

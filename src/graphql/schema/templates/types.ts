@@ -153,7 +153,7 @@ builder.prismaObjectFields('Template', (t) => ({
   replicas: t.prismaField({
     type: ['Template'],
     description:
-      'Copies of this template, including class templates other than published ones, sorted by database ID.',
+      'The templates in this cluster that have `isReplica` set and this VMID as their `sourceVmid`, sorted by database ID. Besides current replicas, these are outdated, unverified and deleted ones, previous images, and class bases, whose content may differ. Published class bases and copies in other clusters are excluded. Orphaned copies are included only if this template is deleted. To find what to clone, use `resolveTemplate`.',
     resolve: (query, template, _args, { loaders }) => loaders.replicas.load({ template, query }),
   }),
 }));
