@@ -68,8 +68,11 @@ export interface TemplateHub {
   readonly server: HubServer;
   /** Starts the HTTP server and background replication. */
   start(): Promise<{ readonly url: string }>;
-  /** Applies a new configuration without downtime and returns a description of each change. */
-  reload(config: Config): Promise<readonly string[]>;
+  /**
+   * Applies a new configuration without downtime and returns a description of each change. A failure, also of a
+   * function that loads the configuration, is the problem `RELOAD_REJECTED` until a reload succeeds or the server stops.
+   */
+  reload(config: Config | (() => Config)): Promise<readonly string[]>;
   /** Shuts down gracefully. Unfinished Proxmox operations resume on the next start. */
   stop(): Promise<void>;
 }
@@ -115,6 +118,17 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     demoExample: options.demoExample,
   };
   const server = createHubServer({ settings, store, services, logger, clock, registry });
+  const apply = async (nextConfig: Config) => {
+    const isRenewed =
+      certificate && nextConfig.certificate && nextConfig.certificate.cert !== certificate.cert;
+    if (isRenewed) server.useCertificate((certificate = nextConfig.certificate));
+    const changes = await clusters.replace(nextConfig, async () => {
+      await recordConfigured(dependencies, nextConfig);
+      await recordScanInterval(dependencies, nextConfig);
+    });
+    const restartRequired = describeRestartRequired(config, nextConfig);
+    return [...(isRenewed ? ['server TLS certificate'] : []), ...changes, ...restartRequired];
+  };
   return {
     store,
     get jobs() {
@@ -134,17 +148,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       await clusters.start();
       return { url: server.url };
     },
-    reload: async (nextConfig) => {
-      const isRenewed =
-        certificate && nextConfig.certificate && nextConfig.certificate.cert !== certificate.cert;
-      if (isRenewed) server.useCertificate((certificate = nextConfig.certificate));
-      const changes = await clusters.replace(nextConfig, async () => {
-        await recordConfigured(dependencies, nextConfig);
-        await recordScanInterval(dependencies, nextConfig);
-      });
-      const restartRequired = describeRestartRequired(config, nextConfig);
-      return [...(isRenewed ? ['server TLS certificate'] : []), ...changes, ...restartRequired];
-    },
+    reload: (source) => clusters.enqueueReload(() => apply(typeof source === 'function' ? source() : source)),
     stop: async () => {
       // Requests that are in progress still get their evaluation.
       const closed = server.close();
@@ -209,10 +213,12 @@ async function openConfigured({
 interface ReloadableServices {
   current(): ClusterServices;
   start(): Promise<void>;
+  /** Runs reloads one at a time, and records the result of each for the status. */
+  enqueueReload(reload: () => Promise<readonly string[]>): Promise<readonly string[]>;
   /**
    * Restarts the services if the configuration has changed. The `record` callback saves the configuration and
-   * is always called, because another server may have overwritten the saved copy. Concurrent calls run one at
-   * a time.
+   * is always called, because another server may have overwritten the saved copy. Call it only within
+   * `enqueueReload`.
    */
   replace(config: Config, record: () => Promise<void>): Promise<readonly string[]>;
   /**
@@ -242,7 +248,7 @@ function createReloadableServices(
     restarting = services.start();
     return restarting;
   };
-  const replaceNow = async (nextConfig: Config, record: () => Promise<void>) => {
+  const replace = async (nextConfig: Config, record: () => Promise<void>) => {
     const changes = describeConfigChanges(config, nextConfig);
     if (stopped) return changes;
     if (changes.length === 0) {
@@ -261,17 +267,28 @@ function createReloadableServices(
     }
     return changes;
   };
+  const reloadAndRecord = async (reload: () => Promise<readonly string[]>) => {
+    let isRejected = true;
+    try {
+      const changes = await reload();
+      isRejected = false;
+      return changes;
+    } finally {
+      if (!stopped) await services.jobs?.recordReload({ isRejected });
+    }
+  };
   return {
     current: () => services,
     start: () => {
       started = true;
       return services.start();
     },
-    replace: (nextConfig, record) => {
-      const replaced = pendingReload.then(() => replaceNow(nextConfig, record));
+    replace,
+    enqueueReload: (reload) => {
+      const reloaded = pendingReload.then(() => reloadAndRecord(reload));
       // A failed reload is reported to the caller and must not affect later reloads.
-      pendingReload = replaced.catch(() => undefined);
-      return replaced;
+      pendingReload = reloaded.catch(() => undefined);
+      return reloaded;
     },
     stop: async (abandon) => {
       stopped = true;

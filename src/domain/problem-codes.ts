@@ -314,6 +314,7 @@ const ownCodes = [
   'MIGRATION_CHANGED',
   'MIGRATION_UNKNOWN',
   // Template Hub itself
+  'RELOAD_REJECTED',
   'STAGE_FAILING',
   'WEBHOOK_FAILING',
   'IMPORT_UNMATCHED',

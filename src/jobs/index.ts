@@ -25,7 +25,13 @@ export {
 } from './handlers.ts';
 export type { StepChange } from './journal.ts';
 export { clusterLeaseName, guardClient, guardStore, Lease, LeaseLostError } from './lease.ts';
-export { readConfiguredNames, readExpectedServers, readServers, type ServerInstance } from './membership.ts';
+export {
+  hasRejectedReload,
+  readConfiguredNames,
+  readExpectedServers,
+  readServers,
+  type ServerInstance,
+} from './membership.ts';
 export {
   estimateEnd,
   estimateRunEnd,

@@ -82,7 +82,8 @@ function createMembership(engine: JobRuntime): Membership {
   let writtenAt = -Infinity;
   const write = async (now: number) => {
     const configured = { clusterIds: JSON.stringify(clusterIds), families: JSON.stringify(families) };
-    const heartbeat = { ...configured, expiresAt: new Date(now + leaseMs) };
+    const isReloadRejected = engine.lastReload.isRejected;
+    const heartbeat = { ...configured, isReloadRejected, expiresAt: new Date(now + leaseMs) };
     const startedAt = new Date(engine.startedAt);
     await server.upsert({ where: { owner }, create: { owner, startedAt, ...heartbeat }, update: heartbeat });
     writtenAt = now;
@@ -125,6 +126,24 @@ function createMembership(engine: JobRuntime): Membership {
       });
     },
   };
+}
+
+/** Stores the result of a reload in this server's row. If that fails, the next heartbeat stores it. */
+export async function recordReload(
+  { store, logger, owner, lastReload }: JobRuntime,
+  { isRejected }: JobRuntime['lastReload'],
+): Promise<void> {
+  lastReload.isRejected = isRejected;
+  await store.prisma.server
+    .updateMany({ where: { owner }, data: { isReloadRejected: isRejected } })
+    .catch((error: unknown) =>
+      logger.warn({ err: error }, 'Failed to record the result of the reload; retrying'),
+    );
+}
+
+/** Returns whether a server that is alive at `now` (epoch milliseconds) has rejected its last reload. */
+export async function hasRejectedReload(database: Pick<Database, 'server'>, now: number): Promise<boolean> {
+  return (await readLiveServers(database, now)).some(({ isReloadRejected }) => isReloadRejected);
 }
 
 /** A live Template Hub server. */

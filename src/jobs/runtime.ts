@@ -78,6 +78,8 @@ export interface JobRuntime {
    * this time.
    */
   startedAt: number;
+  /** What this server's heartbeat reports about its last reload. */
+  lastReload: { isRejected: boolean };
 }
 
 const minute = 60_000;
@@ -122,6 +124,7 @@ export function createJobRuntime(options: JobRuntimeOptions): JobRuntime {
     events: new JobEvents(),
     owner: options.owner ?? createOwnerId(random),
     startedAt: clock.now(),
+    lastReload: { isRejected: false },
   };
 }
 

@@ -1,6 +1,7 @@
 import type { JobEvents } from './events.ts';
 import { Stopped, type Engine } from './handlers.ts';
 import { withClusterLease, type LeasedResources, type LeaseRequest } from './heartbeat.ts';
+import { recordReload } from './membership.ts';
 import type { ManualTrigger, RunRow, StepRow } from './rows.ts';
 import { cancelRun, retryRun, waitForRun, waitUntilSettled, type WaitOptions } from './run-control.ts';
 import { readRunWaits, type RunWait } from './run-waits.ts';
@@ -20,6 +21,8 @@ export interface JobService {
   start(options?: { shares?: boolean }): Promise<void>;
   /** Stops the service and releases its leases. Running Proxmox tasks are not interrupted. */
   stop(): Promise<void>;
+  /** Tells other processes the result of this server's last reload, for as long as it runs. Never rejects. */
+  recordReload(result: Engine['lastReload']): Promise<void>;
   /** Returns whether this process, rather than another, is executing a run. */
   isExecutingRun(): boolean;
   /** Queues a run whose steps the caller has planned. @throws {JobError} `INVALID_RUN_REQUEST` */
@@ -55,6 +58,7 @@ export function createJobService(engine: Engine): JobService {
   return {
     events: engine.events,
     ...createLifecycle(engine),
+    recordReload: (result) => recordReload(engine, result),
     isExecutingRun: () => [...engine.clusters.values()].some((cluster) => cluster.isExecutingRun),
     submit: (spec) => submitRun(engine, spec),
     cancel: (runId) => cancelRun(engine, runId),

@@ -79,10 +79,12 @@ async function reload(
   { logger, load }: { logger: Logger; load: () => Config },
 ): Promise<void> {
   try {
-    const config = load();
-    if (config.clusters.length === 0 && !config.offline) throw noClustersError();
-    for (const warning of config.warnings) logger.warn(warning);
-    const changes = await hub.reload(config);
+    const changes = await hub.reload(() => {
+      const config = load();
+      if (config.clusters.length === 0 && !config.offline) throw noClustersError();
+      for (const warning of config.warnings) logger.warn(warning);
+      return config;
+    });
     for (const change of changes) logger.info({ change }, 'Configuration changed');
     logger.info({ changes: changes.length }, 'Configuration reloaded');
   } catch (error) {

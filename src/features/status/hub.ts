@@ -2,8 +2,9 @@
 import prettyMs from 'pretty-ms';
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import { cliStep } from '../../domain/remedy.ts';
-import { readExpectedServers, readServers } from '../../jobs/index.ts';
+import { reloadHint } from '../../domain/reload.ts';
+import { cliStep, localStep } from '../../domain/remedy.ts';
+import { hasRejectedReload, readExpectedServers, readServers } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
 import { goneStatus } from '../../webhooks/delivery.ts';
 import { listLastFailures } from '../../webhooks/failures.ts';
@@ -217,7 +218,35 @@ const readFailingWebhooks: ProblemSource = async (store) => {
   });
 };
 
-const sources = [readScanProblems, readFailingStages, readFailingWebhooks, readUnmatchedRecordProblems];
+/** The error can quote paths and keys from the server's files, which may be misplaced secrets, so it is never stored. */
+const rejectedReload = createProblem(
+  {},
+  {
+    kind: 'DEGRADED',
+    code: 'RELOAD_REJECTED',
+    subject: 'configuration',
+    title: 'Configuration not reloaded',
+    ...advise(
+      'A server rejected its new configuration, so the previous one is still in force. While the configuration is invalid, that server cannot start again',
+      `Correct the error that its log or a check of the configuration shows. ${reloadHint}`,
+      localStep('config', 'check'),
+    ),
+  },
+);
+
+const readRejectedReload: ProblemSource = async (store, _clusterIds, clock) => {
+  // Servers are a global resource, but a configuration affects every caller's clusters.
+  const { prisma } = store.unscoped ?? store;
+  return (await hasRejectedReload(prisma, clock.now())) ? [rejectedReload] : [];
+};
+
+const sources = [
+  readScanProblems,
+  readRejectedReload,
+  readFailingStages,
+  readFailingWebhooks,
+  readUnmatchedRecordProblems,
+];
 
 /** Lists the problems of Template Hub itself. A database that is not writable causes all others, so it replaces them. */
 export const readHubProblems: ProblemSource = async (store, clusterIds, clock) => {

@@ -24,7 +24,7 @@ import {
 /** The maximum time between updates, so that problems that depend on the time or on usage are noticed. */
 const maxIdleMs = 5 * 60_000;
 
-/** Tables that are written all the time. Only clusters and templates affect problems, and they are checked separately. */
+/** Tables that are written all the time. Clusters and templates are checked separately, and the rest can wait for `maxIdleMs`. */
 const busyModels = /^(Cluster|Template|Lease|Server|ApiToken|AuditEvent|HubEvent|Webhook.*)$/;
 
 interface TrackerOptions {

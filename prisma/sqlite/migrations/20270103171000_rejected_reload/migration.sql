@@ -1,0 +1,1 @@
+ALTER TABLE "servers" ADD COLUMN "is_reload_rejected" BOOLEAN NOT NULL DEFAULT false;
