@@ -73,7 +73,6 @@ test('the replicas of a deleted original stay in the matrix until the problem re
   await expect.poll(() => orphans.count()).toBe(2);
 
   const overview = await dashboard.open('/');
-  await overview.locator('.can-wait > summary').click();
   await overview.getByRole('button', { name: 'Remove the copies' }).click();
   // Neither the problem's button nor the one that confirms it is primary.
   await expect

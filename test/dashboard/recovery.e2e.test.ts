@@ -53,8 +53,8 @@ test('the note about a deleted bad build leads to the good image, and then to th
     .toEqual([`${good} on pve2`, expect.stringContaining('Deleted build')]);
 
   await page.getByRole('link', { name: 'Overview' }).click();
-  await page.locator('.can-wait > summary').click();
   const note = page.locator('.problems > li', { hasText: 'Original deleted' });
+  await note.waitFor();
   expect(await note.locator('button.primary').allInnerTexts()).toEqual(['Recover']);
   const removal = note.locator('.remedies > li', { has: page.locator('button.danger') });
   expect(await removal.locator('.caution').innerText()).toMatch(/last cop/);

@@ -162,6 +162,7 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
     ? { note: routine, severity: 'INFO' }
     : suggestRemedies(build, facts);
   const count = replicas.length === 1 ? '1 replica remains' : `${replicas.length} replicas remain`;
+  const consequence = describeLookups(build, facts);
   const details = `Original ${original} was deleted, so no more copies can be created. Its image remains in ${replicas.map(formatGuest).join(', ')}`;
   return createProblem(
     { ...first, nodes: [...new Set(replicas.flatMap(({ node }) => node ?? []))] },
@@ -172,10 +173,31 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
       severity: isReleased ? 'ERROR' : 'WARNING',
       subject: 'templates',
       title: 'Original deleted',
-      summary: addSentence(`${original} was deleted, and ${count}`, note),
-      message: addSentence(details, note ?? suggestAutomaticRemoval(build, facts)),
+      summary: addSentence(addSentence(`${original} was deleted, and ${count}`, note), consequence),
+      message: addSentence(addSentence(details, note ?? suggestAutomaticRemoval(build, facts)), consequence),
       ...suggestion,
     },
+  );
+}
+
+/**
+ * Says what a lookup of the lost original's name gets. Returns undefined if another template answers for the name, or
+ * if the build is not one for a person to rebuild or recover.
+ */
+function describeLookups({ first, name, failedSuccessor }: LostBuild, facts: Facts): string | undefined {
+  const { evaluation, revoked } = facts;
+  const { originals = [], orphans = [] } = evaluation.clusters.find(({ id }) => id === first.clusterId) ?? {};
+  if (failedSuccessor || originals.some((original) => original.name === name)) return undefined;
+  const isAutomatic = evaluation.built.has(first.buildId ?? '') || hasOriginalElsewhere(first, facts);
+  if (isAutomatic || revoked.has(first.buildId)) return undefined;
+  // The policy can give replicas the name of their original.
+  const result = orphans.some((orphan) => orphan.name === name) ? 'find only replicas' : 'fail';
+  return `Lookups of ${name} ${result} until it is rebuilt or recovered`;
+}
+
+function hasOriginalElsewhere({ buildId }: Orphan, { originals }: Facts): boolean {
+  return originals.some(
+    (row) => row.state === 'PRESENT' && getTemplateRole(row) === 'original' && row.buildId === buildId,
   );
 }
 
@@ -209,12 +231,9 @@ function explainRoutine(
 
 function suggestRemedies(build: LostBuild, facts: Facts): Suggestion {
   const { first, replicas, failedSuccessor } = build;
-  const { evaluation, originals, revoked } = facts;
-  // Another cluster has the original. An adopted replica of its link copy would stop following the link.
-  const isLinked = originals.some(
-    (row) => row.state === 'PRESENT' && getTemplateRole(row) === 'original' && row.buildId === first.buildId,
-  );
-  if (isLinked) return {};
+  const { evaluation, revoked } = facts;
+  // An adopted replica of a link copy would stop following the link.
+  if (hasOriginalElsewhere(first, facts)) return {};
   const remove = createRemoveRemedy('Remove the copies', replicas);
   const forBuild = suggestForLostBuild(first.buildId, evaluation, remove);
   if (forBuild) return forBuild;

@@ -184,9 +184,16 @@ function addState(problem: Problem, record: ProblemRecord | undefined, now: numb
   return { ...problem, since, acknowledged, ...(acknowledged && { acknowledgedUntil }) };
 }
 
+/** A family's warning only refers to its details, and often concerns a guest that has a problem of its own. */
+function isUnspecific({ code }: Problem): boolean {
+  return code === 'FAMILY_WARNING';
+}
+
+/** The first problem becomes the headline: the most severe one, and among equals, one that says what is wrong. */
 function compareProblems(a: Problem, b: Problem): number {
   return (
     severityRanks[a.severity] - severityRanks[b.severity] ||
+    Number(isUnspecific(a)) - Number(isUnspecific(b)) ||
     compareStrings(a.clusterId ?? '', b.clusterId ?? '') ||
     (a.vmid ?? 0) - (b.vmid ?? 0) ||
     compareStrings(a.message, b.message)

@@ -99,6 +99,8 @@ describe('a revoked build', () => {
       [expect.stringContaining('sha1sum -c && qm destroy 9000')],
     ]);
     expect(revoked).toMatchObject([{ commands: [] }]);
+    // The first problem is the headline.
+    expect(await listProblems()).toMatchObject([{ code: 'VERSION_REVOKED' }, { code: 'FAMILY_WARNING' }]);
 
     await scenario.delete(9000);
     await scenario.hub('scan');

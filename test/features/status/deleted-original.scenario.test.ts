@@ -42,3 +42,19 @@ test('commands have one word for a deleted original, and status names the settin
     { code: 'ORIGINAL_MISSING', message: expect.stringMatching(/keep rule.*orphans: remove/) },
   ]);
 });
+
+test.each([
+  { policy: {}, result: 'fail', found: [false, false] },
+  { policy: { namePattern: '<name>' }, result: 'find only replicas', found: [false, true] },
+])('the note says that lookups $result, and they do', async ({ policy, result, found }) => {
+  const lab = await openScenario('one-template', { policy });
+  const name = lab.guests()[0]?.name ?? '';
+  await lab.run();
+  await lab.delete(9000);
+  await lab.hub('scan');
+
+  const text = expect.stringContaining(`Lookups of ${name} ${result}`);
+  expect(await lab.hubJson('status')).toMatchObject([{ severity: 'INFO', summary: text, message: text }]);
+  const answers = [await lab.resolve(name, 'pve1'), await lab.resolve(name, 'pve2')];
+  expect(answers.map((vmid) => typeof vmid === 'number')).toEqual(found);
+});

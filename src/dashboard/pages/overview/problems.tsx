@@ -40,12 +40,13 @@ export type Problem = ResultOf<typeof problemFields>;
 /** More problems would push the matrix out of sight. */
 const firstProblems = 3;
 
-/** Lists the problems that need action, and folds away those that can wait or are acknowledged. Pending work is left out. */
+/** Lists the problems that need action now or soon, and folds away those that are acknowledged. Pending work is left out. */
 export function ProblemsCard({ problems }: { problems: readonly Problem[] }) {
   const labelCluster = useClusterLabel();
   const [limit, setLimit] = useState(firstProblems);
-  const open = problems.filter(needsAction);
+  const urgent = problems.filter(needsAction);
   const waiting = problems.filter(({ warnsAt, acknowledged }) => warnsAt !== null && !acknowledged);
+  const open = [...urgent, ...waiting];
   const known = problems.filter(({ acknowledged }) => acknowledged);
   const renderList = (list: readonly Problem[]) => (
     <ul class="problems">
@@ -54,7 +55,7 @@ export function ProblemsCard({ problems }: { problems: readonly Problem[] }) {
           key={problem.key}
           problem={problem}
           cluster={labelCluster(problem.clusterId)}
-          isHeadline={problem === open[0]}
+          isHeadline={problem === urgent[0]}
         />
       ))}
     </ul>
@@ -70,12 +71,6 @@ export function ProblemsCard({ problems }: { problems: readonly Problem[] }) {
             </button>
           )}
         </section>
-      )}
-      {waiting.length > 0 && (
-        <details class="can-wait">
-          <summary>Not rebuilding? Decide about the kept replicas</summary>
-          {renderList(waiting)}
-        </details>
       )}
       {known.length > 0 && (
         <details class="acknowledged">
