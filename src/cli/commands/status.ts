@@ -152,7 +152,7 @@ interface ProblemFormat {
 export function describeStatus(problems: readonly ProblemView[], format: ProblemFormat = {}): Block[] {
   const groups = [...Map.groupBy(problems, ({ clusterId, subject }) => clusterId ?? subject)].flatMap(
     ([name, group]) => [
-      [styled('bold', name), `: ${summarizeProblems(group)}`],
+      [styled('bold', name)],
       ...group.flatMap((problem) => describeProblem(problem, format)),
     ],
   );

@@ -63,8 +63,14 @@ export function checkProblems(problems: readonly Finding[]): Finding[] {
     )
     .filter(({ kind, subject }) => kind !== 'BLOCKED' || !/^(?:replicas|link|privileges .+)$/.test(subject))
     .filter(({ code }) => !accessTitles.has(code) && code !== 'OTHER_CLUSTER')
+    .map(omitReferralToDoctor)
     // The cause of an earlier failure may have been fixed since.
     .map((problem) => (problem.kind === 'FAILED' ? { ...problem, severity: 'WARNING' } : problem));
+}
+
+/** A remedy that begins with running the doctor adds nothing to the doctor's own results. */
+function omitReferralToDoctor(problem: Finding): Finding {
+  return problem.commands[0]?.startsWith('template-hub doctor') ? { ...problem, commands: [] } : problem;
 }
 
 /** Turns the warnings that repeat an acknowledged problem, or an excluded node that is off, into notes. Failed checks stay failed. */

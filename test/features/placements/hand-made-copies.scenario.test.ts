@@ -34,7 +34,8 @@ test('the setup names the copies, and only a node without the name gets a replic
   ).toEqual(nodes);
   const replica = lab.guests().find(({ node }) => node === 'pve3');
   expect(await resolveEverywhere(lab, name)).toEqual([9000, 9001, replica?.vmid]);
-  expect(await lab.hub('status')).toMatchObject({ code: 0, stdout: expect.stringContaining(': 1 note') });
+  expect(await lab.hub('status')).toMatchObject({ code: 0 });
+  expect(await lab.hubJson('status')).toMatchObject([{ severity: 'INFO' }]);
 });
 
 test('replicas beside merged originals serve their nodes until someone removes them', async () => {

@@ -29,17 +29,11 @@ export function Findings({ clusterId }: { clusterId: string }) {
         <ActionButton action={diagnose}>Run diagnostics</ActionButton>
       </div>
       <div aria-live="polite">
-        {bad
-          .toSorted((a, b) => a.level.localeCompare(b.level))
-          .map((finding) => (
-            <FindingNotice key={`${finding.subject} ${finding.message}`} finding={finding} />
-          ))}
+        <FindingList findings={bad.toSorted((a, b) => a.level.localeCompare(b.level))} />
         {good.length > 0 && (
           <details>
             <summary>{pluralize(good.length, 'check')} passed</summary>
-            {good.map((finding) => (
-              <FindingNotice key={`${finding.subject} ${finding.message}`} finding={finding} />
-            ))}
+            <FindingList findings={good} />
           </details>
         )}
       </div>
@@ -49,17 +43,28 @@ export function Findings({ clusterId }: { clusterId: string }) {
 
 const levelLabels = { OK: 'Passed', WARNING: 'Warning', FAILURE: 'Failed' };
 
-function FindingNotice({ finding }: { finding: Finding }) {
-  const { level, subject, message, commands } = finding;
+/** Findings that the same commands fix share one notice. */
+function FindingList({ findings }: { findings: readonly Finding[] }) {
+  const groups = Map.groupBy(findings, ({ subject, message, commands }) =>
+    JSON.stringify(commands.length > 0 ? commands : { subject, message }),
+  );
+  return [...groups].map(([key, group]) => <FindingNotice key={key} findings={group} />);
+}
+
+function FindingNotice({ findings }: { findings: readonly Finding[] }) {
+  const [first] = findings;
+  if (!first) return null;
   return (
-    <div class={`notice ${levelClasses[level]}`}>
-      <p>
-        <strong>
-          {subject}: {levelLabels[level]}.
-        </strong>{' '}
-        {message}
-      </p>
-      <Commands commands={commands} label={subject} />
+    <div class={`notice ${levelClasses[first.level]}`}>
+      {findings.map(({ level, subject, message }) => (
+        <p key={`${subject} ${message}`}>
+          <strong>
+            {subject}: {levelLabels[level]}.
+          </strong>{' '}
+          {message}
+        </p>
+      ))}
+      <Commands commands={first.commands} label={first.subject} />
     </div>
   );
 }

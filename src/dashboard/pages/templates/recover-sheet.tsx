@@ -2,7 +2,7 @@ import { useLocation } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { describeDeletedImages, describeRecovery } from '../../../domain/recovery.ts';
 import { endSentence } from '../../../domain/sentence.ts';
-import { TextField } from '../../actions/fields.tsx';
+import { Checkbox, TextField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { mutate } from '../../live/client.ts';
@@ -56,7 +56,8 @@ function RecoverForm({
   const [from, setFrom] = useState(suggestion.from ?? images.find(isRecoverable)?.copy.vmid);
   const [vmid, setVmid] = useState(String(suggestion.vmid ?? ''));
   const [node, setNode] = useState(suggestion.node ?? '');
-  const [pool, setPool] = useState('');
+  // As in the API, null is the former pool, and an empty string is no pool.
+  const [pool, setPool] = useState<string | null>(null);
   const [checks, setChecks] = useState(0);
   const submit = async ({ dryRun }: ActionRequest) => {
     if (!/^\d{0,9}$/.test(vmid))
@@ -67,7 +68,7 @@ function RecoverForm({
     const place = {
       vmid: vmid ? Number(vmid) : null,
       node: node || null,
-      pool: pool === "''" ? '' : pool || null,
+      pool,
     };
     const { plan, run, userErrors } = await mutate(recoverDocument, {
       clusterId,
@@ -110,8 +111,9 @@ function RecoverForm({
       <div class="recovery-place">
         <TextField name="vmid" label="VMID" inputMode="numeric" value={vmid} change={setVmid} />
         <TextField name="node" label="Node" value={node} change={setNode} />
-        <TextField name="pool" label="Pool" hint="Enter '' for none." value={pool} change={setPool} />
+        <TextField name="pool" label="Pool" value={pool ?? ''} change={(text) => setPool(text || null)} />
       </div>
+      <Checkbox label="No pool" value={pool === ''} change={(isChecked) => setPool(isChecked ? '' : null)} />
     </ActionSheet>
   );
 }
