@@ -252,14 +252,14 @@ describe('signal handling', () => {
     expect(await queryClusters(url)).toEqual(['lab', 'second']);
     write([{ ...entry, ca_file: 'missing.pem' }]);
     await hangUp(/Failed to reload the configuration/);
-    const readHealth = async () => (await fetch(`${url}/health`)).text();
-    await expect.poll(readHealth).toContain('RELOAD_REJECTED');
+    const readHealth = async () => (await fetch(`${url}/health`)).json();
+    await expect.poll(readHealth).toHaveProperty('reason');
     write([{ ...entry, replicaton: { paused: true } }]);
     await hangUp(/replicaton.*Failed to reload the configuration/);
     expect(await queryClusters(url)).toEqual(['lab', 'second']);
     write([{ ...entry, password: 'second-5ecret', ca_file: 'ca.pem' }]);
     await hangUp(/"changes":1/);
-    await expect.poll(readHealth).not.toContain('RELOAD_REJECTED');
+    await expect.poll(readHealth).not.toHaveProperty('reason');
     expect(started.written()).toContain('cluster second was removed from the configuration');
     expect(started.written()).not.toContain('5ecret');
     started.child.kill('SIGTERM');
