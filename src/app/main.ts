@@ -4,7 +4,7 @@ import type { Config } from '../config/config.ts';
 import { describeConfigChanges, describeRestartRequired, describeSettings } from '../config/description.ts';
 import { isBehindProxy } from '../config/environment.ts';
 import { findDashboardUrl } from '../config/server-url.ts';
-import { listCommands } from '../domain/remedy-commands.ts';
+import { presentFirstRemedy } from '../domain/remedy-commands.ts';
 import { createFamilyService } from '../features/families/index.ts';
 import { abandonEvaluations } from '../features/placements/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
@@ -168,7 +168,7 @@ async function logMissingAuth({ config, logger }: TemplateHubOptions, store: Sto
 async function logEditedRules({ config, logger }: TemplateHubOptions, store: Store): Promise<void> {
   const clusterIds = config.clusters.map(({ id }) => id);
   for (const problem of await readEditedRuleProblems(store, clusterIds))
-    logger.warn({ commands: listCommands(problem) }, problem.message);
+    logger.warn(presentFirstRemedy(problem), problem.message);
 }
 
 function createWebhooks(

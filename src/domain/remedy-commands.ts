@@ -87,7 +87,10 @@ export function locateStep(step: RemedyStep): StepLocation {
   return { host: step.kind === 'CLI' && step.isLocal ? 'SERVER' : 'CLIENT', node: null, clusterId: null };
 }
 
-/** Lists the commands of a problem's first remedy, with the marks that `groupByHost` reads. */
+/**
+ * Lists the commands of a problem's first remedy, with the marks that `groupByHost` reads. For a reader who does not see
+ * the remedies, use `presentFirstRemedy`.
+ */
 export function listCommands({ remedies }: { readonly remedies: readonly Remedy[] }): string[] {
   return (remedies[0]?.steps ?? []).map((step) => {
     const { node, clusterId } = locateStep(step);
@@ -95,4 +98,25 @@ export function listCommands({ remedies }: { readonly remedies: readonly Remedy[
     if (node !== null) return onNode(node, command);
     return clusterId === null ? command : inCluster(clusterId, command);
   });
+}
+
+/** What a person must read before running a remedy's commands. The label may state a condition. */
+export interface RemedyText {
+  readonly label: string;
+  readonly caution: string | null;
+}
+
+/** Returns the commands of a problem's first remedy with its label and caution. `remedy` is absent if it has none. */
+export function presentFirstRemedy(problem: { readonly remedies: readonly Remedy[] }): {
+  remedy?: RemedyText;
+  commands: string[];
+} {
+  const [first] = problem.remedies;
+  if (!first) return { commands: [] };
+  return { remedy: { label: first.label, caution: first.caution ?? null }, commands: listCommands(problem) };
+}
+
+/** Returns the sentences that precede a remedy's commands in plain text. */
+export function introduceCommands({ label, caution }: RemedyText): string[] {
+  return [`Remedy: ${label}.`, ...(caution === null ? [] : [`Caution: ${caution}`])];
 }

@@ -89,7 +89,7 @@ export interface Remedy {
   readonly caution?: string;
   /** Whether an image would have no intact copy afterwards. */
   readonly deletesLastCopies?: boolean;
-  /** Whether it deletes an intact original, or takes the name from one. */
+  /** Whether it deletes an intact original, takes the name from one, or gives a name to another pool's template. */
   readonly displacesOriginal?: boolean;
   /** To be applied in order. Empty if the remedy is only advice. */
   readonly steps: readonly RemedyStep[];

@@ -2,11 +2,15 @@ import { z } from 'zod';
 import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
 import { groupByHost } from '../domain/host-commands.ts';
+import { introduceCommands } from '../domain/remedy-commands.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
 
 /** A human-readable description of a change or event. */
 export interface Notification {
-  /** One line of plain text. It contains names from Proxmox, so it must be escaped for the receiver. */
+  /**
+   * One line of plain text, followed by a line each for the label and the caution of the commands. It contains names
+   * from Proxmox, so it must be escaped for the receiver.
+   */
   readonly text: string;
   /** Commands that fix the cause. They get lines of their own, which `text` cannot imitate. */
   readonly commands?: readonly string[];
@@ -103,6 +107,8 @@ const problemSchema = z.looseObject({
   severity: z.string(),
   nodes: z.array(z.string()),
   commands: z.array(z.string()),
+  /** Absent if the problem has no remedy, and in the events of versions up to 0.11.0. */
+  remedy: z.object({ label: z.string(), caution: z.string().nullable() }).optional(),
   recovered: z.boolean().optional(),
 });
 
@@ -113,7 +119,7 @@ export function parseEventProblem({ problem }: HubEvent): z.output<typeof proble
 
 function describeProblem(event: HubEvent): Notification {
   const { kind, clusterId, message } = event;
-  const { title, severity, nodes, commands, recovered } = parseEventProblem(event);
+  const { title, severity, nodes, commands, remedy, recovered } = parseEventProblem(event);
   const summary = [
     title,
     nodes.length > 0 && `on ${nodes.join(', ')}`,
@@ -126,16 +132,20 @@ function describeProblem(event: HubEvent): Notification {
     return { text: toSentence(recovered === false ? 'No longer reported' : 'Resolved', present), page: '' };
   }
   const sentence = toSentence(summary, message);
+  return { ...addRemedy(sentence, { remedy, commands }), page: '', isUrgent: severity === 'ERROR' };
+}
+
+/** Adds a remedy in full or not at all: a command that is truncated, altered or without its condition could do harm. */
+function addRemedy(
+  sentence: string,
+  { remedy, commands }: Pick<z.output<typeof problemSchema>, 'remedy' | 'commands'>,
+): Pick<Notification, 'text' | 'commands'> {
+  if (!remedy || commands.length === 0) return { text: sentence };
+  const text = [sentence, ...introduceCommands(remedy).map((line) => toSingleLine(line))].join('\n');
   const script = groupByHost(commands).flatMap(({ heading, lines }) => [`# ${heading}`, ...lines]);
-  // A truncated or altered command could do something else, so the commands are omitted instead.
-  const fits = [sentence, ...commands].join('\n').length <= maxTextLength;
+  const fits = [text, ...script].join('\n').length <= maxLengthWithRemedy;
   const isIntact = commands.every((command) => !/[`\p{Cc}\p{Zl}\p{Zp}]/u.test(command));
-  return {
-    text: sentence,
-    commands: fits && isIntact ? script : [],
-    page: '',
-    isUrgent: severity === 'ERROR',
-  };
+  return fits && isIntact ? { text, commands: script } : { text: sentence };
 }
 
 /**
@@ -143,6 +153,9 @@ function describeProblem(event: HubEvent): Notification {
  * characters and ntfy's 4096 bytes.
  */
 const maxTextLength = 700;
+
+/** The same limit for a text with a remedy, whose fixed wording and commands need no escapes. */
+const maxLengthWithRemedy = 1000;
 
 function toSentence(summary: string, detail: string | null): string {
   const text = toSingleLine(detail ? `${summary}: ${detail}` : summary);

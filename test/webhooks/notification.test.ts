@@ -128,18 +128,48 @@ test.each([
 test.each([
   ['a line break', "pvesm free 'a\nid'"],
   ['the end of a code block', "pvesm free 'a```id'"],
-  ['too many characters', 'x'.repeat(700)],
+  ['too many characters', 'x'.repeat(1000)],
 ])('a notification omits all commands if one has %s', async (_title, unsafe) => {
   const problem = JSON.stringify({
     title: 'Full',
     severity: 'ERROR',
     nodes: [],
+    remedy: { label: 'Free it', caution: null },
     commands: [command, unsafe],
   });
   const event = await outbox.store.prisma.hubEvent.create({
     data: { at: new Date(0), kind: 'PROBLEM_OPENED', message: 'a\n\nb', problem },
   });
   expect(formatNotification('NTFY', describeEvent(event), undefined).body).toBe('Full: a b.');
+});
+
+test.each([
+  [
+    'gives the label and the caution one line each',
+    'It is\n\nfinal.',
+    [
+      'Full.',
+      'Remedy: If unused, free it.',
+      'Caution: It is final.',
+      '',
+      expect.stringMatching(/^# /),
+      command,
+    ],
+  ],
+  ['omits the commands if their caution does not fit', 'x'.repeat(1000), ['Full.']],
+])('a notification %s', async (_title, caution, lines) => {
+  const remedy = { label: 'If unused,\nfree it', caution };
+  const problem = JSON.stringify({
+    title: 'Full',
+    severity: 'ERROR',
+    nodes: [],
+    remedy,
+    commands: [command],
+  });
+  const event = await outbox.store.prisma.hubEvent.create({
+    data: { at: new Date(0), kind: 'PROBLEM_OPENED', problem },
+  });
+  expect(formatNotification('NTFY', describeEvent(event), undefined).body.split('\n')).toEqual(lines);
 });
 
 test('updating a webhook with its masked URL leaves the stored URL unchanged', async () => {

@@ -10,6 +10,8 @@ import {
   checkLinks,
   checkProblems,
   diagnoseCluster,
+  explainCheck,
+  findRemedyText,
   reportOn,
   withDiagnosticClient,
   withDuplicateClusterGuard,
@@ -30,7 +32,7 @@ import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { formatExamples } from '../help.ts';
 import { createTable } from '../output/table.ts';
-import { describeCommands, styled } from '../output/text.ts';
+import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, selectConfiguredClusters, type SettingOptions } from '../settings.ts';
 import { listSources } from './families/builds.ts';
@@ -143,25 +145,48 @@ async function diagnoseBuilds(
 function toJson({ clusterId, checks }: Diagnosis) {
   return {
     clusterId,
-    checks: checks.map(({ severity, subject, message, commands }) => {
+    checks: checks.map((check) => {
+      const { severity, subject, commands } = check;
+      const message = explainCheck(check);
       return { level: levels[severity], subject, message, ...(commands.length > 0 && { commands }) };
     }),
   };
 }
 
-/** Prints a cluster's checks and the commands that fix them. */
+/** Prints a cluster's checks and the commands that fix them. Each problem's remedy stands apart, because it may have a condition. */
 export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliContext): void {
-  const commands = [...new Set(checks.flatMap((check) => check.commands))];
-  const rows = checks.map(({ severity, subject, message }) => [marks[levels[severity]], subject, message]);
+  const remedies = listRemedies(checks);
+  const commands = [...new Set(checks.flatMap((check) => (findRemedyText(check) ? [] : check.commands)))];
+  const rows = checks.map((check) => {
+    const { severity, subject, message } = check;
+    const number = remedies.findIndex((remedy) => remedy.checks.includes(check)) + 1;
+    return [marks[levels[severity]], subject, number > 0 ? `${message} See remedy ${number}.` : message];
+  });
   writeBlocks(context, [
     [styled('bold', clusterId)],
     createTable(['', 'check', 'finding'], rows),
     ...describeCommands(commands, ''),
+    ...remedies.flatMap(({ label, caution, steps }, index) => [
+      '',
+      createNote(`Remedy ${index + 1}:`, label),
+      ...(caution === null ? [] : [createNote(' ', `Caution: ${caution}`)]),
+      ...describeCommands(steps),
+    ]),
   ]);
 }
 
+/** Lists each distinct remedy once, with the checks that it resolves. */
+function listRemedies(checks: readonly CheckResult[]) {
+  const groups = Map.groupBy(checks, (check) => JSON.stringify([findRemedyText(check), check.commands]));
+  return [...groups.values()].flatMap((group) => {
+    const [first] = group;
+    const text = first && findRemedyText(first);
+    return text ? { ...text, steps: first.commands, checks: group } : [];
+  });
+}
+
 function toFinding(view: ProblemView): Finding {
-  return { ...view, code: parseProblemCode(view.code) };
+  return { ...view, code: parseProblemCode(view.code), remedy: view.remedies[0] };
 }
 
 /** Reads the recorded problems. A missing SQLite database is not a failure, because the first scan creates it. */

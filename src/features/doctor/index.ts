@@ -15,7 +15,15 @@ export { checkSideEffects } from './checks/side-effects.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';
 export { createExpiryMonitor } from './expiry.ts';
-export { applyAcknowledgements, checkProblems, reportOn, type CheckResult, type Finding } from './results.ts';
+export {
+  applyAcknowledgements,
+  checkProblems,
+  explainCheck,
+  findRemedyText,
+  reportOn,
+  type CheckResult,
+  type Finding,
+} from './results.ts';
 export { createReadinessMonitor } from './monitor.ts';
 export { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 export { createDoctor, type Doctor } from './service.ts';

@@ -1,12 +1,17 @@
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
+import { introduceCommands, type RemedyText } from '../../domain/remedy-commands.ts';
 
 /** What a check found to be wrong, or a problem of the status. `commands` are only printed, as `groupByHost` says. */
 export type Finding = Pick<
   Problem,
   'kind' | 'code' | 'cause' | 'severity' | 'subject' | 'message' | 'nodes' | 'vmid' | 'acknowledged'
-> & { readonly commands: readonly string[] };
+> & {
+  readonly commands: readonly string[];
+  /** Set only for a problem of the status. A check's own message explains its commands. */
+  readonly remedy?: RemedyText;
+};
 
 /** A finding, or a line that says what was checked. */
 export type CheckResult =
@@ -37,6 +42,17 @@ export function reportOn(subject: string) {
     warn: report('DEGRADED', 'WARNING'),
     fail: report('BLOCKED', 'ERROR'),
   };
+}
+
+/** Returns the label and caution that must accompany a result's commands, if any. */
+export function findRemedyText(check: CheckResult): RemedyText | undefined {
+  return check.severity !== 'OK' && check.commands.length > 0 ? check.remedy : undefined;
+}
+
+/** Returns the message with that label and caution, for clients that show only a message and its commands. */
+export function explainCheck(check: CheckResult): string {
+  const remedy = findRemedyText(check);
+  return [check.message, ...(remedy ? introduceCommands(remedy) : [])].join(' ');
 }
 
 /** Merges the reasons that have the same message, and starts each with the names of the templates that it blocks. */

@@ -1,6 +1,6 @@
 import type { ClusterConfig } from '../../config/config.ts';
 import type { Problem } from '../../domain/problem.ts';
-import { listCommands } from '../../domain/remedy-commands.ts';
+import { presentFirstRemedy } from '../../domain/remedy-commands.ts';
 import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { DuplicateClusterGuard } from '../../inventory/duplicate-clusters.ts';
 import { JobError } from '../../jobs/index.ts';
@@ -10,7 +10,7 @@ import { checkHosts } from './checks/hosts.ts';
 import { checkLinks, type LinkDiagnosis } from './checks/links.ts';
 import { withDiagnosticClient, type DiagnosticClientOptions } from './client.ts';
 import { diagnoseCluster } from './diagnosis.ts';
-import { applyAcknowledgements, checkProblems, type CheckResult } from './results.ts';
+import { applyAcknowledgements, checkProblems, explainCheck, type CheckResult } from './results.ts';
 
 /** Diagnoses problems that prevent replication. */
 export interface Doctor {
@@ -52,11 +52,11 @@ export function createDoctor(options: DoctorOptions): Doctor {
         ({ toClusterId }) => store.scope?.clusters?.includes(toClusterId) ?? true,
       );
       const listed = await options.listProblems(store, clusterId);
-      const problems = listed.map((problem) => ({ ...problem, commands: listCommands(problem) }));
+      const problems = listed.map((problem) => ({ ...problem, ...presentFirstRemedy(problem) }));
       return [
         ...applyAcknowledgements(checks, problems),
         ...checkLinks(visibleLinks),
-        ...checkProblems(problems),
+        ...checkProblems(problems).map((finding) => ({ ...finding, message: explainCheck(finding) })),
       ];
     },
   };

@@ -61,11 +61,14 @@ export async function readStorageSuggestions(
         ...next,
       );
     };
+    const adoption = adoptAsOriginal(replica);
     suggestions.set(id, {
       note: 'Its node lacks its storage',
       remedies: [
-        suggestReplacement(guest, images, evaluation, setAside) ??
-          setAside(...adoptAsOriginal(replica).steps),
+        suggestReplacement(guest, images, evaluation, setAside) ?? {
+          ...adoption,
+          ...setAside(...adoption.steps),
+        },
         createRemedy(
           'If the storage still exists, make it available on that node, or move the configuration file back',
         ),

@@ -40,7 +40,7 @@ export function addSentence(message: string, sentence: string | false | undefine
   return sentence ? `${message.replace(/\.$/, '')}. ${sentence}` : message;
 }
 
-/** Returns the texts of a problem with one remedy. The message includes the advice, because webhooks have no remedies. */
+/** Returns the texts of a problem with one remedy. The message includes the advice, because a chat message omits a remedy without commands. */
 export function advise(
   summary: string,
   advice: string,

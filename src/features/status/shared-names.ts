@@ -1,6 +1,7 @@
 /** Reports the originals that have a name, but are not what the name means (see `placements/current-original.ts`). */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { createRemedy, shellStep, type Remedy } from '../../domain/remedy.ts';
+import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { isWaitingSince } from '../../inventory/waiting-period.ts';
 import { quoteShell } from '../../lib/shell.ts';
@@ -9,25 +10,30 @@ import {
   readEvaluation,
   type ClusterEvaluation,
   type EvaluatedOriginal,
+  type Evaluation,
   type RecordedNamesake,
   type SharedName,
 } from '../placements/index.ts';
-import { formatGuest, type ProblemSource } from './problem.ts';
+import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
+import { readImagesOf, suggestRecovery } from './recoveries.ts';
 import { createDeleteRemedy, createRemoveRemedy, createRenameStep } from './template-remedies.ts';
 
 const conflict = { kind: 'CONFLICT', subject: 'templates' } as const;
 const notNewer = { ...conflict, code: 'SAME_NAME_NOT_NEWER', title: 'Conflicting templates' } as const;
 
 export const readSharedNames: ProblemSource = async (store, clusterIds, clock) => {
-  const { clusters } = await readEvaluation({ store, clock });
-  return clusters
-    .filter(({ id }) => clusterIds.includes(id))
-    .flatMap((cluster) => [
-      ...cluster.sharedNames.flatMap((shared) => listDisplaced(shared, cluster, clock.now())),
-      ...cluster.sharedNames.flatMap((shared) => listLostLinkCopies(shared, store.scope?.clusters)),
-      ...cluster.sharedNames.flatMap((shared) => describePools(shared) ?? []),
-      ...cluster.originals.flatMap((original) => describePassedOver(original, cluster) ?? []),
-    ]);
+  const evaluation = await readEvaluation({ store, clock });
+  const clusters = evaluation.clusters.filter(({ id }) => clusterIds.includes(id));
+  const orphans = clusters
+    .flatMap(({ sharedNames }) => sharedNames)
+    .flatMap(({ current }) => (current?.missing ? current.replicas : []));
+  const images = await readImagesOf(store.prisma, orphans);
+  return clusters.flatMap((cluster) => [
+    ...cluster.sharedNames.flatMap((shared) => listDisplaced(shared, cluster, clock.now())),
+    ...cluster.sharedNames.flatMap((shared) => listLostLinkCopies(shared, store.scope?.clusters)),
+    ...cluster.sharedNames.flatMap((shared) => describePools(shared, images, evaluation) ?? []),
+    ...cluster.originals.flatMap((original) => describePassedOver(original, cluster) ?? []),
+  ]);
 };
 
 /** Nobody is asked to give up an original while the current one is missing, damaged or excluded. */
@@ -97,8 +103,15 @@ function listLostLinkCopies(
   });
 }
 
-/** Reports a name that several pools use. It is only a note while its current original exists. */
-function describePools({ name, current, namesakes }: SharedName): Problem | undefined {
+/**
+ * Reports a name that several pools use. It is only a note while its current original exists. Another pool's template
+ * may be a stranger's, so no remedy that gives it the name comes first.
+ */
+function describePools(
+  { name, current, namesakes }: SharedName,
+  images: readonly KeptImage[],
+  evaluation: Evaluation,
+): Problem | undefined {
   const countInPool = ({ pool }: RecordedNamesake) => namesakes.filter((item) => item.pool === pool).length;
   // The remedy is for the odd one out.
   const others = namesakes
@@ -126,16 +139,20 @@ function describePools({ name, current, namesakes }: SharedName): Problem | unde
   if (current?.missing) {
     const deleted = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}`;
     const caution = `${vmid} becomes the rebuild of the old copies, and replaces them. To keep their image, recover the deleted original instead`;
+    const removal = createRemoveRemedy('Remove the old copies', current.replicas, current.row);
     return report({
       severity: 'WARNING',
       summary: `${deleted}, but ${describePlace(odd)}. The old copies therefore keep the name`,
       message: `${deleted}, but ${places}. The old copies therefore keep the name`,
       remedies: [
+        suggestWayBack(current, images, evaluation),
         { ...move, caution },
-        createRemoveRemedy('Remove the old copies', current.replicas, current.row),
+        markAsHandover(removal, odd),
       ],
     });
   }
+  const rename = createRenameRemedy(odd.row);
+  const inquiry = createRemedy('Find out which of these templates should have the name');
   const effect = current
     ? `the name stays with ${current.vmid}, which is ${describePool(current)}`
     : 'no further replica gets the name';
@@ -143,8 +160,28 @@ function describePools({ name, current, namesakes }: SharedName): Problem | unde
     severity: current ? 'INFO' : 'WARNING',
     summary: `Several pools have a template of this name. ${describePlace(odd)}, so ${effect}`,
     message: `${places}, so ${effect}`,
-    remedies: [createRenameRemedy(odd.row), move],
+    remedies: current ? [rename, move] : [inquiry, markAsHandover(rename, owner), move],
   });
+}
+
+/** Says how a deleted original comes back. One that has left a link copy was in another cluster. */
+function suggestWayBack(
+  { row, replicas: [replica] }: RecordedNamesake,
+  images: readonly KeptImage[],
+  evaluation: Evaluation,
+): Remedy {
+  if (row) return createRemedy('Recover the deleted original in its source cluster');
+  const recovery = replica && suggestRecovery(replica, images, evaluation, { isChosen: true });
+  return recovery ?? createRemedy('Restore the deleted original, or build it again');
+}
+
+/** Marks a remedy that frees a name for `heir`, a template of another pool. */
+function markAsHandover(remedy: Remedy, heir: RecordedNamesake): Remedy {
+  const caution = addSentence(
+    `The name can then go to ${heir.vmid}, which is ${describePool(heir)}`,
+    remedy.caution,
+  );
+  return { ...remedy, caution, displacesOriginal: true };
 }
 
 function describePlace(item: RecordedNamesake): string {
@@ -197,5 +234,10 @@ function createMoveRemedy(
 ): Remedy {
   const command = `pveum pool modify ${quoteShell(target ?? pool)} --vms ${vmid} ${target ? '--allow-move' : '--delete'} 1`;
   const label = `If ${vmid} is a copy or build of the same template, move it ${target ? `into pool ${target}` : 'out of its pool'}`;
-  return createRemedy(label, { ...shellStep(null, command), ...(clusterId && { clusterId }) });
+  return {
+    label,
+    caution: `${vmid} can then take the name on every node`,
+    displacesOriginal: true,
+    steps: [{ ...shellStep(null, command), ...(clusterId && { clusterId }) }],
+  };
 }

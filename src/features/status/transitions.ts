@@ -1,7 +1,7 @@
 /** Rules for when a problem counts as acknowledged, and when its start and end are announced. */
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import type { Problem } from '../../domain/problem.ts';
-import { listCommands } from '../../domain/remedy-commands.ts';
+import { presentFirstRemedy } from '../../domain/remedy-commands.ts';
 import { isCauseOf } from './causes.ts';
 
 /** How long a problem must last before it is announced. */
@@ -15,8 +15,8 @@ export const severityRanks = { ERROR: 0, WARNING: 1, INFO: 2 };
 /** Creates the record of a problem that has been neither announced nor acknowledged. */
 export function createRecord(problem: Problem, since: Date): ProblemRecord {
   const { key, clusterId, severity, nodes, kind, code, subject, vmid, title, message } = problem;
-  const commands = listCommands(problem);
-  const details = JSON.stringify({ kind, code, subject, vmid, title, message, commands });
+  const { remedy, commands } = presentFirstRemedy(problem);
+  const details = JSON.stringify({ kind, code, subject, vmid, title, message, remedy, commands });
   const state = { announced: false, announceAt: null, acknowledged: false, acknowledgedUntil: null };
   return { key, clusterId, since, severity, nodes: nodes.join(','), details, cleared: false, ...state };
 }

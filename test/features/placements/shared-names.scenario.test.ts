@@ -1,8 +1,9 @@
 /** Clusters in which the originals of two pools have the same name. */
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import type { ReplicationPolicyInput } from '../../../src/features/placements/policy/policy.ts';
 import { openScenario } from '../../support/environment/scenario.ts';
+import { adviceSchema, findRemedy } from '../../support/remedies.ts';
 
 const problemsSchema = z.array(z.object({ code: z.string(), severity: z.string() }));
 
@@ -39,6 +40,11 @@ async function openLab(policy: ReplicationPolicyInput) {
       listOn(node)
         .map(({ name }) => name)
         .sort(),
+    readConflict: async () =>
+      adviceSchema
+        .array()
+        .parse(await lab.hubJson('status'))
+        .find(({ code }) => code === 'SAME_NAME_OTHER_POOL'),
     listProblems: async () => problemsSchema.parse(JSON.parse((await lab.hub('status', '--json')).stdout)),
   };
 }
@@ -57,6 +63,7 @@ describe.each([
     expect(lab.listNames('pve1')).toEqual(['namesake-600-web', 'web']);
     expect(lab.listNames('pve3')).toEqual(['namesake-500-web', 'namesake-600-web']);
     expect(await lab.listProblems()).toEqual([{ code: 'SAME_NAME_OTHER_POOL', severity: 'WARNING' }]);
+    expect(await lab.readConflict()).toMatchObject({ commands: [] });
   });
 
   test.each([500, 501])('a later namesake gets none of our nodes when we rebuild as %i', async (vmid) => {
@@ -125,4 +132,30 @@ test('moving the originals into one pool leaves each node with the image that it
 
   expect(await lab.lookUp()).toEqual([500, 600, 500]);
   expect(lab.guests().map(({ name }) => name)).toEqual(['web', 'web', 'web']);
+});
+
+test("recovery comes before giving a deleted original's name to another pool, and doctor gives its caution", async () => {
+  const lab = await openLab({});
+  await lab.make(500, 'pve1');
+  await lab.settle();
+  await lab.make(400, 'pve2', 'team');
+  await lab.settle();
+  await lab.delete(500);
+  await lab.settle();
+
+  const conflict = await lab.readConflict();
+  assert(conflict);
+  expect(conflict.remedies).toEqual(['recover', 'pool', 'remove'].map((word) => findRemedy(conflict, word)));
+  const { label, caution } = conflict.remedies[0] ?? {};
+  const [command = ''] = conflict.commands;
+  for (const flags of [[], ['--json']]) {
+    const output = (await lab.hub('doctor', ...flags)).stdout.replaceAll(/\s+/g, ' ');
+    expect(output).toContain(command);
+    const [before] = output.split(command);
+    for (const text of [label, caution]) expect(before).toContain(text);
+  }
+
+  expect(await lab.hub(...command.split(' ').slice(1), '--yes')).toMatchObject({ code: 0 });
+  await lab.settle();
+  expect(await lab.lookUp()).toEqual([500, 500, 500]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { listRemedyCommands, type Advice, type Remedy } from '../../support/remedies.ts';
-import { listAdviceDefects } from './advice.ts';
+import { listAdviceDefects, listMessageDefects } from './advice.ts';
 import type { ImageCopy } from './lab.ts';
 
 const copies: ImageCopy[] = [
@@ -96,8 +96,22 @@ test.each<[string, Advice]>([
   ['no caution', problem(advice, { ...removeLast, caution: null })],
   ['the first remedy deletes last copies', problem(removeLast)],
   ['not those of the first remedy', { ...problem(advice, removeLast), commands: [remove('101 102')] }],
+  [
+    "another pool's template",
+    { ...problem(remedy('pveum pool modify ours --vms 500 --allow-move 1')), code: 'SAME_NAME_OTHER_POOL' },
+  ],
   ['the intact original', problem(remedy(destroy(9000)), removeLast)],
   ['the intact original', problem(remedy('qm set 9000 --name other'), removeLast)],
 ])('reports "%s"', (defect, bad) => {
   expect(listAdviceDefects(bad, copies)).toEqual([expect.stringContaining(defect)]);
+});
+
+test.each([
+  ['noble was deleted.', 0],
+  ['Do it. Take care. qm unlock 100', 0],
+  ['Do it. qm unlock 100', 1],
+  ['Take care. qm unlock 100', 1],
+])('the message "%s" has %i defects', (message, count) => {
+  const locked = problem({ ...remedy('qm unlock 100'), caution: 'Take care.' });
+  expect(listMessageDefects(locked, message)).toHaveLength(count);
 });

@@ -48,6 +48,14 @@ export function listAdviceDefects(problem: Advice, copies: readonly ImageCopy[] 
   ].map((defect) => `${problem.code}: ${defect}`);
 }
 
+/** Describes what a message about a problem leaves out: with a command of the first remedy, it needs its label and caution. */
+export function listMessageDefects({ code, remedies: [first] }: Advice, message: string): string[] {
+  if (!first?.steps.some(({ command }) => message.includes(command))) return [];
+  return [first.label, first.caution ?? '']
+    .filter((text) => !message.includes(text))
+    .map((text) => `${code}: a message gives a command without "${text}": ${message}`);
+}
+
 function listSummaryDefects({ code, summary }: Advice): string[] {
   const defects = [];
   const words = summary.match(/\S+/g)?.length ?? 0;
@@ -91,6 +99,8 @@ function listOrderDefects(problem: Advice, copies: readonly ImageCopy[]): string
   if (!isDeepStrictEqual(printed, first?.steps.map(({ command }) => command) ?? []))
     defects.push('its commands are not those of the first remedy');
   if (first?.deletesLastCopies) defects.push('the first remedy deletes last copies');
+  if (first?.steps.some(({ command }) => isPoolChange(command)) && problem.code.startsWith('SAME_NAME'))
+    defects.push("the first remedy gives the name to another pool's template");
   const losses = others.filter((remedy) => remedy.deletesLastCopies);
   if (first && losses.length > 0) {
     const atStake = losses.flatMap((remedy) => selectCopies(problem, remedy, copies, listDeletedVmids));
@@ -119,6 +129,10 @@ function isGuarded(command: string, node: string | null): boolean {
 function actsOnlyOn(commands: string, tool: string, vmid: number): boolean {
   const pattern = new RegExp(`^${tool} \\w+ ${vmid}(?: [\\w-]+)*$`);
   return commands.split(' && ').every((command) => pattern.test(command));
+}
+
+function isPoolChange(command: string): boolean {
+  return /^pveum pool modify .*--vms /.test(command);
 }
 
 function listDeletedVmids(command: string): number[] {

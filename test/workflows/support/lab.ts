@@ -69,6 +69,8 @@ interface WatchedDatabase {
   watchCommits(look: (query: Lab['query']) => Promise<void>): void;
   /** Lists the codes of the problems that have been announced to webhooks. */
   listAlerts(): Promise<string[]>;
+  /** Describes what was wrong with the advice in those announcements. */
+  listMessageDefects(): readonly string[];
 }
 
 /** A cluster and a server with default intervals. */

@@ -23,6 +23,7 @@ import { createSimulatorTransport } from '../../proxmox/support/simulator-transp
 import { drive, ManualClock } from '../../support/manual-clock.ts';
 import { Commits } from './commits.ts';
 import type { Lab, LabSettings } from './lab.ts';
+import { MessageWatch } from './message-watch.ts';
 import { createSimulatedLabels } from './simulated-labels.ts';
 import { createSimulation } from './simulation.ts';
 
@@ -110,14 +111,16 @@ export async function openSimulatedLab({
     download: mirror?.fetch,
   });
   const commits = new Commits();
-  const installation = new Installation({
+  const messages = new MessageWatch();
+  const installation: Installation = new Installation({
     ...slowPolls,
     proxmox: simulator,
     clock,
     random,
     locations,
     environment: {},
-    wrapStore: (store) => commits.wrapStore(store),
+    wrapStore: (store) =>
+      commits.wrapStore(messages.wrapStore(store, (source, shape) => installation.peek(source, shape))),
     download: mirror?.download,
     buildClustersFile: () => ({
       clusters: [
@@ -146,6 +149,7 @@ export async function openSimulatedLab({
           if (installation.hasServer) await look((source, shape) => installation.peek(source, shape));
         }),
       listAlerts: () => installation.waitFor(commits.listAlerts()),
+      listMessageDefects: () => messages.defects,
     },
     secondStorage: hasSecondStorage ? secondStorage : undefined,
     firstVmid: 9000,

@@ -89,6 +89,8 @@ export async function runWorkflow(
     await admin.undo.check();
     for (const name of admin.names) await expectAgreement(lab, name);
     await headline?.finish();
+    const defects = lab.database?.listMessageDefects() ?? [];
+    if (defects.length > 0) throw new Error(defects.join('\n'));
   } catch (error) {
     throw new Error(await describeFailure(lab, error), { cause: error });
   } finally {

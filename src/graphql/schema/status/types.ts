@@ -153,7 +153,7 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
     remedies: t.expose('remedies', { type: [RemedyRef], description: 'Ways to resolve it, best first.' }),
     commands: t.stringList({
       description:
-        'Commands of the first remedy, to be run in order. One that ends with `# as root on <node>` runs there, other Proxmox tools run on any node of the cluster, and the rest on the Template Hub host.',
+        'Commands of the first remedy, to be run in order. Show them only with its `label` and `caution`. One that ends with `# as root on <node>` runs there, other Proxmox tools run on any node of the cluster, and the rest on the Template Hub host.',
       resolve: listCommands,
     }),
     since: t.expose('since', {
