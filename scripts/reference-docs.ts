@@ -84,7 +84,7 @@ const clusterKeys: Record<keyof ClusterEntry, string> = {
   replication: '[Replication policy](../guides/replication-policies.md).',
 };
 
-const example = { kind: 'QEMU', source: 'debian-13', target: 'pve2' } as const;
+const example = { kind: 'QEMU', source: 'debian-13', target: 'pve2', isLinked: true } as const;
 const recipes = { bpg: buildTerraformRecipe(example), Ansible: buildAnsibleRecipe(example) };
 
 /** Returns the path and the up-to-date, formatted text of each page and of the JSON Schema. Text above the marker is preserved. */

@@ -281,6 +281,7 @@ export const resolveDocument = graphql(`
       reason
       template {
         kind
+        linkedClones
       }
     }
   }

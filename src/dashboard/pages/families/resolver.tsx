@@ -8,6 +8,7 @@ import { curlCommand } from '../../live/session.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { compareNames } from '../../texts/format.ts';
+import { buildCloneCommand, buildResolveCommand } from '../templates/clone-snippets.ts';
 import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
 
 /** Renders a form that looks up the VMID for a channel and node, and shows matching shell commands. */
@@ -64,7 +65,7 @@ function Commands(variables: ResolveVariables) {
   return (
     <QueryResult result={result}>
       {({ resolveTemplate: { vmid, version, reason, template, node: host } }) =>
-        vmid === null ? (
+        vmid === null || template === null ? (
           <p class="notice warn">{reason}</p>
         ) : (
           <>
@@ -73,13 +74,13 @@ function Commands(variables: ResolveVariables) {
             </p>
             <h3>Look up the current VMID</h3>
             <Snippet
-              text={`template-hub template resolve ${family}@${channel} --cluster ${clusterId} --node ${node}`}
+              text={buildResolveCommand({ name: `${family}@${channel}`, clusterId, node })}
               label="template-hub"
             />
             <Snippet text={`${curlCommand.value} -H 'Accept: text/plain' '${url}'`} label="curl" />
             <h3>Clone this version on the selected node</h3>
             <Snippet
-              text={`${template?.kind === 'LXC' ? 'pct' : 'qm'} clone ${vmid} $(pvesh get /cluster/nextid)${host === node ? '' : ` --target ${node} # run on ${host}`}`}
+              text={buildCloneCommand({ ...template, vmid, node: host }, node)}
               label="Clone this version on the selected node"
             />
           </>

@@ -1,3 +1,4 @@
+import { quoteShell } from '../../../lib/shell.ts';
 import { buildAnsibleRecipe, buildTerraformRecipe, type Clone } from './recipes.ts';
 
 export interface SnippetOptions {
@@ -6,10 +7,13 @@ export interface SnippetOptions {
     readonly vmid: number;
     readonly node: string | null;
     readonly kind: Clone['kind'];
+    readonly linkedClones: boolean | null;
   };
   /** The aliases that serve the template's version, on each node. */
   readonly aliases: readonly { readonly name: string; readonly clusterId: string; readonly node: string }[];
   readonly clusterId: string;
+  /** What `template resolve` finds the template by, such as `noble` or `debian@stable`. */
+  readonly name: string;
   /** VMID of the original template. */
   readonly vmid: number;
   /** Target node of the clone. */
@@ -22,19 +26,52 @@ export interface SnippetOptions {
 
 /**
  * Builds examples for cloning a template, plus a VMID lookup. All of them keep the template's hardware, so they work
- * whatever its drives are.
+ * whatever its drives are. Only an alias is selected by name, because any other name may also be a tenant's.
  */
-export function buildSnippets({ nearest, aliases, clusterId, vmid, node, origin, curl }: SnippetOptions) {
-  const { kind } = nearest;
+export function buildSnippets(options: SnippetOptions) {
+  const { nearest, aliases, clusterId, vmid, node, origin, curl } = options;
   const holder = nearest.node ?? node;
   const alias = aliases.find((alias) => alias.clusterId === clusterId && alias.node === holder);
-  const clone = { kind, source: alias?.name ?? { vmid: nearest.vmid, node: holder }, target: node };
-  const command = `${kind === 'QEMU' ? 'qm' : 'pct'} clone ${nearest.vmid} $(pvesh get /cluster/nextid)`;
-  const query = `{ nearestTemplate(clusterId: ${JSON.stringify(clusterId)}, vmid: ${vmid}, node: ${JSON.stringify(node)}) { vmid node } }`;
-  return {
-    shell: `# on ${holder}\n${command}${node === holder ? '' : ` --target ${node}`}`,
-    terraform: buildTerraformRecipe(clone),
-    ansible: buildAnsibleRecipe(clone),
-    lookup: `${curl} ${origin}/graphql -H 'content-type: application/json' \\\n  -d '${JSON.stringify({ query })}'`,
+  const clone: Clone = {
+    kind: nearest.kind,
+    source: alias ? maskSyntax(alias.name) : { vmid: nearest.vmid, node: maskSyntax(holder) },
+    target: maskSyntax(node),
+    isLinked: nearest.linkedClones === true,
   };
+  const warning = ['A rebuild changes the VMID. To look it up:', buildResolveCommand(options)].map(toComment);
+  const recipeWarning = alias ? [] : warning;
+  const query = `{ resolveTemplate(clusterId: ${JSON.stringify(clusterId)}, vmid: ${vmid}, node: ${JSON.stringify(node)}) { vmid node reason } }`;
+  return {
+    shell: [...warning, buildCloneCommand(nearest, node)].join('\n'),
+    terraform: [...recipeWarning, buildTerraformRecipe(clone)].join('\n'),
+    ansible: [...recipeWarning, buildAnsibleRecipe(clone)].join('\n'),
+    lookup: `${curl} ${origin}/graphql -H 'content-type: application/json' \\\n  -d ${quoteShell(JSON.stringify({ query }))}`,
+  };
+}
+
+/** Returns the command that prints the current VMID for a name on a node. */
+export function buildResolveCommand({ name, clusterId, node }: Pick<SnippetOptions, 'name' | 'clusterId' | 'node'>): string {
+  return `template-hub template resolve ${quoteShell(name)} --cluster ${quoteShell(clusterId)} --node ${quoteShell(node)}`;
+}
+
+/** Returns the command that clones a template to the node `target`, below a comment that says where to run it. */
+export function buildCloneCommand({ kind, vmid, node, linkedClones }: SnippetOptions['nearest'], target: string): string {
+  const holder = node ?? target;
+  const command = [
+    `${kind === 'QEMU' ? 'qm' : 'pct'} clone ${vmid} $(pvesh get /cluster/nextid)`,
+    ...(linkedClones ? [] : ['--full']),
+    ...(target === holder ? [] : ['--target', quoteShell(target)]),
+  ].join(' ');
+  const hint = linkedClones ? ' Add --full for a full clone.' : '';
+  return `${toComment(`Run on ${quoteShell(holder)}.${hint}`)}\n${command}`;
+}
+
+/** Formats a comment for the shell, HCL or YAML. A line break in a name would end it. */
+function toComment(text: string): string {
+  return `# ${text.replaceAll(/[\s\p{Cc}]/gu, ' ')}`;
+}
+
+/** Terraform and Ansible evaluate expressions even inside quotes. No name that Proxmox accepts is changed. */
+function maskSyntax(name: string): string {
+  return name.replaceAll(/[^\w.-]/g, '?');
 }

@@ -11,10 +11,14 @@ import { buildSnippets } from './clone-snippets.ts';
 
 const nearestDocument = graphql(`
   query Nearest($clusterId: String!, $vmid: Int!, $node: String!) {
-    nearestTemplate(clusterId: $clusterId, vmid: $vmid, node: $node) {
-      vmid
-      node
-      kind
+    resolveTemplate(clusterId: $clusterId, vmid: $vmid, node: $node) {
+      reason
+      template {
+        vmid
+        node
+        kind
+        linkedClones
+      }
     }
   }
 `);
@@ -25,6 +29,11 @@ const tools = [
   ['ansible', 'Ansible'],
   ['lookup', 'API request (curl)'],
 ] as const;
+
+/** Prefers a channel, which follows a family's rebuilds. */
+function getLookupName({ family, version, channels, versionedName }: TemplateRow): string {
+  return family && version ? `${family.name}@${(channels[0] ?? version).name}` : versionedName;
+}
 
 /** Shows commands for cloning a template, using the copy that is nearest to the selected node. */
 export function CloneSnippets({ template }: { template: TemplateRow }) {
@@ -47,10 +56,10 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
         </select>
       </label>
       <QueryResult result={result}>
-        {({ nearestTemplate: nearest }) => {
-          if (!nearest) return <p>{`No copy of this template can be cloned to ${node}.`}</p>;
+        {({ resolveTemplate: { template: nearest, reason } }) => {
+          if (!nearest) return <p>{reason}</p>;
           const server = { origin: toAbsoluteUrl('/').slice(0, -1), curl: curlCommand.value };
-          const snippets = buildSnippets({ ...variables, ...server, nearest, aliases });
+          const snippets = buildSnippets({ ...variables, ...server, name: getLookupName(template), nearest, aliases });
           return (
             <>
               <p>

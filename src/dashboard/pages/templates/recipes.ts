@@ -6,10 +6,21 @@ export interface Clone {
   readonly source: string | { readonly vmid: number; readonly node: string };
   /** The node of the new guest. */
   readonly target: string;
+  /** Whether the template is known to support linked clones. Proxmox does not fall back to a full one. */
+  readonly isLinked: boolean;
 }
 
+/** Returns the value of `full`, which both tools default to true, with a comment. */
+function formatFull(isLinked: boolean): string {
+  return isLinked ? 'false # true makes a full clone' : 'true';
+}
+
+/** Without `storage`, Ansible's container module sends `full=1`, whatever `clone_type` says. */
+const linkedContainerOptions = `clone_type: linked # full makes a full clone on this storage
+    storage: local-lvm # a linked clone ignores the value, but needs the option`;
+
 /** Returns a configuration for the bpg provider, which replaces a guest whose `clone` changes unless told not to. */
-export function buildTerraformRecipe({ kind, source, target }: Clone): string {
+export function buildTerraformRecipe({ kind, source, target, isLinked }: Clone): string {
   const type = kind === 'QEMU' ? 'vm' : 'container';
   const isAlias = typeof source === 'string';
   // A container would otherwise inherit the template's name.
@@ -20,6 +31,7 @@ export function buildTerraformRecipe({ kind, source, target }: Clone): string {
   clone {
     vm_id     = ${isAlias ? 'local.template.vm_id' : source.vmid}
     node_name = ${isAlias ? 'local.template.node_name' : `"${source.node}"`}
+    full      = ${formatFull(isLinked)}
   }
   lifecycle {
     ignore_changes = [clone] # or a new template would destroy the guest
@@ -51,7 +63,7 @@ ${resource}`;
 }
 
 /** Returns tasks for `community.proxmox`. An alias is looked up first, because `clone` rejects a repeated name. */
-export function buildAnsibleRecipe({ kind, source, target }: Clone): string {
+export function buildAnsibleRecipe({ kind, source, target, isLinked }: Clone): string {
   const isAlias = typeof source === 'string';
   const { vmid, node } = isAlias ? { vmid: "'{{ template.vmid }}'", node: '{{ template.node }}' } : source;
   const newId = '510 # a free VMID; once it exists, the task does nothing';
@@ -64,12 +76,14 @@ export function buildAnsibleRecipe({ kind, source, target }: Clone): string {
     target: '${target}'
     newid: ${newId}
     name: web-1
+    full: ${formatFull(isLinked)}
     timeout: 600`
       : `- community.proxmox.proxmox:
     clone: ${vmid}
     node: '${node}' # this module cannot clone to another node
     vmid: ${newId}
     hostname: web-1
+    ${isLinked ? linkedContainerOptions : 'clone_type: full'}
     timeout: 600`;
   if (!isAlias) return task;
   return `- community.proxmox.proxmox_vm_info:

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import {
@@ -5,12 +6,12 @@ import {
   type SnippetOptions,
 } from '../../../../src/dashboard/pages/templates/clone-snippets.ts';
 
-const nearest = { vmid: 90002, node: 'pve2', kind: 'QEMU' } as const;
+const nearest = { vmid: 90002, node: 'pve2', kind: 'QEMU', linkedClones: true } as const;
 const alias = { name: 'debian-13', clusterId: 'lab', node: 'pve2' };
 
 function build(change: Partial<SnippetOptions>) {
   const options = { clusterId: 'lab', vmid: 90000, node: 'pve2', origin: '', curl: 'curl', aliases: [] };
-  return buildSnippets({ ...options, nearest, ...change });
+  return buildSnippets({ ...options, name: 'noble', nearest, ...change });
 }
 
 const lastTask = (playbook: string): unknown => [parse(playbook)].flat().at(-1);
@@ -60,4 +61,37 @@ test('a template on another node is cloned to the target node', () => {
   expect(shell).toContain('--target pve2');
   expect(/node_name = "(\w+)"/.exec(terraform)?.[1]).toBe(target);
   expect(lastTask(ansible)).toMatchObject({ 'community.proxmox.proxmox_kvm': { node: 'pve1', target } });
+});
+
+const omitComments = (text: string) => text.replaceAll(/#.*/g, '');
+
+test.each([
+  [true, false, { clone_type: 'linked', storage: expect.any(String) }],
+  [false, true, { clone_type: 'full' }],
+  [null, true, { clone_type: 'full' }],
+])('with linkedClones: %s, every tool gets full: %s', (linkedClones, full, containerOptions) => {
+  const vm = build({ nearest: { ...nearest, linkedClones } });
+  const container = build({ nearest: { ...nearest, linkedClones, kind: 'LXC' } });
+  for (const { shell, terraform } of [vm, container]) {
+    expect(omitComments(shell).includes('--full')).toBe(full);
+    expect(/full += (\w+)/.exec(terraform)?.[1]).toBe(String(full));
+  }
+  expect(lastTask(vm.ansible)).toMatchObject({ 'community.proxmox.proxmox_kvm': { full } });
+  expect(lastTask(container.ansible)).toMatchObject({ 'community.proxmox.proxmox': containerOptions });
+});
+
+test.each(['shell', 'terraform', 'ansible'] as const)('without an alias, %s has the name only in a hint to look it up', (tool) => {
+  const text = build({})[tool];
+  expect(text).toContain('template-hub template resolve noble --cluster lab --node pve2');
+  expect(omitComments(text)).not.toContain('noble');
+});
+
+test('a hostile name never becomes code', () => {
+  const name = `a'"; echo run\necho run $(echo run) \${run} {{ run }}`;
+  const { shell, lookup, terraform, ansible } = build({ name, node: name, nearest: { ...nearest, node: `b${name}` } });
+  const stubs = 'pvesh() { echo 100; }; qm() { printf %s "$5"; }; curl() { printf %s "$5"; }';
+  const readLastArgument = (script: string) => execFileSync('sh', ['-c', `${stubs}\n${script}`], { encoding: 'utf8' });
+  expect(readLastArgument(shell)).toBe(name);
+  expect(JSON.parse(readLastArgument(lookup))).toEqual({ query: expect.stringContaining(JSON.stringify(name)) });
+  for (const text of [terraform, ansible]) expect(omitComments(text)).not.toMatch(/echo run|\$\{|\{\{/);
 });
