@@ -75,6 +75,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'domain/remedy.ts',
     'domain/sentence.ts',
     'domain/state-names.ts',
+    'domain/template-problems.ts',
     'domain/template-role.ts',
     'domain/template-selector.ts',
     'domain/webhook-format.ts',

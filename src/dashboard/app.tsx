@@ -21,8 +21,8 @@ import { OverviewPage } from './pages/overview/overview.tsx';
 import { RunPage } from './pages/runs/run.tsx';
 import { RunsPage } from './pages/runs/runs.tsx';
 import { SettingsPage } from './pages/settings/settings.tsx';
+import { TemplatePage } from './pages/template-details/template.tsx';
 import { TemplatesPage } from './pages/templates/template-list.tsx';
-import { TemplatePage } from './pages/templates/template.tsx';
 
 const basePattern = withBasePath('/').replaceAll(/\W/g, '\\$&');
 /** Matches the URLs that the client-side router handles. Other URLs cause a full page load. */

@@ -38,6 +38,8 @@ export interface Problem extends Reason {
   readonly clusterId: string | null;
   readonly nodes: readonly string[];
   readonly vmid: number | null;
+  /** The guests that it concerns or keeps from being copied, if `vmid` is not the only one. Read with `listAffectedVmids`. */
+  readonly vmids?: readonly number[];
   /** The name of the template, if the problem concerns exactly one. A replica goes by its original's name. */
   readonly templateName?: string;
   /** Set on the note about replicas in their waiting period. It becomes a warning at `until`, in epoch milliseconds. */
@@ -68,7 +70,7 @@ export interface Problem extends Reason {
 export function createProblem(
   location: Partial<Pick<Problem, 'clusterId' | 'nodes' | 'vmid'>> & { readonly node?: string | null },
   details: Pick<Problem, 'kind' | 'code' | 'subject' | 'title' | 'summary'> &
-    Partial<Pick<Problem, 'severity' | 'message' | 'remedies' | 'cause' | 'waitsFor'>> & {
+    Partial<Pick<Problem, 'severity' | 'message' | 'remedies' | 'cause' | 'waitsFor' | 'vmids'>> & {
       readonly discriminator?: string | number | null;
     },
 ): Problem {
@@ -80,7 +82,8 @@ export function createProblem(
   const key = parts.join('/').replaceAll(/\s+/g, '-');
   const state = { since: null, acknowledged: false, ...(cause && { cause }), ...(waitsFor && { waitsFor }) };
   const texts = { subject, title, summary, message };
-  return { key, kind, code, severity, ...texts, clusterId, nodes, vmid, remedies, ...state };
+  const guests = { vmid, ...(details.vmids && { vmids: details.vmids }) };
+  return { key, kind, code, severity, ...texts, clusterId, nodes, ...guests, remedies, ...state };
 }
 
 /** Returns the discriminator with which a problem was created, or an empty string if it has none. */
@@ -89,6 +92,11 @@ export function getDiscriminator({ key, clusterId }: Pick<Problem, 'key' | 'clus
     .split('/')
     .slice(clusterId === null ? 2 : 3)
     .join('/');
+}
+
+/** Lists the guests of a problem's cluster that it concerns or keeps from being copied. */
+export function listAffectedVmids({ vmid, vmids = [] }: Pick<Problem, 'vmid' | 'vmids'>): number[] {
+  return [...new Set(vmid === null ? vmids : [vmid, ...vmids])];
 }
 
 /** Returns whether a problem is an error or a warning that nobody has acknowledged. */

@@ -26,6 +26,12 @@ export const stateNames = {
   ORPHANED: 'Original deleted',
 };
 
+/**
+ * The word for each state that is shown for a template on a node. The row of a deleted original has two kinds of cell:
+ * the nodes that still have a replica, and those that have nothing.
+ */
+export const placementLabels = { ...stateNames, ORPHANED: 'Replica kept', DELETED: stateNames.ORPHANED };
+
 const templateNames: Readonly<Record<string, string>> = { ...stateNames, GONE: 'Deleted' };
 
 /** Names a placement status, version state, integrity or problem kind: `PRESENT` is "Synced". */

@@ -18,7 +18,7 @@ test('adopting an unverified template has no default role, and a copy needs a co
   };
   await dashboard.simulator.control({ do: 'add-guest', cluster: 'lab', guest });
   await page.goto(`${dashboard.url}/templates/lab/151`);
-  await page.getByRole('button', { name: 'Adopt' }).click();
+  await page.locator('.page-header').getByRole('button', { name: 'Adopt' }).click();
 
   const dialog = page.getByRole('dialog');
   const submit = dialog.getByRole('button', { name: /^Adopt/ });
@@ -49,7 +49,7 @@ test('an edited replica is modified on every page, and its own page restores it'
   await entry.getByRole('link').click();
   const badge = page.locator('.page-header .tag');
   await badge.getByText('Modified').waitFor();
-  await page.getByRole('button', { name: 'Discard edits' }).click();
+  await page.locator('.page-header').getByRole('button', { name: 'Discard edits' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Discard edits' }).click();
   await badge.getByText('Synced').waitFor();
   const changes = await dashboard

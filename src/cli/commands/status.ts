@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { quoteShell } from '../../lib/shell.ts';
+import type { ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
@@ -96,6 +97,7 @@ const statusDocument = graphql(`
       clusterId
       nodes
       vmid
+      vmids
       templateName
       title
       summary
@@ -131,10 +133,12 @@ export type ProblemView = ResultOf<typeof statusDocument>['problems'][number];
  * until families and tags are reconciled.
  */
 export async function fetchProblems(options: ClusterOptions, context: CliContext): Promise<ProblemView[]> {
-  const { problems } = await withApi(options, context, (api) =>
-    api.request(statusDocument, { clusterId: options.cluster }),
-  );
-  return problems;
+  return withApi(options, context, (api) => requestProblems(api, options.cluster));
+}
+
+/** Requests the problems of one cluster, or of all. */
+export async function requestProblems(api: ApiClient, clusterId?: string): Promise<ProblemView[]> {
+  return (await api.request(statusDocument, { clusterId })).problems;
 }
 
 /** Selects a cluster's problems, including those that are not specific to any cluster. */

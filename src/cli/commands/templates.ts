@@ -23,9 +23,10 @@ import { registerAdopt, registerDiscardEdits } from './adoption.ts';
 import { hasLookupResult, locateCluster } from './clusters/locate.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { resolveOriginal } from './originals.ts';
-import { describeKeptImages, keptImagesDocument, registerRecover } from './recovery.ts';
+import { registerRecover } from './recovery.ts';
 import { registerClones } from './template-clones.ts';
 import { registerHistory } from './template-history.ts';
+import { describeTemplateStatus, fetchTemplateStatus } from './template-status.ts';
 
 interface ListOptions extends ClusterOptions {
   readonly node?: string;
@@ -140,7 +141,9 @@ async function printTemplate(
       includeDeleted: true,
     });
     const found = await findTemplates(api, { cluster: clusterId, vmid, includeDeleted: true });
-    return Promise.all(found.map((template) => addKeptImages(api, template)));
+    return Promise.all(
+      found.map(async (template) => ({ ...template, ...(await fetchTemplateStatus(api, template)) })),
+    );
   });
   if (templates.length === 0)
     throw new CommandFailed('TEMPLATE_NOT_FOUND', `No template found with VMID ${reference}.`);
@@ -153,30 +156,9 @@ async function printTemplate(
     context,
     templates.flatMap((template) => [
       ...describeTemplateDetails(template, now),
-      ...describePreviousImages(template),
+      ...describeTemplateStatus(template),
     ]),
   );
-}
-
-async function addKeptImages(api: ApiClient, template: TemplateView) {
-  const { clusterId, vmid } = template;
-  const { keptImages } =
-    clusterId === null ? { keptImages: [] } : await api.request(keptImagesDocument, { clusterId, vmid });
-  return { ...template, keptImages };
-}
-
-function describePreviousImages({
-  clusterId,
-  keptImages,
-}: Awaited<ReturnType<typeof addKeptImages>>): Block[] {
-  if (keptImages.length === 0) return [];
-  const name = keptImages.find(({ unrecoverableReason }) => unrecoverableReason === null)?.name;
-  return [
-    '',
-    'Previous images',
-    ...describeKeptImages(keptImages),
-    ...(name ? [`To get one back: template-hub template recover ${name} --cluster ${clusterId}`] : []),
-  ];
 }
 
 const distributionDocument = graphql(`

@@ -1,12 +1,6 @@
-import { nameTemplateState, stateNames } from '../../domain/state-names.ts';
+import { nameTemplateState, type placementLabels } from '../../domain/state-names.ts';
 import type { ChangeKind, RunRow } from '../live/fragments.ts';
 import { formatNumber, pluralize } from './format.ts';
-
-/**
- * The word for each state that is shown for a template on a node. The row of a deleted original has two kinds of cell:
- * the nodes that still have a replica, and those that have nothing.
- */
-export const placementLabels = { ...stateNames, ORPHANED: 'Replica kept', DELETED: stateNames.ORPHANED };
 
 export type DisplayState = keyof typeof placementLabels;
 

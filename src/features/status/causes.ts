@@ -1,6 +1,6 @@
 /** Turns what the sources report into one problem for each cause. */
 import type { ProblemCode } from '../../domain/problem-codes.ts';
-import type { Problem } from '../../domain/problem.ts';
+import { listAffectedVmids, type Problem } from '../../domain/problem.ts';
 import { createRemedy, isMutation, mutationStep, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
 import { addSentence } from './problem.ts';
 
@@ -120,10 +120,12 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
     const message = describeGroup(group[0], group);
     if (group.length === 1) return { ...first, message };
     const collect = <Value>(read: (problem: Problem) => Value | Value[]) => [...new Set(group.flatMap(read))];
+    const vmids = collect(listAffectedVmids);
     return {
       ...first,
       message,
       templateName: collect(({ templateName }) => templateName).length === 1 ? first.templateName : undefined,
+      ...(vmids.some((vmid) => vmid !== first.vmid) && { vmids }),
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
       summary: countOthers(group.map(({ summary }) => summary)),
       remedies: mergeRemedies(group.flatMap(({ remedies }) => remedies)),
@@ -180,7 +182,13 @@ export function attributeToCauses(problems: readonly Problem[]): Problem[] {
     const { nodes } = cause.code === 'STORAGE_INACTIVE' ? cause : problem;
     // The problem of a modified or damaged template already names that template.
     const blockedTemplate = cause.subject === 'templates' ? undefined : problem.blockedTemplate;
-    return { ...cause, nodes, severity: problem.severity, blockedTemplate };
+    return {
+      ...cause,
+      nodes,
+      severity: problem.severity,
+      vmids: listAffectedVmids(problem),
+      blockedTemplate,
+    };
   });
 }
 

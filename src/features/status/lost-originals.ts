@@ -167,6 +167,7 @@ function describeLostBuild(build: LostBuild, facts: Facts): Problem {
   return createProblem(
     { ...first, nodes: [...new Set(replicas.flatMap(({ node }) => node ?? []))] },
     {
+      vmids: replicas.map(({ vmid }) => vmid),
       discriminator: first.buildId ?? first.sourceVmid,
       kind: 'ORPHANED',
       code: 'ORIGINAL_MISSING',

@@ -84,7 +84,7 @@ test.each([
   const finding = createProblem({ clusterId: 'lab', nodes: details.nodes }, details);
   const copy = { ...blocked(code, 1, 'a'), severity: 'ERROR', cause, ...change } as const;
   expect(groupProblems(attributeToCauses([copy, finding]))).toEqual(
-    nodes ? [{ ...finding, nodes, severity: 'ERROR' }] : [copy, finding],
+    nodes ? [{ ...finding, nodes, severity: 'ERROR', vmids: [1] }] : [copy, finding],
   );
 });
 

@@ -41,6 +41,9 @@ test('commands have one word for a deleted original, and status names the settin
   expect(await lab.hubJson('status')).toMatchObject([
     { code: 'ORIGINAL_MISSING', message: expect.stringMatching(/keep rule.*orphans: remove/) },
   ]);
+  expect(await lab.hubJson('template', 'show', '9000')).toMatchObject([
+    { problems: [{ code: 'ORIGINAL_MISSING' }] },
+  ]);
 });
 
 test.each([

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { quoteShell } from '../../../lib/shell.ts';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Select } from '../../components/selectors.tsx';
 import { Snippet } from '../../components/snippet.tsx';
@@ -77,7 +78,7 @@ function Commands(variables: ResolveVariables) {
               text={buildResolveCommand({ name: `${family}@${channel}`, clusterId, node })}
               label="template-hub"
             />
-            <Snippet text={`${curlCommand.value} -H 'Accept: text/plain' '${url}'`} label="curl" />
+            <Snippet text={`${curlCommand.value} -H 'Accept: text/plain' ${quoteShell(url)}`} label="curl" />
             <h3>Clone this version on the selected node</h3>
             <Snippet
               text={buildCloneCommand({ ...template, vmid, node: host }, node)}

@@ -59,7 +59,7 @@ function Overview({ originals }: { originals: QueryState<Originals> & { refetch(
           {({ headline, problems }) => (
             <>
               <Headline {...headline} />
-              <ProblemsCard problems={problems} />
+              <ProblemsCard problems={problems} isBelowHeadline />
             </>
           )}
         </QueryResult>

@@ -1,3 +1,4 @@
+import { useLocation } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { getDiscriminator, needsAction } from '../../../domain/problem.ts';
 import { ActionButton } from '../../actions/action.tsx';
@@ -7,6 +8,7 @@ import { useClusterLabel } from '../../components/change-line.tsx';
 import { Details, HostCommands } from '../../components/snippet.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { canActAs } from '../../live/session.ts';
+import { withBasePath } from '../../live/urls.ts';
 import { formatDateTime, formatNumber, pluralize } from '../../texts/format.ts';
 import { appearances } from './headline.tsx';
 import { Caution, execute, hasButton, remedyFields, RemedyItem } from './remedies.tsx';
@@ -37,11 +39,17 @@ export const problemFields = graphql(
 
 export type Problem = ResultOf<typeof problemFields>;
 
+interface ProblemsCardProps {
+  readonly problems: readonly Problem[];
+  /** Whether the page's headline names the first problem. */
+  readonly isBelowHeadline?: boolean;
+}
+
 /** More problems would push the matrix out of sight. */
 const firstProblems = 3;
 
 /** Lists the problems that need action now or soon, and folds away those that are acknowledged. Pending work is left out. */
-export function ProblemsCard({ problems }: { problems: readonly Problem[] }) {
+export function ProblemsCard({ problems, isBelowHeadline = false }: ProblemsCardProps) {
   const labelCluster = useClusterLabel();
   const [limit, setLimit] = useState(firstProblems);
   const urgent = problems.filter(needsAction);
@@ -55,7 +63,7 @@ export function ProblemsCard({ problems }: { problems: readonly Problem[] }) {
           key={problem.key}
           problem={problem}
           cluster={labelCluster(problem.clusterId)}
-          isHeadline={problem === urgent[0]}
+          isHeadline={isBelowHeadline && problem === urgent[0]}
         />
       ))}
     </ul>
@@ -95,6 +103,7 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
   const [isAcknowledging, setAcknowledging] = useState(false);
   const [day, setDay] = useState('');
   const { href, label } = locateProblem(problem);
+  const { path } = useLocation();
   const canAct = canActAs('OPERATOR');
   // Repeating a blocked copy helps only once someone has removed the blocker.
   const preferred = isBlockedCopy(problem) ? undefined : remedies[0];
@@ -134,9 +143,11 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
         <ProblemDetails problem={problem} />
       </div>
       <div class="actions">
-        <a class="button" href={href}>
-          {label}
-        </a>
+        {withBasePath(href) !== path && (
+          <a class="button" href={href}>
+            {label}
+          </a>
+        )}
         {canAct && acknowledged && (
           <ActionButton action={() => execute('unacknowledgeProblem', { key })}>Reopen</ActionButton>
         )}

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { placementLabels } from '../../../domain/state-names.ts';
 import { ActionButton, UserErrors, type Action, type FieldError } from '../../actions/action.tsx';
 import { FieldErrorsContext, findFieldErrors } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
@@ -9,7 +10,6 @@ import { Snippet } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { canActAs } from '../../live/session.ts';
 import { pluralize } from '../../texts/format.ts';
-import { placementLabels } from '../../texts/states.ts';
 import type { ClusterView } from '../clusters/documents.ts';
 import { comparePlans } from './plan-difference.ts';
 import { PolicyFields } from './policy-fields.tsx';

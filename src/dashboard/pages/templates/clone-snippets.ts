@@ -38,24 +38,33 @@ export function buildSnippets(options: SnippetOptions) {
     target: maskSyntax(node),
     isLinked: nearest.linkedClones === true,
   };
-  const warning = ['A rebuild changes the VMID. To look it up:', buildResolveCommand(options)].map(toComment);
-  const recipeWarning = alias ? [] : warning;
+  const warning = ['A rebuild changes the VMID. To look it up:', buildResolveCommand(options)]
+    .map(toComment)
+    .join('\n');
+  const recipeWarning = alias ? [] : [warning];
   const query = `{ resolveTemplate(clusterId: ${JSON.stringify(clusterId)}, vmid: ${vmid}, node: ${JSON.stringify(node)}) { vmid node reason } }`;
   return {
-    shell: [...warning, buildCloneCommand(nearest, node)].join('\n'),
-    terraform: [...recipeWarning, buildTerraformRecipe(clone)].join('\n'),
-    ansible: [...recipeWarning, buildAnsibleRecipe(clone)].join('\n'),
+    shell: [warning, buildCloneCommand(nearest, node)].join('\n\n'),
+    terraform: [...recipeWarning, buildTerraformRecipe(clone)].join('\n\n'),
+    ansible: [...recipeWarning, buildAnsibleRecipe(clone)].join('\n\n'),
     lookup: `${curl} ${origin}/graphql -H 'content-type: application/json' \\\n  -d ${quoteShell(JSON.stringify({ query }))}`,
   };
 }
 
 /** Returns the command that prints the current VMID for a name on a node. */
-export function buildResolveCommand({ name, clusterId, node }: Pick<SnippetOptions, 'name' | 'clusterId' | 'node'>): string {
+export function buildResolveCommand({
+  name,
+  clusterId,
+  node,
+}: Pick<SnippetOptions, 'name' | 'clusterId' | 'node'>): string {
   return `template-hub template resolve ${quoteShell(name)} --cluster ${quoteShell(clusterId)} --node ${quoteShell(node)}`;
 }
 
 /** Returns the command that clones a template to the node `target`, below a comment that says where to run it. */
-export function buildCloneCommand({ kind, vmid, node, linkedClones }: SnippetOptions['nearest'], target: string): string {
+export function buildCloneCommand(
+  { kind, vmid, node, linkedClones }: SnippetOptions['nearest'],
+  target: string,
+): string {
   const holder = node ?? target;
   const command = [
     `${kind === 'QEMU' ? 'qm' : 'pct'} clone ${vmid} $(pvesh get /cluster/nextid)`,

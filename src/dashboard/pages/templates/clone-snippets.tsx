@@ -59,7 +59,13 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
         {({ resolveTemplate: { template: nearest, reason } }) => {
           if (!nearest) return <p>{reason}</p>;
           const server = { origin: toAbsoluteUrl('/').slice(0, -1), curl: curlCommand.value };
-          const snippets = buildSnippets({ ...variables, ...server, name: getLookupName(template), nearest, aliases });
+          const snippets = buildSnippets({
+            ...variables,
+            ...server,
+            name: getLookupName(template),
+            nearest,
+            aliases,
+          });
           return (
             <>
               <p>

@@ -1,5 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { getDisplayState } from '../../../domain/display-state.ts';
+import { placementLabels } from '../../../domain/state-names.ts';
 import { useHasBeenVisible, useIncrementalCount, useWidth } from '../../components/hooks.ts';
 import { memo, useRenderCache } from '../../components/memo.tsx';
 import { Menu } from '../../components/menu.tsx';
@@ -9,7 +10,6 @@ import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
-import { placementLabels } from '../../texts/states.ts';
 import { listOtherNames, useAliases, type FamilyAliases } from './aliases.ts';
 import { chooseLayout } from './matrix-layout.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
@@ -31,11 +31,7 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
   const shown = useIncrementalCount(rows.length, initialRows);
   const clusters = Map.groupBy(rows.slice(0, shown), ({ clusterId }) => clusterId ?? '');
   const first = new Set(rows.slice(0, initialRows).map(({ id }) => id));
-  const shared = {
-    nodeNames: [...Map.groupBy(rows, ({ clusterId }) => clusterId).values()].map(listNodes),
-    nameWidth: measureNames(rows),
-    hasChannels: rows.some(({ channels }) => channels.length > 0),
-  };
+  const shared = measureRows(rows);
   const clusterNames = useClusterNames();
   const aliases = useAliases();
   return (
@@ -63,6 +59,38 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
       ))}
     </div>
   );
+}
+
+/** Renders one template's row of the matrix, without the actions that apply to its whole cluster. */
+export function SingleRowMatrix({ row }: { row: TemplateRow }) {
+  const aliases = useAliases();
+  const rows = [row];
+  return (
+    <div class="matrices">
+      <section class="cluster-matrix">
+        <div class="tags">
+          <h2>Nodes</h2>
+          <Legend rows={rows} />
+        </div>
+        <ClusterMatrix
+          clusterId={row.clusterId ?? ''}
+          rows={rows}
+          first={new Set([row.id])}
+          aliases={aliases}
+          shared={measureRows(rows)}
+          selected={new Set()}
+        />
+      </section>
+    </div>
+  );
+}
+
+function measureRows(rows: readonly TemplateRow[]): ClusterMatrixProps['shared'] {
+  return {
+    nodeNames: [...Map.groupBy(rows, ({ clusterId }) => clusterId).values()].map(listNodes),
+    nameWidth: measureNames(rows),
+    hasChannels: rows.some(({ channels }) => channels.length > 0),
+  };
 }
 
 function listNodes(rows: readonly TemplateRow[]): string[] {

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { getDisplayState } from '../../../domain/display-state.ts';
-import { nameState } from '../../../domain/state-names.ts';
+import { nameState, placementLabels } from '../../../domain/state-names.ts';
 import { Fact } from '../../components/fact.tsx';
 import { ProgressBar, TransferStats } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
@@ -11,7 +11,7 @@ import { stepFields, type Placement, type TemplateRow } from '../../live/fragmen
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { copyMethodLabels, placementLabels } from '../../texts/states.ts';
+import { copyMethodLabels } from '../../texts/states.ts';
 import { findReplica, findVmid, isCopyable } from './filter.ts';
 import { RemoveSheet, ReplicateSheet, DiscardEditsSheet } from './replica-sheets.tsx';
 import { getTemplatePath } from './template-tag.tsx';
@@ -109,7 +109,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
   const [dialog, setDialog] = useState<'copy' | 'remove' | 'discardEdits'>();
   const { node, vmid, reason, step } = placement;
   const state = getDisplayState(placement);
-  const replica = findReplica(placement);
+  const replica = row.isClassTemplate ? undefined : findReplica(placement);
   if (dialog === 'copy') {
     return <ReplicateSheet templates={[row]} node={node} onClose={onClose} />;
   }

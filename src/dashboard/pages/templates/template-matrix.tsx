@@ -1,4 +1,5 @@
 import { useCallback, useMemo, useState } from 'preact/hooks';
+import { placementLabels } from '../../../domain/state-names.ts';
 import { useListControls, useSearchParams } from '../../components/hooks.ts';
 import { memo } from '../../components/memo.tsx';
 import { EmptyState } from '../../components/page.tsx';
@@ -7,7 +8,7 @@ import type { TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { pluralize } from '../../texts/format.ts';
-import { osLabels, placementLabels } from '../../texts/states.ts';
+import { osLabels } from '../../texts/states.ts';
 import {
   countChoices,
   filterNames,

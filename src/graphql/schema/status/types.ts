@@ -1,4 +1,4 @@
-import type { Problem } from '../../../domain/problem.ts';
+import { listAffectedVmids, type Problem } from '../../../domain/problem.ts';
 import { formatStep, listCommands, locateStep } from '../../../domain/remedy-commands.ts';
 import { isDestructive, type Remedy, type RemedyStep } from '../../../domain/remedy.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
@@ -135,6 +135,11 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
     vmid: t.exposeInt('vmid', {
       nullable: true,
       description: 'VMID of the first affected guest, or of the original if a copy is missing.',
+    }),
+    vmids: t.intList({
+      description:
+        '`vmid`, and the VMIDs of other templates that have the same problem or that it keeps from being copied within the cluster.',
+      resolve: listAffectedVmids,
     }),
     templateName: t.exposeString('templateName', {
       nullable: true,

@@ -80,18 +80,28 @@ test.each([
   expect(lastTask(container.ansible)).toMatchObject({ 'community.proxmox.proxmox': containerOptions });
 });
 
-test.each(['shell', 'terraform', 'ansible'] as const)('without an alias, %s has the name only in a hint to look it up', (tool) => {
-  const text = build({})[tool];
-  expect(text).toContain('template-hub template resolve noble --cluster lab --node pve2');
-  expect(omitComments(text)).not.toContain('noble');
-});
+test.each(['shell', 'terraform', 'ansible'] as const)(
+  'without an alias, %s has the name only in a hint to look it up',
+  (tool) => {
+    const text = build({})[tool];
+    expect(text).toContain('template-hub template resolve noble --cluster lab --node pve2');
+    expect(omitComments(text)).not.toContain('noble');
+  },
+);
 
 test('a hostile name never becomes code', () => {
   const name = `a'"; echo run\necho run $(echo run) \${run} {{ run }}`;
-  const { shell, lookup, terraform, ansible } = build({ name, node: name, nearest: { ...nearest, node: `b${name}` } });
+  const { shell, lookup, terraform, ansible } = build({
+    name,
+    node: name,
+    nearest: { ...nearest, node: `b${name}` },
+  });
   const stubs = 'pvesh() { echo 100; }; qm() { printf %s "$5"; }; curl() { printf %s "$5"; }';
-  const readLastArgument = (script: string) => execFileSync('sh', ['-c', `${stubs}\n${script}`], { encoding: 'utf8' });
+  const readLastArgument = (script: string) =>
+    execFileSync('sh', ['-c', `${stubs}\n${script}`], { encoding: 'utf8' });
   expect(readLastArgument(shell)).toBe(name);
-  expect(JSON.parse(readLastArgument(lookup))).toEqual({ query: expect.stringContaining(JSON.stringify(name)) });
+  expect(JSON.parse(readLastArgument(lookup))).toEqual({
+    query: expect.stringContaining(JSON.stringify(name)),
+  });
   for (const text of [terraform, ansible]) expect(omitComments(text)).not.toMatch(/echo run|\$\{|\{\{/);
 });

@@ -16,18 +16,25 @@ import { canActAs } from '../../live/session.ts';
 import { formatBytes } from '../../texts/format.ts';
 import { osLabels } from '../../texts/states.ts';
 import { policyFields } from '../policy/policy-form.ts';
-import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
-import { CloneSnippets } from './clone-snippets.tsx';
-import { Clones } from './clones.tsx';
-import { hasReplicas, isCopied, lacksCopies } from './filter.ts';
-import { useKeptImages } from './image-parts.tsx';
-import { KeptImages } from './kept-images.tsx';
-import { Lineage } from './lineage.tsx';
-import { sortPlacements } from './originals.ts';
-import { AfterRecovery } from './recovery-progress.tsx';
-import { RemoveSheet, ReplicateSheet, DiscardEditsSheet, StopCopyingSheet } from './replica-sheets.tsx';
-import { isExcluded, StoppedNotice } from './stopped-notice.tsx';
-import { getTemplatePath, TemplateTag } from './template-tag.tsx';
+import { AdoptSheet, findAdoptionCause } from '../templates/adopt-sheet.tsx';
+import { CloneSnippets } from '../templates/clone-snippets.tsx';
+import { Clones } from '../templates/clones.tsx';
+import { hasReplicas, isCopied, lacksCopies } from '../templates/filter.ts';
+import { useKeptImages } from '../templates/image-parts.tsx';
+import { KeptImages } from '../templates/kept-images.tsx';
+import { Lineage } from '../templates/lineage.tsx';
+import { SingleRowMatrix } from '../templates/matrix.tsx';
+import { sortPlacements } from '../templates/originals.ts';
+import { AfterRecovery } from '../templates/recovery-progress.tsx';
+import {
+  RemoveSheet,
+  ReplicateSheet,
+  DiscardEditsSheet,
+  StopCopyingSheet,
+} from '../templates/replica-sheets.tsx';
+import { isExcluded, StoppedNotice } from '../templates/stopped-notice.tsx';
+import { getTemplatePath, TemplateTag } from '../templates/template-tag.tsx';
+import { TemplateProblems } from './template-problems.tsx';
 
 const templateDocument = graphql(
   `
@@ -70,7 +77,7 @@ const templateDocument = graphql(
 type TemplateData = ResultOf<typeof templateDocument>;
 type Template = NonNullable<TemplateData['template']>;
 
-/** Shows a template's lineage, details and clone commands, and the history of it and its copies. */
+/** Shows a template's problems, nodes, lineage, details and clone commands, and the history of it and its copies. */
 export function TemplatePage() {
   const runNumber = parseInteger(useRoute().query['recovery'] ?? '');
   const page = <TemplateLoader />;
@@ -81,7 +88,7 @@ function TemplateLoader() {
   const { clusterId = '', vmid = '' } = useRoute().params;
   const variables = { clusterId, vmid: parseInteger(vmid) };
   const result = useQuery(templateDocument, variables, {
-    kinds: ['templates', 'changes', 'runs', 'families'],
+    kinds: ['clusters', 'templates', 'changes', 'runs', 'families'],
   });
   if (result.error?.code === 'CLUSTER_NOT_FOUND') return <NotFound text={`Cluster ${clusterId} not found`} />;
   return (
@@ -154,6 +161,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
   const { name, vmid, clusterId, isReplica, integrityDetail } = template;
   const kept = useKeptImages({ clusterId: clusterId ?? '', vmid });
   const policy = template.cluster?.replicationPolicy;
+  const row = sortPlacements(template);
   const close = () => {
     open(undefined);
     void refetch();
@@ -171,6 +179,8 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
       {policy && actsAsOriginal(template) && template.state !== 'MISSING' && (
         <StoppedNotice template={template} policy={policy} onResumed={refetch} />
       )}
+      {clusterId && <TemplateProblems clusterId={clusterId} vmid={vmid} />}
+      {row.placements.length > 0 && <SingleRowMatrix row={row} />}
       {template.state !== 'PREVIOUS' && <Lineage template={template} />}
       <QueryResult result={kept}>
         {(images) => <KeptImages clusterId={clusterId ?? ''} images={images} />}
@@ -178,7 +188,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
       {clusterId && <Clones key={`${clusterId}/${vmid}`} clusterId={clusterId} vmid={vmid} />}
       <div class="grid">
         <Facts template={template} />
-        <CloneSnippets template={sortPlacements(template)} />
+        <CloneSnippets template={row} />
       </div>
       <Card title="History">
         <ChangeList changes={template.changes} />

@@ -1,0 +1,47 @@
+import { selectTemplateProblems } from '../../../domain/template-problems.ts';
+import { QueryResult } from '../../components/query-result.tsx';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { problemFields, ProblemsCard } from '../overview/problems.tsx';
+
+const problemsDocument = graphql(
+  `
+    query TemplateProblems($clusterId: String!, $vmid: Int!) {
+      template(clusterId: $clusterId, vmid: $vmid) {
+        clusterId
+        vmid
+        state
+        isClassTemplate
+        replicas {
+          clusterId
+          vmid
+          state
+          isClassTemplate
+        }
+      }
+      problems(clusterId: $clusterId) {
+        ...ProblemRow
+        vmids
+      }
+    }
+  `,
+  [problemFields],
+);
+
+/** Shows the overview's cards for the problems of a template and of its copies. */
+export function TemplateProblems({ clusterId, vmid }: { clusterId: string; vmid: number }) {
+  const result = useQuery(
+    problemsDocument,
+    { clusterId, vmid },
+    { kinds: ['clusters', 'templates', 'changes', 'runs', 'families'] },
+  );
+  return (
+    <div class="template-problems">
+      <QueryResult result={result}>
+        {({ template, problems }) =>
+          template && <ProblemsCard problems={selectTemplateProblems(problems, template)} />
+        }
+      </QueryResult>
+    </div>
+  );
+}
