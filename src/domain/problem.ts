@@ -19,6 +19,17 @@ const defaultSeverities = {
   PENDING: 'INFO',
 } as const;
 
+/** A template that a node or a linked cluster lacks, because its copy has failed or is blocked. */
+export interface Gap {
+  /** Such as `debian-12 (9000)`. */
+  readonly template: string;
+  /** Undefined for a transfer, which has `linkTo` instead. */
+  readonly node?: string;
+  readonly linkTo?: string;
+  /** Whether an earlier version or build is still offered there. */
+  readonly hasOlderImage: boolean;
+}
+
 /** A difference between the actual and the desired state. The message may contain outside text. */
 export interface Problem extends Reason {
   /** Identifies the cause for as long as it lasts, such as `lab/templates/OUTDATED/9000`. */
@@ -34,6 +45,12 @@ export interface Problem extends Reason {
    * path, fingerprint or timestamp. Those are details, which belong in the message.
    */
   readonly summary: string;
+  /** Proxmox's own error in one short line. It is untrusted text, and an excerpt of the message. */
+  readonly proxmoxError?: string;
+  /** The node on which a copy failed, if that is known. It may be the source, whereas `nodes` lack the copy. */
+  readonly failedNode?: string;
+  /** What users lack meanwhile. Grouping turns these into a sentence of the summary. */
+  readonly gap?: Gap;
   /** Null if the problem is not specific to a cluster. */
   readonly clusterId: string | null;
   readonly nodes: readonly string[];
@@ -70,18 +87,20 @@ export interface Problem extends Reason {
 export function createProblem(
   location: Partial<Pick<Problem, 'clusterId' | 'nodes' | 'vmid'>> & { readonly node?: string | null },
   details: Pick<Problem, 'kind' | 'code' | 'subject' | 'title' | 'summary'> &
-    Partial<Pick<Problem, 'severity' | 'message' | 'remedies' | 'cause' | 'waitsFor' | 'vmids'>> & {
+    Partial<
+      Pick<Problem, 'severity' | 'message' | 'remedies' | 'cause' | 'waitsFor' | 'vmids' | 'proxmoxError'>
+    > & {
       readonly discriminator?: string | number | null;
     },
 ): Problem {
   const { clusterId = null, node, nodes = node ? [node] : [], vmid = null } = location;
   const { kind, code, subject, cause, waitsFor, remedies = [], discriminator = vmid } = details;
-  const { severity = defaultSeverities[kind], title, summary, message = summary } = details;
+  const { severity = defaultSeverities[kind], title, summary, message = summary, proxmoxError } = details;
   const parts = [clusterId, subject, code, discriminator].filter((part) => part !== null);
   // A key is typed as a command argument.
   const key = parts.join('/').replaceAll(/\s+/g, '-');
   const state = { since: null, acknowledged: false, ...(cause && { cause }), ...(waitsFor && { waitsFor }) };
-  const texts = { subject, title, summary, message };
+  const texts = { subject, title, summary, message, ...(proxmoxError && { proxmoxError }) };
   const guests = { vmid, ...(details.vmids && { vmids: details.vmids }) };
   return { key, kind, code, severity, ...texts, clusterId, nodes, ...guests, remedies, ...state };
 }

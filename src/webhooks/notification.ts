@@ -106,6 +106,7 @@ const problemSchema = z.looseObject({
   title: z.string(),
   severity: z.string(),
   nodes: z.array(z.string()),
+  failedNode: z.string().optional(),
   commands: z.array(z.string()),
   /** Absent if the problem has no remedy, and in the events of versions up to 0.11.0. */
   remedy: z.object({ label: z.string(), caution: z.string().nullable() }).optional(),
@@ -119,10 +120,10 @@ export function parseEventProblem({ problem }: HubEvent): z.output<typeof proble
 
 function describeProblem(event: HubEvent): Notification {
   const { kind, clusterId, message } = event;
-  const { title, severity, nodes, commands, remedy, recovered } = parseEventProblem(event);
+  const { title, severity, nodes, failedNode, commands, remedy, recovered } = parseEventProblem(event);
   const summary = [
     title,
-    nodes.length > 0 && `on ${nodes.join(', ')}`,
+    nodes.length > 0 && `on ${failedNode ?? nodes.join(', ')}`,
     clusterId && `in cluster ${clusterId}`,
   ]
     .filter(Boolean)

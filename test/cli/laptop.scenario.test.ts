@@ -48,6 +48,8 @@ const problem = {
   subject: 'lab',
   vmid: null,
   templateName: null,
+  proxmoxError: null,
+  failedNode: null,
   since: null,
   warnsAt: null,
   acknowledged: false,

@@ -101,6 +101,8 @@ const statusDocument = graphql(`
       templateName
       title
       summary
+      proxmoxError
+      failedNode
       message
       commands
       remedies {
@@ -212,6 +214,7 @@ function describeProblem(
   return [
     createNote(marks[acknowledged ? 'INFO' : severity], formatTitle(problem)),
     createNote(' ', summary),
+    ...(problem.proxmoxError ? [createNote(' ', `Proxmox: ${problem.proxmoxError}`)] : []),
     ...(verbose && message !== summary ? lines.map((line) => createNote(' ', line)) : []),
     ...remedies.flatMap(({ label, caution, steps }, index) => [
       createNote('  →', index === 0 ? label : `Or: ${label}`),
@@ -222,9 +225,9 @@ function describeProblem(
   ];
 }
 
-function formatTitle({ kind, title, templateName, nodes, acknowledged }: ProblemView): string {
+function formatTitle({ kind, title, templateName, failedNode, nodes, acknowledged }: ProblemView): string {
   // The nodes of orphans are those on which nothing is missing.
-  const location = kind === 'ORPHANED' ? templateName : nodes.join(', ');
+  const location = kind === 'ORPHANED' ? templateName : (failedNode ?? nodes.join(', '));
   return `${title}${location ? ` (${location})` : ''}${acknowledged ? ', acknowledged' : ''}`;
 }
 

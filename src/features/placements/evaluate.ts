@@ -24,7 +24,12 @@ import { computePlacement, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
-import { findRequirement, findSupersedingVersion, type RequiredOriginal } from './requirements.ts';
+import {
+  findRequirement,
+  findSupersedingVersion,
+  findPrecedingVersion,
+  type RequiredOriginal,
+} from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
 import { groupSameNames, listLocalStandIns } from './same-names.ts';
 import { decideSharedNames, findYieldingCopies, type SharedName } from './shared-names.ts';
@@ -49,6 +54,8 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
    * Set if `latest` has moved to a newer version and no channel points to the original's: that newer version's ID.
    */
   readonly supersededBy: number | undefined;
+  /** Set while `latest` still points to an older version than the original's: that older version's ID. */
+  readonly precededBy?: number;
   /** Undefined if aliases have no bearing on the original's replicas. */
   readonly demand: AliasDemand | undefined;
   /** The VMIDs of the other originals that count as the same template as this one under `sameName: merge`. */
@@ -373,6 +380,7 @@ function evaluateOriginals(
       ...row,
       builtBy: release?.family.buildCluster === row.clusterId ? release.family.name : undefined,
       supersededBy: release && findSupersedingVersion(release.version.id, release.family),
+      precededBy: release && findPrecedingVersion(release.version.id, release.family),
       standing: original.standing,
       mergedWith: policy.sameName === 'merge' ? sameNames.map(({ vmid }) => vmid) : [],
       placements,

@@ -149,6 +149,12 @@ export function findSupersedingVersion(
   return !dormant && versionId < latest && isUnused ? latest : undefined;
 }
 
+/** Returns the ID of the version that `latest` points to, if it was recorded before the given one. */
+export function findPrecedingVersion(versionId: number, { channels }: SnapshotFamily): number | undefined {
+  const latest = channels.find(({ name }) => name === latestChannel)?.versionId ?? versionId;
+  return latest < versionId ? latest : undefined;
+}
+
 /** Returns a reason to skip a node that can already reach the template on shared storage. */
 function findSharedStorageExclusion(
   original: RequiredOriginal,

@@ -5,6 +5,7 @@ import { formatTemplate } from '../../inventory/assigned-name.ts';
 import type { Blocker, EvaluatedOriginal, FailedAttempt } from '../placements/index.ts';
 import { createRunRemedy, identifyCause, markDestructive } from './causes.ts';
 import { addCause, requireFix, suggestFix } from './explanations.ts';
+import { locateFailure } from './proxmox-errors.ts';
 
 export type LinkBlocker = Blocker & { readonly failure?: FailedAttempt };
 
@@ -39,7 +40,8 @@ export function describeBlocker(
   const subject = linkTo === undefined ? 'plan' : 'link';
   const ownTitle = blockerTitles[subject][blocker.kind];
   const { title, discriminator } = identifyCause(blocker.code, blocker, ownTitle);
-  const why = { code: failure?.code ?? blocker.code, cause: blocker.cause };
+  const { where, proxmoxError } = locateFailure(failure);
+  const why = { code: failure?.code ?? blocker.code, cause: blocker.cause, proxmoxError };
   const template = source ? formatTemplate(source) : `template ${blocker.vmid}`;
   const object = blocker.vmid ? ` of ${template}` : '';
   const localWork = blocker.kind === 'DEGRADED' ? 'A planned copy' : 'The removal';
@@ -52,7 +54,8 @@ export function describeBlocker(
       subject,
       title,
       discriminator: [linkTo, discriminator].filter(Boolean).join('/') || null,
-      summary: addCause(`${work} ${blockerStates[blocker.kind]}`, why),
+      summary: addCause(`${work} ${blockerStates[blocker.kind]}${where}`, why),
+      proxmoxError,
       remedies:
         linkTo === undefined
           ? listPlanRemedies(clusterId, facts)

@@ -17,6 +17,7 @@ import { expandAlias, type ClusterEvaluation } from '../placements/index.ts';
 import { markDestructive } from './causes.ts';
 import { addCause, requireFix, suggestFix } from './explanations.ts';
 import { advise, formatGuest, type ProblemSource, type Topic } from './problem.ts';
+import { locateFailure } from './proxmox-errors.ts';
 
 export interface SourceHealth {
   readonly family: string;
@@ -124,7 +125,9 @@ function describeFailure(source: SourceHealth): Problem[] {
   const isFailing = isBuildFailing(source);
   const outcome = isCode(errorCode, 'IMAGE_REVOKED') ? 'built nothing' : 'failed';
   const statement = `Build run ${id} of family ${family} ${outcome}`;
+  const { where, proxmoxError } = locateFailure({ message: errorMessage ?? '' });
   const why = {
+    proxmoxError,
     code: failedRuns.findLast((run) => !isCode(run.errorCode, 'PREVIOUSLY_FAILED'))?.errorCode ?? null,
   };
   // `template-hub family check` records no run, so it would not clear the problem.
@@ -136,7 +139,8 @@ function describeFailure(source: SourceHealth): Problem[] {
       code: 'BUILD_FAILED',
       subject: `family ${family}`,
       title: isFailing ? 'Build failed' : 'Build will be retried',
-      summary: addCause(statement, why),
+      summary: addCause(statement + where, why),
+      proxmoxError,
       message: errorMessage === null ? statement : `${statement}: ${errorMessage}`,
       remedies: [
         lastingFailures.has(errorCode) ? suggestFix(why, clusterId) : requireFix(build, why, clusterId),

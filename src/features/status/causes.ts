@@ -2,6 +2,7 @@
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { listAffectedVmids, type Problem } from '../../domain/problem.ts';
 import { createRemedy, isMutation, mutationStep, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
+import { describeGaps } from './gaps.ts';
 import { addSentence } from './problem.ts';
 
 /** Causes that affect every template alike, either on one node or in the whole cluster. */
@@ -101,6 +102,13 @@ function describeGroup({ message, namedTemplate }: Problem, group: readonly Prob
   return countOthers(group.map((problem) => problem.message));
 }
 
+/** Returns the first problem's summary, followed by what users lack because of the whole group, or else by a count. */
+function summarizeGroup({ summary, namedTemplate }: Problem, group: readonly Problem[]): string {
+  const gaps = group.flatMap(({ gap }) => gap ?? []);
+  const consequence = describeGaps(gaps, namedTemplate);
+  return consequence ? addSentence(summary, consequence) : countOthers(group.map((item) => item.summary));
+}
+
 /** Returns the first text, followed by the number of different ones. */
 function countOthers(texts: readonly string[]): string {
   const [first = '', ...others] = new Set(texts);
@@ -116,9 +124,15 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
   return [...Map.groupBy(problems, ({ key }) => key).values()].flatMap((group) => {
     if (!group[0]) return [];
     // The message names the blocked templates of the whole group instead.
-    const { blockedTemplate: _blockedTemplate, namedTemplate: _namedTemplate, ...first } = group[0];
+    const {
+      blockedTemplate: _blockedTemplate,
+      namedTemplate: _namedTemplate,
+      gap: _gap,
+      ...first
+    } = group[0];
     const message = describeGroup(group[0], group);
-    if (group.length === 1) return { ...first, message };
+    const summary = summarizeGroup(group[0], group);
+    if (group.length === 1) return { ...first, message, summary };
     const collect = <Value>(read: (problem: Problem) => Value | Value[]) => [...new Set(group.flatMap(read))];
     const vmids = collect(listAffectedVmids);
     return {
@@ -127,7 +141,7 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
       templateName: collect(({ templateName }) => templateName).length === 1 ? first.templateName : undefined,
       ...(vmids.some((vmid) => vmid !== first.vmid) && { vmids }),
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
-      summary: countOthers(group.map(({ summary }) => summary)),
+      summary,
       remedies: mergeRemedies(group.flatMap(({ remedies }) => remedies)),
     };
   });
@@ -181,13 +195,14 @@ export function attributeToCauses(problems: readonly Problem[]): Problem[] {
     // An inactive storage names only its own nodes, although it can also be the source of a copy to another one.
     const { nodes } = cause.code === 'STORAGE_INACTIVE' ? cause : problem;
     // The problem of a modified or damaged template already names that template.
-    const blockedTemplate = cause.subject === 'templates' ? undefined : problem.blockedTemplate;
+    const { blockedTemplate, gap }: Partial<Problem> = cause.subject === 'templates' ? {} : problem;
     return {
       ...cause,
       nodes,
       severity: problem.severity,
       vmids: listAffectedVmids(problem),
       blockedTemplate,
+      gap,
     };
   });
 }

@@ -38,6 +38,13 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
   OVERCOMMITTED: ['a thin pool would be overcommitted', "extend the pool, or raise the policy's limit"],
   STORAGE_INACTIVE: inactiveStorage,
   STORAGE_UNAVAILABLE: inactiveStorage,
+  STORAGE_REMOVED: [
+    'it has a volume on a storage that was removed',
+    'add the storage again under the same ID, until the container has been removed',
+  ],
+  STORAGE_LOCK_TIMEOUT: ['another task kept a storage locked'],
+  STORAGE_CANNOT_HOLD_BASES: ['the storage does not support linked clones'],
+  INCOMPLETE_COPY: ['a disk was not copied or converted completely'],
   NO_STORAGE: ['no storage is suitable', 'add or choose a storage that can hold the disks'],
   FORMAT_NOT_CONVERTIBLE: ['Proxmox cannot move its disks between these types of storage'],
   // Guests and tasks
@@ -46,6 +53,8 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
   SOURCE_LOCKED: ['the original is locked', 'wait for its task, or unlock it as the details say'],
   STALE_LOCK: ['an interrupted task left a guest locked', 'run the command in the details to unlock it'],
   SOURCE_UNAVAILABLE: ['the original cannot be read', 'bring its node and storage back online'],
+  SOURCE_ISO_LOST: ["the storage of the original's ISO does not exist", 'eject the ISO'],
+  SOURCE_USES_HOST_DEVICES: ['the original uses a device of its node', 'detach or map the device'],
   PROTECTED: ['the guest is protected', 'turn off its protection in Proxmox'],
   HA_MANAGED: ['the guest is managed by HA'],
   BEING_CLONED: ['it is still being cloned'],
@@ -72,6 +81,7 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
 interface Coded {
   readonly code: string | null;
   readonly cause?: Cause;
+  readonly proxmoxError?: string;
 }
 
 function findExplanation({ code }: Coded): Explanation | undefined {
@@ -80,13 +90,23 @@ function findExplanation({ code }: Coded): Explanation | undefined {
 
 /** Completes a summary, such as `Run 7 failed`, with its cause. Adds at most 12 words. */
 export function addCause(statement: string, reason: Coded): string {
-  const { cause } = reason;
+  const { cause, proxmoxError } = reason;
   const [clause] = findExplanation(reason) ?? [];
-  if (clause === undefined) return addSentence(statement, 'The details say why');
+  if (clause === undefined) return addSentence(statement, !proxmoxError && 'The details say why');
   const sentence = `${statement}, because ${clause}`;
+  // The name comes from an error message, which may go on after it.
+  const privilege = cause?.type === 'privileges' && cause.missing[0]?.privilege.match(/^[\w.]+/)?.[0];
+  if (privilege) return `${sentence} (${privilege})`;
   if (cause?.type !== 'storage' && cause?.type !== 'inactive-storage') return sentence;
   return `${sentence} (${cause.storage}${cause.node ? ` on ${cause.node}` : ''})`;
 }
+
+/** The doctor cannot help with a restricted tag, because it never grants `Sys.Modify` on `/` for one. */
+export const refusedTagFix: Remedy = {
+  label:
+    'Add or remove the refused tag yourself in Proxmox, or stop restricting it under Datacenter > Options (Registered Tags, User Tag Access)',
+  steps: [],
+};
 
 /** Returns what removes a cause. For a missing privilege, the doctor prints the commands. */
 export function suggestFix(reason: Coded, clusterId: string): Remedy {

@@ -62,8 +62,8 @@ export function computeHeadline(facts: HeadlineFacts): Headline {
 function describeWorstProblem({ problems, clusters }: HeadlineFacts): Headline | undefined {
   const worst = problems.find(needsAction);
   if (!worst) return undefined;
-  const { severity, title, templateName, nodes, clusterId } = worst;
-  const location = [templateName ?? formatNodes(nodes), clusters.length > 1 && clusterId]
+  const { severity, title, templateName, failedNode, nodes, clusterId } = worst;
+  const location = [templateName ?? failedNode ?? formatNodes(nodes), clusters.length > 1 && clusterId]
     .filter(Boolean)
     .join(' in ');
   return {

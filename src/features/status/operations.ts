@@ -12,12 +12,13 @@ import { findNodeExclusion, readEvaluation, type ClusterEvaluation } from '../pl
 import { readPendingApprovals } from './approvals.ts';
 import { createRunRemedy, createScanRemedy, identifyCause, markDestructive } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
-import { addCause, requireFix, suggestFix } from './explanations.ts';
+import { addCause, refusedTagFix, requireFix, suggestFix } from './explanations.ts';
 import { readFirstScans } from './hub.ts';
 import { describeInUse } from './in-use.ts';
 import { describeOfflineNode } from './offline-nodes.ts';
 import { listCopyProblems } from './placements.ts';
 import { addSentence, advise, formatGuest, shortenName, type ProblemSource, type Topic } from './problem.ts';
+import { quoteProxmox } from './proxmox-errors.ts';
 import { readRecoveryLeftovers } from './recoveries.ts';
 import { explainScanFailure } from './scan-failures.ts';
 
@@ -212,7 +213,8 @@ const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => {
       subject: 'tags',
       message: row.errorMessage ?? '',
       summary: addCause(`The name or tags of template ${row.vmid} were not updated`, { code: errorCode }),
-      remedies: [suggestFix({ code: errorCode }, row.clusterId)],
+      proxmoxError: quoteProxmox(row.errorMessage),
+      remedies: [row.refusedTags ? refusedTagFix : suggestFix({ code: errorCode }, row.clusterId)],
     });
   });
 };
@@ -270,6 +272,7 @@ const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
         subject: 'runs',
         title: 'Run failed',
         summary: addCause(statement, { code }),
+        proxmoxError: quoteProxmox(errorMessage),
         message: errorMessage === null ? statement : `${statement}: ${errorMessage}`,
         remedies: [requireFix(remedy, { code }, clusterId)],
       },
@@ -309,6 +312,7 @@ const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
         title: 'Class incomplete',
         message: `Class ${JSON.stringify(name)} (${id}) has guests that are missing or could not be removed${cause}`,
         summary: failure ? addCause(statement, failure) : statement,
+        proxmoxError: quoteProxmox(failure?.message),
         remedies: [createRemedy('See which guests, and what to do', cliStep('class', 'show', id))],
       },
     );

@@ -1,7 +1,7 @@
 /** Problems with the copies, removals and transfers that a cluster needs. */
 import { isInUse } from '../../domain/in-use.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
-import { createProblem, type Problem } from '../../domain/problem.ts';
+import { createProblem, type Gap, type Problem } from '../../domain/problem.ts';
 import { reloadHint } from '../../domain/reload.ts';
 import { cliStep, createRemedy, mutationStep, shellStep, type Remedy } from '../../domain/remedy.ts';
 import { stateNames } from '../../domain/state-names.ts';
@@ -29,8 +29,10 @@ import { describeBlocker, type LinkBlocker } from './blockers.ts';
 import { identifyCause, isCauseOf, markDestructive } from './causes.ts';
 import { addCause, requireFix } from './explanations.ts';
 import { planNextAttempt } from './failures.ts';
+import { findLinkGap, findNodeGap } from './gaps.ts';
 import { describeInUse } from './in-use.ts';
 import { addSentence, advise, updatePending, type Topic } from './problem.ts';
+import { locateFailure } from './proxmox-errors.ts';
 import { isRevokedWithoutVersion, readRevokedOriginals } from './revoked-originals.ts';
 
 /** A template that replication copies to other nodes. */
@@ -53,27 +55,23 @@ function listBaseProblems(base: EvaluatedBase, cluster: ClusterEvaluation): Prob
     const problem = describeCopy(cluster, base, placement);
     if (!problem) return [];
     return gaps.includes(placement.node)
-      ? addBlockedTemplate(problem, base)
+      ? addBlockedTemplate(problem, base, findNodeGap(cluster, base, placement))
       : { ...problem, severity: 'INFO' };
   });
 }
 
-function listReplicaProblems({
-  id,
-  policy,
-  originals,
-  orphans,
-  storageNames,
-  updating,
-}: ClusterEvaluation): Problem[] {
+function listReplicaProblems(cluster: ClusterEvaluation): Problem[] {
+  const { originals, orphans, storageNames } = cluster;
   return originals
     .filter((row) => actsAsOriginal(row) && row.integrity !== 'UNVERIFIED' && row.integrity !== 'UNTRUSTED')
     .flatMap((original) =>
       original.placements
         .flatMap((placement) => {
-          const described = describeCopy({ id, policy, updating }, original, placement);
+          const described = describeCopy(cluster, original, placement);
           if (!described) return [];
-          const problem = addBlockedTemplate(described, original);
+          // A note is about a copy that is on its way.
+          const gap = described.severity === 'INFO' ? undefined : findNodeGap(cluster, original, placement);
+          const problem = addBlockedTemplate(described, original, gap);
           const isBlocked = ({ placements }: EvaluatedOriginal) =>
             placements.some(
               (item) => item.node === placement.node && !item.isUsable && findPlacementBlocker(item),
@@ -89,11 +87,11 @@ function listReplicaProblems({
 }
 
 /** Records whose copy or transfer is held up, so that the name survives when problems are merged by their cause. */
-function addBlockedTemplate(problem: Problem, original: Source | undefined): Problem {
+function addBlockedTemplate(problem: Problem, original: Source | undefined, gap: Gap | undefined): Problem {
   // Planned work and warnings hold nothing up.
   if (!original || problem.kind === 'PENDING' || problem.kind === 'DEGRADED') return problem;
   const template = formatTemplate(original);
-  return { ...problem, blockedTemplate: template, namedTemplate: template };
+  return { ...problem, blockedTemplate: template, namedTemplate: template, gap };
 }
 
 /** Adds to a lack of space that the storage holds replicas of deleted originals, which stay by default. */
@@ -243,17 +241,24 @@ function describeCopy(
     ? markDestructive(plain, 'This deletes the replica that the new copy replaces')
     : plain;
   const why = { code: failure?.code ?? code, cause };
+  const { where, failedNode, proxmoxError } = locateFailure(failure);
   const described = createProblem(
     { clusterId, node, vmid },
     {
-      ...identifyCause(code, { node, vmid }, problem.title),
+      ...identifyCause(code, { node: failedNode ?? node, vmid }, problem.title),
       kind: problem.kind,
       code,
       cause,
       ...waitForSource(code, sourceNode),
       subject: 'replicas',
       message,
-      summary: summarizeCopy(original, problem, why),
+      summary: failure
+        ? addCause(
+            `${formatTemplate(original)}: The ${failure.kind === 'UPDATE' ? 'update' : 'copy'} failed${where}`,
+            { ...why, proxmoxError },
+          )
+        : summarizeCopy(original, problem, why),
+      proxmoxError,
       remedies: helps ? [requireFix(remedy, why, clusterId)] : [],
     },
   );
@@ -263,16 +268,17 @@ function describeCopy(
     return { ...described, ...updatePending, message: addSentence(message, placement.reason ?? undefined) };
   if (!failure) return described;
   if (exclusion && failure.kind === 'REPLICA')
-    return { ...described, message: addSentence(message, 'It is tried again only on request') };
-  return { ...described, retry: planNextAttempt(failure, policy) };
+    return { ...described, failedNode, message: addSentence(message, 'It is tried again only on request') };
+  return { ...described, failedNode, retry: planNextAttempt(failure, policy) };
 }
 
-/** Names no node, because the problems of one template on several nodes are merged. */
+/** Names no target, because the problems of one template on several nodes are merged. */
 function summarizeCopy(original: Source, problem: CopyProblem, why: Pick<Problem, 'code' | 'cause'>): string {
-  const statement = `${formatTemplate(original)}: ${problem.message}`;
-  if (why.code === problem.code) return statement;
+  const template = formatTemplate(original);
+  if (why.code === problem.code) return `${template}: ${problem.message}`;
   // The code of an outdated replica says why it is still there, not why it is outdated.
-  return addCause(problem === statusProblems.OUTDATED ? `${statement}. It stays` : statement, why);
+  const statement = problem === statusProblems.OUTDATED ? 'The replica stays outdated' : problem.message;
+  return addCause(`${template}: ${statement}`, why);
 }
 
 function explainMissingReplica(
@@ -347,8 +353,10 @@ export function listLinkProblems(
     if (!link) return [];
     const retry = blocker.failure && planNextAttempt(blocker.failure, policy, link);
     const source = originals.find((original) => original.id === blocker.templateId);
+    const target = clusters.find((other) => other.id === link.toId);
+    const gap = source && target && findLinkGap(target, source);
     const problem = {
-      ...addBlockedTemplate(describeBlocker(id, blocker, source), source),
+      ...addBlockedTemplate(describeBlocker(id, blocker, source), source, gap),
       ...(retry && { retry }),
     };
     const found = findings.find((finding) => isCauseOf(finding, problem));
@@ -359,7 +367,7 @@ export function listLinkProblems(
     if (source && isReplaced(source, originals, isBlocked)) return excuse(problem);
     if (!found) return { ...problem, ...waitForSource(blocker.code, source?.node) };
     const { severity } = problem.severity === 'ERROR' ? problem : found;
-    return { ...found, severity, blockedTemplate: problem.blockedTemplate };
+    return { ...found, severity, blockedTemplate: problem.blockedTemplate, gap: problem.gap };
   });
   return [...paused, ...blocked];
 }

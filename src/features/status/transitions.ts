@@ -16,7 +16,8 @@ export const severityRanks = { ERROR: 0, WARNING: 1, INFO: 2 };
 export function createRecord(problem: Problem, since: Date): ProblemRecord {
   const { key, clusterId, severity, nodes, kind, code, subject, vmid, title, message } = problem;
   const { remedy, commands } = presentFirstRemedy(problem);
-  const details = JSON.stringify({ kind, code, subject, vmid, title, message, remedy, commands });
+  const failure = { proxmoxError: problem.proxmoxError, failedNode: problem.failedNode };
+  const details = JSON.stringify({ kind, code, subject, vmid, title, message, remedy, commands, ...failure });
   const state = { announced: false, announceAt: null, acknowledged: false, acknowledgedUntil: null };
   return { key, clusterId, since, severity, nodes: nodes.join(','), details, cleared: false, ...state };
 }

@@ -11,7 +11,7 @@ test.each(['qemu', 'lxc'] as const)(
     const vmid = lab.findCopy('good');
     expect(lab.find(vmid)).toMatchObject({ name: `previous-${vmid}-noble`, config: { tags: 'web' } });
     expect(await lab.listProblems()).toMatchObject([
-      { code: 'TAGS_NOT_APPLIED', message: expect.stringContaining("tag 'web'") },
+      { code: 'TAGS_NOT_APPLIED', message: expect.stringContaining("tag 'web'"), commands: [] },
     ]);
     await lab.set(vmid, { tags: null });
     await lab.run();

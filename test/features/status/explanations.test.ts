@@ -11,6 +11,11 @@ test('a lack of space names the storage and its node', () => {
   expect(addCause('It failed', { code: 'NO_SPACE', cause })).toContain('tank on pve2');
 });
 
+test('a removed storage has a cause and a fix', () => {
+  expect(addCause('It stays', { code: 'STORAGE_REMOVED' })).toContain('storage');
+  expect(requireFix(retry, { code: 'STORAGE_REMOVED' }, 'lab').caution).toContain('storage');
+});
+
 test.each([null, 'FROM_A_LATER_VERSION'])('the code %s refers to the details', (code) => {
   expect(addCause('It failed', { code })).toContain('details');
   expect(requireFix(retry, { code }, 'lab')).toEqual(retry);

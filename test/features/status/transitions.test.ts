@@ -156,3 +156,8 @@ test.each<[string, boolean, Problem, Problem]>([
 ])('a problem is a consequence if %s: %s', (_, expected, problem, cause) => {
   expect(isConsequence(problem, [problem, cause])).toBe(expected);
 });
+
+test('the record of a failure keeps its error and node for the announcement', () => {
+  const failure = { proxmoxError: 'no space', failedNode: 'pve1' };
+  expect(JSON.parse(createRecord({ ...error, ...failure }, new Date(0)).details)).toMatchObject(failure);
+});

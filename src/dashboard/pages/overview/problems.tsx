@@ -24,6 +24,7 @@ export const problemFields = graphql(
       title
       message
       summary
+      proxmoxError
       clusterId
       vmid
       warnsAt
@@ -119,6 +120,11 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
           </h2>
         )}
         <div>{summary}</div>
+        {problem.proxmoxError !== null && (
+          <small>
+            Proxmox: <samp>{problem.proxmoxError}</samp>
+          </small>
+        )}
         {warnsAt !== null && !acknowledged && (
           <small>Becomes a warning on {formatDateTime(Date.parse(warnsAt))}</small>
         )}

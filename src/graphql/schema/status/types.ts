@@ -155,6 +155,16 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
     }),
     message: t.exposeString('message', { description: 'Full explanation, which may quote Proxmox.' }),
     summary: t.exposeString('summary', { description: 'What is wrong, in at most 40 words.' }),
+    proxmoxError: t.exposeString('proxmoxError', {
+      nullable: true,
+      description:
+        "Proxmox's own error, in one line of at most 200 characters. It is untrusted text, so escape it. Null unless a task or request failed.",
+    }),
+    failedNode: t.exposeString('failedNode', {
+      nullable: true,
+      description:
+        'Node on which a copy failed. It may be the source, whereas `nodes` lack the copy. Null if it is unknown, as when either end of a migration may be at fault.',
+    }),
     remedies: t.expose('remedies', { type: [RemedyRef], description: 'Ways to resolve it, best first.' }),
     commands: t.stringList({
       description:
