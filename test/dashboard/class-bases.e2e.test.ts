@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openBrowser } from '../browser/open-browser.ts';
 import { startDemo } from '../support/demo.ts';
 
-test('a class with only a registered base is no draft, and its page offers no deployment', async () => {
+test('a class with only a registered base is no draft, offers no deployment, and is named on the page of its base', async () => {
   const demo = await startDemo();
   onTestFinished(() => demo.close());
   const created = await demo.query(`mutation {
@@ -26,4 +26,8 @@ test('a class with only a registered base is no draft, and its page offers no de
     'Edit class',
     'Delete class',
   ]);
+
+  await page.goto(`${demo.url}/templates/alpha/112`);
+  await page.getByRole('heading', { name: 'History' }).waitFor();
+  expect(await page.locator('.notice a[href$="/classes/2"]').allInnerTexts()).toEqual(['Networks']);
 });

@@ -82,6 +82,14 @@ test('the note about a deleted bad build leads to the good image, and then to th
   expect(dashboard.violations).toEqual([]);
 });
 
+test('the page of a deleted original does not present it as a guest that can be opened or cloned', async () => {
+  const { dashboard } = await openAfterDeletedBuild();
+  const page = await dashboard.open('/templates/lab/9000');
+  await page.locator('.page-header').getByText('Deleted').waitFor();
+  expect(await page.getByRole('link', { name: 'Open in Proxmox' }).count()).toBe(0);
+  expect(await page.locator('.facts').innerText()).not.toMatch(/Integrity|Clone modes/);
+});
+
 test('a bad build that stays after an undo looks displaced, until it has the name again', async () => {
   const { dashboard, good } = await openAfterBadBuild();
   const page = await dashboard.open('/templates/lab/9000');

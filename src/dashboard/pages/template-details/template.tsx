@@ -114,7 +114,7 @@ function Actions({ template, open }: { template: Template; open: (dialog: Dialog
   const canStop = actsAsOriginal(template) && hasName && isCopied(template) && !isStopped;
   return (
     <>
-      {cluster && (
+      {cluster && template.state !== 'MISSING' && (
         <a
           class="button"
           href={`https://${cluster.host}:${cluster.port}/#v1:0:=${kind.toLowerCase()}%2F${vmid}`}
@@ -176,6 +176,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
       />
       {integrityDetail && <p class="notice warn">{integrityDetail}</p>}
       <DisplacedNotice template={template} />
+      <ClassBaseNotice template={template} />
       {policy && actsAsOriginal(template) && template.state !== 'MISSING' && (
         <StoppedNotice template={template} policy={policy} onResumed={refetch} />
       )}
@@ -236,25 +237,41 @@ function DisplacedNotice({ template }: { template: Template }) {
   );
 }
 
+/** Without this, a base looks like a replica of the original that its lineage shows. */
+function ClassBaseNotice({ template }: { template: Template }) {
+  const { isClassTemplate, isBaseCopy, class: owner } = template;
+  if (!isClassTemplate || !owner) return null;
+  return (
+    <div class="notice">
+      <p>
+        This is {isBaseCopy ? 'a copy of a base' : 'a base'} of the class{' '}
+        <a href={`/classes/${owner.databaseId}`}>{owner.name}</a>. Its content can differ from that of the
+        template that the class started from.
+      </p>
+    </div>
+  );
+}
+
 const kindLabels = { QEMU: 'VM', LXC: 'Container' };
 
 function Facts({ template }: { template: Template }) {
   const { clusterId, node, kind, osType, cores, memoryBytes, diskBytes, storages, tags, pool } = template;
   const { family, version, channels } = template;
+  const isDeleted = template.state === 'MISSING';
   const cloneModes = template.linkedClones ? 'Linked or full' : 'Full only';
   const facts: readonly (readonly [string, string | null])[] = [
     ['Versioned name', template.versionedName === template.name ? null : template.versionedName],
     ['Channels', channels.map(({ name }) => name).join(', ')],
     ['VMID', String(template.vmid)],
     ['Type', kindLabels[kind]],
-    ['Integrity', nameState(template.integrity)],
+    ['Integrity', isDeleted ? null : nameState(template.integrity)],
     ['OS', osType && (osLabels[osType] ?? osType)],
     ['Cores', cores === null ? null : String(cores)],
     ['Memory', memoryBytes === null ? null : formatBytes(memoryBytes)],
     ['Disks', diskBytes === null ? null : `${formatBytes(diskBytes)} · ${storages.join(', ')}`],
     ['Tags', tags.join(', ')],
     ['Pool', pool],
-    ['Clone modes', template.linkedClones === null ? null : cloneModes],
+    ['Clone modes', isDeleted || template.linkedClones === null ? null : cloneModes],
   ];
   return (
     <section class="card">
