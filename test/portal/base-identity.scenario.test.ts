@@ -47,6 +47,37 @@ test.each([
   for (const node of nodes) expect(await portal.byName(base.name)(node)).toBeUndefined();
 });
 
+test('a container that keeps its MAC address passes a new VLAN on to its copies', async () => {
+  const portal = await importAndStart('lvmthin', { guestKind: 'lxc' });
+  const { cluster } = portal;
+  const course = await startCourse(portal, { classInput: onTwoNodes });
+  course.nodes = ['pve1', 'pve2'];
+  const net0 = z.string().parse(cluster.getGuest(vmid).config['net0']).replace('tag=10', 'tag=99');
+  await course.change('another VLAN', () => cluster.edit(vmid, { net0 }), { vlan: 99 });
+  expect(await readRole(portal)).toBe('CLASS_BASE');
+});
+
+test.each([false, true])(
+  'a container with a new MAC address can be registered again (marker: %s)',
+  async (writeMarker) => {
+    const portal = await importAndStart('lvmthin', { guestKind: 'lxc' });
+    const { cluster } = portal;
+    const course = await startCourse(portal, { classInput: onTwoNodes, writeMarker });
+    await cluster.edit(vmid, { net0: 'name=eth0,bridge=vmbr0,tag=99' });
+    await portal.mutate('scanCluster', 'clusterId: "lab"');
+    expect(await portal.byVmid(vmid)('pve2')).toBeUndefined();
+
+    if (writeMarker) await portal.mutate('adoptTemplate', `vmid: ${vmid}, asOriginal: true`);
+    const input = `classId: ${course.classId}, vmid: ${vmid}, sourceVmid: ${original.vmid}, replicate: true`;
+    await portal.run('registerClassTemplate', input);
+    await portal.skipToNextRun();
+    const offered = await course.getOffered('pve2');
+    expect(cluster.describe(offered)).toMatchObject({ vlan: 99, disks: [firstDisk] });
+    expect(course.listCopies().map((copy) => copy.vmid)).toEqual([offered.vmid]);
+    expect(await portal.listWarnings()).toEqual([]);
+  },
+);
+
 test('a container with a new MAC address counts as a new guest', async () => {
   const portal = await importAndStart('lvmthin', { guestKind: 'lxc' });
   const course = await startCourse(portal, { classInput: onTwoNodes });
@@ -114,4 +145,46 @@ test('one copy stays if a base is restored from a backup and registered again', 
   await portal.skipToNextRun();
   const offered = await course.getOffered('pve2');
   expect(course.listCopies().map((copy) => copy.vmid)).toEqual([old.vmid, offered.vmid]);
+});
+
+test("a base with an original's name neither changes that original nor takes its place", async () => {
+  const portal = await importAndStart('lvmthin');
+  const { cluster } = portal;
+  const lookups = [
+    portal.byName(original.name),
+    portal.byVmid(original.vmid),
+    portal.byNodesRoute(original.vmid),
+    portal.byListRoute(`/api/templates/by-name/${original.name}`),
+  ];
+  const readAnswers = () => Promise.all(lookups.flatMap((lookUp) => nodes.map((node) => lookUp(node))));
+  const readStats = () =>
+    portal.query(
+      '{ result: stats { originalTemplates replicaTemplates replicaBytes previousImageBytes } }',
+      z.unknown(),
+    );
+  await portal.wait(promisedMs);
+  const guests = cluster.listGuests();
+  const before = { answers: await readAnswers(), stats: await readStats() };
+  expect(before.answers).not.toContain(undefined);
+
+  const sourceVmid = original.vmid;
+  const { databaseId: classId } = await portal.createClass(`name: "Net", sourceVmid: ${sourceVmid}`);
+  const namesake = { ...base, name: original.name, material: 'week 1', replicate: true };
+  await portal.makeBase({ classId, sourceVmid }, namesake);
+  await cluster.resize(vmid, 40);
+  await portal.wait(noticeMs + promisedMs);
+  expect({ answers: await readAnswers(), stats: await readStats() }).toEqual(before);
+  expect(guests.map((guest) => cluster.getGuest(guest.vmid))).toEqual(guests);
+  const names = guests.map(({ name }) => name);
+  const others = cluster.listGuests().filter(({ name }) => names.includes(name));
+  expect(others.map((guest) => guest.vmid).filter((other) => other !== vmid)).toEqual(
+    guests.map((guest) => guest.vmid),
+  );
+
+  await portal.delete(original);
+  await portal.skipToNextRun();
+  const remaining = [undefined, ...guests.map((guest) => guest.vmid)];
+  for (const answer of await Promise.all(nodes.map(portal.byName(original.name))))
+    expect(remaining).toContain(answer);
+  expect(await cloneStudents(portal, vmid)).toEqual(nodes.map(() => firstDisk.content));
 });

@@ -183,6 +183,18 @@ describe('a registration and a replication run make each copy once', () => {
   });
 });
 
+it('starts no planned copy of a base that has since lost its order', async () => {
+  await removeCopies('pve2', 'pve3');
+  await startCopying();
+  await lab.drive(lab.replicator.pause(clusterId, 'test'));
+  await lab.drive(lab.replicator.adoptTemplate({ clusterId, vmid: base, asOriginal: true }));
+  await lab.drive(lab.classes.registerClassTemplate({ ...request, vmid: base, sourceVmid: original }));
+  await lab.drive(lab.replicator.resume(clusterId));
+  await settle();
+  expect(await hasOrder()).toBe(false);
+  expect(listCopies().map(({ node }) => node)).toEqual(['pve2']);
+});
+
 describe('students', () => {
   const refusal = { code: 'COPY_NOT_POSSIBLE' };
   const editCopy = () =>

@@ -190,12 +190,14 @@ it('keeps the recorded source of a repeated registration, whatever has become of
   });
 });
 
-it('refuses a regular guest without waiting', async () => {
+it('refuses a regular guest without a wait, and a class does so without a scan', async () => {
   await open();
   const { id } = await createClass();
   const startedAt = environment.clock.now();
+  const scans = vi.spyOn(environment.replicator, 'scan');
   await expect(register(id, { vmid: unmanagedVmid })).rejects.toMatchObject({ code: 'NOT_A_TEMPLATE' });
   await expect(createClass(unmanagedVmid)).rejects.toMatchObject({ code: 'SOURCE_NOT_FOUND' });
+  expect(scans).not.toHaveBeenCalled();
   await expect(replicate(unmanagedVmid)).rejects.toMatchObject({ code: 'TEMPLATE_NOT_FOUND' });
   expect(environment.clock.now() - startedAt).toBeLessThan(broadcastInterval);
 });
