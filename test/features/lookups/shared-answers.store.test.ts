@@ -1,20 +1,30 @@
-import { afterAll, beforeAll, beforeEach, expect, inject, test, vi } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, beforeEach, expect, inject, onTestFinished, test, vi } from 'vitest';
 import { getAccessScope, type Caller } from '../../../src/access/caller.ts';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { createFamilyService } from '../../../src/features/families/index.ts';
 import { shareLookup } from '../../../src/features/lookups/index.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
+import { openStore } from '../../../src/store/store.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
+import { createTestDatabase } from '../../support/database.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
 import { watchStatements } from '../../support/watch-statements.ts';
 
 const clock = new ManualClock();
 const findVersion = vi.fn<typeof familyChannels.findVersion>();
 const channels = { ...familyChannels, findVersion };
+let folder: string;
+let databaseUrl: string;
 let hub: StartedHub;
 
 beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'hub-shared-answers-'));
+  databaseUrl = await createTestDatabase(join(folder, 'hub.db'));
   hub = await startHub({
+    databaseUrl,
     empty: true,
     clock,
     createServices: (store) => ({ families: createFamilyService({ store, clock }) }),
@@ -27,7 +37,10 @@ beforeAll(async () => {
   const ownerId = scopeTo({ role: 'TEACHER', subject: 'ada' }).scope?.ownerId;
   await prisma.class.create({ data: { id: 1, clusterId: 'east', name: 'Class', ownerId } });
 });
-afterAll(() => hub.close());
+afterAll(async () => {
+  await hub.close();
+  rmSync(folder, { recursive: true });
+});
 
 beforeEach(async () => {
   findVersion.mockReset().mockImplementation((...args) => familyChannels.findVersion(...args));
@@ -137,6 +150,17 @@ test.each([
   expect((await lookUp()).instance?.vmid).toBe(9000);
   await write();
   expect((await lookUp()).instance?.vmid).toBe(9100);
+});
+
+test("another process's write counts within the same second, and on SQLite at once", async () => {
+  const other = await openStore({ url: databaseUrl });
+  onTestFinished(() => other.close());
+  const readVmid = async () => (await lookUp()).instance?.vmid;
+  await waitForSharing();
+  expect(await readVmid()).toBe(9000);
+  await other.prisma.template.updateMany(renumbering);
+  if (other.provider === 'postgresql') await expect.poll(readVmid).toBe(9100);
+  expect(await readVmid()).toBe(9100);
 });
 
 test('a lookup that began before a write is not shared after it', async () => {
