@@ -1,10 +1,9 @@
 /** The first step of a lookup by channel, version or alias. The families feature resolves those through `ChannelSource`. */
-import { isWithinReach } from '../../inventory/cloneable.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { Evaluation } from '../placements/index.ts';
 import { readUnscopedCluster, type LookupContext } from './context.ts';
-import { listSharedIds } from './plan/choose-for-node.ts';
-import { listServingIds } from './plan/namesakes.ts';
+import { listSharedIds, needsSharedStorage } from './plan/choose-for-node.ts';
+import { getOriginalVmid, listServingIds } from './plan/namesakes.ts';
 import type {
   Destination,
   FoundImage,
@@ -67,12 +66,11 @@ export async function findImageByChannel(
   const instances = await findServableWithReplicas(context.store.prisma, { versionId });
   const { node } = request;
   if (typeof node !== 'string') return { pointer, instances };
-  const reachable = instances.filter(
-    (row) => row.clusterId === clusterIds[0] && isWithinReach(row, node, availability),
-  );
-  const own = reachable.filter((row) => row.node === node);
-  // An evaluation is costly, so it is read only if the node has a choice or depends on shared storage.
-  if (own.length <= 1 && reachable.length === own.length) return { pointer, instances };
+  const inCluster = instances.filter((row) => row.clusterId === clusterIds[0]);
+  const own = inCluster.filter((row) => row.node === node);
+  // An evaluation is costly, so it is read only to choose between originals or to use shared storage.
+  const hasChoice = own.length > 1 && new Set(inCluster.map(getOriginalVmid)).size > 1;
+  if (!hasChoice && !needsSharedStorage(inCluster, node, availability)) return { pointer, instances };
   const { originals = [] } = (await readUnscopedCluster(context, clusterIds[0])) ?? {};
   return {
     pointer,

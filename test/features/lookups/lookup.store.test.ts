@@ -14,6 +14,7 @@ const clusterId = 'lab';
 const nodes = ['pve1', 'pve2', 'pve3'];
 const now = Date.parse('2026-06-01T00:00:00Z');
 const justNow = new Date(now - 60_000);
+const onNas = { onSharedStorage: true, storageNames: 'nas', cloneStorageNames: 'nas' };
 const scopes = {
   administrator: undefined,
   'cluster viewer': { clusters: [clusterId], hub: false },
@@ -42,6 +43,7 @@ beforeAll(async () => {
   };
   await prisma.storage.createMany({ data: nodes.map((node) => ({ ...nas, node })) });
   await prisma.class.create({ data: { id: 1, clusterId, name: 'Networks', ownerId: 'anna' } });
+  await prisma.revokedBuild.create({ data: { buildId: 'revoked', revokedFrom: justNow } });
   const { id: familyId } = await addFamily('linux', { latest: 'os-<node>' }, clusterId);
   await prisma.familyVersion.create({ data: { id: 1, familyId, name: '1', firstSeenAt: justNow } });
   await prisma.familyChannel.create({ data: { familyId, name: 'latest', versionId: 1, movedAt: justNow } });
@@ -58,7 +60,7 @@ async function setTemplates(rows: readonly Row[]) {
   const { prisma } = hub.store;
   await prisma.family.deleteMany({ where: { name: 'decoy' } });
   await prisma.template.deleteMany();
-  const member = { vmid: 800, name: 'linux-1', node: 'pve1', versionId: 1 };
+  const member = { ...onNas, vmid: 800, name: 'linux-1', node: 'pve1', versionId: 1 };
   await prisma.template.createMany({ data: [member, ...rows].map((row) => ({ clusterId, ...row })) });
 }
 
@@ -87,8 +89,13 @@ async function lookUp(role: Role, key: string | number, node: string | undefined
 
 describe('a lookup without a choice', () => {
   const base = { isReplica: true, isClassTemplate: true, classId: 1, name: 'base' };
+  const versionReplica = { name: 'linux-1-replica', isReplica: true, sourceVmid: 800 };
   beforeAll(() =>
     setTemplates([
+      { ...versionReplica, vmid: 801, node: 'pve2' },
+      // A node has a replica for each alias of a version.
+      { ...versionReplica, vmid: 802, node: 'pve3' },
+      { ...versionReplica, vmid: 803, node: 'pve3' },
       { vmid: 9000, name: 'debian', node: 'pve1' },
       { vmid: 8999, name: 'debian', node: 'pve1', state: 'MISSING', missingSince: new Date(0) },
       { vmid: 100, name: 'debian-replica', node: 'pve2', isReplica: true, sourceVmid: 9000 },
@@ -101,6 +108,8 @@ describe('a lookup without a choice', () => {
   test.each<{ role: Role; key: string | number; node: string; vmid: number; limit: number }>([
     { role: 'administrator', key: 'debian', node: 'pve2', vmid: 100, limit: 11 },
     { role: 'administrator', key: 100, node: 'pve1', vmid: 9000, limit: 8 },
+    { role: 'administrator', key: 'linux', node: 'pve2', vmid: 801, limit: 11 },
+    { role: 'administrator', key: 'linux', node: 'pve3', vmid: 802, limit: 11 },
     ...roles.flatMap((role) => [
       { role, key: 'debian', node: 'pve1', vmid: 9000, limit: 11 },
       { role, key: 'linux', node: 'pve1', vmid: 800, limit: 11 },
@@ -124,7 +133,8 @@ describe('a lookup without a choice', () => {
 const variants = {
   plain: {},
   adopted: { buildId: 'earlier' },
-  shared: { onSharedStorage: true, storageNames: 'nas', cloneStorageNames: 'nas' },
+  shared: onNas,
+  revoked: { buildId: 'revoked' },
   hiddenFromTeachers: { integrity: 'DISK_MISSING' },
   deleted: { state: 'MISSING', missingSince: justNow },
   deletedLongAgo: { state: 'MISSING', missingSince: new Date(0) },
@@ -132,6 +142,7 @@ const variants = {
   linkCopy: { sourceClusterId: 'edge', sourceVmid: 1 },
   unscannedLinkCopy: { sourceClusterId: 'edge', sourceVmid: 1, generation: null },
   base: { isReplica: true, isClassTemplate: true, classId: 1 },
+  baseWithOrder: { isReplica: true, isClassTemplate: true, classId: 1, replicate: true },
 } satisfies Record<string, Partial<Row>>;
 
 /** An original or a base, and its replicas. */
@@ -142,6 +153,7 @@ interface Image {
   readonly ageDays: number;
   readonly replicaName: string;
   readonly replicaNodes: readonly string[];
+  readonly replicaState?: Row['state'];
 }
 
 const images = fc.record<Image>({
@@ -151,9 +163,11 @@ const images = fc.record<Image>({
   ageDays: fc.integer({ min: 1, max: 2 }),
   replicaName: fc.constantFrom('debian', 'debian-replica', 'debian-replica-2', 'namesake-1-debian', 'copy'),
   replicaNodes: fc.subarray(nodes),
+  replicaState: fc.constantFrom('PRESENT', 'PRESENT', 'OUTDATED', 'PREVIOUS'),
 });
 
-function toRows({ variant, node, pool, ageDays, replicaName, replicaNodes }: Image, index: number): Row[] {
+function toRows(image: Image, index: number): Row[] {
+  const { variant, node, pool, ageDays, replicaName, replicaNodes, replicaState } = image;
   const common = {
     pool,
     buildId: `g${index}`,
@@ -171,6 +185,7 @@ function toRows({ variant, node, pool, ageDays, replicaName, replicaNodes }: Ima
     vmid: 100 + 10 * index + offset,
     name: replicaName,
     node: target,
+    state: replicaState,
     isReplica: true,
     sourceVmid: original.vmid,
     ...(variant.state === 'MISSING' && orphan),
@@ -228,7 +243,7 @@ test.each(roles)(
         'pve1',
       ]),
     ];
-    let shortcuts = 0;
+    const servedWithoutEvaluation = new Set<string>();
     const property = fc.asyncProperty(
       fc.array(images, { minLength: 1, maxLength: 3 }),
       fc.constantFrom(...nodes, undefined),
@@ -247,11 +262,13 @@ test.each(roles)(
         // Check that the decoys work. A base that is found never needs the evaluation.
         const served = expected.filter(({ answer }) => answer.instance?.isClassTemplate === false);
         expect(served.filter(({ isEvaluated }) => !isEvaluated)).toEqual([]);
-        shortcuts += actual.filter(({ isEvaluated }) => !isEvaluated).length;
+        for (const { answer, isEvaluated } of actual)
+          if (answer.instance && !isEvaluated) servedWithoutEvaluation.add(answer.name);
       },
     );
-    await fc.assert(property, { examples, numRuns: 35 });
-    expect(shortcuts).toBeGreaterThan(0);
+    // The examples count as runs.
+    await fc.assert(property, { examples, numRuns: examples.length + 30 });
+    expect([...servedWithoutEvaluation]).toEqual(expect.arrayContaining(['debian', '9000']));
   },
   60_000,
 );

@@ -1,5 +1,10 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { chooseForNode, listSharedIds } from '../../../../src/features/lookups/plan/choose-for-node.ts';
+import {
+  chooseForNode,
+  listSharedIds,
+  needsSharedStorage,
+} from '../../../../src/features/lookups/plan/choose-for-node.ts';
 import type { Candidates } from '../../../../src/features/lookups/plan/types.ts';
 import type { Availability } from '../../../../src/inventory/cloneable.ts';
 import { evaluate, original, type World } from '../../placements/world.ts';
@@ -51,6 +56,20 @@ test.each<[string, Candidates, number | undefined]>([
 
 test.each(['pve1', undefined])('an offline template is blocked for the node %s', (node) => {
   expect(chooseForNode({ instances: [offline] }, node, availability)?.blocker?.code).toBe('NODE_OFFLINE');
+});
+
+test('the policy changes the choice only if a node needs shared storage', () => {
+  const blocked = template(4, { storageNames: 'idle' });
+  const idle = { node: 'pve1', name: 'idle', shared: false, active: false, enabled: true };
+  const facts = { ...availability, storages: [...availability.storages, idle] };
+  const templates = fc.shuffledSubarray([local, shared, offline, blocked, template(5, { node: 'pve2' })]);
+  fc.assert(
+    fc.property(templates, fc.subarray([2, 3, 5]), (instances, sharedIds) => {
+      fc.pre(!needsSharedStorage(instances, 'pve1', facts));
+      const expected = chooseForNode({ instances, sharedIds }, 'pve1', facts);
+      expect(chooseForNode({ instances }, 'pve1', facts)).toEqual(expected);
+    }),
+  );
 });
 
 test.each<[Partial<World>, string, number[]]>([
