@@ -111,6 +111,20 @@ test('a new template is planned, with its start and without a command', async ()
   expect(await listTriggers(cluster)).toEqual(['BOOT', 'CHANGE']);
 });
 
+test('a run that takes over a minute to plan gets no successor, and causes no warning', async () => {
+  const cluster = await openFollowedCluster();
+  await addTemplate(cluster);
+  await cluster.wait(50 * second);
+  await cluster.change({ do: 'fault-on', fault: { kind: 'slow-answers', ms: 20 * second } });
+  await cluster.wait(2 * minute);
+  expect([cluster.countClones(), await listTriggers(cluster)]).toEqual([0, ['BOOT', 'CHANGE']]);
+  expect(await cluster.readWarnings()).toEqual([]);
+
+  await cluster.change({ do: 'fault-off' });
+  await cluster.wait(2 * minute);
+  expect([cluster.listNodes(added.name), await listTriggers(cluster)]).toEqual([nodes, ['BOOT', 'CHANGE']]);
+});
+
 test('a failed copy is repeated by a run that is recorded as a retry', async () => {
   const cluster = await openFollowedCluster();
   const fault = {

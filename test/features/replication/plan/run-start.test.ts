@@ -36,7 +36,8 @@ const atFivePast = withPolicy({ schedule: '5 0 * * *' });
 const quietForTenMinutes = withPolicy({
   quietHours: [{ from: '00:00', to: '00:10', days: [0, 1, 2, 3, 4, 5, 6] }],
 });
-const running = { unfinishedRuns: [{ isReplication: true, isRunning: true, startedAt: 0 }] };
+const runningRun = { isReplication: true, isRunning: true, isPlanned: true, startedAt: 0 };
+const running = { unfinishedRuns: [runningRun] };
 
 type Timeline = (second: number) => OutstandingWork | false;
 
@@ -116,7 +117,14 @@ test.each<[string, number, Timeline, Partial<StartConditions>, string[]]>([
     'a queued run gets none',
     600,
     () => update,
-    { unfinishedRuns: [{ isReplication: true, isRunning: false }] },
+    { unfinishedRuns: [{ isReplication: true, isRunning: false, isPlanned: false }] },
+    [],
+  ],
+  [
+    'a run that is still being planned gets none',
+    600,
+    () => update,
+    { unfinishedRuns: [{ ...runningRun, isPlanned: false }] },
     [],
   ],
   ['work waits until every cluster has been scanned', 600, () => update, { hasUnscannedCluster: true }, []],
@@ -188,7 +196,7 @@ describe('planned work', () => {
     [
       'waits for a long run',
       {},
-      { unfinishedRuns: [{ isReplication: true, isRunning: true, startedAt: -9e6 }] },
+      { unfinishedRuns: [{ ...runningRun, startedAt: -9e6 }] },
       [{ startsAt: 60_000 }],
     ],
     ['has started its first run', { starts: 1, startedAt: 60_000 }, running, [{ startsAt: 60_000 }]],
@@ -216,7 +224,7 @@ describe('planned work', () => {
     [
       'waits for the plan of the scheduled run',
       {},
-      { ...atFivePast, unfinishedRuns: [{ isReplication: true, isRunning: true, isScheduled: true }] },
+      { ...atFivePast, unfinishedRuns: [{ ...runningRun, isScheduled: true, isPlanned: false }] },
       [{ startsAt: 60_000, isDeferred: true }],
     ],
     [
