@@ -135,6 +135,18 @@ test("fails if a replica's disk is overwritten, and still cleans up", async () =
   expect(cluster.describe()).toEqual(before);
 });
 
+test('counts the interrupted and the waiting workflows as not run, and exits with 1', async () => {
+  const cluster = await openCluster();
+  const run = cluster.start([], { PROXMOX_TEST_VMIDS: '70000-70019' });
+  await cluster.waitForGuest(/^hubtest/);
+  run.child.kill('SIGINT');
+  const { code, output } = await run.result;
+  const [, count] = /Workflows: (\d+),/.exec(output) ?? [];
+  expect(Number(count)).toBeGreaterThan(1);
+  expect(output).toContain(`\nPROXMOX version=9.2.11 passed=0 failed=0 not_run=${count}\n`);
+  expect(code).toBe(1);
+});
+
 test('cleans up after Ctrl-C, even if nothing reads its output any more', async () => {
   const cluster = await openCluster();
   const before = cluster.describe();

@@ -36,6 +36,7 @@ export class TestRun {
   readonly #tasks: CleanupContext;
   readonly #fixtures: Fixtures;
   #passed = 0;
+  #failed = 0;
 
   constructor(options: RunOptions) {
     const { settings, clock } = options;
@@ -51,7 +52,8 @@ export class TestRun {
   }
 
   /**
-   * Returns whether every workflow has passed and nothing is left. A workflow that was interrupted counts as failed.
+   * Returns whether every workflow has passed and nothing is left. The result line counts a workflow that was
+   * interrupted or never started as `not_run`, and a failed cleanup as `failed`.
    *
    * @param only - Text that a workflow's title must contain.
    * @throws {HubError} Before anything is created: `RANGE_IN_USE`, `NO_WORKFLOW`, `SHELL_FAILED` or a `ProxmoxError`.
@@ -81,9 +83,11 @@ export class TestRun {
     const isClean = await this.#attempt('The cleanup', () => this.cleanUp());
     if (omissions.length > 0) print(['\nNot run here, but in the scenario tier:', ...omissions].join('\n  '));
     print(`\n${labels.description}\nThe run took ${formatDuration(clock.now() - startedAt)}.`);
-    const failed = cases.length - this.#passed + Number(!isClean);
-    print(`PROXMOX version=${cluster.version} passed=${this.#passed} failed=${failed}`);
-    return hasRun && failed === 0;
+    const failed = this.#failed + Number(!isClean);
+    const notRun = cases.length - this.#passed - this.#failed;
+    const unfinished = notRun > 0 ? ` not_run=${notRun}` : '';
+    print(`PROXMOX version=${cluster.version} passed=${this.#passed} failed=${failed}${unfinished}`);
+    return hasRun && failed === 0 && notRun === 0;
   }
 
   /** Removes what this run, or an interrupted one with the same range, has created. Other guests stay. */
@@ -183,6 +187,7 @@ export class TestRun {
         print(describe('INTERRUPTED'));
         return;
       }
+      this.#failed += 1;
       const details = `${describeError(error)}\nThe server's log and database: ${place.folder}`;
       print([describe('FAILED'), ...details.split('\n')].join('\n  '));
     }
