@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { createTemplateHub } from '../../src/app/main.ts';
+import { readClassBases } from '../../src/features/lookups/bases.ts';
 import { copyStore } from '../../src/store/copy.ts';
 import { backUpSqlite, restoreSqlite } from '../../src/store/sqlite/backup.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { createSilentLogger } from '../../src/telemetry/logger.ts';
 import { createTestConfig } from '../support/config.ts';
 import { ManualClock } from '../support/manual-clock.ts';
+import { watchStatements } from '../support/watch-statements.ts';
 import { readSchema } from './support/schema.ts';
 
 let folder: string;
@@ -63,6 +65,20 @@ test('statistics make a lookup by name use the index on names', async () => {
   expect(await explain()).not.toMatchObject(byName);
   await store.updateStatistics();
   expect(await explain()).toMatchObject(byName);
+});
+
+test('statistics do not make the lookup of a base read all templates', async () => {
+  await addTemplates(200, 500);
+  await store.updateStatistics();
+  const statements: string[] = [];
+  const stop = watchStatements((text) => statements.push(text));
+  const base = { id: 1, clusterId: 'lab', classId: 1, isClassTemplate: true };
+  await readClassBases(store.prisma, [base]).finally(stop);
+
+  const text = statements.find((statement) => statement.includes('FROM `main`.`templates`')) ?? '';
+  const parameters = Array.from(text.matchAll(/\?/g), () => 1);
+  const plan = await store.prisma.$queryRawUnsafe(`EXPLAIN QUERY PLAN ${text}`, ...parameters);
+  expect(plan).toContainEqual(expect.objectContaining({ detail: expect.stringContaining('class_id_idx') }));
 });
 
 test('nothing is written after little growth', async () => {

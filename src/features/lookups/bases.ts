@@ -21,12 +21,12 @@ export async function readClassBases(
   const found = templates.filter(({ isClassTemplate }) => isClassTemplate);
   if (found.length === 0) return { matches: [], all: [] };
   const ids = found.map(({ id }) => id);
-  const inClasses = { classId: { in: [...new Set(found.flatMap(({ classId }) => classId ?? []))] } };
+  const classIds = [...new Set(found.flatMap(({ classId }) => classId ?? []))];
+  // Most templates have no class, so SQLite's statistics make it avoid the index for `IN`, but not for `=`.
+  const inClasses = { classId: classIds.length === 1 ? classIds[0] : { in: classIds } };
   const rows = await readWithUsability(
     prisma,
-    {
-      AND: [whereBase, { OR: [{ id: { in: ids } }, inClasses] }],
-    },
+    { AND: [whereBase, { OR: [{ id: { in: ids } }, inClasses] }] },
     { inClustersOf: found },
   );
   const steps = await prisma.replicationStep.findMany({
