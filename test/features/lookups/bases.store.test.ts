@@ -135,6 +135,15 @@ test("a base's own copy comes before a newer base that only has its name", async
   expect(await lookUp(101)).toEqual([101, 102, null]);
 });
 
+test('a name never gives an older namesake once the newest base has a standing order', async () => {
+  await register(101, 'pve1');
+  await register(102, 'pve2');
+  expect(await lookUp('base')).toEqual([101, 102, 'NOT_ON_NODE']);
+  await update(102, { replicate: true });
+  expect(await lookUp('base')).toEqual(['NOT_ON_NODE', 102, 'NOT_ON_NODE']);
+  expect(await lookUp(101)).toEqual([101, null, null]);
+});
+
 test('a base on shared storage gives itself until its node is off', async () => {
   await register(101, 'pve1', onNas);
   await register(102, 'pve2');
