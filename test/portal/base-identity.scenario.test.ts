@@ -188,3 +188,22 @@ test("a base with an original's name neither changes that original nor takes its
     expect(remaining).toContain(answer);
   expect(await cloneStudents(portal, vmid)).toEqual(nodes.map(() => firstDisk.content));
 });
+
+test('one copy stays if a node that is off hides that a base was restored', async () => {
+  const portal = await importAndStart('lvmthin');
+  const { cluster } = portal;
+  const course = await startCourse(portal, { classInput: onTwoNodes });
+  const old = await course.getOffered('pve2');
+  await cluster.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
+  await portal.wait(noticeMs);
+  const vmgenid = '00000000-0000-4000-8000-000000000009';
+  await cluster.control({ do: 'set-guest', vmid, config: { vmgenid } });
+  await cluster.control({ do: 'restore-guest', vmid });
+  await cluster.control({ do: 'move-guest', vmid, node: 'pve2' });
+  await cluster.control({ do: 'broadcast' });
+  const input = `classId: ${course.classId}, vmid: ${vmid}, sourceVmid: ${original.vmid}, replicate: true`;
+  await portal.run('registerClassTemplate', input);
+  await portal.skipToNextRun();
+  const offered = await course.getOffered('pve1');
+  expect(course.listCopies().map((copy) => copy.vmid)).toEqual([old.vmid, offered.vmid]);
+});

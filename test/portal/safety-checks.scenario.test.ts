@@ -1,7 +1,8 @@
 /** What replication must not do to the copies of a registered base. All settings are the defaults. */
 import { expect, test } from 'vitest';
+import { moveDisks, removeStorage } from '../support/storage-maintenance.ts';
 import { base, firstDisk, noticeMs, startCourse, type Course } from './support/course.ts';
-import { importAndStart, promisedMs, startSite } from './support/site.ts';
+import { importAndStart, promisedMs, spareStorage, startSite } from './support/site.ts';
 
 const { vmid } = base;
 const copyName = `${base.name}-replica`;
@@ -42,6 +43,24 @@ test('one old copy stays after each change of the disks, and keeps its name unti
   expect(listOldDisks(course)).toEqual([firstDisk, larger]);
   expect(listNamedNodes().toSorted()).toEqual(['pve2', 'pve3']);
   expect([...unnamed]).toEqual([]);
+  expect(await portal.listWarnings()).toEqual([]);
+});
+
+test('the old copy stays while its storage is removed for a time', async () => {
+  const portal = await importAndStart('lvmthin');
+  const { cluster } = portal;
+  const course = await startCourse(portal, { classInput: 'nodes: ["pve1", "pve2"]' });
+  course.nodes = ['pve1', 'pve2'];
+  const old = await course.getOffered('pve2');
+  await course.change('a resize', () => cluster.resize(vmid, 40), { disks: [larger] });
+  await portal.wait(noticeMs);
+  await moveDisks(cluster, { vmid: old.vmid, storage: spareStorage, deleteSource: true });
+  await portal.skipToNextRun();
+  const addStorage = await removeStorage(cluster, { storage: spareStorage });
+  await portal.skipToNextRun();
+  await addStorage();
+  await portal.skipToNextRun();
+  expect(listOldDisks(course)).toEqual([firstDisk]);
   expect(await portal.listWarnings()).toEqual([]);
 });
 

@@ -4,7 +4,7 @@ import { baseRow, copyRow, earlierCopyRow as earlier } from '../support/class-ro
 
 const base = baseRow();
 const later = new Date(5);
-const rebuilt = baseRow({ discoveredAt: later });
+const rebuilt = baseRow({ discoveredAt: later, history: 'CONVERTED' });
 const successor = copyRow(602);
 const kept = { state: 'ORPHANED' } as const;
 
@@ -31,6 +31,24 @@ test.each<[string, ClassTemplate, ClassTemplate[], string]>([
     { ...earlier(502), sourceName: 'net' },
     [{ ...rebuilt, history: 'RESTORED' }, successor],
     'ORPHANED',
+  ],
+  [
+    'is the last one from before a base of unknown origin',
+    { ...earlier(502), sourceName: 'net' },
+    [{ ...rebuilt, history: null }, successor],
+    'ORPHANED',
+  ],
+  [
+    'is damaged, but the last one',
+    earlier(502, { integrity: 'DISK_MISSING' }),
+    [base, successor],
+    'ORPHANED',
+  ],
+  [
+    'is damaged, unlike the kept one',
+    earlier(502, { ...kept, integrity: 'DISK_MISSING' }),
+    [base, successor, earlier(503, kept)],
+    'OUTDATED',
   ],
   ['awaits its successor', earlier(502), [base, copyRow(603)], 'OUTDATED'],
   ['has only an edited successor', earlier(502), [base, copyRow(602, { integrity: 'MODIFIED' })], 'OUTDATED'],

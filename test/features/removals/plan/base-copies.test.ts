@@ -9,7 +9,7 @@ const availability = { quorate: true, nodes, storages: [] };
 
 const base = baseRow();
 const later = new Date(5);
-const rebuilt = baseRow({ discoveredAt: later });
+const rebuilt = baseRow({ discoveredAt: later, history: 'CONVERTED' });
 const successor = copyRow(602);
 const kept = (change: Partial<TemplateRow> = {}) => earlier(503, { state: 'ORPHANED', ...change });
 
@@ -20,7 +20,7 @@ function findStandIn(copy: TemplateRow, others: TemplateRow[]): number | undefin
 test.each<[string, TemplateRow, TemplateRow[], number]>([
   ['has old settings', copyRow(502, { integrity: 'OUTDATED' }), [base, successor], 410],
   ['is beside its base', copyRow(501), [base], 410],
-  ['has lost a disk', earlier(502, { integrity: 'DISK_MISSING' }), [base, successor], 410],
+  ['has lost a disk', copyRow(502, { integrity: 'DISK_MISSING' }), [base, successor], 410],
   ['has a rebuilt base', earlier(502), [rebuilt, successor], 410],
   ['has the disks of the kept copy', earlier(502), [base, successor, kept()], 503],
 ])('a replaced copy may go if it %s', (_title, copy, others, vmid) => {
@@ -36,6 +36,8 @@ test.each<[string, TemplateRow, TemplateRow[]]>([
   ['it is an orphan', earlier(502, { state: 'ORPHANED' }), [base, successor, kept()]],
   ['no scan has tied it to the rebuilt base', earlier(502, { state: 'PRESENT' }), [rebuilt, successor]],
   ['its base was restored from a backup', earlier(502), [{ ...rebuilt, history: 'RESTORED' }, successor]],
+  ['nothing proves that its base was rebuilt', earlier(502), [{ ...rebuilt, history: 'UNKNOWN' }, successor]],
+  ['it is damaged, but the last one', earlier(502, { integrity: 'DISK_MISSING' }), [base, successor]],
   ['it is the last copy of earlier disks', earlier(502), [base, successor]],
   ['the other copy may be removed too', earlier(502), [base, successor, earlier(503)]],
   ['the kept copy is out of reach', earlier(502), [base, successor, kept({ node: 'pve4' })]],
