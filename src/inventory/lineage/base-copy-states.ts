@@ -7,7 +7,7 @@
  * | Unowned   | It was imported or reopened, or its base is gone or has no standing order  | ORPHANED |
  * | Unrelated | Another guest was registered under its base's VMID, with another name      | ORPHANED |
  * | Rebuilt   | A new build was registered under its base's VMID and name                  | OUTDATED |
- * | Kept      | It is the one copy that stays of its base's earlier disks, and is replaced | ORPHANED |
+ * | Kept      | It is replaced, and stays for its base's earlier disks (`isKept`)          | ORPHANED |
  * | Earlier   | Any other copy of its base's earlier disks                                 | OUTDATED |
  *
  * Replication replaces and removes the outdated copies, and never touches an orphan.
@@ -38,28 +38,32 @@ export function classifyBaseCopy(copy: ClassTemplate, templates: readonly ClassT
   if (!base || copy.sourceGeneration === null || wasCopyReopened(copy)) return { state: 'ORPHANED' }; // Unowned
   if (isNewerThanCopy(base, copy) && base.name !== copy.sourceName) return { state: 'ORPHANED' }; // Unrelated
   if (isRebuiltSince(base, copy)) return { state: 'OUTDATED', baseVmid: base.vmid }; // Rebuilt
-  if (chooseKeptCopy(copy, base, templates) === copy) return { state: 'ORPHANED' }; // Kept
+  if (isKept(copy, base, templates)) return { state: 'ORPHANED' }; // Kept
   return { state: 'OUTDATED', baseVmid: base.vmid, hasEarlierDisks: true }; // Earlier
 }
 
-/** Returns whether a base was built after a copy was made. A restored backup is another guest too, but may be older. */
+/**
+ * Returns whether a base was built after a copy was made. Only the task history proves that, because a restored backup
+ * is another guest too, and may be older than the copy.
+ */
 export function isRebuiltSince(base: ClassTemplate, copy: ClassTemplate): boolean {
-  return isNewerThanCopy(base, copy) && base.history !== 'RESTORED';
+  return isNewerThanCopy(base, copy) && base.history === 'CONVERTED';
 }
 
 /**
- * Chooses the copy that stays among those with the same disks as `copy`: the first intact one to get a successor. It
- * remains the choice for as long as it is intact. Returns undefined until there is one.
+ * Returns whether a copy stays for its disks. Of the copies with those disks, that is the first intact one to get a
+ * successor, for as long as it is intact. If none is intact, each may hold a part of the content, so they all stay.
  */
-function chooseKeptCopy(copy: ClassTemplate, base: ClassTemplate, templates: readonly ClassTemplate[]) {
-  const candidates = templates
+function isKept(copy: ClassTemplate, base: ClassTemplate, templates: readonly ClassTemplate[]): boolean {
+  const intact = templates
     .filter((other) => other.isBaseCopy && getBaseImageKey(other) === getBaseImageKey(copy))
     .filter((other) => isIntactCopy(other) && !wasCopyReopened(other) && !findMatchingBase(other, templates))
     .sort((a, b) => a.vmid - b.vmid);
-  return (
+  const candidates = intact.length > 0 ? intact : [copy];
+  const kept =
     candidates.find(({ state }) => state === 'ORPHANED') ??
-    candidates.find((other) => hasSuccessor(other, base, templates))
-  );
+    candidates.find((other) => hasSuccessor(other, base, templates));
+  return kept === copy;
 }
 
 /** Returns whether the base, or another verified copy of it, is on a copy's node or on shared storage. */

@@ -14,7 +14,7 @@ export interface BaseCopyFacts {
 /**
  * Returns the template that makes a copy dispensable, or undefined if the copy must stay. The copy must have a
  * successor, and the template must be intact and available:
- * - the base, if it has the copy's disks, if it was rebuilt and registered again, or if the copy has lost a disk;
+ * - the base, if it has the copy's disks, or if it was rebuilt and registered again;
  * - otherwise the orphan that is kept with the same earlier disks, which no run removes.
  */
 export function findBaseCopyStandIn(
@@ -24,8 +24,7 @@ export function findBaseCopyStandIn(
   const base = templates.find((row) => row.replicate && isSourceBase(row, copy));
   if (!base || copy.state === 'ORPHANED' || !hasSuccessor(copy, base, templates)) return undefined;
   const isRebuilt = copy.state === 'OUTDATED' && isRebuiltSince(base, copy);
-  const needsOnlyBase =
-    findMatchingBase(copy, templates) === base || isRebuilt || copy.integrity === 'DISK_MISSING';
+  const needsOnlyBase = findMatchingBase(copy, templates) === base || isRebuilt;
   const candidates = needsOnlyBase
     ? [base]
     : listHolders(copy, templates).filter((row) => row.isBaseCopy && row.state === 'ORPHANED');
