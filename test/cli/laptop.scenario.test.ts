@@ -47,6 +47,7 @@ const problem = {
   code: 'PAUSED',
   subject: 'lab',
   vmid: null,
+  vmids: [],
   templateName: null,
   proxmoxError: null,
   failedNode: null,
