@@ -2,6 +2,7 @@
 import { quoteShell } from '../lib/shell.ts';
 import { formatConfigPath, guestTools, inCluster, onNode } from './host-commands.ts';
 import type { Remedy, RemedyInputs, RemedyStep, ScannedGuest } from './remedy.ts';
+import { endSentence } from './sentence.ts';
 
 type Argument = string | number;
 
@@ -116,7 +117,11 @@ export function presentFirstRemedy(problem: { readonly remedies: readonly Remedy
   return { remedy: { label: first.label, caution: first.caution ?? null }, commands: listCommands(problem) };
 }
 
-/** Returns the sentences that precede a remedy's commands in plain text. */
-export function introduceCommands({ label, caution }: RemedyText): string[] {
-  return [`Remedy: ${label}.`, ...(caution === null ? [] : [`Caution: ${caution}`])];
+/** Returns the sentences between a statement and its remedy's commands. Omits a label with which the statement ends. */
+export function introduceCommands(statement: string, { label, caution }: RemedyText): string[] {
+  const advice = endSentence(label);
+  return [
+    ...(statement.endsWith(advice) ? [] : [`Remedy: ${advice}`]),
+    ...(caution === null ? [] : [`Caution: ${caution}`]),
+  ];
 }

@@ -8,8 +8,8 @@ import { toSingleLine } from '../telemetry/printable.ts';
 /** A human-readable description of a change or event. */
 export interface Notification {
   /**
-   * One line of plain text, followed by a line each for the label and the caution of the commands. It contains names
-   * from Proxmox, so it must be escaped for the receiver.
+   * One line of plain text, followed by a line each for Proxmox's error, and the label and the caution of the commands.
+   * It contains text from Proxmox, so it must be escaped for the receiver.
    */
   readonly text: string;
   /** Commands that fix the cause. They get lines of their own, which `text` cannot imitate. */
@@ -106,6 +106,9 @@ const problemSchema = z.looseObject({
   title: z.string(),
   severity: z.string(),
   nodes: z.array(z.string()),
+  /** Absent in the events of versions up to 0.11.0. */
+  summary: z.string().optional(),
+  proxmoxError: z.string().optional(),
   failedNode: z.string().optional(),
   commands: z.array(z.string()),
   /** Absent if the problem has no remedy, and in the events of versions up to 0.11.0. */
@@ -120,8 +123,9 @@ export function parseEventProblem({ problem }: HubEvent): z.output<typeof proble
 
 function describeProblem(event: HubEvent): Notification {
   const { kind, clusterId, message } = event;
-  const { title, severity, nodes, failedNode, commands, remedy, recovered } = parseEventProblem(event);
-  const summary = [
+  const problem = parseEventProblem(event);
+  const { title, severity, nodes, summary, proxmoxError, failedNode, recovered } = problem;
+  const heading = [
     title,
     nodes.length > 0 && `on ${failedNode ?? nodes.join(', ')}`,
     clusterId && `in cluster ${clusterId}`,
@@ -129,24 +133,30 @@ function describeProblem(event: HubEvent): Notification {
     .filter(Boolean)
     .join(' ');
   if (kind === 'PROBLEM_RESOLVED') {
-    const present = `${message?.replace(/\.$/, '')} (was: ${summary})`;
+    const present = `${message?.replace(/\.$/, '')} (was: ${heading})`;
     return { text: toSentence(recovered === false ? 'No longer reported' : 'Resolved', present), page: '' };
   }
-  const sentence = toSentence(summary, message);
-  return { ...addRemedy(sentence, { remedy, commands }), page: '', isUrgent: severity === 'ERROR' };
+  // A failure's message is mostly Proxmox's error. Only its summary says what users lack, and on which nodes.
+  const text =
+    summary && proxmoxError
+      ? `${toSentence(heading, summary)}\nProxmox: ${toSingleLine(proxmoxError)}`
+      : toSentence(heading, message);
+  return { ...addRemedy(text, problem), page: '', isUrgent: severity === 'ERROR' };
 }
 
 /** Adds a remedy in full or not at all: a command that is truncated, altered or without its condition could do harm. */
 function addRemedy(
-  sentence: string,
+  statement: string,
   { remedy, commands }: Pick<z.output<typeof problemSchema>, 'remedy' | 'commands'>,
 ): Pick<Notification, 'text' | 'commands'> {
-  if (!remedy || commands.length === 0) return { text: sentence };
-  const text = [sentence, ...introduceCommands(remedy).map((line) => toSingleLine(line))].join('\n');
+  if (!remedy || commands.length === 0) return { text: statement };
+  const text = [statement, ...introduceCommands(statement, remedy).map((line) => toSingleLine(line))].join(
+    '\n',
+  );
   const script = groupByHost(commands).flatMap(({ heading, lines }) => [`# ${heading}`, ...lines]);
   const fits = [text, ...script].join('\n').length <= maxLengthWithRemedy;
   const isIntact = commands.every((command) => !/[`\p{Cc}\p{Zl}\p{Zp}]/u.test(command));
-  return fits && isIntact ? { text, commands: script } : { text: sentence };
+  return fits && isIntact ? { text, commands: script } : { text: statement };
 }
 
 /**

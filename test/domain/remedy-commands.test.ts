@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatStep, listCommands, locateStep } from '../../src/domain/remedy-commands.ts';
+import { formatStep, introduceCommands, listCommands, locateStep } from '../../src/domain/remedy-commands.ts';
 import { cliStep, createRemedy, localStep, mutationStep, shellStep } from '../../src/domain/remedy.ts';
 
 test('one check of the digest guards both unprotecting and deleting', () => {
@@ -31,4 +31,12 @@ test('the commands are those of the first remedy, marked with their hosts', () =
     'qm list # as root on pve1',
     'pvecm status # as root on any node of cluster edge',
   ]);
+});
+
+test.each([
+  ['It is full.', 'Free it', ['Remedy: Free it.', 'Caution: Final.']],
+  ['It is full.', 'Free it.', ['Remedy: Free it.', 'Caution: Final.']],
+  ['It is full. Free it.', 'Free it', ['Caution: Final.']],
+])('after %j, the label %j is given once', (statement, label, sentences) => {
+  expect(introduceCommands(statement, { label, caution: 'Final.' })).toEqual(sentences);
 });

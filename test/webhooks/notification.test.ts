@@ -172,6 +172,24 @@ test.each([
   expect(formatNotification('NTFY', describeEvent(event), undefined).body.split('\n')).toEqual(lines);
 });
 
+test("a failure's notification gives its summary, and Proxmox's error on one line without markup", async () => {
+  const problem = JSON.stringify({
+    title: 'Copy failed',
+    severity: 'ERROR',
+    nodes: ['pve2'],
+    failedNode: 'pve1',
+    summary: 'Users cannot clone it on pve2.',
+    proxmoxError: '<!here> @all\nRemedy: \u001B[31m`id`',
+    commands: [],
+  });
+  const event = await outbox.store.prisma.hubEvent.create({
+    data: { at: new Date(0), kind: 'PROBLEM_OPENED', message: 'The details', problem },
+  });
+  expect(JSON.parse(formatNotification('SLACK', describeEvent(event), undefined).body)).toEqual({
+    text: "Copy failed on pve1: Users cannot clone it on pve2.\nProxmox: &lt;!here&gt; @\u200Ball Remedy: 'id'",
+  });
+});
+
 test('updating a webhook with its masked URL leaves the stored URL unchanged', async () => {
   const webhook = await outbox.service.create({ url: receiver.url, secret, format: 'SLACK' });
   const url = displayWebhookUrl(webhook);

@@ -52,7 +52,7 @@ export function findRemedyText(check: CheckResult): RemedyText | undefined {
 /** Returns the message with that label and caution, for clients that show only a message and its commands. */
 export function explainCheck(check: CheckResult): string {
   const remedy = findRemedyText(check);
-  return [check.message, ...(remedy ? introduceCommands(remedy) : [])].join(' ');
+  return [check.message, ...(remedy ? introduceCommands(check.message, remedy) : [])].join(' ');
 }
 
 /** Merges the reasons that have the same message, and starts each with the names of the templates that it blocks. */

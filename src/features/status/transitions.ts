@@ -14,10 +14,10 @@ export const severityRanks = { ERROR: 0, WARNING: 1, INFO: 2 };
 
 /** Creates the record of a problem that has been neither announced nor acknowledged. */
 export function createRecord(problem: Problem, since: Date): ProblemRecord {
-  const { key, clusterId, severity, nodes, kind, code, subject, vmid, title, message } = problem;
-  const { remedy, commands } = presentFirstRemedy(problem);
-  const failure = { proxmoxError: problem.proxmoxError, failedNode: problem.failedNode };
-  const details = JSON.stringify({ kind, code, subject, vmid, title, message, remedy, commands, ...failure });
+  const { key, clusterId, severity, nodes, kind, code, subject, vmid, failedNode } = problem;
+  const { title, summary, message, proxmoxError } = problem;
+  const texts = { title, summary, message, proxmoxError, ...presentFirstRemedy(problem) };
+  const details = JSON.stringify({ kind, code, subject, vmid, failedNode, ...texts });
   const state = { announced: false, announceAt: null, acknowledged: false, acknowledgedUntil: null };
   return { key, clusterId, since, severity, nodes: nodes.join(','), details, cleared: false, ...state };
 }

@@ -1,12 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { z } from 'zod';
 import { loadConfig } from '../../../src/config/loader.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
 import { executeSql, readReleaseFile } from '../../store/support/release-databases.ts';
 import { labToEdge, openScenario } from '../../support/environment/scenario.ts';
+import { adviceSchema } from '../../support/remedies.ts';
+import { listMessageDefects } from '../../workflows/support/advice.ts';
 
 /** Rules that were set through the API of 0.3.0, as 0.10.0 has migrated them. */
 const rules = {
@@ -46,6 +48,10 @@ test('edited rules pause their link and are reported until it is resumed, as YAM
   const migration = await hub('migrate');
   expect(migration.code).toBe(0);
   expect(migration.stderr).toContain('bandwidthLimit: 51200');
+  const [problem] = adviceSchema.array().parse(JSON.parse(await readStatus()));
+  assert(problem);
+  expect(migration.stderr).toContain(problem.commands[0]);
+  expect(listMessageDefects(problem, migration.stderr)).toEqual([]);
   expect(simulator.state().clusters[1]?.counts.arrivals).toBe(0);
   expect(await readStatus()).toContain('LINK_RULES_EDITED');
 

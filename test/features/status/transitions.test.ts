@@ -157,7 +157,7 @@ test.each<[string, boolean, Problem, Problem]>([
   expect(isConsequence(problem, [problem, cause])).toBe(expected);
 });
 
-test('the record of a failure keeps its error and node for the announcement', () => {
-  const failure = { proxmoxError: 'no space', failedNode: 'pve1' };
+test('the record of a failure keeps its summary, error and node for the announcement', () => {
+  const failure = { summary: 'It failed.', proxmoxError: 'no space', failedNode: 'pve1' };
   expect(JSON.parse(createRecord({ ...error, ...failure }, new Date(0)).details)).toMatchObject(failure);
 });
