@@ -61,6 +61,8 @@ export function buildLineage(rows: readonly LineageRow[]): Branch[] {
     const base = rows.find(
       (other) => other.clusterId === clusterId && other.vmid === row.sourceVmid && !isSource(other),
     );
+    // The kept copy of a deleted base names only that base, which was no original.
+    if (row.isBaseCopy && !base) continue;
     const { sourceVmid } = base ?? row;
     const branch = find(clusterId, sourceVmid) ?? create(clusterId, sourceVmid);
     if (row.class) branch.classes.set(row.class.databaseId, row.class.name);

@@ -29,6 +29,12 @@ describe('buildLineage', () => {
     expect(buildLineage(rows)).toMatchObject([{ vmid: 9000, replicas: [] }]);
   });
 
+  it('shows no deleted original for the kept copy of a deleted base', () => {
+    const copy = { isReplica: true, isClassTemplate: true, isBaseCopy: true, sourceVmid: 200 };
+    const rows = [createRow('north', 9000), createRow('north', 201, copy)];
+    expect(buildLineage(rows)).toMatchObject([{ vmid: 9000 }]);
+  });
+
   it('nests cross-cluster copies, replicas and classes under their source templates', () => {
     const base = { isClassTemplate: true, class: { databaseId: 1, name: 'Linux' } };
     const roots = buildLineage([
