@@ -68,6 +68,11 @@ test('the note about a deleted bad build leads to the good image, and then to th
   // The page of another VMID does not exist until the recovery ends.
   await dialog.getByLabel('VMID').fill('9001');
   await dialog.getByText('(9001) on pve1').waitFor();
+  const previewWithoutPool = page.waitForRequest(
+    (request) => request.postData()?.includes('"pool":""') === true,
+  );
+  await dialog.getByLabel('No pool').check();
+  await previewWithoutPool;
   await dialog.getByRole('button', { name: 'Recover' }).click();
   await page.waitForURL(/\/templates\/lab\/9001/);
   await page

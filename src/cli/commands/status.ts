@@ -157,7 +157,8 @@ interface ProblemFormat {
 /** Formats problems with one heading for each cluster or family. */
 export function describeStatus(problems: readonly ProblemView[], format: ProblemFormat = {}): Block[] {
   const groups = [...Map.groupBy(problems, ({ clusterId, subject }) => clusterId ?? subject)].flatMap(
-    ([name, group]) => [
+    ([name, group], index) => [
+      ...(index > 0 ? [''] : []),
       [styled('bold', name)],
       ...group.flatMap((problem) => describeProblem(problem, format)),
     ],

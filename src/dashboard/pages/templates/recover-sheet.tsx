@@ -2,7 +2,7 @@ import { useLocation } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { describeDeletedImages, describeRecovery } from '../../../domain/recovery.ts';
 import { endSentence } from '../../../domain/sentence.ts';
-import { Checkbox, TextField } from '../../actions/fields.tsx';
+import { CheckField, TextField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { mutate } from '../../live/client.ts';
@@ -113,7 +113,12 @@ function RecoverForm({
         <TextField name="node" label="Node" value={node} change={setNode} />
         <TextField name="pool" label="Pool" value={pool ?? ''} change={(text) => setPool(text || null)} />
       </div>
-      <Checkbox label="No pool" value={pool === ''} change={(isChecked) => setPool(isChecked ? '' : null)} />
+      <CheckField
+        name="noPool"
+        label="No pool"
+        value={pool === ''}
+        change={(isChecked) => setPool(isChecked ? '' : null)}
+      />
     </ActionSheet>
   );
 }
