@@ -27,3 +27,13 @@ export function getDisplayState(placement: DisplayedPlacement): NamedState | 'DE
   if (!cloneable) return status === 'PRESENT' && !required ? 'REVOKED' : 'UNUSABLE';
   return isOriginal ? 'ORIGINAL' : status;
 }
+
+/** Returns the state to show for an intact template. A class base is neither an original nor synced. */
+export function findHealthyState(template: {
+  readonly isReplica: boolean;
+  readonly isClassTemplate?: boolean;
+  readonly isBaseCopy?: boolean;
+}): 'ORIGINAL' | 'PRESENT' | undefined {
+  if (template.isClassTemplate && !template.isBaseCopy) return undefined;
+  return template.isReplica ? 'PRESENT' : 'ORIGINAL';
+}

@@ -1,4 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import { findHealthyState } from '../../domain/display-state.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
@@ -379,6 +380,7 @@ function summarizeTemplates(templates: readonly TemplateView[]): string {
 /** Formats a template with one property per line. */
 function describeTemplateDetails(template: TemplateView, now: number): Block[] {
   const size = template.diskBytes === null ? null : formatBytes(template.diskBytes);
+  const state = findProblem(template) ?? findHealthyState(template);
   const formatTime = (time: string | null) =>
     time === null ? null : `${formatRelative(new Date(time), now)} (${time})`;
   const properties: readonly (readonly [string, string | null])[] = [
@@ -387,12 +389,9 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
     ['node', template.node],
     ['role', formatRole(template)],
     ['source node', template.isReplica ? template.sourceNode : null],
-    [
-      'state',
-      getTemplateStateLabel(findProblem(template) ?? (template.isReplica ? 'PRESENT' : 'ORIGINAL'), template),
-    ],
+    ['state', state === undefined ? null : getTemplateStateLabel(state, template)],
     ['displaced by', template.displacedByVmid?.toString() ?? null],
-    ['integrity', getStateLabel(template.integrity)],
+    ['integrity', template.state === 'MISSING' ? null : getStateLabel(template.integrity)],
     ['reason', template.integrityDetail],
     ['kind', template.kind === 'LXC' ? 'container' : 'VM'],
     ['disks', size],

@@ -8,6 +8,7 @@ it.each([
   [{ isReplica: true, integrity: 'OUTDATED' }, 'outdated'],
   [{ isReplica: false, state: 'MISSING' }, 'deleted'],
   [{ isReplica: true, state: 'ORPHANED' }, 'original deleted'],
+  [{ isReplica: true, isClassTemplate: true }, undefined],
 ] as const)('`template-hub template show` calls %j %s, and keeps the code in JSON', async (row, name) => {
   const temp = createTempFolder();
   onTestFinished(() => temp.remove());
@@ -17,7 +18,9 @@ it.each([
   await store.close();
   const show = async (...flags: string[]) =>
     (await runHubInProcess(['template', 'show', '100', ...flags], temp)).stdout;
-  expect(/^ {2}state +(.*)/m.exec(await show())?.[1]).toBe(name);
+  const shown = await show();
+  expect(/^ {2}state +(.*)/m.exec(shown)?.[1]).toBe(name);
+  expect(shown.includes('integrity')).toBe(name !== 'deleted');
   expect(JSON.parse(await show('--json'))).toMatchObject([{ state: 'PRESENT', ...row }]);
 });
 

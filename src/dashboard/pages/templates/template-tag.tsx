@@ -1,3 +1,4 @@
+import { findHealthyState } from '../../../domain/display-state.ts';
 import { nameTemplateState } from '../../../domain/state-names.ts';
 import { StateTag } from '../../components/state-tag.tsx';
 import type { LineageRow } from './lineage-tree.ts';
@@ -14,11 +15,11 @@ type TaggedTemplate = Pick<
   LineageRow,
   'state' | 'integrity' | 'displacedByVmid' | 'isReplica' | 'version' | 'clusterNode'
 > &
-  Partial<Pick<LineageRow, 'isBaseCopy'>>;
+  Partial<Pick<LineageRow, 'isClassTemplate' | 'isBaseCopy'>>;
 
 /** Renders a badge with a template's state, in the words of the matrix. `isQuiet` omits it if all is well. */
 export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; isQuiet?: boolean }) {
-  const { state, integrity, displacedByVmid, isReplica, version, clusterNode } = template;
+  const { state, integrity, displacedByVmid, version, clusterNode } = template;
   if (state === 'MISSING') return <StateTag state={state} name={nameTemplateState(state)} />;
   if (version?.state === 'REVOKED' || version?.state === 'RETIRED') return <StateTag state={version.state} />;
   if (clusterNode && clusterNode.state !== 'ONLINE') return <StateTag state={clusterNode.state} />;
@@ -26,5 +27,6 @@ export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; i
   if (integrity !== 'VERIFIED') return <StateTag state={integrity} color="warn" />;
   if (state !== 'PRESENT') return <StateTag state={state} name={nameTemplateState(state, template)} />;
   if (displacedByVmid !== null) return <StateTag state="DISPLACED" />;
-  return isQuiet ? null : <StateTag state={isReplica ? 'PRESENT' : 'ORIGINAL'} />;
+  const healthyState = isQuiet ? undefined : findHealthyState(template);
+  return healthyState ? <StateTag state={healthyState} /> : null;
 }
