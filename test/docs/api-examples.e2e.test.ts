@@ -7,14 +7,12 @@ import { promisify } from 'node:util';
 import Database from 'better-sqlite3';
 import { parse, print, separateOperations } from 'graphql';
 import { expect, inject, onTestFinished, test } from 'vitest';
-import { documentedSimulatorPort } from '../../src/cli/commands/demo/conversion.ts';
 import { openBrowser } from '../browser/open-browser.ts';
 import { createTempFolder, findSample, legacyClusters, runHubInProcess } from '../cli/support.ts';
 import { startDemo } from '../support/demo.ts';
-import { readBlocks, readPage, type CodeBlock } from '../support/markdown.ts';
+import { readBlocks, type CodeBlock } from '../support/markdown.ts';
 
 const documentedUrl = 'http://127.0.0.1:8080';
-const documentedSimulatorUrl = `https://127.0.0.1:${documentedSimulatorPort}`;
 
 function listRequests({ language, code }: CodeBlock): string[] {
   if (language === 'graphql') return Object.values(separateOperations(parse(code))).map(print);
@@ -22,10 +20,8 @@ function listRequests({ language, code }: CodeBlock): string[] {
 }
 
 /** Runs a curl command in a shell. Returns the response body, or the first event of a stream. */
-async function runCurl(documented: string, demo: { url: string; simulatorUrl: string }): Promise<unknown> {
-  const redirected = documented
-    .replace(documentedUrl, demo.url)
-    .replace(documentedSimulatorUrl, demo.simulatorUrl);
+async function runCurl(documented: string, demo: { url: string }): Promise<unknown> {
+  const redirected = documented.replace(documentedUrl, demo.url);
   expect(redirected).not.toBe(documented);
   const command = `exec ${redirected} -sS --fail`;
   if (!command.includes('text/event-stream')) return JSON.parse((await promisify(exec)(command)).stdout);
@@ -37,6 +33,14 @@ async function runCurl(documented: string, demo: { url: string; simulatorUrl: st
   } finally {
     curl.kill();
   }
+}
+
+/** Runs the request to the simulator that the demo suggests after the words `intro`. */
+async function runSuggestion(demo: { output(): string }, intro: string): Promise<void> {
+  const [, suggestion = ''] = demo.output().split(intro);
+  const [command] = listRequests({ language: 'sh', code: suggestion });
+  expect(command).toContain('/api2/json/');
+  await promisify(exec)(`exec ${command} -sS --fail`);
 }
 
 /** Lists the paths of a response that hold errors, problems or nothing. The rows of a list may have empty fields. */
@@ -58,7 +62,7 @@ function parseStable(json: string): unknown {
 }
 
 test.each([
-  { file: 'README.md', requests: 10, mutates: true },
+  { file: 'README.md', requests: 8, mutates: true },
   { file: 'test/docs/stable-core.md', requests: 7, mutates: true },
   { file: 'docs/reference/graphql.md', requests: 12, mutates: true },
   { file: 'docs/reference/rest.md', requests: 7, mutates: false },
@@ -90,14 +94,11 @@ test.each([
   expect(await demo.listProblems()).toEqual([]);
 });
 
-test("the demo prints the README's conversion, and replicates the new template by itself", async () => {
+test('the demo prints a conversion, and replicates the new template by itself', async () => {
   const demo = await startDemo();
   onTestFinished(() => demo.close());
-  const command = readBlocks('README.md', 'New templates')[0]?.code ?? '';
-  const printed = demo.output().replaceAll(/^ {4}/gm, '');
-  expect(printed).toContain(command.replace(documentedSimulatorUrl, demo.simulatorUrl));
 
-  await runCurl(command, demo);
+  await runSuggestion(demo, 'Convert the VM');
 
   const nodes = [
     { node: 'pve1', name: 'web-server' },
@@ -114,17 +115,14 @@ test("the demo prints the README's conversion, and replicates the new template b
 test.each([
   { when: 'at once', waits: false },
   { when: 'after the server has noticed the deletion', waits: true },
-])("the README's undo gives every node the good build, if Recover is pressed $when", async ({ waits }) => {
+])("the demo's undo gives every node the good build, if Recover is pressed $when", async ({ waits }) => {
   const demo = await startDemo();
   onTestFinished(() => demo.close());
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
   page.setDefaultTimeout(inject('waitLimitMs'));
-  const command = readBlocks('README.md', 'Undo a bad build')[0]?.code ?? '';
-  const [, link = ''] = /\[its page\]\((.+?)\)/.exec(readPage('README.md')) ?? [];
-  const printed = demo.output().replaceAll(/^ {4}/gm, '');
-  expect(printed).toContain(command.replace(documentedSimulatorUrl, demo.simulatorUrl));
+  const [, link = ''] = /press Recover at (\S+)/.exec(demo.output()) ?? [];
   const listImages = () =>
     demo.simulator
       .snapshot()
@@ -136,10 +134,10 @@ test.each([
       .toSorted();
   expect(listImages()).toEqual(['pve1 noble-2', 'pve2 noble-2', 'pve3 noble-2']);
 
-  await page.goto(link.replace(documentedUrl, demo.url));
+  await page.goto(link);
   const images = page.getByRole('table', { name: 'Previous images' });
   await images.waitFor();
-  await runCurl(command, demo);
+  await runSuggestion(demo, 'Undo the bad build');
   if (waits) await images.getByText('Deleted build').waitFor();
   await images.getByRole('button', { name: 'Recover' }).first().click();
   await page.getByRole('dialog').getByRole('button', { name: 'Recover' }).click();

@@ -44,7 +44,7 @@ clusters:
           privsep: false,
           comment: Template Hub,
         }
-      # The reader's token in the README and the tutorial. Template Hub uses the first token.
+      # The reader's token in the demo and the tutorial. Template Hub uses the first token.
       - { user: root@pam, id: admin, secret: demo, privsep: false }
     roles: &roles
       - { id: ImageDownload, privileges: [Sys.AccessNetwork, Sys.Audit] }
@@ -120,7 +120,7 @@ clusters:
         config: { ostype: l26, memory: '512', net0: 'virtio=BC:24:11:00:00:08,bridge=vmbr0' }
         disks:
           - { key: scsi0, storage: tank, size: 2G, base: 113 }
-      # The README and the tutorial convert this VM to a template.
+      # The readers of the demo and the tutorial convert this VM to a template.
       - vmid: 130
         node: pve1
         name: web-server

@@ -7,7 +7,7 @@ const example = { clusterId: 'alpha', vmid: 130 };
 /** The user's Proxmox API token, from the same file. */
 export const userToken = 'root@pam!admin=demo';
 
-/** The port in the README's command, which is also the port of a real Proxmox API. */
+/** The port in the documentation's commands, which is also the port of a real Proxmox API. */
 export const documentedSimulatorPort = 8006;
 
 /** Starts the simulator on `options.port`, or on any free ports if another process uses that one. */
