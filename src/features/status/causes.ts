@@ -103,10 +103,19 @@ function describeGroup({ message, namedTemplate }: Problem, group: readonly Prob
 }
 
 /** Returns the first problem's summary, followed by what users lack because of the whole group, or else by a count. */
-function summarizeGroup({ summary, namedTemplate }: Problem, group: readonly Problem[]): string {
+function summarizeGroup({ summary, namedTemplate, failedNode }: Problem, group: readonly Problem[]): string {
   const gaps = group.flatMap(({ gap }) => gap ?? []);
   const consequence = describeGaps(gaps, namedTemplate);
-  return consequence ? addSentence(summary, consequence) : countOthers(group.map((item) => item.summary));
+  if (!consequence) return countOthers(group.map((item) => item.summary));
+  return addSentence(addSentence(summary, describeOtherFailures(failedNode, group)), consequence);
+}
+
+/** Names the other nodes on which a group's copies failed, because the summary has only the first. */
+function describeOtherFailures(first: string | undefined, group: readonly Problem[]): string | undefined {
+  const others = new Set(group.flatMap(({ failedNode }) => failedNode ?? []));
+  if (first === undefined || others.size < 2) return undefined;
+  others.delete(first);
+  return `It also failed on ${others.size > 2 ? `${others.size} other nodes` : [...others].toSorted().join(', ')}`;
 }
 
 /** Returns the first text, followed by the number of different ones. */

@@ -152,13 +152,6 @@ function suggestRebuild(
 
 type CopyProblem = Pick<Problem, 'kind' | 'code' | 'title' | 'message'>;
 
-const updateProblem: CopyProblem = {
-  kind: 'OUTDATED',
-  code: 'REPLICA_OUTDATED',
-  title: 'Update failed',
-  message: 'The update failed',
-};
-
 const statusProblems: Partial<Record<PlacementStatus, CopyProblem>> = {
   FAILED: { kind: 'FAILED', code: 'REPLICA_FAILED', title: 'Copy failed', message: 'The copy failed' },
   BLOCKED: {
@@ -217,7 +210,7 @@ function describeCopy(
   // A missing replica that the server will copy by itself is planned, although no run has a step for it yet.
   const isPlanned = missingReplica?.status === 'MISSING' && placement.status === 'WAITING';
   const status = isPlanned ? 'WAITING' : missingReplica?.status;
-  const problem = failure?.kind === 'UPDATE' ? updateProblem : status && statusProblems[status];
+  const problem = status && statusProblems[status];
   if (!missingReplica || !problem || nodeState !== 'ONLINE') return undefined;
   // A replica that differs from its original is reported as an integrity problem, which does not mention failures.
   if (missingReplica.unusable?.state === 'PRESENT' && !failure) return undefined;
@@ -242,10 +235,11 @@ function describeCopy(
     : plain;
   const why = { code: failure?.code ?? code, cause };
   const { where, failedNode, proxmoxError } = locateFailure(failure);
+  const failedWork = failure?.kind === 'UPDATE' ? 'Update failed' : 'Copy failed';
   const described = createProblem(
     { clusterId, node, vmid },
     {
-      ...identifyCause(code, { node: failedNode ?? node, vmid }, problem.title),
+      ...identifyCause(code, { node: failedNode ?? node, vmid }, failure ? failedWork : problem.title),
       kind: problem.kind,
       code,
       cause,
@@ -253,10 +247,10 @@ function describeCopy(
       subject: 'replicas',
       message,
       summary: failure
-        ? addCause(
-            `${formatTemplate(original)}: The ${failure.kind === 'UPDATE' ? 'update' : 'copy'} failed${where}`,
-            { ...why, proxmoxError },
-          )
+        ? addCause(`${formatTemplate(original)}: The ${failedWork.toLowerCase()}${where}`, {
+            ...why,
+            proxmoxError,
+          })
         : summarizeCopy(original, problem, why),
       proxmoxError,
       remedies: helps ? [requireFix(remedy, why, clusterId)] : [],

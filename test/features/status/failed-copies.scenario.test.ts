@@ -75,6 +75,17 @@ test.each([
   expect((await lab.resolve(family ? 'debian' : name, 'pve2')) !== null).toBe(getsOlder);
 });
 
+test('a rebuild whose conversion fails on each target is a failed copy that names them all', async () => {
+  const lab = await openLab();
+  await lab.run();
+  await lab.delete(9000);
+  await lab.add(9000, 'debian-1.0.0');
+  await lab.apply({ do: 'fault-on', fault: failTasks('qmtemplate', 'bad sector') });
+  const summary = expect.stringMatching(/failed on pve2.*failed on pve3.*cannot clone/);
+  expect(await replicate(lab)).toMatchObject([{ title: 'Copy failed', summary }]);
+  expect(await lab.resolve('debian-1.0.0', 'pve3')).toBeNull();
+});
+
 test('a failed update names its node', async () => {
   const lab = await openLab();
   await lab.run();
