@@ -58,7 +58,8 @@ export function listHolders(row: TemplateRow, templates: readonly TemplateRow[])
 }
 
 function holdsImageOf(holder: TemplateRow, row: TemplateRow): boolean {
-  if (holder.integrity === 'UNVERIFIED') return false;
+  // Nothing proves what an unverified template holds. Its notes and its creation time can come from another guest.
+  if (holder.integrity === 'UNVERIFIED' || row.integrity === 'UNVERIFIED') return false;
   if (isSourceOf(holder, row)) return true;
   // A class base has its original's build ID, but other content.
   if (row.isClassTemplate)
@@ -85,9 +86,6 @@ function isProvenBaseCopy(row: TemplateRow): boolean {
 }
 
 function hasSameImage(holder: TemplateRow, row: TemplateRow): boolean {
-  // A restored copy has lost its lineage, but the copies of a build share a creation time.
-  if (row.integrityCode === 'RESTORED')
-    return row.builtAt !== null && row.builtAt.getTime() === holder.builtAt?.getTime();
   // A reopened original keeps its build ID, so only the state tells its new replicas from the earlier ones.
   return (
     row.buildId !== null &&

@@ -55,7 +55,7 @@ test.each<[string, Change, Change[], number[]]>([
   expect([...findLastCopies(createFacts(original, copies))]).toEqual(kept);
 });
 
-const restored = { isReplica: false, buildId: null, integrityCode: 'RESTORED' } as const;
+const restored = { isReplica: false, integrity: 'UNVERIFIED', integrityCode: 'RESTORED' } as const;
 const builtAt = new Date(1000);
 
 test.each<[string, Change, Change, number[]]>([
@@ -80,14 +80,13 @@ test.each<[string, Change, Change, number[]]>([
   ],
   ['a class base', { isClassTemplate: true }, {}, []],
   ['the copy of a class base', { isClassTemplate: true, sourceVmid: 2 }, { isClassTemplate: true }, [2]],
-  ['a restored copy', { ...restored, builtAt }, { builtAt }, [2]],
   [
-    'a restored copy beside another one',
+    'a restored copy with the build and creation time of a replica',
     { ...restored, builtAt },
-    { ...restored, builtAt, integrity: 'UNVERIFIED' },
+    { builtAt },
     [],
   ],
-  ['a restored copy without a creation time', restored, {}, []],
+  ['a restored copy beside another one', { ...restored, builtAt }, { ...restored, builtAt }, []],
 ])('the holders of %s', (_name, copy, other, expected) => {
   const { templates } = createFacts({}, [copy, other]);
   const holders = listHolders(templates[1] ?? expect.unreachable(), templates);

@@ -4,8 +4,6 @@ import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { cliStep, createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
-import { findUnusableReason } from '../../inventory/cloneable.ts';
-import { listHolders } from '../../inventory/images.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -76,6 +74,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
   const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
     ? await prisma.template.findMany({
         where: { clusterId: { in: clusterIds }, integrity: { not: 'UNVERIFIED' } },
+        select: { name: true },
       })
     : [];
   const takenNames = new Set([
@@ -100,7 +99,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       (isLost ? suggestForDiskless(guest, cluster) : undefined) ??
       suggestForRecoverable(guest, images, evaluation) ??
       (code === 'UNVERIFIED'
-        ? { remedies: suggestForUnverified(guest, known, takenNames) }
+        ? { remedies: suggestForUnverified(guest, takenNames) }
         : suggestRepair(guest, exclusion, scope?.clusters));
     const isDoubtfulOriginal = !guest.isReplica && (code === 'UNVERIFIED' || code === 'UNTRUSTED');
     const effect = isDoubtfulOriginal ? 'is not copied' : 'is out of service';
@@ -162,11 +161,7 @@ function suggestForDamagedBuild(guest: TemplateRow, evaluation: Evaluation): Sug
 }
 
 /** The first remedy is run without knowledge of the disk's content, so it never makes a template pass for another one. */
-function suggestForUnverified(
-  guest: TemplateRow,
-  others: readonly TemplateRow[],
-  takenNames: ReadonlySet<string>,
-): Remedy[] {
+function suggestForUnverified(guest: TemplateRow, takenNames: ReadonlySet<string>): Remedy[] {
   const { clusterId, vmid, name, integrityCode } = guest;
   const inspection = createRemedy('Find out who made it and what it holds, and then adopt or delete it');
   const deletion = createDeleteRemedy('If nobody needs it, delete it', [guest]);
@@ -176,20 +171,13 @@ function suggestForUnverified(
   const asOriginal = adoptAsOriginal(guest);
   // As an original, a template with a copy's name would compete with the real version in its family.
   const isNameTaken = takenNames.has(name) || stripReplicaSuffix(name) !== name;
+  if (!isNameTaken) return [asOriginal, deletion];
   const rename = createRenameStep({ ...guest, name: 'adopted' });
-  const adoptions = isNameTaken
-    ? [
-        createRemedy('To keep it as a template of its own, rename and adopt it', rename, ...asOriginal.steps),
-        createRemedy('If it is the unchanged backup of a lost replica, adopt it as a copy', asCopy),
-      ]
-    : [asOriginal];
-  const inCluster = others.filter((row) => row.clusterId === clusterId && row.state !== 'MISSING');
-  const isSpare = listHolders(guest, inCluster).some((row) => !findUnusableReason(row));
-  const choices = isNameTaken ? [inspection, ...adoptions] : adoptions;
-  if (integrityCode !== 'RESTORED' || !isSpare) return [...choices, deletion];
   return [
-    createDeleteRemedy('Delete this restored backup, because an intact copy exists', [guest]),
-    ...choices,
+    inspection,
+    createRemedy('To keep it as a template of its own, rename and adopt it', rename, ...asOriginal.steps),
+    createRemedy('If it is the unchanged backup of a lost replica, adopt it as a copy', asCopy),
+    deletion,
   ];
 }
 

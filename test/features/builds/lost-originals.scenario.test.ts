@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Secret } from '../../../src/config/secret.ts';
+import { listCommands } from '../../../src/domain/remedy-commands.ts';
 import { createNamingInputs } from '../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
 import { createNameReconciler } from '../../../src/features/names/index.ts';
@@ -58,12 +59,15 @@ async function openLab(options: Parameters<typeof openBuildLab>[0] = {}) {
         .sort(),
     holder: (node: string, cluster?: string) =>
       selectable(cluster).find((guest) => guest.node === node)?.vmid ?? 0,
-    /** Expects that the only alarm is about a restored guest, and that its remedy ends it. */
+    /** Expects that the only alarm is about a restored guest, and that its last remedy, the deletion, ends it. */
     endRestore: async (vmid: number, cluster = 'lab') => {
       const { node, name } = lab.state(cluster).guests.find((guest) => guest.vmid === vmid) ?? {};
       expect(name?.match(/restored-\d+-/g)).toEqual([`restored-${vmid}-`]);
-      const commands = [guardedDestroy(vmid, String(node))];
-      expect((await alarms()).map(withFirstRemedy)).toMatchObject([{ code: 'UNVERIFIED', vmid, commands }]);
+      const open = await alarms();
+      expect(open.map(withFirstRemedy)).toMatchObject([{ code: 'UNVERIFIED', vmid, commands: [] }]);
+      const deletion = open.flatMap(({ remedies }) => remedies).slice(-1);
+      expect(deletion).toMatchObject([{ deletesLastCopies: true }]);
+      expect(listCommands({ remedies: deletion })).toEqual([guardedDestroy(vmid, String(node))]);
       await change({ do: 'remove-guest', cluster, vmid, task: true });
       expect(await alarms()).toEqual([]);
     },

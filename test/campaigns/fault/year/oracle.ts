@@ -16,6 +16,7 @@ export interface Finding {
 /** The part of `template-hub status --json` that the campaign reads. */
 export const problemSchema = z.object({
   key: z.string(),
+  code: z.string(),
   severity: z.string(),
   message: z.string(),
   commands: z.array(z.string()),

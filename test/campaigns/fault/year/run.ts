@@ -1,7 +1,7 @@
 /** Takes one site through the quick start and the weeks of a year. */
 import type { Random } from '../../../../src/lib/clock.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
-import { listOfferedCommands } from '../../../support/remedies.ts';
+import { findRemedy, listOfferedCommands, listRemedyCommands } from '../../../support/remedies.ts';
 import { setUp } from '../shapes/run.ts';
 import type { StorageId } from '../shapes/shape.ts';
 import { openSite, type Log, type Site } from '../shapes/site.ts';
@@ -199,7 +199,11 @@ async function followRemedies(
     const problem = open.find((other) => other.key === key);
     if (!problem || deadEnds.has(key)) continue;
     const message = describeProblem(problem);
-    const commands = listOfferedCommands(problem);
+    // Only the person who restored a backup knows that it holds nothing new, and that it can be deleted.
+    const commands =
+      problem.code === 'UNVERIFIED'
+        ? listRemedyCommands(findRemedy(problem, 'destroy'))
+        : listOfferedCommands(problem);
     if (commands.length > 0) {
       report({ counter: 'interventions', message, isAllowed });
       for (const command of commands) await paste(site, command, log);
