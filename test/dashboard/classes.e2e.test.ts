@@ -169,8 +169,9 @@ describe('a teacher', () => {
     await page.goto(dashboard.url);
     const problem = page.locator('.problem', { hasText: 'Networks' });
     await problem.getByText(/because .*space/).waitFor();
+    await problem.getByText(message, { exact: true }).waitFor();
     await problem.getByText('Details', { exact: true }).click();
-    await problem.getByText(message).waitFor();
+    await problem.locator('details').getByText(message).waitFor();
     expect(dashboard.violations).toEqual([]);
   });
 });
