@@ -1,6 +1,6 @@
 /**
  * Divides the slower tiers (scenarios, e2e and postgresql) between the gate and the nightly stage of `.ci/run`. The gate
- * gets the files that are listed here, and takes 15 to 30 minutes on two cores. The nightly stage gets all
+ * gets the files that are listed here, and takes about 35 minutes on two cores. The nightly stage gets all
  * others, including the campaigns and the loops over crash points.
  */
 import { globSync } from 'node:fs';
