@@ -28,7 +28,7 @@ export function getDisplayState(placement: DisplayedPlacement): NamedState | 'DE
   return isOriginal ? 'ORIGINAL' : status;
 }
 
-/** Returns the state to show for an intact template. A class base is neither an original nor synced. */
+/** Returns the state to show for an intact template, or undefined for a class base, to which neither state applies. */
 export function findHealthyState(template: {
   readonly isReplica: boolean;
   readonly isClassTemplate?: boolean;

@@ -117,7 +117,10 @@ export function presentFirstRemedy(problem: { readonly remedies: readonly Remedy
   return { remedy: { label: first.label, caution: first.caution ?? null }, commands: listCommands(problem) };
 }
 
-/** Returns the sentences between a statement and its remedy's commands. Omits a label with which the statement ends. */
+/**
+ * Returns a remedy's label and caution as sentences, to be printed after `statement` and before the commands. Omits the
+ * label if `statement` already ends with it.
+ */
 export function introduceCommands(statement: string, { label, caution }: RemedyText): string[] {
   const advice = endSentence(label);
   return [

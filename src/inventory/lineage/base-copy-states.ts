@@ -7,7 +7,7 @@
  * | Unowned   | It was imported or reopened, or its base is gone or has no standing order  | ORPHANED |
  * | Unrelated | Another guest was registered under its base's VMID, with another name      | ORPHANED |
  * | Rebuilt   | A new build was registered under its base's VMID and name                  | OUTDATED |
- * | Kept      | It is replaced, and stays for its base's earlier disks (`isKept`)          | ORPHANED |
+ * | Kept      | It has a successor, but preserves its base's earlier disks                 | ORPHANED |
  * | Earlier   | Any other copy of its base's earlier disks                                 | OUTDATED |
  *
  * Replication replaces and removes the outdated copies, and never touches an orphan.
@@ -51,8 +51,9 @@ export function isRebuiltSince(base: ClassTemplate, copy: ClassTemplate): boolea
 }
 
 /**
- * Returns whether a copy stays for its disks. Of the copies with those disks, that is the first intact one to get a
- * successor, for as long as it is intact. If none is intact, each may hold a part of the content, so they all stay.
+ * Returns whether a copy is kept to preserve an earlier version of its base's disks. Among the copies of that version,
+ * the first intact copy to get a successor is kept, for as long as it stays intact. If all of them are damaged, all are
+ * kept, because each may hold a different part of the content.
  */
 function isKept(copy: ClassTemplate, base: ClassTemplate, templates: readonly ClassTemplate[]): boolean {
   const intact = templates

@@ -61,7 +61,7 @@ export function buildLineage(rows: readonly LineageRow[]): Branch[] {
     const base = rows.find(
       (other) => other.clusterId === clusterId && other.vmid === row.sourceVmid && !isSource(other),
     );
-    // The kept copy of a deleted base names only that base, which was no original.
+    // The `sourceVmid` of a base's copy is the base. If that base was deleted, the copy's original is unknown.
     if (row.isBaseCopy && !base) continue;
     const { sourceVmid } = base ?? row;
     const branch = find(clusterId, sourceVmid) ?? create(clusterId, sourceVmid);
