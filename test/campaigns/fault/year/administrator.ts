@@ -8,8 +8,8 @@ import { findError } from '../shapes/recipe.ts';
 import { readJson } from '../shapes/run.ts';
 import type { Log, Site } from '../shapes/site.ts';
 import { passesGuard, runCommand } from '../support/administrator.ts';
+import { describeProblem, problemSchema, type Problem } from './findings.ts';
 import { clusterId } from './lab.ts';
-import { describeProblem, problemSchema, type Problem } from './oracle.ts';
 import { environment } from './server.ts';
 
 /** Returns the warnings and errors. */

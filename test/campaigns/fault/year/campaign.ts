@@ -1,6 +1,6 @@
 import type { Log } from '../shapes/site.ts';
 import { executeInPool } from '../support/pool.ts';
-import { counters } from './oracle.ts';
+import { counters } from './findings.ts';
 import { selectStorage, type YearReport, type YearRun } from './run.ts';
 
 /** A lasting problem is found again every week. */

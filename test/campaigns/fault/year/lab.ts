@@ -3,11 +3,12 @@ import { z } from 'zod';
 import type { Random } from '../../../../src/lib/clock.ts';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
+import { listHolders, listSources } from '../../../support/oracle/disks.ts';
+import type { Cause } from '../../../support/oracle/oracle.ts';
 import { findError } from '../shapes/recipe.ts';
 import type { ClusterShape, StorageId } from '../shapes/shape.ts';
 import type { Log, Site } from '../shapes/site.ts';
 import { imageName } from '../shapes/world.ts';
-import { listHolders, listSources } from './oracle.ts';
 import { pick, type Accident } from './plan.ts';
 
 /** Ends an outage. */
@@ -15,6 +16,9 @@ export type Recover = () => unknown;
 
 export const clusterId = 'lab';
 const nodes = ['pve1', 'pve2', 'pve3'];
+
+/** The previous image stays the intended one, so this excuses no defect. */
+const badImage: Cause = { codes: ['BOOT_TEST_FAILED'] };
 
 export function createCluster(storage: StorageId): ClusterShape {
   return {
@@ -27,6 +31,8 @@ export function createCluster(storage: StorageId): ClusterShape {
 export class Lab {
   /** The content of the newest image that boots. */
   newestImage = '';
+  /** What is wrong at the moment. */
+  readonly causes = new Set<Cause>();
   #images = 0;
   readonly #site: Site;
   readonly #storage: StorageId;
@@ -55,6 +61,8 @@ export class Lab {
       date: new Date(clock.now()),
     });
     if (behavior === 'boots') this.newestImage = name;
+    if (behavior === 'boots') this.causes.delete(badImage);
+    else this.causes.add(badImage);
   }
 
   /** Users make a linked and a full clone. They keep those of every fourth week, and the others for two weeks. */
@@ -62,7 +70,7 @@ export class Lab {
     for (const full of ['0', '1']) {
       const target = pick(this.#random, nodes);
       // The oracle has already counted a node without a template.
-      const [source] = listSources(this.state, target);
+      const [source] = listSources(this.state, [imageName], target);
       if (!source) continue;
       await this.#runTask('POST', `/nodes/${source.node}/qemu/${source.vmid}/clone`, {
         newid: String(this.#findFreeVmid()),
@@ -80,14 +88,16 @@ export class Lab {
     const { simulator } = this.#site;
     this.#log(`${node} is off`);
     const { fault: id } = await simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node } });
-    return () => simulator.control({ do: 'fault-off', id });
+    const cause: Cause = { codes: ['NODE_OFFLINE'], mentions: [node], affects: () => true };
+    return this.#inject(cause, () => simulator.control({ do: 'fault-off', id }));
   }
 
   stopMirror(): Recover {
     const { files } = this.#site.mirror;
     const saved = new Map(files);
     for (const path of saved.keys()) files.set(path, 503);
-    return () => saved.forEach((content, path) => files.set(path, content));
+    const cause: Cause = { codes: ['MIRROR_UNREACHABLE'], affects: () => true };
+    return this.#inject(cause, () => saved.forEach((content, path) => files.set(path, content)));
   }
 
   /** A user's guest takes all but 100 MiB of one node's guest storage. */
@@ -101,7 +111,9 @@ export class Lab {
     const size = Number(pools.find((pool) => pool.storage === storage)?.avail) - 100 * 1024 ** 2;
     const disks = [{ key: 'scsi0', storage, size, data: size }];
     await simulator.control({ do: 'add-guest', guest: { vmid, node, name: 'archive', disks } });
-    return () => simulator.control({ do: 'remove-guest', vmid, task: true });
+    const codes = ['STORAGE_LOW', 'STORAGE_FULL', 'NO_SPACE', 'NO_SPACE_ON_SOURCE'];
+    const cause: Cause = { codes, mentions: [storage], affects: () => true };
+    return this.#inject(cause, () => simulator.control({ do: 'remove-guest', vmid, task: true }));
   }
 
   /** Returns the template that was last created instead of cloned. */
@@ -135,7 +147,7 @@ export class Lab {
   /** Restores a current template from a backup. Shared storage has no replicas, so the original stands in. */
   async restore(accident: Exclude<Accident, 'reinstallation'>): Promise<void> {
     const original = this.findOriginal();
-    const replicas = listHolders(this.state).filter(({ vmid }) => vmid !== original.vmid);
+    const replicas = listHolders(this.state, [imageName]).filter(({ vmid }) => vmid !== original.vmid);
     const candidates = {
       'original-restored': [original],
       'replica-restored': replicas.length > 0 ? replicas : [original],
@@ -145,6 +157,15 @@ export class Lab {
     const as = accident === 'restored-beside' ? this.#findFreeVmid() : vmid;
     this.#log(`${vmid} on ${node} is restored as ${as}`);
     await this.#site.simulator.control({ do: 'restore-guest', vmid, as });
+  }
+
+  /** Records a cause until its outage ends. */
+  #inject(cause: Cause, recover: Recover): Recover {
+    this.causes.add(cause);
+    return () => {
+      this.causes.delete(cause);
+      return recover();
+    };
   }
 
   /** Proxmox suggests the lowest free VMID, so VMIDs are reused. */

@@ -1,13 +1,15 @@
 /** Takes one site through the quick start and the weeks of a year. */
 import type { Random } from '../../../../src/lib/clock.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import { judge, listDefects } from '../../../support/oracle/oracle.ts';
 import { findRemedy, listOfferedCommands, listRemedyCommands } from '../../../support/remedies.ts';
 import { setUp } from '../shapes/run.ts';
 import type { StorageId } from '../shapes/shape.ts';
 import { openSite, type Log, type Site } from '../shapes/site.ts';
+import { imageName } from '../shapes/world.ts';
 import { paste, readAlarms } from './administrator.ts';
-import { createCluster, Lab, type Recover } from './lab.ts';
-import { describeProblem, listStaleNodes, type Finding, type Problem } from './oracle.ts';
+import { describeProblem, type Finding, type Problem } from './findings.ts';
+import { clusterId, createCluster, Lab, type Recover } from './lab.ts';
 import { planWeeks, type Accident, type Outage, type Week, type Weekend } from './plan.ts';
 import {
   dayMs,
@@ -174,10 +176,16 @@ async function checkNodes(
   const { state, newestImage } = lab;
   const templates = state.guests.filter(({ template }) => template);
   log(`templates: ${templates.map(({ vmid, node, name }) => `${vmid}@${node} ${name}`).join(', ')}`);
-  const message = listStaleNodes(state, newestImage).join(', ');
-  if (message === '') return;
-  if (isWeekOver) report({ counter: 'stale_weeks', message });
-  if ((await readAlarms(site, log)).length === 0) report({ counter: 'false_green', message });
+  const intents = [{ clusterId, name: imageName, content: newestImage, proxmoxNames: [imageName] }];
+  const view = { simulator: site.simulator, lookUp: async () => ({}) };
+  const message = (await listDefects(view, intents)).map((defect) => defect.message).join(', ');
+  if (isWeekOver && message !== '') report({ counter: 'stale_weeks', message });
+  const problems = await readAlarms(site, log);
+  for (const finding of await judge({ ...view, problems }, { intents, causes: [...lab.causes] }))
+    report({
+      counter: finding.kind === 'false_alarm' ? 'false_alarms' : 'false_green',
+      message: finding.message,
+    });
 }
 
 /** Call this only if everything recovered at least a day ago. */
