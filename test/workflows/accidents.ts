@@ -106,7 +106,7 @@ const tenantBeforeDeletion: Workflow = {
     const other = await admin.make({ ...theirs, node: lab.nodes[1] });
     await settle(lab);
     await admin.delete(good);
-    await expectSurvival(lab, good);
+    await expectSurvival(lab, good, ['ORIGINAL_MISSING', 'SAME_NAME_OTHER_POOL']);
     await expectNoSubstitute(lab, good);
     await followWarnings(admin, 'remove');
     await expectLookups(lab, other, other.name);
@@ -122,7 +122,7 @@ const tenantAfterDeletion: Accident = {
     const good = await publish(admin, ours);
     await admin.delete(good);
     const other = await admin.make({ ...theirs, vmid: chooseVmid(good) });
-    await expectSurvival(lab, good);
+    await expectSurvival(lab, good, ['ORIGINAL_MISSING', 'SAME_NAME_OTHER_POOL']);
     if (other.vmid !== good.vmid) await expectNoSubstitute(lab, good);
     await followWarnings(admin, 'adopt');
     await expectLookups(lab, good);
@@ -139,7 +139,7 @@ async function failToBuild(
   const { lab } = admin;
   const expectUnchanged = await watchHolders(lab, good);
   const empty = await admin.makeEmpty(...request);
-  await expectSurvival(lab, good, empty.vmid);
+  await expectSurvival(lab, good, ['NO_DISK', 'NO_DATA_DISK', 'ORIGINAL_MISSING'], empty.vmid);
   await expectUnchanged();
   equal((await listHolders(lab, undefined)).length, 1, 'A template without a disk must not be copied');
 }
@@ -201,7 +201,7 @@ function backupOfLostOriginal(decision: Decision): Accident {
       await admin.delete(good);
       const regularNames = new Set((await listHolders(lab, good.label)).map((copy) => copy.name));
       await backup.restore({ node: good.node, vmid: chooseVmid(good) });
-      await expectSurvival(lab, good);
+      await expectSurvival(lab, good, ['SAME_NAME_NOT_NEWER', 'ORIGINAL_MISSING']);
       await expectLookups(lab, old, old.name);
       await withSlack(lab, async () => {
         await expectCopy(lab, good);
@@ -226,7 +226,7 @@ const backupBesideReplica: Accident = {
     const expectUnchanged = await watchHolders(lab, good);
     const vmid = admin.takeVmid();
     await backup.restore({ node: lab.nodes[1], vmid });
-    await expectSurvival(lab, good, vmid);
+    await expectSurvival(lab, good, ['UNVERIFIED'], vmid);
     await expectUnchanged();
     await expectLookups(lab, good, good.name);
     await applyRemedy(admin, await expectProblem(admin, 'WARNING', vmid), 'destroy');
@@ -249,7 +249,7 @@ const movedConfiguration: Workflow = {
       await lab.sleep(120_000);
       const expectUnchanged = await watchHolders(lab, good);
       await simulation.moveConfiguration(good, second);
-      await expectSurvival(lab, good, good.vmid);
+      await expectSurvival(lab, good, ['DISK_MISSING'], good.vmid);
       await expectUnchanged();
       await expectLookups(lab, good, good.name);
     } finally {
@@ -273,7 +273,7 @@ const overwrittenNotes: Accident = {
       await admin.edit(replica, { description: `Host: ${name}` });
       await admin.delete(good);
       good = await publish(admin, { name, vmid: chooseVmid(good) });
-      await expectSurvival(lab, good, replica.vmid);
+      await expectSurvival(lab, good, ['MARKER_LOST'], replica.vmid);
       names.push((await admin.listGuests(replica.node)).find(({ vmid }) => vmid === replica.vmid)?.name);
     }
     equal(names[1], names[0], "The old replica's name must not grow");

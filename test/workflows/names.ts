@@ -76,7 +76,7 @@ async function retire(
 ): Promise<void> {
   await expectName(admin, built, [older]);
   deepEqual(await admin.listWarnings(), [], 'The other nodes may still be about to be rebuilt');
-  await expectMeaning(admin, built);
+  await expectMeaning(admin, built, 'SAME_NAME_OLDER');
   await expectName(admin, built, [older]);
   for (const original of [built, older]) await expectOwnImage(admin.lab, original, [original.node]);
   await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, older.vmid), verb);
@@ -124,7 +124,7 @@ const afterAdoption: Workflow = {
     const lost = await publish(admin, { name });
     await admin.delete(lost);
     await admin.wait(minute);
-    await expectMeaning(admin, lost);
+    await expectMeaning(admin, lost, 'ORIGINAL_MISSING');
     const [replica] = await listHolders(lab, lost.label);
     await paste(admin, `template-hub template adopt ${replica?.vmid} --cluster ${clusterId} --as-original`);
     await admin.wait(minute);
@@ -202,7 +202,7 @@ const slowRebuild: Workflow = {
     };
     const third = await admin.make({ name, whileInstalling });
     await expectName(admin, third, [handMade]);
-    await expectMeaning(admin, third);
+    await expectMeaning(admin, third, 'SAME_NAME_OLDER');
   },
 };
 
@@ -210,7 +210,7 @@ const slowRebuild: Workflow = {
 async function expectUndone(admin: Administrator, good: Template, bad: Template): Promise<void> {
   const { lab } = admin;
   await expectName(admin, good);
-  await expectMeaning(admin, good);
+  await expectMeaning(admin, good, 'ORIGINAL_MISSING', 'SAME_NAME_NOT_NEWER');
   for (const { id } of listClusters(lab)) {
     const warning = (await listWarnings(lab)).find((problem) => problem.clusterId === id);
     if (id === clusterId)
@@ -321,7 +321,7 @@ const foundTogether = (['set', 'modify'] as const).map((verb): Workflow => ({
     );
     const warning = await expectProblem(admin, 'WARNING', name, good.vmid, other.vmid);
     await admin.wait(2 * minute);
-    await expectMeaning(admin, good);
+    await expectMeaning(admin, good, 'SAME_NAME_OTHER_POOL');
     deepEqual(
       await listNamedReplicas(admin, { ...lab, id: clusterId }, name),
       [],

@@ -1,6 +1,7 @@
 /** Checks what users have after an accident. It knows which image people meant to keep, and none of Template Hub's rules. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import { HubError } from '../../../src/lib/hub-error.ts';
 import { findRemedy, listRemedyCommands } from '../../support/remedies.ts';
 import type { Administrator } from './administrator.ts';
@@ -11,6 +12,7 @@ import type { Template } from './observer.ts';
 import { findExposure, isPreviousImage } from './previous-images.ts';
 import { paste } from './printed-commands.ts';
 import { imageLost } from './undo-watch.ts';
+import { expectTrueStatus } from './verdict.ts';
 
 const minuteMs = 60_000;
 /** The end of one problem can reveal another, and each cluster has its own. */
@@ -92,11 +94,13 @@ export async function expectCopy(lab: Lab, good: Template): Promise<void> {
 /**
  * The assertion that all accidents share: the good image still has a copy, and a warning names the template.
  *
+ * @param causes - The codes of the warnings that the accident justifies. Only they excuse a node without the image.
  * @param mention - What the warning must contain. Defaults to the good template's name.
  */
 export async function expectSurvival(
   lab: Lab,
   good: Template,
+  causes: readonly ProblemCode[],
   mention: string | number = good.name,
 ): Promise<void> {
   await settle(lab);
@@ -111,6 +115,7 @@ export async function expectSurvival(
       `No warning names ${mention}`,
     );
   });
+  await expectTrueStatus(lab, good, causes);
   await expectAgreement(lab, good.name);
 }
 

@@ -3,6 +3,7 @@ import type { z } from 'zod';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
+import type { Simulator } from '../../../src/simulator/simulator.ts';
 import type { Outcome } from '../../cli/support.ts';
 
 /** The cluster's ID in the server's clusters file. */
@@ -44,6 +45,8 @@ export interface ImageCopy {
 
 /** What a test must not do to a real cluster. */
 export interface Simulation {
+  /** For the shared oracle. */
+  readonly simulator: Pick<Simulator, 'state' | 'snapshot'>;
   /** Lists the labeled templates of the first cluster, including those on a node that is off. */
   listTemplateDisks(): TemplateDisk[];
   /** Lists those of all clusters. */

@@ -1,6 +1,7 @@
 /** Checks what a name gives. It knows which image people last meant, and none of Template Hub's rules. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { z } from 'zod';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import { findRemedy, listRemedyCommands } from '../../support/remedies.ts';
 import type { Administrator } from './administrator.ts';
 import { expectAgreement, listTemplates, listWarnings, lookUp } from './aftermath.ts';
@@ -8,6 +9,7 @@ import { listProblems, type Problem } from './diagnosis.ts';
 import { clusterId, listClusters, type Cluster, type Lab } from './lab.ts';
 import type { Template } from './observer.ts';
 import { paste } from './printed-commands.ts';
+import { expectTrueStatus } from './verdict.ts';
 
 const minuteMs = 60_000;
 const restVmid = z.object({ vmid: z.int() });
@@ -92,13 +94,21 @@ export async function passHours({ lab, undo }: Administrator, hours: number): Pr
 
 /**
  * The assertion that the workflows about names share. Once things have settled, the name gives the image that people
- * last meant on every node, or a warning names the template. The same holds for the agreement of the lookups. No
- * node has two replicas under that name.
+ * last meant on every node, or a warning names the template and the cause. The lookups agree, unless a warning names
+ * the template. No node has two replicas under that name.
+ *
+ * @param causes - The codes of the warnings that people have caused. Any other warning in the first cluster fails.
  */
-export async function expectMeaning(admin: Administrator, meant: Template): Promise<void> {
+export async function expectMeaning(
+  admin: Administrator,
+  meant: Template,
+  ...causes: ProblemCode[]
+): Promise<void> {
   await passHours(admin, 2);
   const duplicate = await findDuplicate(admin, meant.name);
   ok(duplicate === undefined, duplicate);
+  await expectTrueStatus(admin.lab, meant, causes);
+  // The oracle covers neither REST nor a link's target.
   const defect = await findOtherImage(admin, meant);
   const isReported = (await listWarnings(admin.lab)).some((warning) => mentions(warning, meant.name));
   ok(defect === undefined || isReported, `${defect}, and no warning names ${meant.name}`);

@@ -9,6 +9,7 @@ import { clusterId, type Lab } from './lab.ts';
 import { isPreviousImage, PreviousImages } from './previous-images.ts';
 import { readOnce } from './read-once.ts';
 import { UndoWatch } from './undo-watch.ts';
+import { findFalseStatus, type Meaning } from './verdict.ts';
 
 /** An original, and the label on its disk. */
 export interface Template extends GuestAddress {
@@ -151,7 +152,7 @@ export class Observer {
 
   /**
    * Waits until every node has exactly one template under each expected name, with the newest label; lookups agree;
-   * each replaced image has its one copy; no other guest is left; and there is no unexpected warning. Throws if that
+   * each replaced image has its one copy; no other guest is left; clones could start; and there is no warning. Throws if that
    * takes too long.
    */
   async expectServed(outcome: Outcome = {}): Promise<void> {
@@ -163,7 +164,8 @@ export class Observer {
           (await this.#findApiDefect(lab, guests, outcome)) ??
           (await this.#findLabelDefect(guests, outcome)) ??
           (await this.#previous.findDefect(guests, this.#originals)) ??
-          (await this.#findDisagreement(lab))
+          (await this.#findDisagreement(lab)) ??
+          (await findFalseStatus(lab, this.#listMeanings()))
         );
       },
       { extraMs: outcome.extraMs },
@@ -238,6 +240,17 @@ export class Observer {
       const remains = kept.filter((template) => template.node !== node);
       return [...current, ...remains].map((source) => ({ node, source }));
     });
+  }
+
+  /** Lists each original with the nodes that must serve it under its name. */
+  #listMeanings(): Meaning[] {
+    return this.#originals
+      .filter(({ name }) => this.#names.has(name))
+      .map((original) => ({
+        ...original,
+        proxmoxNames: [original.name, original.name + this.#replicaSuffix],
+        exemptNodes: this.#lab.nodes.filter((node) => this.#findSource(original.name, node) !== original),
+      }));
   }
 
   #findGuestDefect(guests: readonly Guest[], outcome: Outcome): string | undefined {

@@ -15,6 +15,7 @@ export function createSimulation(simulator: Simulator, storage: string): Simulat
     await simulator.control({ do: 'set-storage', storage: { ...model, id: localStorage, nodes } });
   };
   return {
+    simulator,
     listTemplateDisks: () => {
       const state = simulator.state();
       return listGuests(state)

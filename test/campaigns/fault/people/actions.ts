@@ -27,7 +27,7 @@ import {
   type Action,
 } from './targets.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
-import { runAccident, runWorkflow, shareName } from './workflows.ts';
+import { registerLate, runAccident, runWorkflow, shareName } from './workflows.ts';
 import {
   administratorToken,
   dayMs,
@@ -216,6 +216,7 @@ const hubActions = {
   workflow: runWorkflow,
   accident: runAccident,
   'share-name': shareName,
+  'register-late': registerLate,
   crash: async (session, choice) => {
     const { hub } = session;
     await hub.stop();

@@ -6,6 +6,7 @@ import {
   excludedPrefix,
   hasTag,
   intendedRules,
+  secondBridge,
   selectedTag,
   type Guest,
   type Location,
@@ -76,6 +77,8 @@ export interface Model {
   readonly recovered: Set<string>;
   /** The original that an administrator has asked to recover, until it exists. The VMID defaults to its former one. */
   recovering?: { readonly name: string; readonly vmid: number | undefined };
+  /** Whether a node of `lab` lacks the second bridge. */
+  isBridgeMissing?: boolean;
   /** Source of unique numbers. */
   serial: number;
 }
@@ -180,6 +183,11 @@ export function listImages({ builds }: Model, version: string | null): string[] 
 
 export function isTampered({ foreign, edited }: Model, { id }: Guest): boolean {
   return foreign.has(id) || edited.has(id);
+}
+
+/** Returns whether a guest of `lab` uses a bridge that one of the nodes lacks. */
+export function lacksBridge({ isBridgeMissing = false }: Model, { clusterId, config }: Guest): boolean {
+  return isBridgeMissing && clusterId === 'lab' && (config['net1']?.includes(secondBridge) ?? false);
 }
 
 /** Returns whether a guest belongs to people, so that Template Hub never renames it. */

@@ -6,7 +6,10 @@ import {
   excludedPrefix,
   firstVmids,
   hasTag,
+  labLocations,
   locations,
+  mappedDevice,
+  secondBridge,
   selectedTag,
   type Guest,
   type Location,
@@ -64,6 +67,34 @@ export const placementActions = {
       if (isRepaired) await repairAndScan(session);
     },
   ),
+  /** Connects an original to a bridge that only its own node has, or none, and runs. Even choices then repair that. */
+  'add-network': choose(
+    (session) =>
+      listOriginals(session).flatMap(({ guest }) =>
+        [[guest.node], []].flatMap((nodes) =>
+          [true, false].map((isRepaired) => ({ guest, nodes, isRepaired })),
+        ),
+      ),
+    async (session, { guest, nodes, isRepaired }) => {
+      // Template Hub may take an hour to notice that a bridge in use has been removed.
+      if (!session.guests.some(({ config }) => config['net1'])) await setSecondBridge(session, nodes);
+      await session.edit(guest, { net1: `virtio=BC:24:11:00:00:02,bridge=${secondBridge}` });
+      await session.run();
+      if (isRepaired) await repairAndScan(session);
+    },
+  ),
+  /** Gives an original a mapped GPU, which blocks the update of its copies, and runs. Even choices then repair that. */
+  'map-device': choose(
+    (session) =>
+      listOriginals(session).flatMap(({ guest }) =>
+        [true, false].map((isRepaired) => ({ guest, isRepaired })),
+      ),
+    async (session, { guest, isRepaired }) => {
+      await session.edit(guest, { hostpci0: mappedDevice });
+      await session.run();
+      if (isRepaired) await repairAndScan(session);
+    },
+  ),
   repair: repairAndScan,
   'add-namesake': choose(
     () => namesakes,
@@ -90,11 +121,26 @@ export const placementActions = {
   ),
 } satisfies Record<string, Action>;
 
-/** Frees the full pools, and removes the devices from the originals. */
+/** Frees the full pools, creates the missing bridges, and removes the devices from the originals. */
 export async function repairBlockers(session: Session): Promise<void> {
   await freePools(session);
+  if (session.model.isBridgeMissing)
+    await setSecondBridge(
+      session,
+      labLocations.map(({ node }) => node),
+    );
   for (const { guest } of listOriginals(session))
     if (guest.config['hostpci0']) await session.edit(guest, { hostpci0: null });
+}
+
+/** Leaves the second bridge only on the given nodes of `lab`. */
+async function setSecondBridge(session: Session, nodes: readonly string[]): Promise<void> {
+  session.log?.(`  have ${secondBridge} on ${nodes.join(', ') || 'no node'}`);
+  session.model.isBridgeMissing = nodes.length < labLocations.length;
+  for (const { node } of labLocations) {
+    const bridges = nodes.includes(node) ? ['vmbr0', secondBridge] : ['vmbr0'];
+    await session.change('lab', { do: 'set-node', node, bridges });
+  }
 }
 
 /** Turns a node of `lab` off or on, and scans. */

@@ -1,9 +1,9 @@
 /** Finds problems that should not be listed: those that the simulator refutes, and those that outlast all repairs. */
 import { listOfferedCommands } from '../../../support/remedies.ts';
 import { listNamesakeGuests } from './aliases.ts';
-import { findBuild, isPeoples, listNamesakes, type Model } from './model.ts';
+import { findBuild, isPeoples, lacksBridge, listNamesakes, type Model } from './model.ts';
 import { findGuest, hasAddress, readMarker, type HealthView, type Problem } from './view.ts';
-import { locations, type Guest } from './world.ts';
+import { locations, mappedDevice, type Guest } from './world.ts';
 
 type FinalState = Pick<HealthView, 'model' | 'guests' | 'problems'>;
 
@@ -68,11 +68,12 @@ function isPhysicallyTrue(problem: Problem, view: HealthView): boolean {
   const vmid = problem.vmid ?? Number(/\((\d+)\)/.exec(message)?.[1]);
   const source = findGuest({ ...problem, vmid }, guests);
   switch (code) {
-    // Every node has the one bridge that the templates use, and the accounts have the documented roles.
     case 'BRIDGE_MISSING':
+      return guests.some((guest) => lacksBridge(view.model, guest));
+    // The accounts have the documented roles, which lack only the use of mappings.
     case 'PRIVILEGE_MISSING':
     case 'FORBIDDEN':
-      return false;
+      return guests.some(({ config }) => config['hostpci0'] === mappedDevice);
     case 'SOURCE_USES_HOST_DEVICES':
       return source?.config[/\bhostpci\d+/.exec(message)?.[0] ?? ''] !== undefined;
     case 'SOURCE_UNAVAILABLE':

@@ -1,6 +1,16 @@
 /** Checks that the status, the state of versions and the outcome of runs do not claim more than the clusters have. */
 import { z } from 'zod';
+import type { Simulator } from '../../../../src/simulator/simulator.ts';
+import { readImage } from '../../../support/oracle/disks.ts';
+import {
+  judge,
+  listDefects as listSiteDefects,
+  reportedProblemFields,
+  reportedProblemSchema,
+  type Site,
+} from '../../../support/oracle/oracle.ts';
 import { stripWithdrawal } from '../sweep/world.ts';
+import { listCauses, type BuildIntent } from './causes.ts';
 import { listSilentLookups } from './health.ts';
 import type { Hub } from './hub.ts';
 import {
@@ -17,10 +27,11 @@ import {
 } from './model.ts';
 import type { Oracle } from './oracle.ts';
 import { findGuest, hasAddress, listVmids, type HealthView, type Lookup, type Problem } from './view.ts';
-import { describeGuest, labLocations, locations, type Guest, type Location } from './world.ts';
+import { describeGuest, intendedRules, labLocations, locations, type Guest, type Location } from './world.ts';
 
 /** The parts of a session that the checks read. */
 interface Session extends Pick<HealthView, 'model' | 'guests'> {
+  readonly simulator: Simulator;
   readonly hub: Hub;
   readonly oracle: Oracle;
 }
@@ -28,6 +39,8 @@ interface Session extends Pick<HealthView, 'model' | 'guests'> {
 const lastRunQuery = `query ($clusterId: String) {
   result: replicationRuns(clusterId: $clusterId, kind: REPLICATION, first: 1) { nodes { outcome } }
 }`;
+const problemsQuery = `{ result: problems { subject ${reportedProblemFields} } }`;
+const problemsSchema = z.array(reportedProblemSchema.extend({ subject: z.string() }));
 const runsSchema = z.object({ nodes: z.array(z.object({ outcome: z.string().nullable() })) });
 
 /** Checks that the status after a run does not hide a defect. */
@@ -39,14 +52,28 @@ export async function checkStatus(session: Session, view: HealthView): Promise<v
     if (claimsLineage && isTampered(model, guest) && !problems.some((problem) => hasAddress(problem, guest)))
       oracle.report('false_success', `no problem names ${describeGuest(guest)}`);
   }
-  if (problems.every(({ severity }) => severity === 'INFO'))
-    for (const defect of await listDefects(session))
-      oracle.report('false_success', `no warning or error is reported, but ${defect}`);
+  await checkTruth(session, view);
   for (const { name, state } of await oracle.listVersions())
     if (state === 'READY') await checkReady(session, view, name);
   checkNewestIsReported(session, view);
   checkLatestIsNotHeld(session, view);
   await checkOutcome(session, view);
+}
+
+/** Asks the shared oracle about `lab`. In the link's target, any warning still excuses a defect. */
+async function checkTruth(session: Session, view: HealthView): Promise<void> {
+  const { hub, oracle } = session;
+  const [site, intents] = [openSite(session), await listIntents(session)];
+  const { lab = [], edge = [] } = Object.groupBy(intents, ({ clusterId }) => clusterId);
+  const problems = (await hub.query(problemsQuery, {}, problemsSchema)).filter(
+    ({ clusterId, subject }) => clusterId !== 'edge' && subject !== 'link',
+  );
+  const causes = listCauses(view, hub.rules);
+  for (const { kind, message } of await judge({ ...site, problems }, { intents: lab, causes }))
+    oracle.report(kind === 'false_alarm' ? 'stale_problems' : 'false_success', message);
+  if (view.problems.every(({ severity }) => severity === 'INFO'))
+    for (const { message } of await listSiteDefects(site, edge))
+      oracle.report('false_success', `no warning or error is reported, but ${message}`);
 }
 
 /** Checks after a scan that missing copies are reported, and that `latest` is not READY while one is merely pending. */
@@ -158,10 +185,44 @@ async function checkOutcome({ hub, oracle }: Session, view: HealthView): Promise
   }
 }
 
-/** Lists the lookups that must return the right build with its current settings, but do not. */
+/** Lists the lookups that must give the right build with its current settings, and a clone that starts, but do not. */
 export async function listDefects(session: Session): Promise<string[]> {
+  const defects = await listSiteDefects(openSite(session), await listIntents(session));
+  return defects.map(({ message }) => message);
+}
+
+function openSite({ simulator, oracle }: Session): Omit<Site<BuildIntent>, 'problems'> {
+  return {
+    simulator,
+    describe: (guest, cluster) => describeContent(readImage(guest, cluster), guest.config['ciuser']),
+    lookUp: async ({ clusterId, selector }, node) =>
+      typeof selector === 'string'
+        ? { [selector]: (await oracle.resolve(selector, { clusterId, node })).vmid }
+        : { nearestTemplate: (await oracle.findNearest(selector, { clusterId, node }))?.vmid },
+  };
+}
+
+function describeContent(image: string, user: string | undefined): string {
+  return `${image} for ${user}`;
+}
+
+/** Lists what each channel must give in both clusters, and each template outside the family in `lab`. */
+async function listIntents(session: Session): Promise<BuildIntent[]> {
   const { oracle, model, guests } = session;
-  const defects: string[] = [];
+  const intents: BuildIntent[] = [];
+  const intend = (
+    intent: Pick<BuildIntent, 'clusterId' | 'name' | 'selector' | 'build'> & { user: string },
+    isNeeded: (location: Location) => boolean,
+  ) => {
+    const { clusterId, build, user } = intent;
+    const holders = guests.filter((guest) => guest.clusterId === clusterId && guest.image === build.image);
+    intents.push({
+      ...intent,
+      content: describeContent(build.image, user),
+      vmids: holders.map(({ vmid }) => vmid),
+      exemptNodes: locations.flatMap((location) => (isNeeded(location) ? [] : location.node)),
+    });
+  };
   const originals = oracle.listOriginals();
   const stable = model.recoveredStable ? undefined : findBuild(model, model.stable);
   for (const [channel, build] of Object.entries({ latest: await findExpectedLatest(session), stable })) {
@@ -171,22 +232,19 @@ export async function listDefects(session: Session): Promise<string[]> {
     const { guest: served } = await oracle.resolve(channel, { clusterId: 'lab' });
     const adopted =
       served && model.adopted.has(served.id) && !model.foreign.has(served.id) ? served : undefined;
-    const expected = { ...build, user: adopted?.config['ciuser'] ?? build.user };
-    for (const location of locations.filter((item) => isRequired({ model, guests }, [build.image], item))) {
-      // Without an original, existing copies must be served, but no copy can be created or updated.
-      if (!hasOriginal && !hasCopy({ model, guests }, build, location)) continue;
-      const { guest, reason } = await oracle.resolve(channel, location);
-      if (!isCurrent(guest, expected, location))
-        defects.push(
-          `${channel} on ${location.node} is not a current ${build.image}: ${guest ? describeGuest(guest) : reason}`,
-        );
-    }
+    const user = adopted?.config['ciuser'] ?? build.user;
+    // Without an original, existing copies must be served, but no copy can be created or updated.
+    const isNeeded = (location: Location) =>
+      isRequired({ model, guests }, [build.image], location) &&
+      (hasOriginal || hasCopy({ model, guests }, build, location));
+    for (const clusterId of ['lab', 'edge'])
+      intend({ clusterId, name: intendedRules.family, selector: channel, build, user }, isNeeded);
   }
   for (const { build, guest } of originals.filter((original) => rank(original.build) === 0))
-    for (const location of labLocations.filter((item) => isSelected(model, guest, item)))
-      if (!isCurrent(await oracle.findNearest(guest, location), build, location))
-        defects.push(`${location.node} has no current copy of ${describeGuest(guest)}`);
-  return defects;
+    intend({ clusterId: 'lab', name: guest.name, selector: guest, build, user: build.user }, (location) =>
+      isSelected(model, guest, location),
+    );
+  return intents;
 }
 
 /** If several builds claim the newest version, any of them may be `latest`, but it must be so on every node. */

@@ -10,6 +10,7 @@ import type { Lab } from '../../../workflows/support/lab.ts';
 import { accessSimulator } from '../../../workflows/support/simulated-lab.ts';
 import { imageLost } from '../../../workflows/support/undo-watch.ts';
 import type { Workflow } from '../../../workflows/support/workflow.ts';
+import { lateRegistration } from './late-registration.ts';
 import { listNamesakes } from './model.ts';
 import { execute } from './remedies.ts';
 import type { Session } from './session.ts';
@@ -82,3 +83,4 @@ function chooseWhileMerging(workflows: readonly Workflow[]): Action {
 
 export const runAccident = chooseWhileMerging(accidents);
 export const shareName = chooseWhileMerging(sharedNames);
+export const registerLate = chooseWhileMerging([lateRegistration]);

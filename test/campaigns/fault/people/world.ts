@@ -47,6 +47,12 @@ export const selectedTag = 'replicate';
 /** `lab` never replicates originals whose name starts with this. */
 export const excludedPrefix = 'test-';
 
+/** A bridge that every node has at first, and that no template uses. */
+export const secondBridge = 'vmbr1';
+
+/** The `hostpci` value for a GPU that every node has, and that Template Hub's accounts may not use. */
+export const mappedDevice = 'mapping=gpu';
+
 /** The settings that decide where copies are required, when they are made, and under which name. */
 export interface Policy {
   alias: string;
@@ -78,9 +84,22 @@ export async function buildWorld(storage: StockStorage): Promise<WorldInput> {
       version: stockVersion,
       storages: listStockStorages(storage),
       guests: [],
+      mappings: [
+        {
+          type: 'pci' as const,
+          id: 'gpu',
+          nodes: locations.filter(({ clusterId }) => clusterId === cluster.id).map(({ node }) => node),
+        },
+      ],
       nodes: locations
         .filter(({ clusterId }) => clusterId === cluster.id)
-        .map(({ node, ip }) => ({ name: node, ip, fingerprint })),
+        .map(({ node, ip }) => ({
+          name: node,
+          ip,
+          fingerprint,
+          bridges: ['vmbr0', secondBridge],
+          pci: ['0000:01:00.0'],
+        })),
     })),
   };
 }

@@ -1,7 +1,8 @@
 /** Takes one site through the quick start and the weeks of a year. */
+import { z } from 'zod';
 import type { Random } from '../../../../src/lib/clock.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
-import { judge, listDefects } from '../../../support/oracle/oracle.ts';
+import { judge, listDefects, type Intent } from '../../../support/oracle/oracle.ts';
 import { findRemedy, listOfferedCommands, listRemedyCommands } from '../../../support/remedies.ts';
 import { setUp } from '../shapes/run.ts';
 import type { StorageId } from '../shapes/shape.ts';
@@ -177,7 +178,7 @@ async function checkNodes(
   const templates = state.guests.filter(({ template }) => template);
   log(`templates: ${templates.map(({ vmid, node, name }) => `${vmid}@${node} ${name}`).join(', ')}`);
   const intents = [{ clusterId, name: imageName, content: newestImage, proxmoxNames: [imageName] }];
-  const view = { simulator: site.simulator, lookUp: async () => ({}) };
+  const view = { simulator: site.simulator, lookUp: (_: Intent, node: string) => lookUp(site, node) };
   const message = (await listDefects(view, intents)).map((defect) => defect.message).join(', ');
   if (isWeekOver && message !== '') report({ counter: 'stale_weeks', message });
   const problems = await readAlarms(site, log);
@@ -186,6 +187,14 @@ async function checkNodes(
       counter: finding.kind === 'false_alarm' ? 'false_alarms' : 'false_green',
       message: finding.message,
     });
+}
+
+/** Asks for the image's name as a script does. */
+async function lookUp(site: Site, node: string): Promise<Record<string, number | undefined>> {
+  const { code, stdout } = await site.hub(['template', 'resolve', imageName, `--node=${node}`, '--json']);
+  return {
+    'template resolve': code === 0 ? z.object({ vmid: z.int() }).parse(JSON.parse(stdout)).vmid : undefined,
+  };
 }
 
 /** Call this only if everything recovered at least a day ago. */

@@ -1,0 +1,122 @@
+/** Tells the shared oracle what people have done that justifies a warning, and which builds that can keep from a node. */
+import type { Cause, Intent } from '../../../support/oracle/oracle.ts';
+import { lacksBridge, listNamesakes, mayBeRevoked, type Build } from './model.ts';
+import type { HealthView } from './view.ts';
+import { intendedRules, mappedDevice, secondBridge, type Guest, type Rules } from './world.ts';
+
+/** A build that a lookup must give. */
+export interface BuildIntent extends Intent {
+  readonly build: Build;
+  /** The channel to resolve, or the original whose nearest copy to ask for. */
+  readonly selector: string | Guest;
+}
+
+type BuildCause = Cause<BuildIntent>;
+
+/** These problems name no cause, so they excuse nothing. Each needs another cause to exist. */
+const consequences: BuildCause = {
+  codes: ['OUTDATED', 'CHANNEL_UNAVAILABLE', 'ALIAS_BEHIND', 'ALIAS_MISSING', 'COPIES_BLOCKED', 'RUN_FAILED'],
+};
+
+export function listCauses(view: HealthView, rules: Rules): BuildCause[] {
+  const causes = [
+    ...listClusterCauses(view),
+    ...view.guests
+      .filter(({ clusterId }) => clusterId === 'lab')
+      .flatMap((guest) => listGuestCauses(guest, view)),
+    ...view.model.builds.flatMap((build) => listBuildCauses(build, view)),
+    ...listInstallationCauses(view, rules),
+  ];
+  return [
+    ...causes,
+    ...(causes.length > 0 ? [consequences] : []),
+    ...(view.restrictedClusters.includes('lab')
+      ? [{ codes: ['PRIVILEGE_MISSING'], mentions: ['classes'] }]
+      : []),
+  ];
+}
+
+function when(isTrue: boolean | undefined, cause: BuildCause): BuildCause[] {
+  return isTrue ? [cause] : [];
+}
+
+function listClusterCauses({ guests, offlineNodes, fullNodes }: HealthView): BuildCause[] {
+  // A copy needs its source's node as well as its target.
+  const touches =
+    (nodes: readonly string[]): BuildCause['affects'] =>
+    ({ build }, node) =>
+      nodes.includes(node) ||
+      guests.some((guest) => guest.id === build.originalId && nodes.includes(guest.node));
+  return [
+    ...when(offlineNodes.length > 0, {
+      codes: ['NODE_OFFLINE', 'SOURCE_UNAVAILABLE'],
+      affects: touches(offlineNodes),
+    }),
+    ...when(fullNodes.length > 0, {
+      codes: ['STORAGE_LOW', 'STORAGE_FULL', 'NO_SPACE', 'NO_SPACE_ON_SOURCE', 'INCOMPLETE_COPY'],
+      affects: touches(fullNodes),
+    }),
+  ];
+}
+
+function listGuestCauses(guest: Guest, { model }: HealthView): BuildCause[] {
+  const { id, image, config, lock } = guest;
+  const ofItsBuild: BuildCause['affects'] = ({ build }) => build.image === image;
+  const onItsNode: BuildCause['affects'] = (_, node) => node === guest.node;
+  const device = config['hostpci0'];
+  return [
+    ...when(device === mappedDevice, {
+      codes: ['PRIVILEGE_MISSING'],
+      mentions: ['Mapping.Use'],
+      affects: ofItsBuild,
+    }),
+    ...when(device !== undefined && device !== mappedDevice, {
+      codes: ['SOURCE_USES_HOST_DEVICES'],
+      affects: ofItsBuild,
+    }),
+    ...when(lacksBridge(model, guest), { codes: ['BRIDGE_MISSING'], mentions: [secondBridge] }),
+    ...when(lock !== undefined, {
+      codes: ['STALE_LOCK', 'LEFTOVER_GUEST', 'SOURCE_LOCKED'],
+      affects: onItsNode,
+    }),
+    ...when(model.edited.has(id), { codes: ['MODIFIED', 'COPY_MODIFIED'], affects: onItsNode }),
+    ...when(model.damaged.has(id), {
+      codes: ['DISK_MISSING', 'MODIFIED', 'COPY_MODIFIED'],
+      affects: onItsNode,
+    }),
+    ...when(model.foreign.has(id), { codes: ['UNVERIFIED', 'UNTRUSTED', 'SOURCE_UNTRUSTED'] }),
+    ...when(guest.name === model.policy.alias, { codes: ['ALIAS_TAKEN'] }),
+  ];
+}
+
+function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCause[] {
+  const affects: BuildCause['affects'] = (intent) => intent.build === build;
+  const isAmbiguous =
+    build.names.length > 1 || build.vmids.length > 1 || listNamesakes(model, build).length > 0;
+  const isDeleted = !guests.some(({ id }) => id === build.originalId);
+  return [
+    ...when(isDeleted || model.abandoned.has(build.image), {
+      codes: ['ORIGINAL_MISSING', 'CHANNEL_GONE'],
+      affects,
+    }),
+    ...when(isAmbiguous, { codes: ['FAMILY_WARNING', 'SAME_NAME_NOT_NEWER'], affects }),
+    ...when(mayBeRevoked(model, build.image), {
+      codes: ['CHANNEL_REVOKED', 'VERSION_REVOKED', 'REVOKED_BY_OPERATOR'],
+      affects,
+    }),
+  ];
+}
+
+function listInstallationCauses({ model }: HealthView, rules: Rules): BuildCause[] {
+  return [
+    ...when(model.wasDatabaseReplaced, {
+      codes: ['PROMOTIONS_UNCONFIRMED', 'DATABASE_RECOVERED'],
+      affects: ({ selector }) => selector === 'stable',
+    }),
+    ...when(rules.family !== intendedRules.family, {
+      codes: ['FAMILY_MISSING'],
+      affects: ({ selector }) => typeof selector === 'string',
+    }),
+    ...when(model.awaitingApproval.size > 0, { codes: ['RULES_CHANGED'] }),
+  ];
+}
