@@ -139,7 +139,7 @@ async function failToBuild(
   const { lab } = admin;
   const expectUnchanged = await watchHolders(lab, good);
   const empty = await admin.makeEmpty(...request);
-  await expectSurvival(lab, good, ['NO_DISK', 'NO_DATA_DISK', 'ORIGINAL_MISSING'], empty.vmid);
+  await expectSurvival(lab, good, ['DISK_MISSING', 'ORIGINAL_MISSING', 'CHANNEL_GONE'], empty.vmid);
   await expectUnchanged();
   equal((await listHolders(lab, undefined)).length, 1, 'A template without a disk must not be copied');
 }
@@ -201,7 +201,7 @@ function backupOfLostOriginal(decision: Decision): Accident {
       await admin.delete(good);
       const regularNames = new Set((await listHolders(lab, good.label)).map((copy) => copy.name));
       await backup.restore({ node: good.node, vmid: chooseVmid(good) });
-      await expectSurvival(lab, good, ['SAME_NAME_NOT_NEWER', 'ORIGINAL_MISSING']);
+      await expectSurvival(lab, good, ['MAY_BE_NEWER', 'ORIGINAL_MISSING']);
       await expectLookups(lab, old, old.name);
       await withSlack(lab, async () => {
         await expectCopy(lab, good);
@@ -226,7 +226,7 @@ const backupBesideReplica: Accident = {
     const expectUnchanged = await watchHolders(lab, good);
     const vmid = admin.takeVmid();
     await backup.restore({ node: lab.nodes[1], vmid });
-    await expectSurvival(lab, good, ['UNVERIFIED'], vmid);
+    await expectSurvival(lab, good, ['SAME_NAME_NOT_NEWER'], vmid);
     await expectUnchanged();
     await expectLookups(lab, good, good.name);
     await applyRemedy(admin, await expectProblem(admin, 'WARNING', vmid), 'destroy');

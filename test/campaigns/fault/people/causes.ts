@@ -40,7 +40,11 @@ function when(isTrue: boolean | undefined, cause: BuildCause): BuildCause[] {
   return isTrue ? [cause] : [];
 }
 
-function listClusterCauses({ guests, offlineNodes, fullNodes }: HealthView): BuildCause[] {
+function listClusterCauses({ guests, volumes, offlineNodes, fullNodes }: HealthView): BuildCause[] {
+  const used = new Set(
+    guests.flatMap(({ config }) => Object.values(config).map((value) => value.split(',')[0])),
+  );
+  const hasUnusedVolume = volumes.some(({ volid }) => !used.has(volid));
   // A copy needs its source's node as well as its target.
   const touches =
     (nodes: readonly string[]): BuildCause['affects'] =>
@@ -52,6 +56,8 @@ function listClusterCauses({ guests, offlineNodes, fullNodes }: HealthView): Bui
       codes: ['NODE_OFFLINE', 'SOURCE_UNAVAILABLE'],
       affects: touches(offlineNodes),
     }),
+    ...when(offlineNodes.length > 0, { codes: ['TAGS_NOT_APPLIED'] }),
+    ...when(hasUnusedVolume, { codes: ['UNREFERENCED_VOLUMES'] }),
     ...when(fullNodes.length > 0, {
       codes: ['STORAGE_LOW', 'STORAGE_FULL', 'NO_SPACE', 'NO_SPACE_ON_SOURCE', 'INCOMPLETE_COPY'],
       affects: touches(fullNodes),
@@ -85,6 +91,7 @@ function listGuestCauses(guest: Guest, { model }: HealthView): BuildCause[] {
       affects: onItsNode,
     }),
     ...when(model.foreign.has(id), { codes: ['UNVERIFIED', 'UNTRUSTED', 'SOURCE_UNTRUSTED'] }),
+    ...when(model.adopted.has(id), { codes: ['ADOPTED_NOT_SELECTED'] }),
     ...when(guest.name === model.policy.alias, { codes: ['ALIAS_TAKEN'] }),
   ];
 }
@@ -96,7 +103,7 @@ function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCaus
   const isDeleted = !guests.some(({ id }) => id === build.originalId);
   return [
     ...when(isDeleted || model.abandoned.has(build.image), {
-      codes: ['ORIGINAL_MISSING', 'CHANNEL_GONE'],
+      codes: ['ORIGINAL_MISSING', 'CHANNEL_GONE', 'MAY_BE_NEWER', 'STILL_WANTED'],
       affects,
     }),
     ...when(isAmbiguous, { codes: ['FAMILY_WARNING', 'SAME_NAME_NOT_NEWER'], affects }),
@@ -114,7 +121,7 @@ function listInstallationCauses({ model }: HealthView, rules: Rules): BuildCause
       affects: ({ selector }) => selector === 'stable',
     }),
     ...when(rules.family !== intendedRules.family, {
-      codes: ['FAMILY_MISSING'],
+      codes: ['FAMILY_MISSING', 'PROMOTIONS_UNCONFIRMED'],
       affects: ({ selector }) => typeof selector === 'string',
     }),
     ...when(model.awaitingApproval.size > 0, { codes: ['RULES_CHANGED'] }),
