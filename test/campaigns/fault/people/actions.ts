@@ -392,6 +392,7 @@ async function setRules(session: Session, rules: Rules): Promise<void> {
   session.log?.(`  restart with ${JSON.stringify(rules)}`);
   await hub.stop();
   hub.rules = rules;
+  model.wereRulesChanged = true;
   await hub.start();
 }
 

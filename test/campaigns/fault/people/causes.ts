@@ -107,6 +107,8 @@ function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCaus
       affects,
     }),
     ...when(isAmbiguous, { codes: ['FAMILY_WARNING', 'SAME_NAME_NOT_NEWER'], affects }),
+    // A template that appears under an old version is removed only after an approval.
+    ...when(isAmbiguous, { codes: ['RULES_CHANGED'] }),
     ...when(mayBeRevoked(model, build.image), {
       codes: ['CHANNEL_REVOKED', 'VERSION_REVOKED', 'REVOKED_BY_OPERATOR'],
       affects,
@@ -124,6 +126,6 @@ function listInstallationCauses({ model }: HealthView, rules: Rules): BuildCause
       codes: ['FAMILY_MISSING', 'PROMOTIONS_UNCONFIRMED'],
       affects: ({ selector }) => typeof selector === 'string',
     }),
-    ...when(model.awaitingApproval.size > 0, { codes: ['RULES_CHANGED'] }),
+    ...when(model.wereRulesChanged, { codes: ['RULES_CHANGED'] }),
   ];
 }

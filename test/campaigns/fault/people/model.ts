@@ -45,6 +45,8 @@ export interface Model {
   readonly aliasedClusters: Set<string>;
   /** Whether the database has ever been lost or restored. */
   wasDatabaseReplaced?: boolean;
+  /** Whether people have ever changed the family's rules. */
+  wereRulesChanged?: boolean;
   /** IDs of finished copies whose disk people have removed. */
   readonly damaged: Set<string>;
   /** IDs of guests that are neither originals nor created by Template Hub. */
