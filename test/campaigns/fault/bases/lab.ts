@@ -5,6 +5,7 @@ import { createProxmoxClient, type ProxmoxClient } from '../../../../src/proxmox
 import type { Transport } from '../../../../src/proxmox/http/transport.ts';
 import { createSimulator, type Simulator } from '../../../../src/simulator/simulator.ts';
 import type { ClusterState } from '../../../../src/simulator/state.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import type { Store } from '../../../../src/store/store.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
@@ -14,13 +15,31 @@ import { followAdvice } from '../support/administrator.ts';
 import { createFaultInjector, type FaultInjector } from '../support/injector.ts';
 import { Installation } from '../support/installation.ts';
 import { slowPolls } from '../support/slow-polls.ts';
-import { buildCluster, buildTemplate, configureCluster, locations, original, token } from '../sweep/world.ts';
+import {
+  buildCluster,
+  buildTemplate,
+  configureCluster,
+  locations,
+  original,
+  type StorageKind,
+} from '../sweep/world.ts';
 import type { BaseRun, Stage } from './plan.ts';
 
 export const nodes = ['pve1', 'pve2', 'pve3'];
 
+/** Only pve1 has this bridge at first. */
+export const labBridge = 'vmbr1';
+/** Every node has this mapped device. */
+export const gpu = 'gpu';
+/** Keeps the server's account from using mapped devices. */
+export const mappingRestriction = { path: '/mapping', id: 'hub@pve', role: 'PVEAuditor' };
+
+const catchUpMs = 100_000;
+
+const teacher = { user: 'teacher@pve', id: 'shell', secret: '00000000-0000-4000-8000-000000000002' };
+
 const responseSchema = z.object({
-  data: z.object({ result: z.object({ userErrors: z.array(z.unknown()) }) }),
+  data: z.object({ result: z.object({ userErrors: z.array(z.object({ message: z.string() })) }) }),
 });
 
 interface Disturbance extends Stage {
@@ -42,15 +61,14 @@ export class Lab {
 
   constructor({ seed, share, storage }: BaseRun) {
     const common = { clock: this.clock, random: createRandom(seed) };
-    const cluster = buildCluster('lab', storage, [buildTemplate(original)]);
-    const world = { clusters: [{ ...cluster, nodes: [...cluster.nodes, { name: 'pve3' }] }] };
-    this.simulator = createSimulator({ ...common, world });
+    this.simulator = createSimulator({ ...common, world: buildWorld(storage) });
     this.injector = createFaultInjector({
       ...common,
       share,
       cluster: 'lab',
       control: this.simulator.control,
     });
+    const token = `${teacher.user}!${teacher.id}=${teacher.secret}`;
     this.#client = createProxmoxClient({
       ...common,
       connection: { clusterId: 'lab', host: locations[0].ip, token, tls: { mode: 'insecure' } },
@@ -62,7 +80,7 @@ export class Lab {
       proxmox: this.simulator,
       locations,
       environment: {},
-      buildClustersFile: () => ({ clusters: [configureCluster('lab', [original.name])] }),
+      buildClustersFile: () => ({ clusters: [configureCluster('lab')] }),
       wrapStore: (store) => (this.#store = store),
       wrapTransport: (transport) => this.#wrap(transport),
     });
@@ -83,6 +101,12 @@ export class Lab {
   get isDisruptionPending(): boolean {
     const { writes = 0, atWrite = 0 } = this.#disturbance ?? {};
     return writes < atWrite;
+  }
+
+  /** Lets `ms` simulated milliseconds pass at once, and then lets the server catch up. */
+  async skip(ms: number): Promise<void> {
+    this.clock.skip(ms);
+    await this.wait(catchUpMs);
   }
 
   /** Lets requests fail, and starts counting the writes until a stage's disruption. */
@@ -109,15 +133,21 @@ export class Lab {
     if (!this.hub.hasServer) await this.hub.start();
   }
 
-  /** Sends a mutation until it is accepted, as a portal does. It does not wait for the work. */
-  async request(name: string, input: string): Promise<void> {
+  /**
+   * Sends a mutation until it is accepted, as a portal does. It does not wait for the work.
+   *
+   * @param isQuestion - Recognizes a refusal that needs other input.
+   * @returns False after such a refusal.
+   */
+  async request(name: string, input: string, isQuestion?: (message: string) => boolean): Promise<boolean> {
     const query = `mutation { result: ${name}(input: { ${input} }) { userErrors { code message } } }`;
     let response: string | undefined;
     for (let attempt = 1; attempt <= 25; attempt += 1) {
       response = await this.hub.request({ query, variables: {} }, 0);
       if (!this.hub.hasServer) await this.hub.start();
-      if (responseSchema.safeParse(JSON.parse(response ?? '{}')).data?.data.result.userErrors.length === 0)
-        return;
+      const errors = responseSchema.safeParse(JSON.parse(response ?? '{}')).data?.data.result.userErrors;
+      if (errors?.length === 0) return true;
+      if (errors?.some(({ message }) => isQuestion?.(message))) return false;
       await this.hub.wait(attempt * 10_000);
       if (!this.hub.hasServer) await this.hub.start();
     }
@@ -162,4 +192,20 @@ export class Lab {
       this.hub.kill();
     }
   }
+}
+
+function buildWorld(storage: StorageKind): WorldInput {
+  const cluster = buildCluster('lab', storage, [buildTemplate(original)]);
+  const { users = [], tokens = [], acl = [] } = cluster;
+  const lab = {
+    ...cluster,
+    nodes: [...cluster.nodes, { name: 'pve3' }].map((node) =>
+      node.name === 'pve1' ? { ...node, bridges: ['vmbr0', labBridge] } : node,
+    ),
+    mappings: [{ type: 'pci' as const, id: gpu, nodes }],
+    users: [...users, { id: teacher.user }],
+    tokens: [...tokens, { ...teacher, privsep: false }],
+    acl: [...acl, mappingRestriction, { path: '/', id: teacher.user, role: 'Administrator' }],
+  };
+  return { clusters: [lab] };
 }

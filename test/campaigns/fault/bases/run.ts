@@ -16,7 +16,8 @@ const faultyIntervals = 8;
 const intervalMs = 20_000;
 /** The pause before each round doubles, like the wait after a failed copy. Together, they last two days. */
 const maxRounds = 8;
-const roundMs = 100_000;
+/** Longer than any period for which status holds a warning back. */
+const calmMs = 3 * 60 * 60_000;
 
 /** Takes registered bases through a term while requests fail and servers crash. Stops at the first failed stage. */
 export async function runBases(run: BaseRun): Promise<FaultRunResult> {
@@ -29,16 +30,17 @@ export async function runBases(run: BaseRun): Promise<FaultRunResult> {
   let passes = 0;
   try {
     await lab.hub.start();
-    await lab.wait(intervalMs);
+    await lab.skip(noticeMs);
     for (const [index, stage] of run.stages.entries()) {
       if (!isClean(violations)) break;
       const when = `stage ${index} (${stage.action})`;
-      if (await disturb(term, stage, when)) {
+      if (stage.disruption === 'none') await actCalmly(term, stage);
+      else if (await disturb(term, stage, when)) {
         notes.push(`${run.stages[index + 1]?.action} during the copies of ${when}`);
         continue;
       }
       passes = Math.max(passes, await recover(term, when, { isOver: false }));
-      await teacher.cloneStudents();
+      await teacher.teach();
     }
     if (isClean(violations)) {
       await teacher.deleteStudents();
@@ -49,6 +51,14 @@ export async function runBases(run: BaseRun): Promise<FaultRunResult> {
   } finally {
     await lab.hub.close();
   }
+}
+
+/** Does a stage's action without faults, and lets hours pass once the server has noticed it. */
+async function actCalmly({ lab, teacher }: Term, { action }: Stage): Promise<void> {
+  await teacher.change(action);
+  await teacher.request(action);
+  await lab.skip(noticeMs);
+  lab.clock.skip(calmMs);
 }
 
 /** Does a stage's action, and lets the server react under faults. Returns whether the next stage overlaps a copy. */
@@ -65,10 +75,8 @@ async function disturb({ lab, oracle, teacher }: Term, stage: Stage, when: strin
   await lab.endFaults();
   // The faults may have held the work up. A copy must come in the end, whereas the write for a crash may never come.
   const rounds = stage.disruption === 'next stage' ? maxRounds : 1;
-  for (let round = 0; round < rounds && lab.isDisruptionPending; round += 1) {
-    lab.clock.skip(noticeMs * 2 ** round);
-    await lab.wait(roundMs);
-  }
+  for (let round = 0; round < rounds && lab.isDisruptionPending; round += 1)
+    await lab.skip(noticeMs * 2 ** round);
   const { isOverlapDue } = lab;
   lab.cancelDisruption();
   return isOverlapDue;
@@ -81,13 +89,12 @@ async function recover(
   goal: { isOver: boolean },
 ): Promise<number> {
   for (let round = 1; ; round += 1) {
-    lab.clock.skip(noticeMs * 2 ** (round - 1));
-    await lab.wait(roundMs);
+    await lab.skip(noticeMs * 2 ** (round - 1));
     oracle.expectNoticed();
     await oracle.check(when);
     await lab.followAdvice();
     const pending = await oracle.listPending(goal);
-    if (await teacher.repeatDeletion()) pending.push(['missing', ['the deletion of the class']]);
+    if (await teacher.repeatUnfinished()) pending.push(['missing', ['the result of the last request']]);
     if (round < maxRounds && pending.some(([, items]) => items.length > 0)) continue;
     for (const [kind, items] of pending) for (const item of items) oracle.report(kind, `${when}: ${item}`);
     return round;
