@@ -313,7 +313,11 @@ function listCauses(mishap: Mishap, base: Base): Cause<TemplateIntent>[] {
     'no base': [{ codes: ['CLASS_BASE_MISSING'], affects }],
     // The replicas waste space, which excuses no wrong or failed lookup.
     'late registration': [{ codes: ['CLASS_BASE_REPLICATED'], mentions: [String(base.vmid)] }],
-    'forbidden GPU': [{ codes: ['PRIVILEGE_MISSING'], mentions: ['Mapping.Use'], affects }],
+    'forbidden GPU': [
+      { codes: ['PRIVILEGE_MISSING'], mentions: ['Mapping.Use'], affects },
+      // The edit has outdated the copies, but that does not tell why they stay so.
+      { codes: ['OUTDATED'], mentions: ['hostpci0'] },
+    ],
   };
   return causes[mishap];
 }
