@@ -217,11 +217,11 @@ export class BaseOracle {
         proxmoxNames: [original.name, `${original.name}-replica`],
         exemptNodes: namesake ? [namesake.node] : [],
       },
-      ...[...this.#bases.values()].map(({ versions: _, needed, ...base }) => ({
+      ...[...this.#bases.values()].map((base) => ({
         ...base,
         clusterId: 'lab',
         vmids: [base.vmid],
-        content: needed,
+        content: base.needed,
         selectors: listSelectors(base),
       })),
     ];

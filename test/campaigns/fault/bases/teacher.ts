@@ -132,7 +132,10 @@ export class Teacher {
    * stay, and hold their templates.
    */
   async teach(): Promise<void> {
-    if (this.#roster) return this.#roster.doHomework();
+    if (this.#roster) {
+      await this.#roster.doHomework();
+      return;
+    }
     const base = this.#secondBase ?? this.#base;
     for (const target of nodes) {
       const template = await this.#oracle.lookUp(base, target);
