@@ -288,6 +288,6 @@ const derivableCodes: ReadonlySet<ProblemCode> = new Set([
  * Returns whether `evaluateCluster` can derive a reason from the database alone. The planner must not store such a
  * reason as a blocker.
  */
-export function isDerivable({ code }: Reason): boolean {
+export function isDerivable({ code }: Pick<Reason, 'code'>): boolean {
   return derivableCodes.has(code);
 }

@@ -2,7 +2,12 @@
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { cliStep, createRemedy, type Remedy } from '../../domain/remedy.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
-import type { Blocker, EvaluatedOriginal, FailedAttempt } from '../placements/index.ts';
+import {
+  isDerivable,
+  type Blocker,
+  type EvaluatedOriginal,
+  type FailedAttempt,
+} from '../placements/index.ts';
 import { createRunRemedy, identifyCause, markDestructive } from './causes.ts';
 import { addCause, requireFix, suggestFix } from './explanations.ts';
 import { locateFailure } from './proxmox-errors.ts';
@@ -78,12 +83,12 @@ function listPlanRemedies(clusterId: string, blocker: BlockerFacts): Remedy[] {
 }
 
 function listLinkRemedies(clusterId: string, linkTo: string, blocker: BlockerFacts): Remedy[] {
-  const { kind, code, vmid, isShared } = blocker;
+  const { kind, code, vmid } = blocker;
   const link = ['--from', clusterId, '--to', linkTo];
   const plan = createRemedy("See what the link's plan says", cliStep('link', 'plan', ...link));
   // Transfers that wait for one cause become one problem, whose remedy then names all their templates.
-  const retry =
-    (vmid && isShared) || kind === 'FAILED' ? createRunRemedy(clusterId, 'Retry', vmid) : undefined;
+  const isHeldUp = kind === 'FAILED' || (kind === 'BLOCKED' && !isDerivable(blocker));
+  const retry = isHeldUp ? createRunRemedy(clusterId, 'Retry', vmid) : undefined;
   // Either cluster may be at fault, and only the link's check looks at both.
   if (code === 'PRIVILEGE_MISSING' || code === 'FORBIDDEN' || code === 'NO_ENDPOINT') {
     const steps = [cliStep('link', 'check', ...link), ...(retry?.steps ?? [])];

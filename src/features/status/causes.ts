@@ -24,6 +24,11 @@ export function isSharedCause(code: ProblemCode): boolean {
   return code in sharedCauses;
 }
 
+/** Returns whether a problem with this code has its cause in the whole cluster, and not on the nodes that it affects. */
+export function isClusterCause(code: ProblemCode): boolean {
+  return sharedCauses[code]?.[0] === 'cluster';
+}
+
 /** Returns the title and discriminator of a problem that belongs to one template, unless its cause is shared. */
 export function identifyCause(
   code: ProblemCode,
@@ -195,6 +200,15 @@ function explains(cause: Problem, copy: Problem): boolean {
   return isCauseOf(cause, copy);
 }
 
+/** Ends the remedies of a cause with the run that repeats a copy or transfer that it holds back. */
+export function appendRetry(cause: Problem, { remedies }: Problem): Problem {
+  const retries = remedies.flatMap(({ caution, steps }) => {
+    const runs = steps.filter((step) => isMutation(step, 'replicate'));
+    return runs.length > 0 ? { label: 'Retry', ...(caution && { caution }), steps: runs } : [];
+  });
+  return { ...cause, remedies: [...cause.remedies, ...retries] };
+}
+
 /** Replaces each copy whose cause is listed with that cause, so that grouping adds the copy's node, severity and name. */
 export function attributeToCauses(problems: readonly Problem[]): Problem[] {
   const causes = problems.filter(({ subject }) => subject !== 'replicas');
@@ -206,7 +220,7 @@ export function attributeToCauses(problems: readonly Problem[]): Problem[] {
     // The problem of a modified or damaged template already names that template.
     const { blockedTemplate, gap }: Partial<Problem> = cause.subject === 'templates' ? {} : problem;
     return {
-      ...cause,
+      ...appendRetry(cause, problem),
       nodes,
       severity: problem.severity,
       vmids: listAffectedVmids(problem),

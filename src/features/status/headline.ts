@@ -11,6 +11,7 @@ import type {
   Evaluation,
   NodePlacement,
 } from '../placements/index.ts';
+import { isClusterCause } from './causes.ts';
 
 export interface Headline {
   /** `OK` means that nothing is lacking. `INFO` means that something is, but that nobody has to act. */
@@ -62,10 +63,9 @@ export function computeHeadline(facts: HeadlineFacts): Headline {
 function describeWorstProblem({ problems, clusters }: HeadlineFacts): Headline | undefined {
   const worst = problems.find(needsAction);
   if (!worst) return undefined;
-  const { severity, title, templateName, failedNode, nodes, clusterId } = worst;
-  const location = [templateName ?? failedNode ?? formatNodes(nodes), clusters.length > 1 && clusterId]
-    .filter(Boolean)
-    .join(' in ');
+  const { severity, code, title, templateName, failedNode, nodes, clusterId } = worst;
+  const subject = templateName ?? failedNode ?? (!isClusterCause(code) && formatNodes(nodes));
+  const location = [subject, clusters.length > 1 && clusterId].filter(Boolean).join(' in ');
   return {
     state: severity === 'ERROR' ? 'ERROR' : 'WARNING',
     text: location === '' ? title : `${title} (${location})`,

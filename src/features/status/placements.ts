@@ -14,8 +14,10 @@ import {
   findFailure,
   findPlacementBlocker,
   isDerivable,
+  isSourceDelay,
   listBaseGaps,
   listLinkGaps,
+  needsRepair,
   type Blocker,
   type ClusterEvaluation,
   type EvaluatedBase,
@@ -26,7 +28,7 @@ import {
   type PlacementStatus,
 } from '../placements/index.ts';
 import { describeBlocker, type LinkBlocker } from './blockers.ts';
-import { identifyCause, isCauseOf, markDestructive } from './causes.ts';
+import { appendRetry, identifyCause, isCauseOf, markDestructive } from './causes.ts';
 import { addCause, requireFix } from './explanations.ts';
 import { planNextAttempt } from './failures.ts';
 import { findLinkGap, findNodeGap } from './gaps.ts';
@@ -212,8 +214,10 @@ function describeCopy(
   const status = isPlanned ? 'WAITING' : missingReplica?.status;
   const problem = status && statusProblems[status];
   if (!missingReplica || !problem || nodeState !== 'ONLINE') return undefined;
-  // A replica that differs from its original is reported as an integrity problem, which does not mention failures.
-  if (missingReplica.unusable?.state === 'PRESENT' && !failure) return undefined;
+  // A replica that differs from its original has an integrity problem, which does not say what holds up its repair.
+  const { unusable, isBlocked, reasonCode: obstacle } = missingReplica;
+  const isHeldUp = isBlocked || (obstacle !== null && isSourceDelay(obstacle));
+  if (unusable?.state === 'PRESENT' && !failure && !(isHeldUp && needsRepair(unusable))) return undefined;
   // A further replica that is on its way is reported with the alias that waits for it.
   if (isUsable && problem.kind === 'PENDING') return undefined;
   const { reasonCode, reason, cause } =
@@ -226,10 +230,10 @@ function describeCopy(
   const run = mutationStep('replicate', { clusterId, vmids: [vmid], ...(retry && { retry }) });
   const message = `${formatTemplate(original)}: ${reason ?? (isPlanned ? placement.reason : problem.message)}`;
   // A run neither speeds up a copy that is under way, nor makes one that the policy or its version rules out.
-  const isRuledOut = code !== 'ON_DEMAND' && isDerivable({ code, message });
+  const isRuledOut = code !== 'ON_DEMAND' && isDerivable({ code });
   const helps = status !== 'WAITING' && status !== 'IN_PROGRESS' && !isRuledOut;
-  const plain = createRemedy(problem.kind === 'BLOCKED' || retry ? 'Retry' : 'Replicate now', run);
-  const replaces = failure?.kind === 'REPLICA' && missingReplica.unusable?.state === 'PRESENT';
+  const plain = createRemedy(isHeldUp || retry ? 'Retry' : 'Replicate now', run);
+  const replaces = failure?.kind === 'REPLICA' && unusable?.state === 'PRESENT';
   const remedy = replaces
     ? markDestructive(plain, 'This deletes the replica that the new copy replaces')
     : plain;
@@ -271,7 +275,7 @@ function summarizeCopy(original: Source, problem: CopyProblem, why: Pick<Problem
   const template = formatTemplate(original);
   if (why.code === problem.code) return `${template}: ${problem.message}`;
   // The code of an outdated replica says why it is still there, not why it is outdated.
-  const statement = problem === statusProblems.OUTDATED ? 'The replica stays outdated' : problem.message;
+  const statement = problem === statusProblems.OUTDATED ? 'The replica cannot be renewed' : problem.message;
   return addCause(`${template}: ${statement}`, why);
 }
 
@@ -361,7 +365,8 @@ export function listLinkProblems(
     if (source && isReplaced(source, originals, isBlocked)) return excuse(problem);
     if (!found) return { ...problem, ...waitForSource(blocker.code, source?.node) };
     const { severity } = problem.severity === 'ERROR' ? problem : found;
-    return { ...found, severity, blockedTemplate: problem.blockedTemplate, gap: problem.gap };
+    const { blockedTemplate } = problem;
+    return { ...appendRetry(found, problem), severity, blockedTemplate, gap: problem.gap };
   });
   return [...paused, ...blocked];
 }

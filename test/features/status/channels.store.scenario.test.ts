@@ -317,7 +317,11 @@ test.each([
   [{ integrity: 'OUTDATED' }, null, ['WARNING OUTDATED 202 pve1', namePending]],
   [{ integrity: 'MODIFIED' }, null, [nameBlocked, 'WARNING MODIFIED 202 pve1']],
   [{ integrity: 'MODIFIED' }, 'COPY_MODIFIED', [nameBlocked, 'WARNING MODIFIED 202 pve1']],
-  [{ integrity: 'DISK_MISSING' }, 'NO_SPACE', [nameBlocked, 'ERROR DISK_MISSING 202 pve1']],
+  [
+    { integrity: 'DISK_MISSING' },
+    'NO_SPACE',
+    [nameBlocked, 'ERROR DISK_MISSING 202 pve1', 'WARNING NO_SPACE 200 pve1'],
+  ],
 ] as const)(
   'an alias holder %j next to its original, with a copy blocked by %s, is reported as %j',
   async (facts, code, expected) => {

@@ -361,6 +361,7 @@ test.each<[string, object, ProblemCode, Cause | undefined, boolean]>([
     ...finding,
     message: `${finding.message} Meanwhile, debian (9000) is not copied.`,
     summary: `${finding.summary} Users cannot clone debian (9000) in cluster edge.`,
+    remedies: [...finding.remedies, expect.objectContaining({ label: 'Retry' })],
   }));
   expect(problems.filter(({ subject }) => subject !== 'link')).toEqual(isMerged ? merged : alone);
   expect(problems).toHaveLength(isMerged ? 1 : 2);
