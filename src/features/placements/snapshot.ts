@@ -72,7 +72,7 @@ export interface SnapshotFamily {
 export interface SnapshotLink
   extends
     Pick<ReplicationPolicy, 'paused' | 'templates'>,
-    Partial<Pick<ReplicationPolicy, 'schedule' | 'quietHours' | 'timezone'>> {
+    Partial<Pick<ReplicationPolicy, 'schedule' | 'quietHours' | 'timezone' | 'outdated'>> {
   /**
    * Whether a request to resume the link would take effect without losing any settings. False if the clusters file
    * pauses the link, or if the link still has rules that were set through the API of release 0.3.0, which resuming
@@ -170,7 +170,7 @@ export interface ClusterSnapshot extends OpenSteps, Availability, UpcomingWork {
 }
 
 const linkRules = replicationPolicySchema
-  .pick({ paused: true, templates: true, schedule: true, quietHours: true, timezone: true })
+  .pick({ paused: true, templates: true, schedule: true, quietHours: true, timezone: true, outdated: true })
   .strip();
 
 /**

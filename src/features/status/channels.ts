@@ -13,18 +13,14 @@ import {
   type SnapshotTemplate,
 } from '../placements/index.ts';
 import { createBuildRemedy } from './lost-builds.ts';
+import { createUnservedFinder, type ServiceFacts } from './unserved.ts';
 
 type Family = Evaluation['families'][number];
 type Version = Family['versions'][number];
 
-export interface ChannelFacts {
-  readonly evaluation: Evaluation;
-  /** The clusters to report on. */
-  readonly clusterIds: readonly string[];
+export interface ChannelFacts extends ServiceFacts {
   /** Whether the evaluation lacks clusters that the caller may not see. */
   readonly isRestricted: boolean;
-  /** The clusters with a queued or running replication run. Their missing copies count as under way. */
-  readonly replicating?: ReadonlySet<string>;
   /** The history of all channels, oldest first. */
   readonly moves: readonly Pick<ChannelMove, 'familyId' | 'channel' | 'toVersion'>[];
 }
@@ -108,24 +104,19 @@ function isOriginal({ isReplica }: SnapshotTemplate): boolean {
   return !isReplica;
 }
 
-function indexFacts({ evaluation, clusterIds, replicating }: ChannelFacts, problems: readonly Problem[]) {
+function indexFacts(facts: ChannelFacts, problems: readonly Problem[]) {
+  const { evaluation, clusterIds } = facts;
   const members = Map.groupBy(
     evaluation.clusters.flatMap(({ originals, carriers }) => [...originals, ...carriers]),
     ({ versionId }) => versionId,
   );
-  const byTemplate = Map.groupBy(
-    problems.filter(({ subject }) => subject === 'templates' || subject === 'replicas'),
-    ({ clusterId, vmid }) => `${clusterId} ${vmid}`,
-  );
   return {
     clusters: evaluation.clusters.filter(({ id }) => clusterIds.includes(id)),
-    replicating,
     untransferred: listLinkGaps(evaluation, ({ versionId }) => versionId !== null).filter(
       ({ kind }) => kind !== 'ORPHANED',
     ),
     listMembers: ({ id }: Version) => members.get(id) ?? [],
-    listProblems: (clusterId: string, vmid: number | null | undefined, node: string) =>
-      (byTemplate.get(`${clusterId} ${vmid ?? ''}`) ?? []).filter(({ nodes }) => nodes.includes(node)),
+    findUnserved: createUnservedFinder(facts, problems),
   };
 }
 
@@ -172,42 +163,15 @@ function findOutages(version: Version | undefined, facts: ChannelFacts, index: I
   });
 }
 
-/**
- * Finds the required placements of a version that cannot be cloned although their node
- * is available and no copy is under way.
- */
-function findFailures({ id, originals, updating }: ClusterEvaluation, version: Version, index: Index) {
-  const failures = originals
+/** Finds the nodes on which a version is unserved (see `unserved.ts`). */
+function findFailures(cluster: ClusterEvaluation, version: Version, index: Index) {
+  const failures = cluster.originals
     .filter(({ versionId }) => versionId === version.id)
-    .flatMap((original) =>
-      original.placements.flatMap(
-        ({
-          node,
-          nodeState,
-          status,
-          vmid,
-          required,
-          cloneable,
-          cloneBlocker,
-          missingReplica,
-          isImminent,
-          templateId,
-        }) => {
-          // Like an offline node, these outages have a problem of their own.
-          if (cloneBlocker?.code === 'NO_QUORUM' || cloneBlocker?.code === 'STORAGE_INACTIVE') return [];
-          const isAvailable = nodeState === 'ONLINE' && missingReplica?.reasonCode !== 'NODE_IN_MAINTENANCE';
-          if (cloneable || !required || !isAvailable || isImminent || status === 'UNKNOWN') return [];
-          if (updating.has(templateId ?? 0)) return [];
-          if (missingReplica?.status === 'MISSING' && index.replicating?.has(id)) return [];
-          return {
-            node,
-            named: [original.vmid, vmid].flatMap((other) => index.listProblems(id, other, node)),
-          };
-        },
-      ),
-    );
+    .flatMap((original) => index.findUnserved(cluster, original));
   return {
-    nodes: [...new Set(failures.flatMap(({ node, named }) => (named.length === 0 ? node : [])))],
+    nodes: [
+      ...new Set(failures.flatMap(({ placement, named }) => (named.length === 0 ? placement.node : []))),
+    ],
     named: failures.flatMap(({ named }) => named),
   };
 }

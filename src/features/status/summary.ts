@@ -27,6 +27,7 @@ import { listReplicasElsewhere, listStorageProblems } from './storages.ts';
 import { addTemplateNames } from './template-names.ts';
 import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
+import { addUnservedProblems } from './unserved.ts';
 import { readVolumeProblems } from './volumes.ts';
 
 const topics: readonly Topic[] = [
@@ -123,7 +124,7 @@ async function readProblems(
   ]);
   const findings = [...scanFindings, ...evaluation.clusters.flatMap(listStorageProblems)];
   const clusters = evaluation.clusters.filter(({ id }) => clusterIds.includes(id));
-  const replicating = await readReplicatingClusters(store, clusterIds);
+  const replicating = await readReplicatingClusters(store, configured);
   const derived: Problem[][] = [];
   for await (const cluster of inTurns(clusters))
     derived.push([
@@ -131,13 +132,14 @@ async function readProblems(
       ...listReplicasElsewhere(cluster),
       ...listLinkProblems(cluster, evaluation, findings),
     ]);
-  const isRestricted = Boolean(scope?.clusters);
-  const all = addChannelProblems({ evaluation, clusterIds, moves, isRestricted, replicating }, [
+  const facts = { evaluation, clusterIds, moves, isRestricted: Boolean(scope?.clusters), replicating };
+  const specific = addChannelProblems(facts, [
     ...findings.filter((finding) => clusterIds.includes(finding.clusterId ?? '')),
     ...derived.flat(),
     ...describeUnconfirmedPromotions(clusters.flatMap(({ unconfirmed }) => unconfirmed)),
     ...recorded.flat(),
   ]);
+  const all = addUnservedProblems(facts, specific);
   const causes = attributeToCauses(
     omitFutileRuns(omitSupersededDrift(addRetries(all, clusters, clock.now()))),
   );
@@ -184,9 +186,12 @@ function addState(problem: Problem, record: ProblemRecord | undefined, now: numb
   return { ...problem, since, acknowledged, ...(acknowledged && { acknowledgedUntil }) };
 }
 
-/** A family's warning only refers to its details, and often concerns a guest that has a problem of its own. */
+/**
+ * Returns whether another problem may have the cause. A family's warning only refers to its details, and an outdated
+ * copy stays so only while something blocks its repair.
+ */
 function isUnspecific({ code }: Problem): boolean {
-  return code === 'FAMILY_WARNING';
+  return code === 'FAMILY_WARNING' || code === 'OUTDATED';
 }
 
 /** The first problem becomes the headline: the most severe one, and among equals, one that says what is wrong. */

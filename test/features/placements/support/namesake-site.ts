@@ -34,7 +34,9 @@ export type NamesakeSite = Awaited<ReturnType<typeof openNamesakeSite>>;
 function buildWorld({ moreLabNodes = ['pve3'], moreEdgeNodes }: SiteOptions): WorldInput {
   const build = (id: 'lab' | 'edge', moreNodes: readonly string[]) => {
     const cluster = buildCluster(id, 'shared');
-    return { ...cluster, nodes: [...cluster.nodes, ...moreNodes.map((name) => ({ name }))] };
+    const nodes = [...cluster.nodes, ...moreNodes.map((name) => ({ name }))];
+    const gpu = { type: 'pci' as const, id: 'gpu', nodes: nodes.map(({ name }) => name) };
+    return { ...cluster, nodes, mappings: [gpu] };
   };
   return { clusters: [build('lab', moreLabNodes), ...(moreEdgeNodes ? [build('edge', moreEdgeNodes)] : [])] };
 }

@@ -1,0 +1,180 @@
+/**
+ * The rule that keeps a green status true, whatever the cause: a required copy that is uncloneable or outdated is a
+ * problem, unless work is due, another problem explains it, or someone chose that.
+ *
+ * These are choices: an excluded node or template, a copy that nobody has requested under `ON_DEMAND`, a retired or
+ * revoked version, a pause, a schedule, runs that only people start, a link's `outdated: keep`, and a removed link.
+ */
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
+import { formatTemplate } from '../../inventory/assigned-name.ts';
+import type {
+  ClusterEvaluation,
+  EvaluatedBase,
+  EvaluatedOriginal,
+  Evaluation,
+  NodePlacement,
+} from '../placements/index.ts';
+import { createRunRemedy } from './causes.ts';
+import { addCause, requireFix } from './explanations.ts';
+import { addSentence } from './problem.ts';
+
+type Source = EvaluatedOriginal | EvaluatedBase;
+
+export interface ServiceFacts {
+  readonly evaluation: Evaluation;
+  /** The clusters to report on. */
+  readonly clusterIds: readonly string[];
+  /** The clusters with a queued or running replication run. Their missing copies count as under way. */
+  readonly replicating?: ReadonlySet<string>;
+}
+
+/** A required placement that cannot be cloned, although its node is available and no copy is under way. */
+interface Unserved {
+  readonly placement: NodePlacement;
+  /** The problems of the template, or of its copy, on that node. */
+  readonly named: readonly Problem[];
+}
+
+/**
+ * Returns a function that lists the unserved placements of an original, a link copy or a class base.
+ *
+ * @param problems - Problems that have not been grouped yet.
+ */
+export function createUnservedFinder({ replicating }: ServiceFacts, problems: readonly Problem[]) {
+  const byTemplate = Map.groupBy(
+    problems.filter(({ subject }) => subject === 'templates' || subject === 'replicas'),
+    ({ clusterId, vmid }) => `${clusterId} ${vmid}`,
+  );
+  return ({ id, updating }: ClusterEvaluation, source: Source): Unserved[] =>
+    source.placements.flatMap((placement) => {
+      const { node, nodeState, status, vmid, required, cloneable, cloneBlocker, missingReplica } = placement;
+      // Like an offline node, these outages have a problem of their own.
+      if (cloneBlocker?.code === 'NO_QUORUM' || cloneBlocker?.code === 'STORAGE_INACTIVE') return [];
+      const isAvailable = nodeState === 'ONLINE' && missingReplica?.reasonCode !== 'NODE_IN_MAINTENANCE';
+      if (cloneable || !required || !isAvailable || status === 'UNKNOWN') return [];
+      if (placement.isImminent || updating.has(placement.templateId ?? 0)) return [];
+      if (missingReplica?.status === 'MISSING' && replicating?.has(id)) return [];
+      const concerning = [source.vmid, vmid].flatMap((other) => byTemplate.get(`${id} ${other}`) ?? []);
+      return { placement, named: concerning.filter(({ nodes }) => nodes.includes(node)) };
+    });
+}
+
+/**
+ * Adds a warning for each required copy that is uncloneable or outdated without a reason.
+ *
+ * @param problems - Problems that have not been grouped yet. An acknowledged one still explains.
+ */
+export function addUnservedProblems(facts: ServiceFacts, problems: readonly Problem[]): Problem[] {
+  const findUnserved = createUnservedFinder(facts, problems);
+  const clusters = facts.evaluation.clusters.filter(({ id }) => facts.clusterIds.includes(id));
+  const overdue = new Set<Problem>();
+  const added = clusters.flatMap((cluster) => [
+    ...[...cluster.originals.filter(actsAsOriginal), ...cluster.bases].flatMap((source) =>
+      findUnserved(cluster, source).flatMap(({ placement, named }) => {
+        for (const note of named) if (isOverdue(note, cluster, source)) overdue.add(note);
+        const isExplained = named.length > 0 || isExplainedElsewhere(source, placement, problems);
+        return isExplained || cluster.isPaused ? [] : describeUncloneable(cluster, source, placement);
+      }),
+    ),
+    ...cluster.originals.flatMap((copy) => describeOutdatedLinkCopy(copy, cluster, facts) ?? []),
+  ]);
+  return [...problems.map((problem) => (overdue.has(problem) ? raise(problem) : problem)), ...added];
+}
+
+/** Returns whether a note concerns a missing copy that the server has stopped planning, because no run makes it. */
+function isOverdue({ code, severity, nodes }: Problem, cluster: ClusterEvaluation, source: Source): boolean {
+  const startsRuns = cluster.newWork !== undefined && !cluster.isPaused;
+  const awaitsRetry = source.failures.some(({ node }) => node !== undefined && nodes.includes(node));
+  return code === 'REPLICA_MISSING' && severity === 'INFO' && startsRuns && !awaitsRetry;
+}
+
+function raise(note: Problem): Problem {
+  const finding = 'Several runs have not changed that';
+  const texts = { summary: addSentence(note.summary, finding), message: addSentence(note.message, finding) };
+  return { ...note, ...texts, severity: 'WARNING' };
+}
+
+/** Returns whether the problem of a channel, or of the template that a node uses through shared storage, covers it. */
+function isExplainedElsewhere(
+  source: Source,
+  { node, exclusion, status }: NodePlacement,
+  problems: readonly Problem[],
+): boolean {
+  const isShared = exclusion?.code === 'SHARED_STORAGE';
+  if (isShared && status === 'WAITING') return true;
+  const holders = isShared ? [source, ...('copies' in source ? source.copies : [])] : [];
+  return problems.some(({ clusterId, code, subject, severity, nodes, vmid }) => {
+    if (clusterId !== source.clusterId) return false;
+    if (code === 'CHANNEL_UNAVAILABLE') return source.versionId !== null && nodes.includes(node);
+    if (subject === 'cluster')
+      return severity !== 'INFO' && holders.some((row) => nodes.includes(row.node ?? ''));
+    return (subject === 'templates' || subject === 'replicas') && holders.some((row) => row.vmid === vmid);
+  });
+}
+
+function describeUncloneable(cluster: ClusterEvaluation, source: Source, placement: NodePlacement): Problem {
+  const { id: clusterId, nodes } = cluster;
+  const { vmid } = source;
+  const isOwnerOff = nodes.some(({ name, state }) => name === source.node && state !== 'ONLINE');
+  const outage = { code: 'SOURCE_UNAVAILABLE', message: `Node ${source.node} is not online` } as const;
+  const reason = placement.cloneBlocker ?? (isOwnerOff ? outage : undefined);
+  const why = { code: reason?.code ?? null };
+  const statement = `${formatTemplate(source)} cannot be cloned on a node that needs it`;
+  return createProblem(
+    { clusterId, node: placement.node, vmid },
+    {
+      kind: 'BLOCKED',
+      code: 'REPLICA_BLOCKED',
+      subject: 'replicas',
+      title: 'Template cannot be cloned',
+      summary: addCause(statement, why),
+      message: addSentence(statement, reason?.message ?? placement.reason ?? undefined),
+      remedies: [requireFix(createRunRemedy(clusterId, 'Retry', vmid), why, clusterId)],
+    },
+  );
+}
+
+/** Reports a link copy that users still get, although its original was rebuilt and no transfer is on its way. */
+function describeOutdatedLinkCopy(
+  copy: EvaluatedOriginal,
+  to: ClusterEvaluation,
+  { evaluation: { links, clusters }, replicating }: ServiceFacts,
+): Problem | undefined {
+  if (copy.state !== 'OUTDATED' || copy.withdrawal) return undefined;
+  const link = links.find(({ fromId, toId }) => fromId === copy.sourceClusterId && toId === to.id);
+  // The evaluation lacks a source that the caller may not see.
+  const from = clusters.find(({ id }) => id === link?.fromId);
+  if (!link || !from || !from.isAvailable || !to.isAvailable) return undefined;
+  if (link.paused || link.schedule || link.outdated === 'keep' || from.isPaused || to.isPaused)
+    return undefined;
+  const rebuilds = from.originals.filter(
+    (row) => getTemplateRole(row) === 'original' && (row.vmid === copy.sourceVmid || row.name === copy.name),
+  );
+  const isAccountedFor = ({ id, vmid, buildId, integrity, withdrawal, failures }: EvaluatedOriginal) =>
+    integrity !== 'VERIFIED' ||
+    withdrawal !== undefined ||
+    to.originals.some((other) => other.buildId === buildId && other.state === 'PRESENT') ||
+    link.transfers?.some((transfer) => transfer.vmid === vmid) ||
+    failures.some(({ linkTo }) => linkTo === to.id) ||
+    from.blockers.some(
+      ({ linkTo, templateId, kind }) => linkTo === to.id && (templateId ?? id) === id && kind !== 'DEGRADED',
+    );
+  const nodes = copy.placements.flatMap(({ node, required, cloneable }) =>
+    required && cloneable ? node : [],
+  );
+  const [rebuild] = rebuilds;
+  if (!rebuild || nodes.length === 0 || replicating?.has(from.id) || rebuilds.some(isAccountedFor))
+    return undefined;
+  return createProblem(
+    { clusterId: to.id, nodes, vmid: copy.vmid },
+    {
+      kind: 'OUTDATED',
+      code: 'REPLICA_OUTDATED',
+      subject: 'replicas',
+      title: 'Copy outdated',
+      summary: `${formatTemplate(copy)} gives an older image than its original in cluster ${from.id}, and no transfer is planned`,
+      remedies: [createRunRemedy(from.id, 'Replicate now', rebuild.vmid)],
+    },
+  );
+}
