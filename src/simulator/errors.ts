@@ -18,6 +18,17 @@ export function serverError(message: string): ApiError {
   return new ApiError(500, message);
 }
 
+/** Thrown if a file storage cannot create an image. */
+export class ImageNotCreated extends ApiError {
+  /** What an import logs before the error, when it tries to delete the image. */
+  readonly cleanupLine: string;
+
+  constructor(path: string, reason: string) {
+    super(500, `unable to create image: qemu-img: ${path}: ${reason}`);
+    this.cleanupLine = `disk image '${path}' does not exist`;
+  }
+}
+
 /** Creates a 400 error with one message per parameter. */
 export function parameterError(errors: Readonly<Record<string, string>>): ApiError {
   return new ApiError(400, 'Parameter verification failed.', errors);

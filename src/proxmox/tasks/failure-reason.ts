@@ -1,3 +1,6 @@
+/** After a failed import to a file storage, Proxmox tries to delete the image, and only then logs the cause. */
+const imageCleanup = /disk image '[^']*' does not exist$/;
+
 /** Patterns for messages that report a failure but not its cause, such as a broken pipe. */
 const vaguePatterns: readonly RegExp[] = [
   /^(?:(?:clone|copy|migration|rsync|restore) failed\.?)?$/i,
@@ -14,15 +17,16 @@ const vaguePatterns: readonly RegExp[] = [
   /^start failed: QEMU exited with code \d+$/,
   // After any failed `zfs recv`, Proxmox tries to destroy the dataset that was never created.
   /^cannot open '[^']*': dataset does not exist$/,
+  imageCleanup,
 ];
 
 /** Matches generic prefixes that precede the actual cause in a task's error message. */
 const wrapperPrefix =
-  /^(?:(?:clone|copy|migration|storage migration|rsync|restore) failed(?::| -) |storage migration for '[^']*' to storage '[^']*' failed - |problem found while scanning volumes - |disk-import: |error - )+/i;
+  /^(?:(?:clone|copy|migration|storage migration|rsync|restore) failed(?::| -) |storage migration for '[^']*' to storage '[^']*' failed - |problem found while scanning volumes - |failed to run insecure migration: |disk-import: |error - )+/i;
 
 /** Matches keywords that suggest that a task log line describes a failure. */
 const failurePattern =
-  /^kvm: |\b(?:errors?|fail(?:ed|ure|s)?|can't|cannot|could not|unable|denied|refused|no such|not (?:found|exist|available|supported|enough|allowed|defined|online|permitted|a valid)|does not|doesn't|already (?:exists|running)|invalid|unsupported|insufficient|timed? ?out|no space|out of space|missing|unreachable|no route|lost|unknown|mismatch|in use|locked|killed|interrupted|referenced by)\b/i;
+  /^kvm: |\b(?:errors?|fail(?:ed|ure|s)?|can't|cannot|could not|unable|denied|refused|no such|not (?:found|exist|available|supported|enough|allowed|defined|online|permitted|a valid)|does not|doesn't|already (?:exists|running)|invalid|unsupported|insufficient|timed? ?out|no space|out of space|read-only file system|missing|unreachable|no route|lost|unknown|mismatch|in use|locked|killed|interrupted|referenced by)\b/i;
 
 /** Matches warning lines in a task log, which are ignored even if they contain a failure keyword. */
 const harmless = /^(?:perl: )?warn(?:ing)?\b|^use of uninitialized value|: warning: /i;
@@ -61,11 +65,16 @@ function findError(lines: readonly LogLine[]): LogLine | undefined {
   return lines.find((line) => isError(line) && isSpecific(line));
 }
 
-/** Finds the first line with a failure keyword before any explicit error. Later lines are its consequences. */
+/**
+ * Finds the first line with a failure keyword, or else the line after an image's cleanup, before any explicit error.
+ * Later lines are its consequences.
+ */
 function findHint(lines: readonly LogLine[]): LogLine | undefined {
   const error = lines.findIndex(isError);
   const before = error === -1 ? lines : lines.slice(0, error);
-  return before.find((line) => line.weight === 'HINT' && isSpecific(line));
+  const cleanup = before.findIndex(({ text }) => imageCleanup.test(text));
+  const afterCleanup = cleanup === -1 ? [] : before.slice(cleanup);
+  return before.find((line) => line.weight === 'HINT' && isSpecific(line)) ?? afterCleanup.find(isSpecific);
 }
 
 function isError({ weight }: LogLine): boolean {

@@ -4,7 +4,7 @@ import { changeDrive, formatDrive, isCloudinit, resetEfiSize } from '../engine/d
 import { describeConfigPath, type Guest } from '../engine/guests.ts';
 import type { IdMap } from '../engine/id-map.ts';
 import { describeVolume, inheritContents, type Volume } from '../engine/volumes.ts';
-import { serverError, WorkerKilled, WorkerStopped } from '../errors.ts';
+import { ImageNotCreated, serverError, WorkerKilled, WorkerStopped } from '../errors.ts';
 import { allocateVolume, cleanUp, freeVolume } from '../storage/allocation.ts';
 import { measureData } from '../storage/copy.ts';
 import { explainNoTransfer } from '../storage/kinds.ts';
@@ -125,7 +125,17 @@ async function copyAll(
     const targetCall = { ...call, node: migration.target, worker: log.prefix(call.worker) };
     const spec = { storage: to.id, vmid: migration.guest.vmid, size: volume.size, format: volume.format };
     const name = translateVolumeName(volume, { from: local.from.type, to: to.type });
-    const copy = await allocateVolume(targetCall, { ...spec, ...(name === undefined ? {} : { name }) });
+    const copy = await allocateVolume(targetCall, { ...spec, ...(name === undefined ? {} : { name }) }).catch(
+      (error: unknown) => {
+        if (!(error instanceof ImageNotCreated)) throw error;
+        log.write(error.cleanupLine);
+        log.write(error.message);
+        const source = describeVolume(volume);
+        throw serverError(
+          `storage migration for '${source}' to storage '${to.id}' failed - command 'set -o pipefail && pvesm export ${source} | /usr/bin/ssh -- pvesm import' failed: exit code 255`,
+        );
+      },
+    );
     copy.isMigrated = true;
     copies.push({ local, copy });
     await sendImage(call, { local, copy, target: migration.target, log });

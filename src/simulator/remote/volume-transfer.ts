@@ -2,7 +2,7 @@ import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster, Storage } from '../engine/cluster.ts';
 import type { Channel } from '../engine/transfers.ts';
 import { describeVolume, inheritContents, type Volume } from '../engine/volumes.ts';
-import { ApiError, serverError, TunnelClosed, WorkerStopped } from '../errors.ts';
+import { ApiError, ImageNotCreated, serverError, TunnelClosed, WorkerStopped } from '../errors.ts';
 import { measureStream } from '../guests/image-transfer.ts';
 import type { MigrationLog } from '../guests/migration-log.ts';
 import { describePath, measureSpace } from '../storage/access.ts';
@@ -88,6 +88,7 @@ async function receive(
   } catch (error) {
     if (error === target.worker.signal?.reason) throw new TunnelClosed();
     if (!(error instanceof ApiError)) throw error;
+    if (error instanceof ImageNotCreated) lines.push(error.cleanupLine);
     if (copy) await freeVolume(importing, copy);
     return { copy: undefined, lines: [...lines, ...describeError(error).split('\n')] };
   }

@@ -1,7 +1,7 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster, Storage } from '../engine/cluster.ts';
 import { readOwnName, type Volume } from '../engine/volumes.ts';
-import { serverError } from '../errors.ts';
+import { ImageNotCreated, serverError } from '../errors.ts';
 import { describePath, measureSpace, requireActive } from './access.ts';
 import { findKind, hasSharedContent, roundSize } from './kinds.ts';
 import { withStorageLock, type StorageCall } from './storage-lock.ts';
@@ -129,9 +129,7 @@ function requireSpace({ cluster, node }: StorageCall, storage: Storage, volume: 
   if (storage.type === 'zfspool')
     throw serverError(`zfs error: cannot create '${describeDataset(storage, volume.name)}': out of space`);
   const path = describePath(storage, volume.name);
-  throw serverError(
-    `unable to create image: qemu-img: ${path}: Could not resize file: No space left on device`,
-  );
+  throw new ImageNotCreated(path, 'Could not resize file: No space left on device');
 }
 
 function describeCreation(cluster: Cluster, storage: Storage, volume: Volume): string[] {

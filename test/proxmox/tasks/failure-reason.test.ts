@@ -41,6 +41,37 @@ function buildZfsLog(...cause: string[]): string[] {
   ];
 }
 
+const imageCleanup = "disk image '/mnt/data/images/100/vm-100-disk-0.qcow2' does not exist";
+
+test.each([
+  ['a migration', '', noPipe],
+  [
+    'an insecure migration',
+    '[pve2] ',
+    noPipe.replace('command', 'failed to run insecure migration: command'),
+  ],
+  ['a transfer to another cluster', 'disk-import: ', 'disk import failed - see log above'],
+])('the reason why %s cannot create its image is the line after the cleanup', (_kind, prefix, error) => {
+  for (const cause of ['Read-only file system', 'No space left on device', 'Structure needs cleaning']) {
+    const line = `${prefix}mkdir /mnt/data/images/100: ${cause}`;
+    const log = [
+      'copying local disk images',
+      prefix + imageCleanup,
+      "command 'dd 'if=/var/lib/vz/images/100/vm-100-disk-0.qcow2' 'bs=4k'' failed: got signal 13",
+      `${line} at /usr/share/perl5/PVE/Storage/Plugin.pm line 1044.`,
+      `ERROR: ${error}`,
+      'aborting phase 1 - cleanup resources',
+      `ERROR: migration aborted (duration 00:00:02): ${error}`,
+    ].map((text) => `${stamp} ${text}`);
+    expect(findFailureReason('migration aborted', log)).toBe(line);
+  }
+});
+
+test('a read-only file system is a cause without a cleanup line too', () => {
+  const cause = 'mkdir /mnt/data/images/100: Read-only file system';
+  expect(findFailureReason('migration aborted', [cause, `ERROR: ${noPipe}`])).toBe(cause);
+});
+
 /** Exit status, log, expected reason and code. Cases are recorded or taken from user reports. */
 const cases: Readonly<Record<string, readonly [string, readonly string[], string, string]>> = {
   'a storage whose thin pool is gone': [
