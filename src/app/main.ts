@@ -34,6 +34,7 @@ import {
 import { recordConfigured, recordScanInterval } from './config-sync.ts';
 import { HealthLog } from './health-log.ts';
 import { optionalFeatures } from './optional-features.ts';
+import { createReloadMonitor } from './reload-monitor.ts';
 
 export interface TemplateHubOptions
   extends
@@ -70,9 +71,12 @@ export interface TemplateHub {
   start(): Promise<{ readonly url: string }>;
   /**
    * Applies a new configuration without downtime and returns a description of each change. A failure, also of a
-   * function that loads the configuration, is the problem `RELOAD_REJECTED` until a reload succeeds or the server stops.
+   * function that loads the configuration, is the problem `RELOAD_REJECTED` until a reload succeeds, the server stops,
+   * or the clusters file is found to match what was loaded.
    */
   reload(config: Config | (() => Config)): Promise<readonly string[]>;
+  /** Replaces only the certificate of an HTTPS server, and returns a description of the change, if any. */
+  useCertificate(certificate: Config['certificate']): readonly string[];
   /** Shuts down gracefully. Unfinished Proxmox operations resume on the next start. */
   stop(): Promise<void>;
 }
@@ -99,7 +103,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     historyMs: config.historyRetention,
     auditMs: config.auditRetention,
   });
-  const clusters = createReloadableServices(config, (nextConfig) =>
+  const clusters = createReloadableServices(config, dependencies, (nextConfig) =>
     createClusterServices({
       ...dependencies,
       config: nextConfig,
@@ -118,16 +122,18 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     demoExample: options.demoExample,
   };
   const server = createHubServer({ settings, store, services, logger, clock, registry });
+  const useCertificate = (next: Config['certificate']) => {
+    if (!certificate || !next || next.cert === certificate.cert) return [];
+    server.useCertificate((certificate = next));
+    return ['server TLS certificate'];
+  };
   const apply = async (nextConfig: Config) => {
-    const isRenewed =
-      certificate && nextConfig.certificate && nextConfig.certificate.cert !== certificate.cert;
-    if (isRenewed) server.useCertificate((certificate = nextConfig.certificate));
+    const renewal = useCertificate(nextConfig.certificate);
     const changes = await clusters.replace(nextConfig, async () => {
       await recordConfigured(dependencies, nextConfig);
       await recordScanInterval(dependencies, nextConfig);
     });
-    const restartRequired = describeRestartRequired(config, nextConfig);
-    return [...(isRenewed ? ['server TLS certificate'] : []), ...changes, ...restartRequired];
+    return [...renewal, ...changes, ...describeRestartRequired(config, nextConfig)];
   };
   return {
     store,
@@ -149,6 +155,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       return { url: server.url };
     },
     reload: (source) => clusters.enqueueReload(() => apply(typeof source === 'function' ? source() : source)),
+    useCertificate,
     stop: async () => {
       // Requests that are in progress still get their evaluation.
       const closed = server.close();
@@ -232,6 +239,7 @@ interface ReloadableServices {
 
 function createReloadableServices(
   initialConfig: Config,
+  { clock, logger }: { clock: Clock; logger: Logger },
   open: (config: Config) => ClusterServices,
 ): ReloadableServices {
   let config = initialConfig;
@@ -241,6 +249,12 @@ function createReloadableServices(
   let pendingReload: Promise<unknown> = Promise.resolve();
   let restarting: Promise<void> | undefined;
   let stopping: Promise<void> | undefined;
+  const monitor = createReloadMonitor({
+    clock,
+    logger,
+    getConfig: () => config,
+    getJobs: () => services.jobs,
+  });
   const stopServices = () => (stopping ??= services.stop());
   const restartServices = () => {
     services = open(config);
@@ -253,6 +267,7 @@ function createReloadableServices(
     if (stopped) return changes;
     if (changes.length === 0) {
       await record();
+      config = nextConfig;
       await services.reconcileFamilies();
       await services.retryCredentials();
       return changes;
@@ -274,13 +289,14 @@ function createReloadableServices(
       isRejected = false;
       return changes;
     } finally {
-      if (!stopped) await services.jobs?.recordReload({ isRejected });
+      if (!stopped) await monitor.recordReload(isRejected);
     }
   };
   return {
     current: () => services,
     start: () => {
       started = true;
+      monitor.start();
       return services.start();
     },
     replace,
@@ -294,7 +310,7 @@ function createReloadableServices(
       stopped = true;
       // Services cannot stop while they start. The reload reports a failed start to its own caller.
       await restarting?.catch(() => undefined);
-      await Promise.all([stopServices(), pendingReload, started ? abandon() : undefined]);
+      await Promise.all([stopServices(), monitor.stop(), pendingReload, started ? abandon() : undefined]);
     },
   };
 }

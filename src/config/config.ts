@@ -113,6 +113,11 @@ export interface Config {
   readonly openFiles?: readonly string[];
   /** Non-fatal problems to log at startup. */
   readonly warnings: readonly string[];
+  /**
+   * Reads the clusters file again, and describes without secrets how it differs from what was loaded. Never throws: an
+   * invalid file is a difference. Undefined if the clusters did not come from a file.
+   */
+  readonly findFileChanges?: () => readonly string[];
 }
 
 /** A replication link from one cluster to another. */

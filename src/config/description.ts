@@ -132,6 +132,7 @@ const clusterSettings: readonly (readonly [string, (cluster: ClusterConfig) => u
   ['headers', (cluster) => revealConnection(cluster).headers],
   ['certificate', ({ tls }) => tls],
   ['trust rule', ({ trust }) => trust],
+  ['trusted copies', ({ trustedCopies }) => trustedCopies],
   ['teacher limits', ({ teachers }) => teachers],
   ['replication policy', ({ replication }) => replication],
 ];

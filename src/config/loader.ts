@@ -16,6 +16,7 @@ import {
   variableForEntryKey,
 } from './clusters.ts';
 import type { ClusterConfig, Config } from './config.ts';
+import { describeConfigChanges } from './description.ts';
 import {
   findUnknownSettings,
   listSecretKeys,
@@ -77,7 +78,7 @@ export function loadConfig(options: LoadOptions): Config {
   const certificate = settings && readServerTls(settings, context);
   if (!settings || issues.length > 0) throw new ConfigError(issues, warnings);
   warnings.push(...openFiles.map(describeWorldReadable));
-  return {
+  const config = {
     ...buildConfig(settings, clusters, warnings),
     families,
     links,
@@ -85,6 +86,18 @@ export function loadConfig(options: LoadOptions): Config {
     certificate,
     ...(environment['SERVICE_ENVIRONMENT_FILE'] && { isPackaged: true }),
   };
+  // An embedding program may change its working directory or its environment later.
+  const source = { ...options, folder, environment: { ...options.environment } };
+  return file ? { ...config, findFileChanges: () => findFileChanges(config, source) } : config;
+}
+
+function findFileChanges(loaded: Config, source: LoadOptions): string[] {
+  try {
+    return describeConfigChanges(loaded, loadConfig(source));
+  } catch {
+    // The error can quote paths and keys, which may be misplaced secrets.
+    return ['the configuration is invalid; run "template-hub config check"'];
+  }
 }
 
 function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: string[]): Config {

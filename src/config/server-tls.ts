@@ -4,7 +4,7 @@ import { isWorldReadable } from '../lib/file-permissions.ts';
 import { describeError, isAccessDenied } from '../lib/hub-error.ts';
 import type { ServerTlsConfig } from './config.ts';
 import type { Settings } from './environment.ts';
-import type { ConfigIssue } from './errors.ts';
+import { ConfigError, type ConfigIssue } from './errors.ts';
 import { Secret } from './secret.ts';
 import { readTextFile } from './text-file.ts';
 
@@ -19,7 +19,7 @@ interface TlsContext {
 
 /** Reads the server's TLS certificate and key, if configured, and records validation issues. */
 export function readServerTls(
-  settings: Settings,
+  settings: Pick<Settings, 'TLS_CERT_FILE' | 'TLS_KEY_FILE'>,
   { folder, issues, openFiles }: TlsContext,
 ): ServerTlsConfig | undefined {
   const { TLS_CERT_FILE: certFile, TLS_KEY_FILE: keyFile } = settings;
@@ -44,6 +44,14 @@ export function readServerTls(
   const files = [certFile, keyFile].map((file) => resolve(folder, file));
   openFiles.push(...files.slice(1).filter(isWorldReadable));
   return { cert: cert.pem, key: new Secret(key.pem), files };
+}
+
+/** Reads a certificate's files again. @throws {ConfigError} */
+export function rereadServerTls({ files: [cert, key] }: ServerTlsConfig): ServerTlsConfig {
+  const context = { folder: '/', issues: [], openFiles: [] };
+  const certificate = readServerTls({ TLS_CERT_FILE: cert, TLS_KEY_FILE: key }, context);
+  if (!certificate) throw new ConfigError(context.issues);
+  return certificate;
 }
 
 /** Reads and parses a PEM file. Error messages never include its contents. */

@@ -141,7 +141,7 @@ export async function recordReload(
     );
 }
 
-/** Returns whether a server that is alive at `now` (epoch milliseconds) has rejected its last reload. */
+/** Returns whether a server that is alive at `now` (epoch milliseconds) has a failed or overdue reload. */
 export async function hasRejectedReload(database: Pick<Database, 'server'>, now: number): Promise<boolean> {
   return (await readLiveServers(database, now)).some(({ isReloadRejected }) => isReloadRejected);
 }

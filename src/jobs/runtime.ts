@@ -78,7 +78,7 @@ export interface JobRuntime {
    * this time.
    */
   startedAt: number;
-  /** What this server's heartbeat reports about its last reload. */
+  /** What this server's heartbeat reports about its configuration: whether a reload has failed or is overdue. */
   lastReload: { isRejected: boolean };
 }
 

@@ -60,6 +60,7 @@ function printConfig(options: SettingOptions, context: CliContext): void {
   const config = loadSettings(context, options);
   const redacted = {
     ...config,
+    findFileChanges: undefined,
     databaseUrl: redactUrl(config.databaseUrl),
     families: config.families?.map((family): unknown =>
       JSON.parse(formatFamily(hideCloudConfig(familySchema.parse(family)))),

@@ -1,7 +1,8 @@
 import { unwatchFile, watchFile } from 'node:fs';
 import type { Command } from 'commander';
 import type { TemplateHub } from '../../app/main.ts';
-import type { Config } from '../../config/config.ts';
+import type { Config, ServerTlsConfig } from '../../config/config.ts';
+import { rereadServerTls } from '../../config/server-tls.ts';
 import { defaultServerPort } from '../../domain/defaults.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { sleepUnlessAborted } from '../../lib/clock.ts';
@@ -51,10 +52,9 @@ async function serve(options: SettingOptions, context: CliContext): Promise<void
     const { url } = await hub.start();
     if (options.json) writeJson(context.stdout, { url });
     logger.info({ url, graphql: `${url}/graphql`, offline: config.offline }, 'Template Hub is listening');
-    const triggerReload = () => void reload(hub, { logger, load: () => loadSettings(context, options) });
-    context.onHangUp?.(triggerReload);
-    const unwatch = watchFiles(config.certificate?.files ?? [], triggerReload);
-    signal.addEventListener('abort', unwatch);
+    context.onHangUp?.(() => void reload(hub, { logger, load: () => loadSettings(context, options) }));
+    if (config.certificate)
+      signal.addEventListener('abort', watchCertificate(hub, config.certificate, logger));
     await waitForAbort(signal);
     logger.info('Template Hub is shutting down');
   } finally {
@@ -65,8 +65,20 @@ async function serve(options: SettingOptions, context: CliContext): Promise<void
 /** Interval between checks for changes to the server's TLS certificate files. */
 const filePollIntervalMs = 5000;
 
-/** Watches files for changes and returns a function that stops watching. */
-function watchFiles(files: readonly string[], changed: () => void): () => void {
+/** Loads a renewed certificate, but not the clusters file, whose edits may be unfinished. Returns a function that stops. */
+function watchCertificate(hub: TemplateHub, certificate: ServerTlsConfig, logger: Logger): () => void {
+  const { files } = certificate;
+  const changed = () => {
+    try {
+      for (const change of hub.useCertificate(rereadServerTls(certificate)))
+        logger.info({ change }, 'Configuration changed');
+    } catch (error) {
+      logger.warn(
+        { reason: describeError(error) },
+        'Failed to reload the certificate; keeping the previous one',
+      );
+    }
+  };
   for (const file of files) watchFile(file, { interval: filePollIntervalMs, persistent: false }, changed);
   return () => {
     for (const file of files) unwatchFile(file, changed);

@@ -2,7 +2,6 @@
 import prettyMs from 'pretty-ms';
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import { reloadHint } from '../../domain/reload.ts';
 import { cliStep, localStep } from '../../domain/remedy.ts';
 import { hasRejectedReload, readExpectedServers, readServers } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
@@ -227,8 +226,8 @@ const rejectedReload = createProblem(
     subject: 'configuration',
     title: 'Configuration not reloaded',
     ...advise(
-      'A server rejected its new configuration, so the previous one is still in force. While the configuration is invalid, that server cannot start again',
-      `Correct the error that its log or a check of the configuration shows. ${reloadHint}`,
+      'The configuration of a server has changed, but was not reloaded or is invalid, so the previous one is still in force. With an invalid one, that server cannot start again',
+      'Check the configuration, and correct any error. Then restart that server or container, or reload it: the service with "systemctl reload template-hub", "template-hub serve" with SIGHUP, an embedded server with its reload method',
       localStep('config', 'check'),
     ),
   },

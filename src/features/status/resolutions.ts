@@ -102,7 +102,7 @@ function describeRecovery(ended: EndedProblem, state: PresentState): string {
     NEVER_SCANNED: `Cluster ${clusterId} has been scanned`,
     SCAN_OVERDUE: `The scan of cluster ${clusterId} is no longer overdue`,
     SCANS_BEHIND: 'The scans are no longer behind',
-    RELOAD_REJECTED: 'The server has reloaded its configuration, or was stopped or restarted',
+    RELOAD_REJECTED: 'The change was reloaded or undone, or the server was stopped or restarted',
     WEBHOOK_FAILING: 'The webhook no longer fails',
     PAUSED: `${subject === 'link' ? 'The link' : 'Replication'} is no longer paused`,
     STORAGE_LOW: `Space on ${subject} no longer limits copies to ${nodes}`,

@@ -285,7 +285,10 @@ describe('signal handling', () => {
   });
 });
 
-it('the server automatically reloads its TLS certificate when the certificate is renewed', async () => {
+it.each([
+  ['edited', JSON.stringify([{ id: 'lab', host: '127.0.0.1:1' }])],
+  ['invalid', '[{'],
+])('the server loads a renewed TLS certificate, but not its %s clusters file', async (_state, text) => {
   const files = {
     TLS_CERT_FILE: join(temp.folder, 'cert.pem'),
     TLS_KEY_FILE: join(temp.folder, 'key.pem'),
@@ -300,11 +303,13 @@ it('the server automatically reloads its TLS certificate when the certificate is
   const started = start(process.execPath, [join(root, 'src/cli/main.ts'), 'serve'], files);
   const url = await started.waitFor(listening);
   expect(await fetchFingerprint(url)).toBe(first);
+  writeFileSync(join(temp.folder, 'clusters.json'), text);
   const second = await renew();
   await started.waitFor(/"change":"server TLS certificate"/);
   expect(await fetchFingerprint(url)).toBe(second);
   started.child.kill('SIGTERM');
   expect(await started.ended).toEqual([0, null]);
+  expect(started.written()).not.toContain('cluster lab was added');
 });
 
 async function queryClusters(url: string): Promise<unknown> {
