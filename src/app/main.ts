@@ -115,12 +115,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     }),
   );
   const services = createServices(dependencies, clusters.current, webhooks);
-  const settings = {
-    ...config,
-    apiToken: config.apiToken?.reveal(),
-    displayedSettings: describeSettings(config),
-    demoExample: options.demoExample,
-  };
+  const settings = buildServerSettings(options);
   const server = createHubServer({ settings, store, services, logger, clock, registry });
   const useCertificate = (next: Config['certificate']) => {
     if (!certificate || !next || next.cert === certificate.cert) return [];
@@ -164,6 +159,11 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       await store.close();
     },
   };
+}
+
+function buildServerSettings({ config, demoExample }: TemplateHubOptions): ServerSettings {
+  const apiToken = config.apiToken?.reveal();
+  return { ...config, apiToken, displayedSettings: describeSettings(config), demoExample };
 }
 
 async function logMissingAuth({ config, logger }: TemplateHubOptions, store: Store): Promise<void> {
