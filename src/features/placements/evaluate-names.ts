@@ -13,7 +13,7 @@ import {
 import type { Standing } from './current-original.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
 import type { NodePlacement } from './placement.ts';
-import type { findYieldingCopies } from './shared-names.ts';
+import { listBaseReplicas, type findYieldingCopies } from './shared-names.ts';
 import type { Catalog, ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
 
 export interface NameEvaluation {
@@ -53,6 +53,8 @@ export function evaluateNames(
     new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
   const reserved = expand(aliases);
   const sources = new Map(originals.map((original) => [original.vmid, original]));
+  // These yield their name even if no original needs it, because nothing keeps them current.
+  const baseReplicas = listBaseReplicas(templates);
   const guests = templates.flatMap((row) => {
     const { node } = row;
     // The copies of class bases are named by `nameBaseCopies`.
@@ -71,7 +73,7 @@ export function evaluateNames(
       policyName: source ? avoidAliases(pattern, { ...source, node }, reserved) : formerName,
       isRevoked: revoked.has(getBuildKey(source ?? row)),
       aliases: listVersionAliases(aliases, versionId),
-      mustYield: yieldingIds.has(row.id),
+      mustYield: yieldingIds.has(row.id) || baseReplicas.includes(row),
       hasSharedName: source?.standing !== undefined,
       isUpdating: updating.has(row.id),
       isRecorded: recorded.has(`${row.vmid} ${row.generation}`),

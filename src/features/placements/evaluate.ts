@@ -32,7 +32,7 @@ import {
 } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
 import { groupSameNames, listLocalStandIns } from './same-names.ts';
-import { decideSharedNames, findYieldingCopies, type SharedName } from './shared-names.ts';
+import { decideSharedNames, findYieldingCopies, listBaseReplicas, type SharedName } from './shared-names.ts';
 import type {
   Catalog,
   ClusterSnapshot,
@@ -100,6 +100,8 @@ export interface ClusterEvaluation
   readonly currentReplicas: readonly SnapshotTemplate[];
   /** The replicas whose original is gone, without class bases and their copies. */
   readonly orphans: readonly SnapshotTemplate[];
+  /** See `listBaseReplicas`. */
+  readonly baseReplicas: readonly SnapshotTemplate[];
   /** The replicas that are kept after a rebuild, so that it can be undone. */
   readonly previousImages: readonly SnapshotTemplate[];
   /**
@@ -199,6 +201,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     abandoned,
     currentReplicas: templates.filter((row) => getTemplateRole(row) === 'replica' && row.state === 'PRESENT'),
     orphans,
+    baseReplicas: listBaseReplicas(templates),
     previousImages: templates.filter(({ state }) => state === 'PREVIOUS'),
     retiredOrphans: listRetiredOrphans(orphans, catalog),
     carriers: templates.filter(({ isReplica, versionId }) => isReplica && versionId !== null),

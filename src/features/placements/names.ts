@@ -44,7 +44,7 @@ export interface NamedGuest extends Pick<
   readonly aliases: readonly string[];
   /** Whether the template is outdated, and its update or replacement is running or about to start. */
   readonly isUpdating?: boolean;
-  /** Whether an orphan or link copy must yield its name to a namesake. For other replicas, `policyName` reflects this. */
+  /** Whether an orphan, a link copy or a base's replica must yield its name. For other replicas, `policyName` says so. */
   readonly mustYield?: boolean;
   /** Whether its original has namesakes. If so, `shared-names.ts` decides both `policyName` and when to rename. */
   readonly hasSharedName?: boolean;

@@ -95,6 +95,17 @@ function isSplitBetweenPools(group: readonly RecordedNamesake[]): boolean {
   );
 }
 
+/**
+ * Lists the replicas that templates got before they became class bases. They have a class's content, so they hold no
+ * name. Orphans are left out, because a base may merely have reused the VMID of their original.
+ */
+export function listBaseReplicas(templates: readonly SnapshotTemplate[]): SnapshotTemplate[] {
+  const bases = new Set<number | null>(templates.flatMap((row) => (row.isClassTemplate ? row.vmid : [])));
+  return templates
+    .filter((row) => getTemplateRole(row) === 'replica' && bases.has(row.sourceVmid))
+    .filter(({ state }) => state === 'PRESENT' || state === 'OUTDATED');
+}
+
 /** Lookups skip the evaluation if `countNamesakes` finds only one, so it must count whatever is listed here. */
 function listNamesakes(cluster: ClusterSnapshot, originals: readonly Original[]): RecordedNamesake[] {
   const { templates, policy, deleted = [] } = cluster;
@@ -107,9 +118,12 @@ function listNamesakes(cluster: ClusterSnapshot, originals: readonly Original[])
   );
   const bySource = Map.groupBy(attached, ({ sourceVmid }) => sourceVmid);
   const byBuild = Map.groupBy(detached, ({ sourceVmid, buildId }) => `${sourceVmid} ${buildId}`);
+  const baseReplicas = listBaseReplicas(templates);
   return [
     ...originals.map((row) => describeOriginal(row, bySource.get(row.vmid) ?? [], cluster)),
-    ...[...byBuild.values()].flatMap((replicas) => describeAbsentOriginal(replicas, cluster) ?? []),
+    ...[...byBuild.values()].flatMap(
+      (replicas) => describeAbsentOriginal(replicas, cluster, baseReplicas) ?? [],
+    ),
     ...deleted.map((row) => ({
       ...toCandidate(row, policy),
       ...describeReplicas(row, [], cluster),
@@ -161,6 +175,7 @@ function hadNameFirst({ id, name, kind, assignedName }: Original, { templates }:
 function describeAbsentOriginal(
   replicas: readonly SnapshotTemplate[],
   cluster: ClusterSnapshot,
+  baseReplicas: readonly SnapshotTemplate[],
 ): RecordedNamesake | undefined {
   const [first] = replicas;
   if (!first) return undefined;
@@ -169,6 +184,7 @@ function describeAbsentOriginal(
     ...profile,
     ...toCandidateFacts(first.integrity),
     ...describeReplicas(profile, replicas, cluster),
+    ...(baseReplicas.includes(first) && { holdsName: false }),
     isSelected: false,
     node: null,
     missing: cluster.missing?.get(first.id),

@@ -2,6 +2,7 @@ import type { ReplicationRun, ReplicationStep } from '../../../prisma/generated/
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Database } from '../../store/database.ts';
 import { listBaseGaps, type EvaluatedBase } from '../placements/index.ts';
+import { suggestFix } from './explanations.ts';
 
 /** A cause of failure in the latest run of a class. */
 export interface ClassFailure {
@@ -14,15 +15,10 @@ export interface ClassFailure {
   remedy: string;
 }
 
+/** The fixes that are specific to classes. `suggestFix` has the others. */
 const fixes: Readonly<Record<string, string>> = {
-  FORBIDDEN: 'Grant the missing privilege to the Proxmox account (see template-hub doctor)',
-  NO_SPACE: 'Free some space on the storage',
-  STORAGE_FULL: 'Free some space on the storage',
   ACCESS_NOT_GRANTED: 'Create the user in Proxmox',
   POOL_NOT_FOUND: 'Create the pool in Proxmox, or create a new class with an existing pool',
-  NO_QUORUM: 'Bring the nodes of the cluster back online',
-  NODE_UNREACHABLE: 'Bring the node back online',
-  PROTECTED: 'Turn off the protection of the guest in Proxmox',
 } satisfies Partial<Record<ProblemCode, string>>;
 
 /** The suggested action after a failure, keyed by error code or run kind. */
@@ -102,7 +98,7 @@ function listFailures(run: ReplicationRun, steps: readonly FailedStep[]): ClassF
     code,
     message: message ?? code,
     guests,
-    remedy: `${fixes[code] ?? 'Fix the cause'}, then ${nextActions[code] ?? nextActions[run.kind] ?? 'deploy the class again'}.`,
+    remedy: `${fixes[code] ?? suggestFix({ code }, run.clusterId).label}, then ${nextActions[code] ?? nextActions[run.kind] ?? 'deploy the class again'}.`,
   });
   if (steps.length === 0)
     return run.errorCode === null ? [] : [describe(run.errorCode, run.errorMessage, [])];

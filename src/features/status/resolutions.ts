@@ -116,6 +116,7 @@ function describeRecovery(ended: EndedProblem, state: PresentState): string {
     ALIAS_TAKEN: `The alias of ${subject} no longer has this conflict`,
     STAGE_FAILING: `The stage "${getDiscriminator(ended)}" works again`,
     RUN_STALLED: 'The run has continued or ended',
+    CLASS_BASE_MISSING: 'The class has a base again, or no longer needs one',
     IMAGE_STALE: `The ${subject} no longer uses a stale image`,
   };
   const bySubject: Partial<Record<string, string>> = {

@@ -47,9 +47,9 @@ export async function addTemplateNames(
   );
 }
 
-/** A shared cause belongs to a node or a cluster, and the title of `ALIAS_TAKEN` already has the name. */
-function needsName({ vmid, code }: Problem): boolean {
-  return vmid !== null && !isSharedCause(code) && code !== 'ALIAS_TAKEN';
+/** A shared cause belongs to a node or a cluster, the title of `ALIAS_TAKEN` has the name, and some sources set it. */
+function needsName({ vmid, code, templateName }: Problem): boolean {
+  return vmid !== null && templateName === undefined && !isSharedCause(code) && code !== 'ALIAS_TAKEN';
 }
 
 function locate({ clusterId, vmid }: Pick<Problem, 'clusterId' | 'vmid'>): string {

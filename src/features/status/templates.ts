@@ -15,11 +15,9 @@ import {
   type Evaluation,
 } from '../placements/index.ts';
 import { findRepairExclusion } from '../replication/index.ts';
-import { readOrphanedBaseCopies, suggestForSpareCopy } from './base-copies.ts';
 import { readEmptyBootDrives } from './boot-isos.ts';
 import { createRunRemedy } from './causes.ts';
-import { readClassBaseReplicas } from './class-base-replicas.ts';
-import { readDeletedClassBases } from './deleted-class-bases.ts';
+import { readClassBaseProblems, suggestForSpareCopy } from './class-bases.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
@@ -281,9 +279,7 @@ export const templateTopic: Topic = {
     readUnkeptImages,
     readUnrecoverableImages,
     readMergedOriginals,
-    readClassBaseReplicas,
-    readOrphanedBaseCopies,
-    readDeletedClassBases,
+    readClassBaseProblems,
     readEmptyBootDrives,
   ],
 };

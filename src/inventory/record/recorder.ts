@@ -8,10 +8,11 @@ import { readLinkedBuildIds } from '../lineage/builds.ts';
 import type { PolicyRules } from '../lineage/lineage.ts';
 import type { FamilyLookup } from '../lineage/successors.ts';
 import { readLinkedOriginals } from '../link-originals.ts';
+import { losesBase, saveLostBase } from '../lost-bases.ts';
 import { mergeMeasurements } from '../measurements.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { recordRevocations } from '../revocations.ts';
-import { readTemplateRows } from '../template-rows.ts';
+import { readTemplateRows, type TemplateRow } from '../template-rows.ts';
 import {
   resetNodeStates,
   recordCluster,
@@ -117,6 +118,7 @@ async function recordResources(
   });
   const created = await writeRows(database, diff, new Date(observation.at));
   await unassignVersions(database, diff);
+  await recordLostBases(database, rows, diff, observation.at);
   if (created.size + diff.updates.length > 0) await recordRevocations(database, observation.clusterId, now);
   // Drop the pending removals of replaced templates. Each was planned for the previous guest with that VMID.
   const replaced = diff.changes.filter(isReplacement).map(({ vmid }) => vmid);
@@ -135,6 +137,17 @@ async function recordResources(
     });
   const linkTargets = diff.updates.length + created.size === 0 ? [] : links.map(({ toId }) => toId);
   return { verifiedIds: [...diff.verified, ...created.values()], changes, linkTargets };
+}
+
+async function recordLostBases(
+  database: Database,
+  rows: readonly TemplateRow[],
+  { updates }: TemplateChanges,
+  at: number,
+) {
+  const changes = new Map(updates.map(({ id, columns }) => [id, columns]));
+  for (const row of rows)
+    if (losesBase(row, changes.get(row.id) ?? {})) await saveLostBase(database, row.classId, { ...row, at });
 }
 
 async function readRemovedVmids(

@@ -10,6 +10,7 @@ import {
   type Marker,
 } from '../../../inventory/lineage/marker.ts';
 import { parseProfile } from '../../../inventory/lineage/profile.ts';
+import { saveLostBase } from '../../../inventory/lost-bases.ts';
 import { readGeneration } from '../../../inventory/moves/evidence.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
 import { inspectRequestedGuests } from '../../../inventory/scan/new-templates.ts';
@@ -311,6 +312,7 @@ async function recordRegistration(
   const replicate = hasStandingOrder(existingRow, facts.owner, facts.registration);
   // An imported class may have no cluster yet, and its deletion must find the copies.
   if (replicate) await database.class.update({ where: { id: classId }, data: { clusterId } });
+  await saveLostBase(database, classId, null);
   const lineage = {
     replicate,
     isReplica: true,
@@ -321,6 +323,8 @@ async function recordRegistration(
     sourceVmid,
     sourceClusterId: null,
     sourceNode: original.node,
+    // It tells the bases that a deployment made from the registered ones.
+    copiedAt: existingRow?.isClassTemplate ? undefined : null,
     ...facts.build,
   };
   const location = { node, clusterId, clusterIp: host };

@@ -1,0 +1,49 @@
+/**
+ * A class remembers the registered base that it lost last, in the key `lostBase` of its settings. Nothing else shows the
+ * loss for long: the next template with that VMID takes over the base's row, and shared storage has no copies.
+ */
+import { z } from 'zod';
+import type { Database } from '../store/database.ts';
+import type { TemplateRow } from './template-rows.ts';
+
+const lostBaseSchema = z.object({
+  clusterId: z.string().nullable(),
+  vmid: z.int(),
+  name: z.string(),
+  sourceVmid: z.int().nullable(),
+  /** Whether it had a standing order. */
+  replicate: z.boolean(),
+  /** When a scan noticed the loss, in epoch milliseconds. */
+  at: z.number(),
+});
+
+export type LostBase = z.output<typeof lostBaseSchema>;
+
+/** `lostBase` is null once a registration was made or undone. Release 0.12.0 and earlier did not write it. */
+export const lostBaseSettingsSchema = z.looseObject({ lostBase: lostBaseSchema.nullish() });
+
+/** Returns whether a row describes a base that was registered, rather than a copy or a base that a deployment made. */
+export function isRegisteredBase({ isClassTemplate, isBaseCopy, replicate, copiedAt }: TemplateRow): boolean {
+  return isClassTemplate && !isBaseCopy && (replicate || copiedAt === null);
+}
+
+/** Returns whether a scan's changes take a registered base from its class, or end its standing order. */
+export function losesBase(row: TemplateRow, changes: Partial<TemplateRow>): boolean {
+  // An imported base may have been deleted years ago.
+  if (!isRegisteredBase(row) || row.state === 'MISSING' || row.imported) return false;
+  const { state, isClassTemplate, classId, replicate } = { ...row, ...changes };
+  return state === 'MISSING' || !isClassTemplate || classId !== row.classId || replicate !== row.replicate;
+}
+
+/** Stores the lost base of a class, or forgets it. Call this in a transaction, because it rewrites all settings. */
+export async function saveLostBase(
+  database: Pick<Database, 'class'>,
+  classId: number | null,
+  lostBase: LostBase | null,
+): Promise<void> {
+  if (classId === null) return;
+  const where = { id: classId };
+  const stored: unknown = JSON.parse((await database.class.findUniqueOrThrow({ where })).settings);
+  const settings = lostBaseSettingsSchema.parse({ ...lostBaseSettingsSchema.parse(stored), lostBase });
+  await database.class.update({ where, data: { settings: JSON.stringify(settings) } });
+}
