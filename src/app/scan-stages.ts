@@ -3,6 +3,7 @@ import { reconcileUntrackedGuests, syncScannedMachines } from '../features/class
 import { createReadinessMonitor } from '../features/doctor/index.ts';
 import {
   readClusterEvaluation,
+  readServedTemplates,
   recordConflictingGuests,
   recordFreeSpaceAfterRollbacks,
   type ClusterEvaluation,
@@ -231,6 +232,7 @@ function createScanListeners(options: ScanStageOptions): ScanListener[] {
     createReadinessMonitor({
       readPolicy: (clusterId) => readPolicy(options, clusterId),
       loadFamilyLookup: (clusterId) => features.families.loadFamilyLookup(store.prisma, clusterId),
+      readServed: (clusterId) => readServedTemplates(options, clusterId),
       readUse: async (clusterId) => ({
         links: options.links?.some(({ from }) => from === clusterId) ?? false,
         builds: (await features.builds.listSources(store.prisma, clusterId)).length > 0,

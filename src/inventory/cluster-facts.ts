@@ -70,6 +70,8 @@ export const unknownFacts: ClusterFacts = {
   maintenance: new Set(),
 };
 
+export type BridgeFacts = Pick<ClusterFacts, 'bridges' | 'hiddenBridges'>;
+
 export interface FactsRequest {
   client: ProxmoxClient;
   guests: readonly GuestRequirements[];
@@ -88,7 +90,8 @@ export interface FactsRequest {
  * that cannot be fetched are omitted.
  */
 export async function readClusterFacts(request: FactsRequest): Promise<ClusterFacts> {
-  const { client, guests, nodes, signal } = request;
+  const { client, guests, nodes, mapBridge = (name) => name, signal } = request;
+  const needed = guests.flatMap(({ needs }) => needs.networkDevices.map(({ bridge }) => mapBridge(bridge)));
   const queries = listFactQueries(request);
   const queryNodes = (isNeeded: (needs: HostRequirements) => unknown, list: typeof listCpuFlags) =>
     collect(guests.some(({ needs }) => isNeeded(needs)) ? unique(nodes) : [], (node) =>
@@ -97,7 +100,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   const needsVersion = guests.flatMap(listClonePrivileges).some(({ since }) => since);
   const [bridges, files, missingStorages, mappings, privileges, permissions, maintenance] = await Promise.all(
     [
-      collect(queries.bridges, (node) => ignoreProxmoxError(listBridges(client, node, { signal }))),
+      readBridgeFacts(request, queries.bridges, needed),
       collect(queries.files, (key) => ignoreProxmoxError(listFiles(client, key, signal))),
       ignoreProxmoxError(findMissingStorages(request, queries.storages)),
       readMappings(request, queries),
@@ -110,11 +113,9 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   const cpuFlags = await queryNodes(({ cpu }) => cpu?.flags.length, listCpuFlags);
   const release = needsVersion ? await ignoreProxmoxError(getVersion(client, { signal })) : undefined;
   const isos = await readIsos(request);
-  const hiddenBridges = await findHiddenBridges(request, bridges);
   signal?.throwIfAborted();
   return {
-    bridges,
-    hiddenBridges,
+    ...bridges,
     files,
     isos,
     machines,
@@ -130,7 +131,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
 }
 
 /** Returns whether a node is known to lack a bridge or SDN network. */
-export function lacksBridge({ bridges, hiddenBridges }: ClusterFacts, node: string, bridge: string): boolean {
+export function lacksBridge({ bridges, hiddenBridges }: BridgeFacts, node: string, bridge: string): boolean {
   return bridges.get(node)?.has(bridge) === false && !hiddenBridges.has(bridge);
 }
 
@@ -152,29 +153,29 @@ async function collect(
 }
 
 /**
- * Proxmox lists only the bridges that the account may see (`index` in pve-manager's `API2/Network.pm`). Privileges
- * are the same on every node, so a bridge that one node lists is hidden on none.
+ * Lists the bridges of `nodes`, and finds out which of the `needed` ones may be hidden. Proxmox lists only those that the
+ * account may see (`index` in pve-manager's `API2/Network.pm`). Privileges are the same on every node, so a bridge that
+ * one node lists is hidden on none.
  */
-async function findHiddenBridges(
-  request: FactsRequest,
-  listed: ClusterFacts['bridges'],
-): Promise<Set<string>> {
-  const { guests, mapBridge = (name) => name } = request;
-  const hidden = new Set<string>();
-  if (listed.size === 0) return hidden;
-  const needed = guests.flatMap(({ needs }) => needs.networkDevices.map(({ bridge }) => mapBridge(bridge)));
-  for (const bridge of unique(needed)) {
-    if ([...listed.values()].some((names) => names.has(bridge))) continue;
-    if (!(await ignoreProxmoxError(canListBridge(request, bridge)))) hidden.add(bridge);
+export async function readBridgeFacts(
+  { client, signal }: Pick<FactsRequest, 'client' | 'signal'>,
+  nodes: readonly string[],
+  needed: readonly string[],
+): Promise<BridgeFacts> {
+  const bridges = await collect(nodes, (node) => ignoreProxmoxError(listBridges(client, node, { signal })));
+  const hiddenBridges = new Set<string>();
+  for (const bridge of bridges.size > 0 ? unique(needed) : []) {
+    if ([...bridges.values()].some((names) => names.has(bridge))) continue;
+    if (!(await ignoreProxmoxError(canListBridge(client, bridge, signal)))) hiddenBridges.add(bridge);
   }
-  return hidden;
+  return { bridges, hiddenBridges };
 }
 
 /** The name may be that of a local bridge, or of an SDN network in any zone. */
-async function canListBridge({ client, signal }: FactsRequest, bridge: string): Promise<boolean> {
+async function canListBridge(client: ProxmoxClient, bridge: string, signal?: AbortSignal): Promise<boolean> {
   const paths = [toNetworkPath(bridge), '/sdn/zones'];
   const granted = await Promise.all(paths.map((path) => readPrivileges(client, [path], signal)));
-  return granted.every((held) => held.has(requiredTo.useBridges));
+  return granted.every((held) => requiredTo.listBridges.some((privilege) => held.has(privilege)));
 }
 
 /**

@@ -61,6 +61,8 @@ export const requiredTo = {
   addPoolMembers: 'Pool.Allocate',
   /** Does not exist before Proxmox VE 8. */
   useBridges: 'SDN.Use',
+  /** Either privilege is sufficient. */
+  listBridges: ['SDN.Use', 'SDN.Audit'],
   /** Also covers custom CPU models, on `/mapping/cpu/<model>`. */
   useMappings: 'Mapping.Use',
 

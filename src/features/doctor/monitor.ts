@@ -2,9 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Cause } from '../../domain/reason.ts';
 import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
-import { findNodeExclusion, type ReplicationPolicy } from '../placements/index.ts';
+import { findNodeExclusion, type ReplicationPolicy, type ServedTemplate } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
 import { createAccessCheck } from './access-monitor.ts';
+import { createBridgeCheck } from './bridge-monitor.ts';
 import { readGrant } from './checks/privileges.ts';
 import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
 import { parseScanFindings, type ScanFinding } from './scan-findings.ts';
@@ -12,17 +13,19 @@ import { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 const privilegeIntervalMs = 10 * 60_000;
 
 /**
- * Creates a scan listener that stores the findings about low storages, missing privileges and who can use replicas.
- * Privileges cost one request every ten minutes, or one per scan while any are missing, so that the next scan notices
- * a grant.
+ * Creates a scan listener that stores the findings about low storages, missing privileges and bridges, and who can use
+ * replicas. Privileges cost one request every ten minutes, or one per scan while any are missing, so that the next scan
+ * notices a grant.
  */
 export function createReadinessMonitor(sources: {
   readPolicy(clusterId: string): Promise<ReplicationPolicy>;
   loadFamilyLookup: Parameters<typeof createAccessCheck>[0];
+  readServed(clusterId: string): Promise<ServedTemplate[]>;
   readUse(clusterId: string): Promise<Omit<FeatureUse, 'replication'>>;
 }): (scan: RecordedScan) => Promise<void> {
   const checkedAt = new Map<string, number>();
   const checkAccess = createAccessCheck(sources.loadFamilyLookup);
+  const checkBridges = createBridgeCheck();
   return async (scan) => {
     const { store, client, observation } = scan;
     const { clusterId: id, at, nodes, templates } = observation;
@@ -45,7 +48,8 @@ export function createReadinessMonitor(sources: {
         missing;
     }
     const access = (await checkAccess(scan, policy)) ?? earlier.filter(({ subject }) => subject === 'access');
-    const findings = [...findLowStorages(observation, policy, earlier), ...missing, ...access];
+    const bridges = await checkBridges(scan, await sources.readServed(id), earlier);
+    const findings = [...findLowStorages(observation, policy, earlier), ...missing, ...access, ...bridges];
     if (!isDeepStrictEqual(findings, earlier))
       await store.transaction(({ cluster }) =>
         cluster.update({ where: { id }, data: { scanFindings: JSON.stringify(findings) } }),

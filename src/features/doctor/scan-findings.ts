@@ -11,7 +11,9 @@ const findingSchema = z.object({
   subject: z.string(),
   node: z.string().optional(),
   vmid: z.int().optional(),
+  vmids: z.array(z.int()).optional(),
   title: z.string().optional(),
+  summary: z.string().optional(),
   severity: z.enum(['ERROR', 'WARNING']).optional(),
   nodes: z.array(z.string()).optional(),
   /** Commands for root on a node. A finding of an earlier version has none until the next scan replaces it. */

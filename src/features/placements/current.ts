@@ -17,7 +17,7 @@ import type { NameParts } from './policy/replica-name.ts';
 import { readCatalog, readClusterSnapshots } from './snapshot.ts';
 import { addTransfers } from './transfers.ts';
 
-interface EvaluationContext {
+export interface EvaluationContext {
   readonly store: Store;
   readonly clock: Pick<Clock, 'now'>;
 }

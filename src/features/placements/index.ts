@@ -174,6 +174,7 @@ export {
   listLocalStandIns,
   toCandidate,
 } from './same-names.ts';
+export { readServedTemplates, type ServedTemplate } from './served.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
 export { canReplaceReplica, classifyReplicas, isUpToDate } from './replica-classes.ts';

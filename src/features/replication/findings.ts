@@ -12,6 +12,7 @@ import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
  * already reports the same problem for as long as it lasts.
  */
 const reportedElsewhere: ReadonlySet<ProblemCode> = new Set([
+  'BRIDGE_MISSING',
   'DISK_MISSING',
   'SETTINGS_DRIFTED',
   'POOL_UNSAFE',

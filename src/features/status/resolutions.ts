@@ -107,6 +107,9 @@ function describeRecovery(ended: EndedProblem, state: PresentState): string {
     PAUSED: `${subject === 'link' ? 'The link' : 'Replication'} is no longer paused`,
     STORAGE_LOW: `Space on ${subject} no longer limits copies to ${nodes}`,
     STORAGE_INACTIVE: `The ${subject} is active again on ${nodes}`,
+    ...(subject.startsWith('bridge ') && {
+      BRIDGE_MISSING: `No template lacks ${subject} on ${nodes} any more`,
+    }),
     CERTIFICATE_EXPIRING: 'No pinned certificate is about to expire',
     TOKEN_EXPIRING: 'The API token in use is not about to expire',
     HUB_TOKEN_EXPIRING: 'The token has been renewed, or is no longer in use',

@@ -1,4 +1,4 @@
-/** The low storages, missing privileges and differences in access that scans have found (see `doctor/monitor.ts`). */
+/** The low storages, missing privileges and bridges, and differences in access that scans have found (see `doctor/monitor.ts`). */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { createRemedy, shellStep } from '../../domain/remedy.ts';
 import { nameState } from '../../domain/state-names.ts';
@@ -41,6 +41,10 @@ function explainFinding(finding: ScanFinding, clusterId: string): Pick<Problem, 
         createRemedy('Extend the storage, or list its volumes to find guests to move or delete', ...steps),
       ],
     };
+  }
+  if (code === 'BRIDGE_MISSING') {
+    const advice = 'Create the bridge or SDN network there, or connect the template to another one';
+    return { summary: finding.summary ?? finding.message, remedies: [createRemedy(advice)] };
   }
   if (code === 'PRIVILEGE_MISSING') {
     const example = cause?.type === 'privileges' ? cause.missing[0]?.privilege : undefined;
