@@ -3,8 +3,13 @@ import type { CommandFailed } from './errors.ts';
 
 type Hints = Partial<Record<string, string>>;
 
+const baseHints: Hints = { baseVmid: 'Use --base <vmid> to choose the base template.' };
+
 /** The hints of each subcommand, keyed by the error code or the rejected input field. */
 const refusalHints: Partial<Record<string, Hints>> = {
+  'add-students': baseHints,
+  deploy: baseHints,
+  reset: baseHints,
   adopt: {
     asOriginal: 'Use --as-original for an original, or --as-copy for an unverified copy.',
     asCopy: 'Use --as-copy to keep it.',

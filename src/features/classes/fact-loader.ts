@@ -22,6 +22,7 @@ import {
   readSource,
   selectCloneable,
 } from './source.ts';
+import { readStudentBases } from './student-bases.ts';
 
 /**
  * Scans the cluster and loads the input for planning a class.
@@ -74,7 +75,7 @@ export async function loadClassFacts(
     reservedVmids: listReservedVmids(machines),
     teacher: findTeacher(machines),
     bases: (await readBaseFacts(prisma, classRow)).filter((base) => !isPendingRemoval(base)),
-    students: listStudents(machines),
+    ...(await readStudentBases(prisma, classRow.id, listStudents(machines))),
     roster: machines.flatMap(({ number, assignedTo, proxmoxUser }) =>
       number === null ? [] : { number, assignedTo, proxmoxUser },
     ),

@@ -31,6 +31,7 @@ export { assertNotRestored } from './pending-removals.ts';
 export type {
   ClassPlan,
   IncompleteGuest,
+  PlannedBase,
   PlannedGuest,
   PlannedGuestRemoval,
   RetainedGuest,

@@ -130,8 +130,11 @@ export const rosterPreviewSchema = z.strictObject({ roster, rosterOptions });
 
 const runFields = { classId, trigger, dryRun: z.boolean().default(false), idempotencyKey: key };
 
+/** `baseVmid` chooses among the bases with a standing order. */
+const cloneFields = { ...runFields, baseVmid: vmidSchema.optional() };
+
 export const deployClassSchema = z.strictObject({
-  ...runFields,
+  ...cloneFields,
   /** Total number of students. Defaults to the number stored with the class. */
   students: students.optional(),
   allowFullClones: z.boolean().optional(),
@@ -141,7 +144,7 @@ export const deployClassSchema = z.strictObject({
 
 export const addStudentsSchema = z
   .strictObject({
-    ...runFields,
+    ...cloneFields,
     /** Number of unnamed students to add. */
     count: z.int().min(1).max(maxStudents).optional(),
     roster,
@@ -157,7 +160,7 @@ const confirm = z.string().optional();
 
 export const resetStudentsSchema = z
   .strictObject({
-    ...runFields,
+    ...cloneFields,
     confirm,
     /** Whether `confirm` is required however few guests are reset. */
     mustConfirm: z.boolean().default(false),

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
-import { parsePositiveInt } from '../../arguments.ts';
+import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
 import { confirmByName, type Confirmation } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { UsageError } from '../../errors.ts';
@@ -16,6 +16,7 @@ import {
   classFields,
   classPlanFields,
   describeClassPlan,
+  describePlannedBases,
   findClass,
   describeClassDetails,
   type ClassView,
@@ -29,6 +30,7 @@ interface OperationOptions extends ApiOptions {
   readonly all?: boolean;
   readonly teacher?: boolean;
   readonly refreshBase?: boolean;
+  readonly base?: number;
   readonly yes?: boolean;
   readonly timeout?: number;
 }
@@ -60,8 +62,8 @@ const removeDocument = graphql(mutation('removeStudents', '...ClassRunFields'), 
 type OperationPayload = ResultOf<typeof classRunFields>;
 
 interface ClassOperation {
-  /** Whether the user sees the plan's warnings before being asked to confirm. */
-  readonly warnsFirst?: boolean;
+  /** Whether the user sees the plan's base and warnings before being asked to confirm. */
+  readonly previewsFirst?: boolean;
   /** Name or ID of the class. */
   readonly reference: string;
   readonly send: (
@@ -79,11 +81,13 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     .option('--teacher-only', 'create only the teacher VM, to prepare and publish it')
     .option('--students <number>', 'change the number of students', parsePositiveInt)
     .option('--full-clones', 'allow full clones if linked clones are not possible')
+    .option(...baseOption)
     .action((reference: string, options: OperationOptions) => {
       const input = {
         students: options.students,
         allowFullClones: options.fullClones,
         teacherOnly: options.teacherOnly,
+        baseVmid: options.base,
       };
       const send: ClassOperation['send'] = (api, classId, flags) =>
         mutate(api, deployDocument, { classId, ...input, ...flags });
@@ -98,10 +102,11 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     });
   addRosterOptions(addOperation(group, 'add-students', 'add student VMs to a class'))
     .argument('[count]', 'number of unnamed students to add', parsePositiveInt)
+    .option(...baseOption)
     .action((reference: string, count: number | undefined, options: OperationOptions & RosterFlags) => {
       const send: ClassOperation['send'] = (api, classId, flags) =>
         withRoster({ api, flags: options, context }, (roster) =>
-          mutate(api, addDocument, { classId, count, ...roster, ...flags }),
+          mutate(api, addDocument, { classId, count, baseVmid: options.base, ...roster, ...flags }),
         );
       return runOperation({ reference, send }, options, context);
     });
@@ -118,15 +123,17 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     .option('--all', 'reset the VMs of all students')
     .option('--teacher', 'reset the teacher VM')
     .option('--refresh-base', "rebuild the class's base template from the current original template")
+    .option(...baseOption)
     .option(...yesOption)
     .action((reference: string, numbers: number[], options: OperationOptions) => {
       const { all, teacher, refreshBase } = options;
       if (numbers.length === 0 && !all && !teacher)
         throw new UsageError('Specify student numbers, --all or --teacher.');
-      const input = { numbers, all, teacher, refreshBase };
+      const input = { numbers, all, teacher, refreshBase, baseVmid: options.base };
       const send: ClassOperation['send'] = (api, classId, flags) =>
         mutate(api, resetDocument, { classId, ...input, ...flags });
-      return runOperation({ reference, send, describe: describeLoss(input) }, options, context);
+      const describe = describeLoss(input);
+      return runOperation({ reference, send, describe, previewsFirst: true }, options, context);
     });
   addOperation(group, 'delete', 'delete a class and the guests created for it')
     .option(...yesOption)
@@ -134,7 +141,7 @@ export function registerClassOperations(group: Command, context: CliContext): vo
       const send: ClassOperation['send'] = (api, classId, flags) =>
         mutate(api, deleteDocument, { classId, ...flags });
       return runOperation(
-        { reference, send, describe: describeDeletion, warnsFirst: true },
+        { reference, send, describe: describeDeletion, previewsFirst: true },
         options,
         context,
       );
@@ -142,6 +149,11 @@ export function registerClassOperations(group: Command, context: CliContext): vo
 }
 
 const yesOption = ['--yes', 'skip confirmation (required without a terminal)'] as const;
+const baseOption = [
+  '--base <vmid>',
+  'base template to clone, if the class has several',
+  parseVmidArgument,
+] as const;
 
 function addOperation(group: Command, name: string, description: string): Command {
   return addWatchOptions(addClassCommand(group, name, description)).option(
@@ -177,8 +189,9 @@ async function confirmOperation(
 ): Promise<string | undefined> {
   if (operation.describe === undefined || options.dryRun) return undefined;
   const classView = await findClass(api, id);
-  if (operation.warnsFirst && !options.yes && !options.json) {
+  if (operation.previewsFirst && !options.yes && !options.json) {
     const { plan } = await operation.send(api, id, { dryRun: true });
+    if (plan) writeBlocks(context, describePlannedBases(plan));
     for (const warning of plan?.warnings ?? []) writeBlocks(context, [createNote('warning:', warning)]);
   }
   await confirmByName({ options, ...operation.describe(classView) }, context);

@@ -114,6 +114,10 @@ export type ClassView = ResultOf<typeof classFields>;
 
 export const classPlanFields = graphql(`
   fragment ClassPlanFields on ClassPlan {
+    bases {
+      vmid
+      name
+    }
     create {
       role
       number
@@ -366,6 +370,11 @@ function describeNextStep(classView: ClassView): Block[] {
     : [];
 }
 
+/** Names the base templates that the students of a plan are cloned from. */
+export function describePlannedBases({ bases }: ClassPlanView): string[] {
+  return bases.map(({ name, vmid }) => `  use     base ${name} (${vmid ?? 'new'})`);
+}
+
 /** Formats a class plan with one line per action. */
 export function describeClassPlan(plan: ClassPlanView): Block[] {
   const create = plan.create.map((guest) => {
@@ -380,6 +389,7 @@ export function describeClassPlan(plan: ClassPlanView): Block[] {
     createNote('  undo   ', `${vmid} ${name} on ${node}: ${message}`),
   );
   const lines = [
+    ...describePlannedBases(plan),
     ...create,
     ...remove,
     ...rollBack,

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { CheckField } from '../../actions/fields.tsx';
+import { CheckField, SelectField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatGuest, Lines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
@@ -77,6 +77,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   const [options, setOptions] = useState<Options>({
     students: '',
     rosterOptions: {},
+    base: '',
     refreshBase: false,
     allowFullClones: false,
   });
@@ -107,6 +108,10 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       change={(value) => setOptions({ ...options, [name]: value })}
     />
   );
+  // Only a base with a standing order has placements, and a publication takes precedence over all of them.
+  const bases = classView.baseTemplates.filter(({ placements }) => placements.length > 0);
+  const clonesStudents = kind === 'deploy' || kind === 'add' || (kind === 'reset' && numbers.length > 0);
+  const baseLabels = Object.fromEntries(bases.map(({ vmid, name }) => [vmid, `${name} (${vmid})`]));
   return (
     <ActionSheet<ClassPlan | null>
       {...classDialogTexts[kind](names, classView)}
@@ -127,6 +132,15 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       )}
       {kind === 'deployTeacher' && <p>The student VMs are created when you publish the teacher VM.</p>}
       {kind === 'publish' && <p>Existing student VMs keep their contents until you reset them.</p>}
+      {clonesStudents && classView.revision === 0 && bases.length > 1 && (
+        <SelectField<string>
+          name="baseVmid"
+          label="Base template"
+          labels={{ ...baseLabels, '': 'Not chosen' }}
+          value={options.base}
+          change={(base) => setOptions({ ...options, base })}
+        />
+      )}
       {kind === 'reset' && classView.revision === 0 && renderOption('refreshBase')}
       {kind === 'deploy' && !classView.allowFullClones && renderOption('allowFullClones')}
     </ActionSheet>
@@ -134,6 +148,8 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
 }
 
 interface Options extends RosterValue {
+  /** The VMID of the chosen base template, or the empty string. */
+  readonly base: string;
   readonly refreshBase: boolean;
   readonly allowFullClones: boolean;
 }
@@ -148,18 +164,20 @@ interface ClassRequest {
 function request(
   { kind, numbers = [], teacher }: ClassAction,
   { confirm, ...base }: ClassRequest,
-  { students, rosterOptions, refreshBase, allowFullClones }: Options,
+  { students, rosterOptions, base: chosen, refreshBase, allowFullClones }: Options,
 ) {
+  const baseVmid = chosen ? Number(chosen) : undefined;
   if (kind === 'deploy')
-    return mutate(deployDocument, { ...base, allowFullClones: allowFullClones || undefined });
+    return mutate(deployDocument, { ...base, baseVmid, allowFullClones: allowFullClones || undefined });
   if (kind === 'deployTeacher') return mutate(deployDocument, { ...base, teacherOnly: true });
   if (kind === 'publish') return mutate(publishDocument, { ...base, confirm });
-  if (kind === 'add') return mutate(addDocument, { ...base, ...parseStudents(students), rosterOptions });
+  if (kind === 'add')
+    return mutate(addDocument, { ...base, baseVmid, ...parseStudents(students), rosterOptions });
   if (kind === 'delete') return mutate(deleteDocument, { ...base, confirm });
   const input = { ...base, confirm, numbers: [...numbers] };
   return kind === 'remove'
     ? mutate(removeDocument, input)
-    : mutate(resetDocument, { ...input, teacher, refreshBase });
+    : mutate(resetDocument, { ...input, teacher, baseVmid, refreshBase });
 }
 
 const roleLabels: Readonly<Record<ClassPlan['create'][number]['role'], string>> = {
@@ -185,6 +203,7 @@ export function ClassPlanLines({
   );
   const remove = plan.remove.filter((guest) => !reset.includes(guest));
   const create = plan.create.filter(({ name }) => !reset.some((guest) => guest.name === name));
+  const bases = plan.bases.map(({ name, vmid }) => `${name} (${vmid ?? 'new'})`);
   const bytes = create.reduce((sum, guest) => sum + Number(guest.bytes), 0);
   return (
     <>
@@ -196,6 +215,7 @@ export function ClassPlanLines({
       {plan.create.length + remove.length + rollBack.length === 0 && (
         <p>No guests would be created or removed.</p>
       )}
+      {bases.length > 0 && <p>The student VMs would be cloned from {bases.join(', ')}.</p>}
       {reset.length > 0 && <p>{pluralize(reset.length, 'VM')} would be reset:</p>}
       <Lines items={reset.map(formatGuest)} />
       {create.length > 0 && (

@@ -106,6 +106,10 @@ export type ClassView = NonNullable<ResultOf<typeof classDocument>['class']>;
 
 export const classPlanFields = graphql(`
   fragment ClassPlan on ClassPlan {
+    bases {
+      vmid
+      name
+    }
     create {
       role
       name

@@ -43,7 +43,7 @@ import { findRepeatedResult, submitClassRequest, type ClassResult } from './subm
 
 /** Queues a run that creates the guests of a class that do not exist yet. */
 export async function deployClass(context: ClassContext, input: DeployClassInput): Promise<ClassResult> {
-  const { classId, students, allowFullClones, teacherOnly, ...options } = parseClassInput(
+  const { classId, students, allowFullClones, teacherOnly, baseVmid, ...options } = parseClassInput(
     deployClassSchema,
     input,
   );
@@ -62,17 +62,20 @@ export async function deployClass(context: ClassContext, input: DeployClassInput
     ...options,
     classRow,
     kind: 'CLASS_DEPLOY',
-    request: overrides,
+    request: { ...overrides, baseVmid },
     // A class that already serves its students does not go back to waiting.
     settings: { ...overrides, teacherOnly: teacherOnly && !hasBases && !settings.publication },
-    createPlan: () => planMachines(context, classRow, overrides),
+    createPlan: () => planMachines(context, classRow, { ...overrides, baseVmid }),
     onNoChanges: (database) => markDeployed(database, classRow),
   });
 }
 
 /** Creates guests for additional students, given as a number or as a roster. */
 export async function addStudents(context: ClassContext, input: AddStudentsInput): Promise<ClassResult> {
-  const { classId, count, roster, rosterOptions, ...options } = parseClassInput(addStudentsSchema, input);
+  const { classId, count, roster, rosterOptions, baseVmid, ...options } = parseClassInput(
+    addStudentsSchema,
+    input,
+  );
   const classRow = await findDeployableClass(context.store.prisma, classId);
   const submission = { ...options, classRow, kind: 'CLASS_STUDENTS' } as const;
   // The roster of a repeated request is already stored, and would be rejected as a list of duplicates.
@@ -96,10 +99,10 @@ export async function addStudents(context: ClassContext, input: AddStudentsInput
   const overrides = { students: lastNumber + (count ?? added.length) };
   return submitClassRequest(context, {
     ...submission,
-    request: { count: count ?? added.length },
+    request: { count: count ?? added.length, baseVmid },
     settings: overrides,
     createPlan: async () => {
-      const plan = await planMachines(context, classRow, overrides, added);
+      const plan = await planMachines(context, classRow, { ...overrides, baseVmid }, added);
       const waiting = 'The new students get their VMs when you publish the teacher VM.';
       return settings.teacherOnly ? { ...plan, warnings: [...plan.warnings, waiting] } : plan;
     },
@@ -151,7 +154,7 @@ export function assertCoversRoster(
 export async function planMachines(
   context: ClassContext,
   classRow: DeployableClass,
-  overrides: Partial<ClassSettings>,
+  { baseVmid, ...overrides }: Partial<ClassSettings> & { baseVmid?: number },
   added: readonly RosterStudent[] = [],
 ): Promise<GuestPlan> {
   const changed = { ...classRow, settings: mergeClassSettings(classRow, overrides) };
@@ -161,7 +164,8 @@ export async function planMachines(
   let plan: GuestPlan;
   try {
     await assertPoolUsable(context, classRow);
-    plan = planDeployment(facts, { students: teacherOnly ? 0 : students, removed, teacher: teacherMachine });
+    const request = { students: teacherOnly ? 0 : students, removed, teacher: teacherMachine, baseVmid };
+    plan = planDeployment(facts, request);
   } catch (error) {
     if (!(error instanceof ClassError)) throw error;
     // Missing privileges are reported too, so that one attempt shows both blockers.
@@ -209,12 +213,10 @@ async function markDeployed(database: Database, { id }: DeployableClass): Promis
 
 /** Replaces guests with fresh clones that keep the VMID, MAC addresses, permissions and power state. */
 export async function resetStudents(context: ClassContext, input: ResetStudentsInput): Promise<ClassResult> {
-  const { classId, numbers, all, teacher, refreshBase, confirm, mustConfirm, ...options } = parseClassInput(
-    resetStudentsSchema,
-    input,
-  );
+  const { classId, numbers, all, teacher, refreshBase, baseVmid, confirm, mustConfirm, ...options } =
+    parseClassInput(resetStudentsSchema, input);
   const classRow = await findDeployableClass(context.store.prisma, classId);
-  const request = { numbers: [...new Set(numbers)], all, teacher, refreshBase };
+  const request = { numbers: [...new Set(numbers)], all, teacher, refreshBase, baseVmid };
   return submitClassRequest(context, {
     ...options,
     classRow,

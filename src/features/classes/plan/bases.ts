@@ -1,8 +1,8 @@
 import { ClassError } from '../errors.ts';
-import type { BaseFacts, ClassFacts, SourceFacts } from './facts.ts';
+import type { BaseFacts, ClassFacts, SourceFacts, StudentFacts } from './facts.ts';
 import { formatBaseName } from './names.ts';
 import type { StorageCapabilities } from './storage.ts';
-import type { NodeTransfer, PlannedGuest, SourceTemplate } from './types.ts';
+import type { NodeTransfer, PlannedBase, PlannedGuest, SourceTemplate } from './types.ts';
 
 /** The base template to clone for a student. It either exists already or is created by the same plan. */
 export interface BaseChoice {
@@ -15,6 +15,7 @@ export interface BasePlan {
   create: PlannedGuest[];
   /** The base template to use on each node, keyed by node name. */
   choices: Map<string, BaseChoice>;
+  used: PlannedBase[];
 }
 
 export interface BaseRequest {
@@ -23,24 +24,31 @@ export interface BaseRequest {
   capabilities: StorageCapabilities;
   /** Whether to ignore base templates that were cloned from an older generation of the original. */
   refresh: boolean;
+  /** The base with a standing order that the caller chose. */
+  baseVmid?: number;
+  /** The students whose base is used if the caller chose none. */
+  follow?: readonly Pick<StudentFacts, 'baseName'>[];
 }
 
 /**
  * Chooses a base template for each node and plans the creation of any that are missing. Each node needs its
  * own base unless the storage is shared. A base with a standing order serves all nodes, and only replication copies it.
  *
- * @throws {ClassError} `COPY_NOT_POSSIBLE` if a node has no current copy of such a base, and the errors of `planCopy`
+ * @throws {ClassError} `COPY_NOT_POSSIBLE` if a node has no current copy of such a base, and the errors of
+ * `chooseOrderedBase` and `planCopy`
  */
-export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: BaseRequest): BasePlan {
+export function planBases(facts: ClassFacts, request: BaseRequest): BasePlan {
+  const { nodes, capabilities, refresh } = request;
   const online = new Set(facts.nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
   const acceptsOlder = !refresh && !facts.source.publication;
   const accepted = facts.bases.filter((base) => acceptsOlder || isCurrentBase(facts, base));
   const eligible = accepted.filter((base) => online.has(base.node) && !base.damaged);
-  const chosen = chooseOrderedBase(facts, accepted);
+  const chosen = chooseOrderedBase(accepted, request);
   if (chosen)
     return {
       create: [],
       choices: new Map(nodes.map((node) => [node, chooseHolder(chosen, node, eligible)])),
+      used: [chosen],
     };
   const choices = new Map<string, BaseChoice>();
   const planned = new Map<string, PlannedGuest>();
@@ -58,16 +66,44 @@ export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: B
     planned.set(baseNode, base);
     choices.set(node, { node: baseNode, baseKey: base.key });
   }
-  return { create: [...planned.values()], choices };
+  const create = [...planned.values()];
+  const reused = eligible.filter((base) => choices.values().some(({ source }) => source === base));
+  return { create, choices, used: [...reused, ...create] };
 }
 
-/** Prefers a base of the current generation, then the lowest VMID. As in lookups, its name means the newest namesake. */
-function chooseOrderedBase(facts: ClassFacts, bases: readonly BaseFacts[]): BaseFacts | undefined {
-  const ordered = bases.filter(({ vmid, order }) => order?.baseVmid === vmid);
-  const preferred = ordered.find((base) => isCurrentBase(facts, base)) ?? ordered[0];
-  return ordered
-    .toSorted((a, b) => (a.order?.discoveredAt ?? 0) - (b.order?.discoveredAt ?? 0))
-    .findLast(({ name }) => name === preferred?.name);
+/**
+ * Chooses among the bases with a standing order. It never guesses between names, because the newest base may be
+ * tomorrow's exam. As in lookups, a name means the newest namesake.
+ *
+ * @throws {ClassError} `INVALID_INPUT` if the caller must choose a base, or chose one that cannot be used.
+ */
+function chooseOrderedBase(
+  bases: readonly BaseFacts[],
+  { nodes, baseVmid, follow = [] }: BaseRequest,
+): BaseFacts | undefined {
+  const ordered = bases
+    .filter(({ vmid, order }) => order?.baseVmid === vmid)
+    .toSorted((a, b) => (a.order?.discoveredAt ?? 0) - (b.order?.discoveredAt ?? 0));
+  if (baseVmid !== undefined)
+    return (
+      ordered.find(({ vmid }) => vmid === baseVmid) ??
+      refuseChoice(`Template ${baseVmid} is not a base template that these students can get.`, ordered)
+    );
+  if (nodes.length === 0) return undefined;
+  if (ordered.every(({ name }) => name === ordered[0]?.name)) return ordered.at(-1);
+  const followed = new Set(follow.map(({ baseName }) => baseName));
+  return (
+    ordered.findLast(({ name }) => followed.size === 1 && followed.has(name)) ??
+    refuseChoice('The class has several base templates.', ordered)
+  );
+}
+
+function refuseChoice(reason: string, bases: readonly BaseFacts[]): never {
+  const advice =
+    bases.length > 0
+      ? `Choose the one to clone: ${bases.map(({ name, vmid }) => `${name} (${vmid})`).join(', ')}.`
+      : 'Choose none: only a base that is registered with replication can be chosen, and a publication or a refresh takes precedence.';
+  throw new ClassError('INVALID_INPUT', `${reason} ${advice}`, { field: ['baseVmid'] });
 }
 
 /** Chooses the base itself or one of its copies for a node. Any other template would give students other content. */

@@ -23,6 +23,7 @@ export interface DeploymentRequest {
   removed?: readonly number[];
   /** Whether the class needs a guest for the teacher. */
   teacher: boolean;
+  baseVmid?: number;
 }
 
 /**
@@ -43,7 +44,8 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
     memory: facts.source.memory,
   });
   const nodes = [...new Set([...listPublicationNodes(facts, usable), ...placed.nodes])];
-  const bases = planBases(facts, { nodes, capabilities, refresh: false });
+  const follow = listFollowedStudents(facts, numbers);
+  const bases = planBases(facts, { nodes, capabilities, refresh: false, baseVmid: request.baseVmid, follow });
   const teacher = request.teacher && !facts.teacher ? [planTeacher(facts, capabilities, usable)] : [];
   const students = nameGuests(facts, numbers).map((student, index) =>
     planStudent(facts, { ...student, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
@@ -59,6 +61,7 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
   ];
   return {
     ...describeCopies(facts, capabilities),
+    bases: students.length > 0 ? bases.used : [],
     create,
     remove: [],
     attempt: [],
@@ -66,6 +69,13 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
     warnings,
     loginWarning: findLoginWarning(facts, create),
   };
+}
+
+/** Returns the students whose base the given new ones get. Finishing a failed run keeps that run's base. */
+function listFollowedStudents({ students, unfinished = [] }: ClassFacts, numbers: readonly number[]) {
+  const resumed = unfinished.filter(({ number = 0 }) => numbers.includes(number));
+  if (resumed.length === numbers.length) return resumed;
+  return [...resumed, ...students.filter(({ managed }) => managed)];
 }
 
 /** Lists the nodes that get a base of a new publication: first the teacher VM's node, then those with students. */

@@ -117,6 +117,8 @@ export interface StudentFacts {
   node: string;
   name: string;
   baseVmid?: number;
+  /** The name of the base whose content the guest got, if that is known. */
+  baseName?: string;
   /** Whether Template Hub created the guest for the class. */
   managed: boolean;
 }
@@ -151,6 +153,8 @@ export interface ClassFacts {
   teacher?: MachineFacts;
   bases: readonly BaseFacts[];
   students: readonly StudentFacts[];
+  /** The students whose guests the latest run with students failed to create, and the base that they were to get. */
+  unfinished?: readonly { number?: number; baseName?: string }[];
   roster?: readonly RosterStudent[];
   pendingRemovals: readonly ClassGuest[];
 }

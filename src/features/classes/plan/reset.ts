@@ -27,6 +27,7 @@ export interface ResetRequest {
   teacher?: boolean;
   /** Whether to clone from an up-to-date base template, which is created if necessary. */
   refreshBase: boolean;
+  baseVmid?: number;
   /** Inspections of the old guests and outdated bases, by VMID. By default, a guest is removable. */
   inspections?: ReadonlyMap<number, ClassGuestInspection>;
 }
@@ -39,14 +40,23 @@ export interface ResetRequest {
  * `RESET_BLOCKED`, `LINKED_CLONES_NOT_POSSIBLE` or `VMID_RANGE_TOO_SMALL`
  */
 export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
-  const { refreshBase, inspections = new Map() } = request;
+  const { refreshBase: refresh, baseVmid, inspections = new Map() } = request;
   const old = selectMachines(facts, request);
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
   const full = decideFullClones(facts, capabilities);
   const usableNodes = findUsableNodes(facts, capabilities);
   const targetNodes = chooseTargetNodes(facts, old, usableNodes);
   const studentNodes = targetNodes.filter((_node, index) => old[index]?.number !== undefined);
-  const bases = planBases(facts, { nodes: [...new Set(studentNodes)], capabilities, refresh: refreshBase });
+  const managed = facts.students.filter((student) => student.managed);
+  // Resetting the whole class is how new material is handed out, so the old base says nothing about the new one.
+  const follow = managed.every((student) => old.includes(student)) ? [] : managed;
+  const bases = planBases(facts, {
+    nodes: [...new Set(studentNodes)],
+    capabilities,
+    refresh,
+    baseVmid,
+    follow,
+  });
   const students = old.map(({ number, name, vmid }, index) => ({
     ...(number === undefined
       ? planTeacher(
@@ -71,6 +81,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   const guests = [...replaced, ...listUnusedBases(facts, { old, students }, inspections)];
   return {
     ...describeCopies(facts, capabilities),
+    bases: studentNodes.length > 0 ? bases.used : [],
     create,
     ...planRemovals(guests),
     warnings: [

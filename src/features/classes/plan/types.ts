@@ -28,6 +28,9 @@ export interface AlternativeSource {
   viaLink?: boolean;
 }
 
+/** A base template that students are cloned from. It has no VMID if the same plan creates it. */
+export type PlannedBase = Pick<PlannedGuest, 'name' | 'vmid'>;
+
 /** A guest to create for a class. */
 export interface PlannedGuest {
   /** Identifier within the plan: `teacher`, `base-<node>` or `student-<number>`. */
@@ -126,6 +129,8 @@ export interface GuestPlan {
   content?: InheritedContent;
   /** Storages used by the class's guests. */
   storages: PlannedStorage[];
+  /** The bases of the planned students. A base with a standing order also stands for its copies. */
+  bases?: PlannedBase[];
   /** The guests to create, ordered so that each guest follows its prerequisites. */
   create: PlannedGuest[];
   /** The guests to remove, ordered so that linked clones come before their base templates. */

@@ -28,6 +28,8 @@ const teacherAccessDescription =
   'Proxmox user (`name@realm`) or group that gets the students’ role on the teacher VM and all student VMs.';
 const dhcpDescription =
   'Whether new and reset VMs use DHCP in place of the static addresses of their source.';
+const baseVmidDescription =
+  'VMID of the base template to clone, among those registered with `replicate`. If they have several names, the default is the name that the students already have. It is required if that is unclear, for the first deployment, and to reset all students: the request then fails with `INVALID_INPUT` for this field.';
 
 const CreateClassInput = defineInput('createClass', (t) => ({
   name: t.string({ required: true, description: 'Name of the class.' }),
@@ -171,6 +173,7 @@ const DeployClassInput = defineInput('deployClass', (t) => ({
   teacherOnly: t.boolean({
     description: 'Whether to create only the teacher VM. The student VMs then wait for `publishClass`.',
   }),
+  baseVmid: t.int({ description: baseVmidDescription }),
   ...classRunFields(t),
 }));
 
@@ -180,6 +183,7 @@ const AddStudentsInput = defineInput('addStudents', (t) => ({
     description: 'Number of unnamed students to add. Specify either this field or `roster`.',
   }),
   ...rosterFields(t),
+  baseVmid: t.int({ description: baseVmidDescription }),
   ...classRunFields(t),
 }));
 
@@ -236,6 +240,7 @@ const ResetStudentsInput = defineInput('resetStudents', (t) => ({
     description:
       'Whether to create the new VMs from the current contents of the original template. A new base template is created if needed.',
   }),
+  baseVmid: t.int({ description: baseVmidDescription }),
   confirm: t.string({ description: `${confirmDescription('the class')} The TEACHER role always needs it.` }),
   ...classRunFields(t),
 }));

@@ -1,6 +1,7 @@
 import type {
   ClassPlan,
   RetainedGuest,
+  PlannedBase,
   PlannedGuest,
   PlannedGuestRemoval,
   IncompleteGuest,
@@ -68,6 +69,14 @@ const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').i
   }),
 });
 
+const PlannedClassBase = builder.objectRef<PlannedBase>('PlannedClassBase').implement({
+  description: 'A base template from which planned student VMs are cloned.',
+  fields: (t) => ({
+    vmid: t.exposeInt('vmid', { nullable: true, description: 'Proxmox VMID. Null if the plan creates it.' }),
+    name: t.exposeString('name', { description: 'Name in Proxmox.' }),
+  }),
+});
+
 const PlannedClassRemoval = builder.objectRef<PlannedGuestRemoval>('PlannedClassRemoval').implement({
   description: 'A guest that will be removed when the class plan is applied.',
   fields: (t) => ({
@@ -107,6 +116,12 @@ export const IncompleteGuestRef = builder.objectRef<IncompleteGuest>('Incomplete
 export const ClassPlanRef = builder.objectRef<ClassPlan>('ClassPlan').implement({
   description: 'The changes planned for a class.',
   fields: (t) => ({
+    bases: t.field({
+      type: [PlannedClassBase],
+      description:
+        'The base templates of the student VMs to create. A base that was registered with `replicate` also stands for its copies.',
+      resolve: ({ bases = [] }) => bases,
+    }),
     create: t.expose('create', {
       type: [PlannedClassGuest],
       description: 'The guests to create, in the order in which their creation starts.',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { planBases } from '../../../../src/features/classes/plan/bases.ts';
+import { planBases, type BaseRequest } from '../../../../src/features/classes/plan/bases.ts';
 import type { BaseFacts, ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
 import { generation, createClassFacts, createNodeFacts, shareStorage } from '../support/facts.ts';
@@ -13,9 +13,9 @@ const base = (vmid: number, node: string, sourceGeneration: string | undefined =
 });
 
 /** Returns the base chosen for each node and the bases to create. */
-function plan(facts: ClassFacts, nodes: string[], refresh = false) {
+function plan(facts: ClassFacts, nodes: string[], refresh = false, choice: Partial<BaseRequest> = {}) {
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
-  const { create, choices } = planBases(facts, { nodes, capabilities, refresh });
+  const { create, choices } = planBases(facts, { nodes, capabilities, refresh, ...choice });
   const chosen = [...choices].map(([node, { source, baseKey }]) => [node, source?.vmid ?? baseKey]);
   return { chosen: Object.fromEntries(chosen), create: create.map(({ key, transfer }) => [key, transfer]) };
 }
@@ -90,7 +90,51 @@ describe('planBases with a standing order', () => {
 
   it('uses one base on all nodes', () => {
     const bases = [holder(1, 'pve1', 1), holder(2, 'pve2', 2), holder(3, 'pve2', 1)];
-    expect(plan(createClassFacts({ bases }), nodes)).toEqual({ chosen: { pve1: 1, pve2: 3 }, create: [] });
+    expect(plan(createClassFacts({ bases }), nodes, false, { baseVmid: 1 })).toEqual({
+      chosen: { pve1: 1, pve2: 3 },
+      create: [],
+    });
+  });
+
+  describe('under several names', () => {
+    const bases = [
+      holder(1, 'pve1', 1),
+      holder(2, 'pve1', 2),
+      { ...holder(3, 'pve1', 3), name: 'base-2' },
+      holder(4, 'pve2', 1),
+      base(5, 'pve1'),
+    ];
+    const facts = createClassFacts({ bases });
+    const follow = (...names: (string | undefined)[]) => ({
+      follow: names.map((baseName) => ({ baseName })),
+    });
+
+    it.each([
+      ['the students’ name', follow('base-1', 'base-1'), 1],
+      ['the newest base of the students’ name', follow('base-2'), 3],
+      ['exactly the chosen base', { ...follow('base-1'), baseVmid: 2 }, 2],
+    ])('uses %s', (_title, choice, vmid) => {
+      expect(plan(facts, ['pve1'], false, choice).chosen).toEqual({ pve1: vmid });
+    });
+
+    it.each([
+      ['no students', follow()],
+      ['students with different bases', follow('base-1', 'base-2')],
+      ['a student whose base is unknown', follow('base-1', undefined)],
+      ['students whose base has no order', follow('base-5')],
+      ['a refresh that leaves several names', { refresh: true }],
+      ['the choice of a copy', { baseVmid: 4 }],
+      ['the choice of a base without an order', { baseVmid: 5 }],
+    ])('refuses %s', (_title, choice) => {
+      expect(() => plan(facts, ['pve1'], false, choice)).toThrow(
+        expect.objectContaining({ code: 'INVALID_INPUT', field: ['baseVmid'] }),
+      );
+    });
+
+    it('needs no choice for a refresh from a rebuilt original', () => {
+      const rebuilt = { ...facts, source: { ...facts.source, generation: 'new' } };
+      expect(plan(rebuilt, ['pve1'], true).chosen).toEqual({ pve1: 'base-pve1' });
+    });
   });
 
   it('uses the newest of the bases that share a name', () => {

@@ -1,0 +1,142 @@
+/** Tests which content students get when their class has registered bases under several names. */
+import { describe, expect, test } from 'vitest';
+import type { WorldCluster } from '../../../src/simulator/world/schema.ts';
+import { openScenario } from '../../support/environment/scenario.ts';
+
+interface Variant {
+  type: 'qemu' | 'lxc';
+  storage: 'lvmthin' | 'zfspool' | 'rbd';
+}
+
+/** Opens the class Net with three students and the registered base week-1 (410). Each base has its own memory size. */
+async function openClass({ type, storage }: Variant = { type: 'qemu', storage: 'lvmthin' }) {
+  const change = (cluster: WorldCluster): WorldCluster => ({
+    ...cluster,
+    guests: [],
+    storages: cluster.storages.map((item) =>
+      item.id === 'local-lvm' && storage !== 'lvmthin' ? { ...item, type: storage, options: {} } : item,
+    ),
+  });
+  const lab = await openScenario('three-nodes', { change });
+  const hub = (line: string) => lab.hub(...line.split(' '));
+  const succeed = async (line: string) => {
+    const outcome = await hub(line);
+    expect(outcome.code, outcome.stdout + outcome.stderr).toBe(0);
+    return outcome.stdout;
+  };
+  const add = (vmid: number, name: string, memory: string) =>
+    lab.add(vmid, name, {
+      type,
+      config: { memory },
+      disks: [{ key: type === 'lxc' ? 'rootfs' : 'scsi0', storage: 'local-lvm', size: '2G' }],
+    });
+  const register = async (vmid: number, name: string, memory: string) => {
+    await add(vmid, name, memory);
+    await succeed(`class register-template Net ${vmid} --source 300 --replicate`);
+  };
+  const listStudents = () =>
+    lab
+      .guests()
+      .filter(({ name }) => /^Net-\d$/.test(name ?? ''))
+      .toSorted((a, b) => a.vmid - b.vmid);
+  const expectRefusal = async (line: string) => {
+    const before = listStudents();
+    const stderr = expect.stringMatching(/week-1\s\(410\).*week-2\s\(4\d\d\).*--base/s);
+    expect(await hub(line)).toMatchObject({ code: 1, stderr });
+    expect(listStudents()).toEqual(before);
+  };
+  await add(300, 'kali', '512');
+  await succeed('class create Net --source 300 --students 3');
+  await register(410, 'week-1', week1);
+  const listMemory = () => listStudents().map(({ config }) => config['memory']);
+  return { ...lab, hub, succeed, register, expectRefusal, listStudents, listMemory };
+}
+
+const [week1, week2] = ['1024', '2048'];
+
+test.each([
+  { type: 'qemu', storage: 'zfspool', vmid: 411 },
+  { type: 'qemu', storage: 'rbd', vmid: 405 },
+  { type: 'lxc', storage: 'lvmthin', vmid: 405 },
+] as const)('new material in $vmid is handed out only on request ($type, $storage)', async (variant) => {
+  const lab = await openClass(variant);
+  await lab.succeed('class deploy Net');
+  await lab.register(variant.vmid, 'week-2', week2);
+
+  await lab.expectRefusal('class reset Net --all --yes');
+  await lab.expectRefusal('class reset Net 1 2 3');
+  await lab.succeed('class deploy Net');
+  await lab.succeed('class reset Net --teacher --yes');
+  expect(await lab.succeed('class reset Net 2 --yes')).toContain('week-1 (410)');
+  await lab.succeed('class add-students Net 1');
+  expect(lab.listMemory()).toEqual([week1, week1, week1, week1]);
+
+  const reset = `class reset Net --all --base ${variant.vmid}`;
+  expect(await lab.hubJson(...reset.split(' '), '--dry-run')).toMatchObject({
+    plan: { bases: [{ vmid: variant.vmid, name: 'week-2' }] },
+  });
+  expect(await lab.hub(reset)).toMatchObject({ code: 2, stdout: expect.stringContaining('week-2') });
+  await lab.succeed(`${reset} --yes`);
+  await lab.succeed('class add-students Net 1');
+  expect(lab.listMemory()).toEqual([week2, week2, week2, week2, week2]);
+
+  await lab.succeed('class add-students Net 1 --base 410');
+  expect(lab.listMemory().at(-1)).toBe(week1);
+  await lab.expectRefusal('class add-students Net 1');
+  await lab.expectRefusal('class reset Net 2 --yes');
+});
+
+describe('deploying again keeps the base of the failed run', () => {
+  const fault = { kind: 'task-fails', type: 'qmclone', message: 'broken' } as const;
+
+  test.each([
+    ['a first deployment', 'class deploy Net', [week2, week2, week2]],
+    ['a reset', 'class reset Net 2 --yes', [week1, week2, week1]],
+  ])('after %s', async (title, command, expected) => {
+    const lab = await openClass();
+    if (title === 'a reset') await lab.succeed('class deploy Net');
+    await lab.register(411, 'week-2', week2);
+    if (title !== 'a reset') await lab.expectRefusal(command);
+    await lab.control({ do: 'fault-on', fault });
+    expect(await lab.hub(`${command} --base 411`)).toMatchObject({ code: 1 });
+    await lab.control({ do: 'fault-off' });
+    await lab.succeed('class deploy Net');
+    expect(lab.listMemory()).toEqual(expected);
+  });
+});
+
+test('students keep their base after its copies were deleted and their VMIDs reused', async () => {
+  const lab = await openClass();
+  await lab.succeed('class deploy Net');
+  const listCopies = (name: string) =>
+    lab.guests().flatMap((guest) => (guest.name === `${name}-replica` ? guest.vmid : []));
+  const oldCopies = listCopies('week-1');
+  await lab.set(410, { memory: '1536' });
+  await lab.succeed('replicate run');
+  await lab.register(411, 'week-2', week2);
+  expect(listCopies('week-2').filter((vmid) => oldCopies.includes(vmid))).not.toEqual([]);
+  await lab.succeed('class reset Net 2 3 --yes');
+  expect(lab.listMemory()).toEqual([week1, '1536', '1536']);
+});
+
+test('students do not follow another base that took the VMID of theirs', async () => {
+  const lab = await openClass();
+  await lab.succeed('class deploy Net');
+  await lab.register(411, 'week-2', week2);
+  await lab.delete(410);
+  await lab.register(410, 'exam', '4096');
+  expect(await lab.hub('class add-students Net 1')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('--base'),
+  });
+});
+
+test('a publication needs no choice, and accepts none', async () => {
+  const lab = await openClass();
+  await lab.succeed('class deploy Net');
+  await lab.register(411, 'week-2', week2);
+  await lab.succeed('class publish Net --yes');
+  expect(await lab.hub('class reset Net --all --yes --base 411')).toMatchObject({ code: 1 });
+  await lab.succeed('class reset Net --all --yes');
+  expect(lab.listMemory()).toEqual(['512', '512', '512']);
+});
