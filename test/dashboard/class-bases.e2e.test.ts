@@ -31,3 +31,44 @@ test('a class with only a registered base is no draft, offers no deployment, and
   await page.getByRole('heading', { name: 'History' }).waitFor();
   expect(await page.locator('.notice a[href$="/classes/2"]').allInnerTexts()).toEqual(['Networks']);
 });
+
+test('resetting all students of a class with two bases asks for one, and the preview names it', async () => {
+  const demo = await startDemo();
+  onTestFinished(() => demo.close());
+  const mutate = async (name: string, input: string) => {
+    const result = await demo.query(`mutation { ${name}(input: { ${input} }) { userErrors { message } } }`);
+    expect(result).toEqual({ data: { [name]: { userErrors: [] } } });
+    await demo.settle();
+  };
+  const register = (vmid: number) =>
+    mutate('registerClassTemplate', `classId: 2, vmid: ${vmid}, sourceVmid: 111, replicate: true`);
+  await mutate(
+    'createClass',
+    'name: "Networks", clusterId: "alpha", sourceVmid: 111, students: 2, teacherMachine: false, nodes: ["pve1"]',
+  );
+  await register(112);
+  await mutate('deployClass', 'classId: 2');
+  const disks = [{ key: 'scsi0', storage: 'local-lvm', size: '1G' }];
+  const guest = { vmid: 150, name: 'week-2', node: 'pve1', template: true, disks };
+  await demo.simulator.control({ do: 'add-guest', cluster: 'alpha', guest });
+  await demo.simulator.control({ do: 'broadcast', cluster: 'alpha' });
+  await register(150);
+
+  const browser = await openBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  await page.goto(`${demo.url}/classes/2`);
+  await page.getByRole('button', { name: 'Reset all students' }).click();
+  const dialog = page.getByRole('dialog');
+  const reset = dialog.getByRole('button', { name: 'Reset 2 VMs' });
+  await dialog.getByText('several base templates').waitFor();
+  expect(await reset.isDisabled()).toBe(true);
+  await dialog.getByLabel('Base template').selectOption('week-2 (150)');
+  await dialog.getByText('cloned from week-2 (150)').waitFor();
+  await reset.click();
+  await dialog.waitFor({ state: 'detached' });
+  await demo.settle();
+  expect(await demo.query('{ class(id: "2") { students { baseVmid } } }')).toEqual({
+    data: { class: { students: [{ baseVmid: 150 }, { baseVmid: 150 }] } },
+  });
+});

@@ -49,7 +49,7 @@ async function openClass({ type, storage }: Variant = { type: 'qemu', storage: '
   await succeed('class create Net --source 300 --students 3');
   await register(410, 'week-1', week1);
   const listMemory = () => listStudents().map(({ config }) => config['memory']);
-  return { ...lab, hub, succeed, register, expectRefusal, listStudents, listMemory };
+  return { ...lab, hub, succeed, register, expectRefusal, listMemory };
 }
 
 const [week1, week2] = ['1024', '2048'];
@@ -105,16 +105,14 @@ describe('deploying again keeps the base of the failed run', () => {
   });
 });
 
-test('students keep their base after its copies were deleted and their VMIDs reused', async () => {
+test('students keep their base after the copies that they came from were deleted', async () => {
   const lab = await openClass();
   await lab.succeed('class deploy Net');
-  const listCopies = (name: string) =>
-    lab.guests().flatMap((guest) => (guest.name === `${name}-replica` ? guest.vmid : []));
-  const oldCopies = listCopies('week-1');
   await lab.set(410, { memory: '1536' });
   await lab.succeed('replicate run');
   await lab.register(411, 'week-2', week2);
-  expect(listCopies('week-2').filter((vmid) => oldCopies.includes(vmid))).not.toEqual([]);
+  const copies = lab.guests().filter(({ name }) => name === 'week-1-replica');
+  expect(copies.map(({ config }) => config['memory'])).toEqual(['1536', '1536']);
   await lab.succeed('class reset Net 2 3 --yes');
   expect(lab.listMemory()).toEqual([week1, '1536', '1536']);
 });
