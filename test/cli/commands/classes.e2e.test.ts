@@ -84,7 +84,8 @@ describe('template-hub class', () => {
       ['publish', '1'],
     ]) {
       const { code, stdout, stderr } = await hub('class', ...args);
-      expect([code, stdout]).toEqual([2, '']);
+      const preview = args[0] === 'reset' ? '  use     base Rust-base-room1 (10000)\n' : '';
+      expect([code, stdout]).toEqual([2, preview]);
       expect(stderr).toMatch(/^This would .* class Rust \(server: http:\S+\)\. Cannot prompt .* Pass --yes/);
     }
     expect((await hub('class', 'delete', '1', '--dry-run')).code).toBe(0);
