@@ -111,7 +111,7 @@ export class Lab {
     const size = Number(pools.find((pool) => pool.storage === storage)?.avail) - 100 * 1024 ** 2;
     const disks = [{ key: 'scsi0', storage, size, data: size }];
     await simulator.control({ do: 'add-guest', guest: { vmid, node, name: 'archive', disks } });
-    const codes = ['STORAGE_LOW', 'STORAGE_FULL', 'NO_SPACE', 'NO_SPACE_ON_SOURCE'];
+    const codes = ['STORAGE_LOW', 'STORAGE_FULL', 'NO_SPACE', 'NO_SPACE_ON_SOURCE', 'ALIAS_BEHIND'];
     const cause: Cause = { codes, mentions: [storage], affects: () => true };
     return this.#inject(cause, () => simulator.control({ do: 'remove-guest', vmid, task: true }));
   }
