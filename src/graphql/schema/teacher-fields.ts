@@ -3,7 +3,7 @@
 /** The types whose fields teachers may all use. */
 const teacherTypes = `Activity AddStudentsPayload CancelReplicationRunPayload Class ClassConnection ClassEdge
   ClassFailure ClassMachine ClassPlan ClassRunPayload CreateClassPayload DeleteClassPayload DeployClassPayload
-  IncompleteGuest KeptClassGuest LeftoverGuest Node PageInfo Placement PlannedClassGuest
+  IncompleteGuest KeptClassGuest LeftoverGuest Node PageInfo Placement PlannedClassBase PlannedClassGuest
   PlannedClassRemoval PowerResult PublishClassPayload RemoveStudentsPayload ReplicationRun ReplicationRunConnection
   ReplicationRunEdge ReplicationStep ResetStudentsPayload RetryReplicationRunPayload Roster RosterEntry RunWait
   SetClassPowerPayload Template TemplateChange TemplateChangeConnection TemplateChangeEdge TemplateConnection
