@@ -1,6 +1,7 @@
 /** Tests which content students get when their class has registered bases under several names. */
 import { describe, expect, test } from 'vitest';
 import type { WorldCluster } from '../../../src/simulator/world/schema.ts';
+import { runHubInProcess } from '../../cli/support.ts';
 import { openScenario } from '../../support/environment/scenario.ts';
 
 interface Variant {
@@ -64,7 +65,7 @@ test.each([
   await lab.register(variant.vmid, 'week-2', week2);
 
   await lab.expectRefusal('class reset Net --all --yes');
-  await lab.expectRefusal('class reset Net 1 2 3');
+  await lab.succeed('class reset Net 1 2 3 --yes');
   await lab.succeed('class deploy Net');
   await lab.succeed('class reset Net --teacher --yes');
   expect(await lab.succeed('class reset Net 2 --yes')).toContain('week-1 (410)');
@@ -127,6 +128,15 @@ test('students do not follow another base that took the VMID of theirs', async (
     code: 1,
     stderr: expect.stringContaining('--base'),
   });
+});
+
+test('the refusal fits a terminal of 80 columns', async () => {
+  const { folder, clock, createClient, ...lab } = await openClass();
+  await lab.register(411, 'week-2', week2);
+  const options = { folder, clock, createClient, environment: { COLUMNS: '80' } };
+  const { stderr } = await lab.drive(runHubInProcess(['class', 'deploy', 'Net'], options));
+  expect(stderr).toContain('--base');
+  expect(stderr).not.toMatch(/.{81}/);
 });
 
 test('a publication needs no choice, and accepts none', async () => {

@@ -15,13 +15,15 @@ import {
   type ClassPlan,
   type ClassView,
 } from './documents.ts';
-import { formatVms, nameAssignee, isUndeployed } from './labels.ts';
+import { formatVms, nameAssignee, isUndeployed, wasCreated } from './labels.ts';
 import { RosterField, type RosterValue } from './roster-field.tsx';
 
 export interface ClassAction {
   readonly kind: 'deploy' | 'deployTeacher' | 'publish' | 'add' | 'reset' | 'remove' | 'delete';
   /** Numbers of the students to reset or remove. */
   readonly numbers?: readonly number[];
+  /** Whether the reset is for the whole class, which then does not keep its base by default. */
+  readonly all?: boolean;
   /** Whether to reset the teacher VM. */
   readonly teacher?: boolean;
 }
@@ -81,7 +83,10 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
     refreshBase: false,
     allowFullClones: false,
   });
-  const students = classView.students.filter(({ number }) => number !== null && numbers.includes(number));
+  const students = classView.students.filter(
+    (student) =>
+      student.number !== null && (action.all ? wasCreated(student) : numbers.includes(student.number)),
+  );
   const names = [...(action.teacher ? ['the teacher'] : []), ...students.map(nameAssignee)];
   // A finished run makes the preview obsolete. An unanswered request must keep its idempotency key, however.
   const preview = useRef<{ afterRun?: string; isSent?: boolean }>({}).current;
@@ -162,7 +167,7 @@ interface ClassRequest {
 }
 
 function request(
-  { kind, numbers = [], teacher }: ClassAction,
+  { kind, numbers = [], all, teacher }: ClassAction,
   { confirm, ...base }: ClassRequest,
   { students, rosterOptions, base: chosen, refreshBase, allowFullClones }: Options,
 ) {
@@ -174,10 +179,10 @@ function request(
   if (kind === 'add')
     return mutate(addDocument, { ...base, baseVmid, ...parseStudents(students), rosterOptions });
   if (kind === 'delete') return mutate(deleteDocument, { ...base, confirm });
-  const input = { ...base, confirm, numbers: [...numbers] };
+  const input = { ...base, confirm, numbers: all ? [] : [...numbers] };
   return kind === 'remove'
     ? mutate(removeDocument, input)
-    : mutate(resetDocument, { ...input, teacher, baseVmid, refreshBase });
+    : mutate(resetDocument, { ...input, all, teacher, baseVmid, refreshBase });
 }
 
 const roleLabels: Readonly<Record<ClassPlan['create'][number]['role'], string>> = {

@@ -206,7 +206,7 @@ function BulkActions({ rows, keys, controls: { start, shutDown, open } }: BulkAc
         type="button"
         class="danger"
         disabled={resets.length === 0}
-        onClick={() => open(toReset(resets))}
+        onClick={() => open({ ...toReset(resets), all: isAll })}
       >
         <RotateCcw /> {isAll ? 'Reset all students' : `Reset ${formatVms(resets.length)}`}
       </button>

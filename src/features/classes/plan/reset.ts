@@ -47,9 +47,8 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   const usableNodes = findUsableNodes(facts, capabilities);
   const targetNodes = chooseTargetNodes(facts, old, usableNodes);
   const studentNodes = targetNodes.filter((_node, index) => old[index]?.number !== undefined);
-  const managed = facts.students.filter((student) => student.managed);
   // Resetting the whole class is how new material is handed out, so the old base says nothing about the new one.
-  const follow = managed.every((student) => old.includes(student)) ? [] : managed;
+  const follow = request.all ? [] : facts.students.filter(({ managed }) => managed);
   const bases = planBases(facts, {
     nodes: [...new Set(studentNodes)],
     capabilities,
