@@ -43,7 +43,11 @@ export async function saveLostBase(
 ): Promise<void> {
   if (classId === null) return;
   const where = { id: classId };
-  const stored: unknown = JSON.parse((await database.class.findUniqueOrThrow({ where })).settings);
-  const settings = lostBaseSettingsSchema.parse({ ...lostBaseSettingsSchema.parse(stored), lostBase });
-  await database.class.update({ where, data: { settings: JSON.stringify(settings) } });
+  // The write locks the row, so that a concurrent change of the settings, such as a publication, is not undone.
+  const { settings } = await database.class.update({ where, data: where });
+  const stored = lostBaseSettingsSchema.parse(JSON.parse(settings));
+  // A base that came back without its order is still lost, however often it goes away again.
+  if (stored.lostBase?.replicate && stored.lostBase.vmid === lostBase?.vmid) return;
+  const changed = lostBaseSettingsSchema.parse({ ...stored, lostBase });
+  await database.class.update({ where, data: { settings: JSON.stringify(changed) } });
 }

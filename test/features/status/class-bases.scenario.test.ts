@@ -94,6 +94,27 @@ test.each([
   expect(await lab.resolve('net', 'pve2')).not.toBeOneOf([null, base]);
 });
 
+test('the warning lasts if a base with a marker is reopened again', async () => {
+  const lab = await openWithBase(' --replicate --write-marker');
+  for (const hours of [3, 0]) {
+    await lab.set(base, { template: null });
+    await lab.succeed('scan');
+    await lab.set(base, { template: '1' });
+    expect(await lab.readAfter(hours)).toHaveLength(1);
+  }
+});
+
+test('the warning outlasts changes to the class', async () => {
+  const lab = await openWithBase();
+  await lab.delete(base);
+  await lab.succeed('scan');
+  await lab.add(base, 'windows');
+  await lab.succeed('class edit 1 --start');
+  await lab.succeed('class deploy 1');
+  await lab.succeed('class remove-students 1 1 --yes');
+  expect(await lab.readAfter(3)).toHaveLength(1);
+});
+
 test('a base that a deployment made neither replaces a registered one nor is missed', async () => {
   const lab = await open();
   await lab.succeed('class deploy 1');
@@ -187,11 +208,22 @@ test.each([
 
     expect(await lab.resolve('alpine', 'pve1')).toBe(300);
     expect(await lab.resolve('alpine', 'pve2')).toBe(plain);
-    const holders = lab
-      .guests()
-      .filter(({ name, vmid }) => name === regular && vmid !== base && vmid !== 300);
-    expect(holders.map(({ vmid }) => vmid)).toEqual([plain]);
+    const listHolders = () =>
+      lab
+        .guests()
+        .flatMap(({ name, vmid }) => (name === regular && vmid !== base && vmid !== 300 ? vmid : []));
+    expect(listHolders()).toEqual([plain]);
     expect(lab.guests().map(({ vmid }) => vmid)).toEqual(expect.arrayContaining(before));
+
+    // The replicas become orphans when the course ends and its base is deleted.
+    await lab.succeed('class delete 1 --yes');
+    await lab.delete(base);
+    for (const hours of [0, 3]) {
+      await lab.advance(hours * hourMs);
+      await lab.succeed('replicate run');
+      expect(await lab.resolve('alpine', 'pve2')).toBe(plain);
+      expect(listHolders()).toEqual([plain]);
+    }
   },
 );
 
