@@ -129,3 +129,28 @@ test('the bases are then maintained until their classes are deleted', async () =
   expect(copies.map(({ name }) => name)).toEqual(['ubuntu-replica', 'ubuntu-replica']);
   expect(site.errors).toEqual([]);
 });
+
+test('a class is reported only once it has lost the last of its bases', async () => {
+  const site = await upgrade();
+  const listAfterDeleting = async (vmids: readonly number[]) => {
+    for (const vmid of vmids) await site.simulator.control({ do: 'remove-guest', vmid, task: true });
+    await wait(site);
+    site.clock.skip(2 * 3_600_000);
+    await wait(site);
+    return (await listWarnings(site)).filter(({ key }) => key.includes('CLASS_BASE_MISSING'));
+  };
+  const readSettings = async () => {
+    const { settings } = await site.prisma.class.findUniqueOrThrow({ where: { id: classIds.twoNodes } });
+    return z.looseObject({}).parse(JSON.parse(settings));
+  };
+  const before = await readSettings();
+  await start(site);
+
+  const { autostart: _autostart, unfinished: _unfinished, single, ...others } = bases;
+  expect(await listAfterDeleting(Object.values(others))).toEqual([]);
+  expect(await listAfterDeleting([single])).toMatchObject([
+    { message: expect.stringMatching(/"Linux".*single \(405\)/) },
+  ]);
+  expect(await readSettings()).toEqual({ ...before, lostBase: expect.objectContaining({ vmid: single }) });
+  expect(site.errors).toEqual([]);
+});
