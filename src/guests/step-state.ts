@@ -172,9 +172,9 @@ export const leftVolumesSchema = z.array(
     node: z.string(),
     volume: z.string(),
     vmid: z.int(),
-    /** Whether a task of the step provably created the volume. Otherwise, its origin is unknown. */
+    /** Whether a task of the step provably created the volume, or failed to delete it. Otherwise, its origin is unknown. */
     isProven: z.boolean().optional(),
-    /** The error that kept the rollback from deleting the volume or, if it is not proven, from checking its origin. */
+    /** The error that kept the step from deleting the volume or, if it is not proven, from checking its origin. */
     error: z.string().optional(),
   }),
 );

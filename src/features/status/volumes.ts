@@ -10,7 +10,7 @@ export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) 
 
 function describeVolume({ clusterId, node, volume, isProven, error }: LeftoverVolume): Problem {
   const summary = isProven
-    ? `An interrupted copy left volume ${volume} on ${node}. No guest in this cluster uses it, and it takes space until it is deleted`
+    ? `An interrupted copy or removal left volume ${volume} on ${node}. No guest in this cluster uses it, and it takes space until it is deleted`
     : `No guest in this cluster uses volume ${volume} on ${node}, and its origin is unknown`;
   const attempt = isProven ? 'delete it' : 'check whether an interrupted copy left it';
   const deletion = {

@@ -19,11 +19,12 @@ import { describeBeingCloned, hasStaleLock, isBeingCloned } from '../locks.ts';
 import { readMarkedClass } from '../marked-class.ts';
 import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep, recordDeletedTemplate } from '../phases/register.ts';
-import { requireVmid } from '../step-state.ts';
+import { requireVmid, type LeftoverVolume } from '../step-state.ts';
 import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 import { findUnattachedVolumes, addLeftoverVolumes } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
 import { readRemoveOptions, readRemoveState, type RetiredOriginal } from './remove-state.ts';
+import { findUndeletedDisks } from './undeleted-disks.ts';
 
 /** Maximum number of times to poll a guest whose lock appears to be stale. */
 const maxLockPolls = 3;
@@ -110,7 +111,10 @@ async function deferIfBeingCloned(context: StepContext, step: StepRow): Promise<
 async function advanceRemoval(context: StepContext, step: StepRow, hooks: RemovalHooks): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
   const inspection = await inspectProvenVmid(context, getOwnGuestLookup(step));
-  if (inspection.state === 'absent') return finish(context, step, hooks);
+  if (inspection.state === 'absent') {
+    const undeleted = await findUndeletedDisks(context, step, result);
+    return finish(context, await recordLeftoverVolumes(context, step, undeleted), hooks);
+  }
   if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
   const { stop, halfMade, original } = readRemoveOptions(step);
   if (!original && !(await matchesFingerprint(context, step, inspection)))
@@ -135,7 +139,8 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
       assertRemovable,
     });
   }
-  const updated = halfMade ? await recordLeftoverVolumes(context, step, inspection) : step;
+  const unattached = halfMade ? await findUnattachedVolumes(context, inspection) : [];
+  const updated = await recordLeftoverVolumes(context, step, unattached);
   return beginDeletion(context, updated, { guest: inspection, stop, halfMade, assertRemovable });
 }
 
@@ -164,9 +169,8 @@ async function checkNotBeingCloned({ store }: StepContext, step: StepRow): Promi
 async function recordLeftoverVolumes(
   context: StepContext,
   step: StepRow,
-  guest: PresentGuest,
+  leftovers: readonly LeftoverVolume[],
 ): Promise<StepRow> {
-  const leftovers = await findUnattachedVolumes(context, guest);
   if (leftovers.length === 0) return step;
   const parameters = JSON.stringify(addLeftoverVolumes(readRemoveState(step), leftovers));
   return context.journal.writeStep(step, { parameters });
