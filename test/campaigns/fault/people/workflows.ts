@@ -1,4 +1,7 @@
 /** Runs the everyday workflows and the accidents of `test/workflows/` in whatever state the other actions have left. */
+import { z } from 'zod';
+import { exitCodes } from '../../../../src/cli/errors.ts';
+import { isHeldUp } from '../../../../src/domain/plan-line.ts';
 import { HubError } from '../../../../src/lib/hub-error.ts';
 import { accidents } from '../../../workflows/accidents.ts';
 import { housekeeping } from '../../../workflows/housekeeping.ts';
@@ -26,13 +29,38 @@ function needsNoSettings({ policy, families, hasLink, hasCloudImage }: Workflow)
 /** The names that the workflows give to their templates. No other action uses them. */
 const ownNames = /\b(?:noble|ubuntu|web|firewall|trixie)\b/;
 
+const planLineSchema = z.object({
+  sourceName: z.string(),
+  state: z.string(),
+  reasonCode: z.string().nullable(),
+});
+
+/**
+ * `replicate run` covers every template, so it rightly fails if another action has left one blocked. For a workflow, it
+ * has succeeded if no step failed and only the templates of other actions are held up.
+ */
+async function runCommand(session: Session, command: string) {
+  const outcome = await execute(session, command);
+  if (command !== 'template-hub replicate run' || outcome.code !== exitCodes.failed) return outcome;
+  const results = outcome.stderr.match(/(?<=^Run \d+ on \S+: )[^:\n]+/gm) ?? [];
+  if (results.length === 0 || results.some((result) => result !== 'blocked')) return outcome;
+  const { plans } = await session.hub.query(
+    'mutation { result: replicate(input: { dryRun: true }) { plans { lines { sourceName state: status reasonCode } } } }',
+    {},
+    z.object({ plans: z.array(z.object({ lines: z.array(planLineSchema) })) }),
+  );
+  const heldUp = plans.flatMap(({ lines }) => lines).filter(isHeldUp);
+  const isForeign = heldUp.length > 0 && !heldUp.some(({ sourceName }) => ownNames.test(sourceName));
+  return isForeign ? { ...outcome, code: 0 } : outcome;
+}
+
 function openLab(session: Session): Lab {
   const { hub, simulator, clock, storage, model } = session;
   const token = administratorToken.replace('PVEAPIToken=', '');
   return {
     ...accessSimulator({ simulator, installation: hub, clock, token, storage }),
     nodes: ['pve1', 'pve2', 'pve3', 'pve4'],
-    runCommand: (command) => execute(session, command),
+    runCommand: (command) => runCommand(session, command),
     // The other actions take the lowest free VMIDs from 9000.
     firstVmid: 9500 + (model.serial % 40) * 10,
     isOwnGuest: ({ name }) => ownNames.test(name),
