@@ -74,12 +74,19 @@ export function addUnservedProblems(facts: ServiceFacts, problems: readonly Prob
       findUnserved(cluster, source).flatMap(({ placement, named }) => {
         for (const note of named) if (isOverdue(note, cluster, source)) overdue.add(note);
         const isExplained = named.length > 0 || isExplainedElsewhere(source, placement, problems);
-        return isExplained || cluster.isPaused ? [] : describeUncloneable(cluster, source, placement);
+        return isExplained || isChosen(cluster, placement)
+          ? []
+          : describeUncloneable(cluster, source, placement);
       }),
     ),
     ...cluster.originals.flatMap((copy) => describeOutdatedLinkCopy(copy, cluster, facts) ?? []),
   ]);
   return [...problems.map((problem) => (overdue.has(problem) ? raise(problem) : problem)), ...added];
+}
+
+/** An excluded template still counts as required on a node that has it. Shared storage is no choice against a node. */
+function isChosen({ isPaused }: ClusterEvaluation, { exclusion }: NodePlacement): boolean {
+  return isPaused || (exclusion !== undefined && exclusion.code !== 'SHARED_STORAGE');
 }
 
 /** Returns whether a note concerns a missing copy that the server has stopped planning, because no run makes it. */
@@ -95,15 +102,15 @@ function raise(note: Problem): Problem {
   return { ...note, ...texts, severity: 'WARNING' };
 }
 
-/** Returns whether the problem of a channel, or of the template that a node uses through shared storage, covers it. */
+/** Returns whether the problem of a channel, or of a template that the node uses instead of a copy, covers it. */
 function isExplainedElsewhere(
   source: Source,
-  { node, exclusion, status }: NodePlacement,
+  { node, original, exclusion, status }: NodePlacement,
   problems: readonly Problem[],
 ): boolean {
   const isShared = exclusion?.code === 'SHARED_STORAGE';
   if (isShared && status === 'WAITING') return true;
-  const holders = isShared ? [source, ...('copies' in source ? source.copies : [])] : [];
+  const holders = isShared || original ? [source, ...('copies' in source ? source.copies : [])] : [];
   return problems.some(({ clusterId, code, subject, severity, nodes, vmid }) => {
     if (clusterId !== source.clusterId) return false;
     if (code === 'CHANNEL_UNAVAILABLE') return source.versionId !== null && nodes.includes(node);

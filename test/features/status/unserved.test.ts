@@ -70,6 +70,31 @@ describe('a template on shared storage whose node is off', () => {
   });
 });
 
+describe('an original that cannot be cloned on its own node', () => {
+  const templates = [original(1, { cloneStorageNames: '' })];
+  const alone = evaluate({ templates, policy: { nodes: { exclude: ['pve2', 'pve3'] } } }).evaluation;
+  const blocked = createProblem(
+    { clusterId: 'lab', node: 'pve2', vmid: 100 },
+    { kind: 'BLOCKED', code: 'SOURCE_USES_HOST_DEVICES', subject: 'replicas', title: '', summary: '' },
+  );
+
+  test('gets a warning if nothing else says so', () => {
+    expect(listWarnings(alone)).toEqual(['REPLICA_BLOCKED pve1']);
+  });
+
+  test('gets none beside the problem of its copies, which has the cause', () => {
+    expect(listWarnings(alone, [blocked])).toEqual([]);
+  });
+
+  test.each<[string, Partial<World>]>([
+    ['it is excluded', { policy: { templates: { exclude: { vmids: [100] } } } }],
+    ['nobody has requested it', { policy: { mode: 'ON_DEMAND' } }],
+    ['its version is retired', { retired: [1] }],
+  ])('gets none if %s', (_title, world) => {
+    expect(listWarnings(evaluate({ templates, ...world }).evaluation)).toEqual([]);
+  });
+});
+
 describe('a link copy whose original was rebuilt', () => {
   const copy = original(1, { state: 'OUTDATED', sourceClusterId: 'main', sourceVmid: 200, versionId: null });
   const templates = [copy, replica(1, 2), replica(1, 3)];
