@@ -28,10 +28,11 @@ export function createReloadMonitor({ clock, logger, getConfig, getJobs }: Reloa
     if (!isRejected) differsSince = Infinity;
     await getJobs()?.recordReload({ isRejected });
   };
-  const check = async ({ offline, findFileChanges }: Config) => {
+  /** Counting from `dueAt` includes the time for which the process was suspended, or the clock has skipped. */
+  const check = async ({ offline, findFileChanges }: Config, dueAt: number) => {
     if (offline || !findFileChanges) return;
     const changes = findFileChanges();
-    differsSince = changes.length > 0 ? Math.min(differsSince, clock.now()) : Infinity;
+    differsSince = changes.length > 0 ? Math.min(differsSince, dueAt, clock.now()) : Infinity;
     if (isReported && changes.length === 0) await recordReload(false);
     if (isReported || clock.now() - differsSince < gracePeriodMs) return;
     logger.warn({ changes }, 'The clusters file has changed, but was not reloaded');
@@ -39,8 +40,9 @@ export function createReloadMonitor({ clock, logger, getConfig, getJobs }: Reloa
   };
   const run = async () => {
     while (!stopping.signal.aborted) {
+      const dueAt = clock.now() + checkIntervalMs;
       await sleepUnlessAborted(clock, checkIntervalMs, stopping.signal);
-      if (!stopping.signal.aborted) await check(getConfig());
+      if (!stopping.signal.aborted) await check(getConfig(), dueAt);
     }
   };
   return {

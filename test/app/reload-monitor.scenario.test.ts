@@ -123,6 +123,23 @@ test('a rejected reload is reported at once, and until the edit is undone', asyn
   expect(await lab.wait(1.5)).toEqual([]);
 });
 
+test('the time that the clock skips after an edit counts', async () => {
+  const lab = await startServer('one-template');
+  lab.configure({ name: 'Renamed' });
+  lab.clock.skip(3_600_000);
+  expect(await lab.wait(1.5)).toMatchObject(warning);
+});
+
+test('an edit just after a reload has its own five minutes, and is reported by the new services', async () => {
+  const lab = await startServer('one-template');
+  lab.configure({ name: 'First' });
+  expect(await lab.wait(6.5)).toMatchObject(warning);
+  await lab.reload();
+  lab.configure({ name: 'Second' });
+  expect(await lab.wait(4.5)).toEqual([]);
+  expect(await lab.wait(1.5)).toMatchObject(warning);
+});
+
 test('an offline server does not check its file', async () => {
   const lab = await startServer('one-template', { OFFLINE: 'true' });
   lab.configure({ name: 'Renamed' });
