@@ -17,7 +17,7 @@ const buttons: Readonly<Record<string, MutationButton>> = {
   discardTemplateEdits: { label: 'Discard edits', role: 'ADMIN' },
   recoverTemplate: { label: 'Recover', role: 'ADMIN' },
   removeReplicas: { label: 'Remove replicas', role: 'ADMIN' },
-  replicate: { label: 'Replicate', role: 'OPERATOR', isRoutine: true },
+  replicate: { label: 'Retry', role: 'OPERATOR', isRoutine: true },
   resumeLink: { label: 'Resume', role: 'ADMIN', isRoutine: true },
   resumeReplication: { label: 'Resume', role: 'OPERATOR', isRoutine: true },
   retryReplicationRun: { label: 'Retry', role: 'OPERATOR', isRoutine: true },
