@@ -1,6 +1,6 @@
 import { isOlderVersion } from '../lib/compare.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
-import { getPermissions, readPrivileges, type Permissions } from '../proxmox/endpoints/access.ts';
+import { getPermissions, listAcl, readPrivileges, type Permissions } from '../proxmox/endpoints/access.ts';
 import { listMappings, listNodesInMaintenance } from '../proxmox/endpoints/cluster.ts';
 import { getVersion, listBridges, listCpuFlags, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
 import {
@@ -171,9 +171,11 @@ export async function readBridgeFacts(
   return { bridges, hiddenBridges };
 }
 
-/** The name may be that of a local bridge, or of an SDN network in any zone. */
+/** The name may be that of a local bridge, or of an SDN network in any zone. A deeper ACL entry may hide either. */
 async function canListBridge(client: ProxmoxClient, bridge: string, signal?: AbortSignal): Promise<boolean> {
-  const paths = [toNetworkPath(bridge), '/sdn/zones'];
+  const acl = await listAcl(client, { signal });
+  const zones = unique(acl.flatMap(({ path }) => /^\/sdn\/zones\/[^/]+/.exec(path)?.[0] ?? []));
+  const paths = unique([toNetworkPath(bridge), '/sdn/zones', ...zones.map((zone) => `${zone}/${bridge}`)]);
   const granted = await Promise.all(paths.map((path) => readPrivileges(client, [path], signal)));
   return granted.every((held) => requiredTo.listBridges.some((privilege) => held.has(privilege)));
 }

@@ -74,6 +74,7 @@ it.each([
   );
   const { hiddenBridges } = await read({
     '/nodes/pve1/network?type=any_bridge': [{ iface: 'vmbr1' }],
+    '/access/acl': [],
     ...Object.fromEntries(grants),
   });
   expect([...hiddenBridges]).toEqual(hidden);

@@ -104,6 +104,17 @@ test('a bridge that no node has is reported, unless the account may not see it',
   expect(await scanBridges(lab)).toMatchObject(expected);
 });
 
+test.each([
+  ['/sdn/zones/labs', []],
+  ['/sdn/zones/labs/lab10', []],
+  ['/sdn/zones/labs/other', [{ nodes: ['pve3'] }]],
+])('an SDN network is not reported where it exists, with NoAccess on %s', async (path, expected) => {
+  const lab = await openScenario('sdn');
+  await lab.run();
+  await lab.apply({ do: 'set-acl', acl: { path, id: 'hub@pve', role: 'NoAccess' } });
+  expect(await scanBridges(lab)).toMatchObject(expected);
+});
+
 test("a link copy is reported in the link's target, once a node there loses its bridge", async () => {
   const lab = await openScenario('link', { links: [labToEdge] });
   await lab.add(9100, 'router', { config: onBridge('vmbr0') });
