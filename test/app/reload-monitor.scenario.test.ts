@@ -90,7 +90,7 @@ test.each(guests)(
     expect(lab.guests('edge').map(({ name }) => name)).toContain('web');
     await lab.delete(300);
     await lab.add(300, 'web', { ...guest, disks: [disk] });
-    expect(await lab.wait(7)).toMatchObject(warning);
+    expect(await lab.wait(7)).toMatchObject([...warning, { code: 'REPLICA_OUTDATED', clusterId: 'edge' }]);
     expect((await lab.hub('status')).stdout).toContain('Configuration not reloaded');
     await lab.reload();
     expect(await lab.wait(7)).toEqual([]);
