@@ -8,11 +8,11 @@ import { buildCluster } from '../../../src/simulator/world/builder.ts';
 import { ManualClock } from '../manual-clock.ts';
 
 function findFirstDisk({ volumes }: ClusterState, { node, config }: GuestState): VolumeState | undefined {
-  const volid = (config['scsi0'] ?? config['rootfs'])?.split(',')[0];
+  const volid = (config['scsi0'] ?? config['rootfs'] ?? config['scsi1'])?.split(',')[0];
   return volumes.find((volume) => volume.volid === volid && (volume.node ?? node) === node);
 }
 
-/** Returns the image on a guest's first disk, which is `scsi0` or `rootfs`. */
+/** Returns the image on a guest's first disk, on which the workflows write their label. */
 export function readImage(guest: GuestState, cluster: ClusterState): string {
   return findFirstDisk(cluster, guest)?.image ?? 'no disk';
 }
