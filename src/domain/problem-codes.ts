@@ -153,6 +153,7 @@ const ownCodes = [
   'SAME_NAME_NOT_NEWER',
   'SAME_NAME_OLDER',
   'SAME_NAME_OTHER_POOL',
+  'LINK_NAME_DIFFERS',
   // Copies
   'PLANNED',
   'REPLICA_MISSING',

@@ -24,6 +24,7 @@ import { getPermissions, readAccountAccess, type Permissions } from '../../proxm
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo, toNetworkPath, roles } from '../../proxmox/privileges.ts';
+import { readClusterEvaluation } from '../placements/index.ts';
 import { readFailures, readVersionFacts, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
@@ -106,7 +107,7 @@ async function loadPlanInput(
       new Date(context.clock.now()),
     ),
   );
-  const cluster = await prisma.cluster.findUnique({ where: { id: link.to }, select: { paused: true } });
+  const { isPaused: paused, nameUses } = (await readClusterEvaluation(context, link.to)) ?? {};
   const leftovers = await prisma.leftoverGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
   const [source, targetSide, endpoints, facts, claimed, running, failures, unwanted] = await Promise.all([
     loadLinkSide(context, observation),
@@ -124,7 +125,7 @@ async function loadPlanInput(
   return {
     link,
     source: { ...source, facts: facts.source },
-    target: { ...targetSide, endpoints, facts: facts.target, vmids, claimed, paused: cluster?.paused },
+    target: { ...targetSide, endpoints, facts: facts.target, vmids, claimed, paused, nameUses },
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
     failures,

@@ -26,7 +26,10 @@ export interface SeparateBuilds<Item> {
  * Returns when an original was made, in epoch milliseconds. A clone inherits its `ctime`, so that is used only for an
  * original that existed before the first scan, whose discovery says nothing about its age.
  */
-function dateOriginal({ profile: { builtAt, discoveredAt } }: Original, firstScanAt = Infinity): number {
+export function dateOriginal(
+  { profile: { builtAt, discoveredAt } }: Pick<Original, 'profile'>,
+  firstScanAt = Infinity,
+): number {
   return builtAt !== undefined && discoveredAt <= firstScanAt ? builtAt : discoveredAt;
 }
 

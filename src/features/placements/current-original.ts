@@ -142,12 +142,13 @@ function hasLostName({ hasYielded, holdsName }: Namesake): boolean {
 
 /**
  * Sorts by latest discovery, then by latest `ctime`, then by lowest VMID. Restored backups and originals that have lost
- * the name come last, because their images may be much older than their discovery.
+ * the name come last, because their images may be much older than their discovery. Link copies follow the cluster's own.
  */
 function byPrecedence(a: Namesake, b: Namesake): number {
   const mayBeOld = (item: Namesake) => item.history === 'RESTORED' || hasLostName(item);
   return (
     Number(mayBeOld(a)) - Number(mayBeOld(b)) ||
+    Number(a.clusterId !== undefined) - Number(b.clusterId !== undefined) ||
     b.discoveredAt - a.discoveredAt ||
     (b.builtAt ?? 0) - (a.builtAt ?? 0) ||
     a.vmid - b.vmid

@@ -157,11 +157,15 @@ async function refresh(
   };
   const stale = ids.filter((id) => !clusters.has(id));
   const draft = await evaluate(stale, isSameCatalog ? cached.evaluation.links : shared.catalog.links);
-  // A link's transfers follow from both of its clusters, and decide which copies in its target are being updated.
-  // That has no bearing on the transfers, so evaluating those targets once more is enough.
+  // A link's transfers and renames follow from both of its clusters, and decide which copies in its target are being
+  // updated, and their names. Neither has a bearing on the link, so evaluating those targets once more is enough.
   const links = addTransfers(draft, now);
+  const listWork = (link?: Evaluation['links'][number]) => [
+    link?.transfers ?? [],
+    [...(link?.renames ?? [])],
+  ];
   const targets = links
-    .filter(({ transfers = [] }, index) => !isDeepStrictEqual(transfers, draft.links[index]?.transfers ?? []))
+    .filter((link, index) => !isDeepStrictEqual(listWork(link), listWork(draft.links[index])))
     .map(({ toId }) => toId);
   return {
     ...shared,

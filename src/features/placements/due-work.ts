@@ -26,8 +26,8 @@ const dueWorkSchema = workTargetSchema.extend({
   /** The expected start in epoch milliseconds, unless another run is in the way. Release 0.6.0 did not store it. */
   startsAt: z.number().optional(),
   /**
-   * Set if the work waits for a schedule, for the end of quiet hours, or for the delay after a cancelled run. Such
-   * a wait can be long, so the work does not count as imminent.
+   * Set if the work waits for a schedule, for the end of quiet hours, or for the delay after a cancelled run or several
+   * futile ones. Such a wait can be long, so the work does not count as imminent.
    */
   isDeferred: z.literal(true).optional(),
   /** Set if the work is possible but must not count as planned, for example because it keeps coming back. */
@@ -69,6 +69,12 @@ export function createDueFinder({
     if (hasFailed || newWork === undefined) return undefined;
     return newWork === 'DEFERRED' ? { ...target, isDeferred: true } : target;
   };
+}
+
+/** Returns whether the server has started several runs for some work, and none has ended it. */
+export function isOverdue({ dueWork }: UpcomingWork, target: WorkTarget): boolean {
+  const key = formatWorkKey(target);
+  return dueWork.some((work) => work.isUnplanned && work.isDeferred && formatWorkKey(work) === key);
 }
 
 /** Reads a cluster's `dueWork` column. Its default, and what releases up to 0.7.0 wrote, is only the list. */

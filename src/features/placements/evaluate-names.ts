@@ -45,7 +45,7 @@ interface NameFacts extends ReturnType<typeof findYieldingCopies> {
 /** Derives the name that each template should have, and the state of each alias on each node. */
 export function evaluateNames(
   { policy, nodes, templates, profiles, recorded, isReplicating }: ClusterSnapshot,
-  { built, revoked }: Catalog,
+  { built, revoked, links }: Catalog,
   facts: NameFacts,
 ): NameEvaluation {
   const { aliases, originals, updating, yieldingNodes, yieldingIds } = facts;
@@ -55,6 +55,7 @@ export function evaluateNames(
   const sources = new Map(originals.map((original) => [original.vmid, original]));
   // These yield their name even if no original needs it, because nothing keeps them current.
   const baseReplicas = listBaseReplicas(templates);
+  const renames = new Map(links.flatMap((link) => [...(link.renames ?? [])]));
   const guests = templates.flatMap((row) => {
     const { node } = row;
     // The copies of class bases are named by `nameBaseCopies`.
@@ -66,15 +67,17 @@ export function evaluateNames(
       source && yieldingNodes.get(source.vmid)?.includes(node) ? namesakePattern : policy.namePattern;
     // A previous image takes its original's name as its regular one, so that its notes record that name.
     const formerName = row.state === 'PREVIOUS' ? profiles?.get(row.id)?.name : undefined;
+    // A link copy that is about to leave a name need not yield it, or two that swap their names would both stay.
+    const linkName = renames.get(row.id);
     const guest: NamedGuest = {
       ...row,
       node,
       creator: findCreator(row, built),
-      policyName: source ? avoidAliases(pattern, { ...source, node }, reserved) : formerName,
+      policyName: source ? avoidAliases(pattern, { ...source, node }, reserved) : (linkName ?? formerName),
       isRevoked: revoked.has(getBuildKey(source ?? row)),
       aliases: listVersionAliases(aliases, versionId),
-      mustYield: yieldingIds.has(row.id) || baseReplicas.includes(row),
-      hasSharedName: source?.standing !== undefined,
+      mustYield: (yieldingIds.has(row.id) && linkName === undefined) || baseReplicas.includes(row),
+      hasSharedName: source?.standing !== undefined || linkName !== undefined,
       isUpdating: updating.has(row.id),
       isRecorded: recorded.has(`${row.vmid} ${row.generation}`),
     };

@@ -18,6 +18,7 @@ import { listCurrentBlockers, type Blocker } from './blockers.ts';
 import { createDueFinder } from './due-work.ts';
 import { evaluateBases, nameBaseCopies, type EvaluatedBase } from './evaluate-bases.ts';
 import { evaluateNames, type NameEvaluation } from './evaluate-names.ts';
+import { indexNameUses, type NameUse } from './name-uses.ts';
 import { findCreator } from './names.ts';
 import { listUpdatingCopies } from './placement-lists.ts';
 import { computePlacement, type NodePlacement } from './placement.ts';
@@ -32,7 +33,7 @@ import {
 } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
 import { groupSameNames, listLocalStandIns } from './same-names.ts';
-import { decideSharedNames, findYieldingCopies, listBaseReplicas, type SharedName } from './shared-names.ts';
+import { findYieldingCopies, groupNamesakes, listBaseReplicas, type SharedName } from './shared-names.ts';
 import type {
   Catalog,
   ClusterSnapshot,
@@ -116,6 +117,7 @@ export interface ClusterEvaluation
   /** The outdated replicas whose nodes already have the new template. */
   readonly replaced: readonly SnapshotTemplate[];
   readonly sharedNames: readonly SharedName[];
+  readonly nameUses: ReadonlyMap<string, readonly NameUse[]>;
   /** The nodes on which an original's replicas yield their name, by its VMID (see `mustYield`). */
   readonly yieldingNodes: ReadonlyMap<number, readonly string[]>;
   readonly aliases: readonly ClusterAlias[];
@@ -167,10 +169,11 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     }),
   );
   const described = describeOriginals(cluster, catalog, { abandoned, aliases });
-  const sharedNames = decideSharedNames(
+  const allNames = groupNamesakes(
     cluster,
     described.map(({ row }) => row),
   );
+  const sharedNames = allNames.filter(({ isShared }) => isShared);
   const originals = evaluateOriginals(cluster, described, { sharedNames, blockers, replicas });
   const used = new Set([
     ...usedAliases,
@@ -210,6 +213,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...names,
     names: new Map([...names.names, ...bases.flatMap((base) => nameBaseCopies(base, cluster, updating))]),
     sharedNames,
+    nameUses: indexNameUses(allNames, templates),
     yieldingNodes: yields.yieldingNodes,
     firstScanAt: cluster.firstScanAt,
     changesAt: cluster.changesAt ?? Infinity,

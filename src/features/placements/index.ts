@@ -28,6 +28,8 @@
  * - `aliases/unconfirmed.ts`: after the database is lost or restored, or a family is renamed, a channel's alias or tag in
  *   Proxmox may be on another version than the database expects. The channel then counts as empty until someone
  *   promotes a version, so that its alias is not moved.
+ * - `link-names.ts`: a link copy takes its original's name if that is free, and a transfer waits if the target's own
+ *   template has the name.
  * - `abandoned.ts`: the templates that a removed family built count as retired, but are deleted only on request.
  * - `retries.ts`: the wait before a retry grows with each failure, up to a day. It ends early if the inputs of the
  *   work change.
@@ -60,6 +62,7 @@ export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts
 export { abandonEvaluations, createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
 export {
   formatWorkKey,
+  isOverdue,
   parseUpcomingWork,
   recordUpcomingWork,
   type UpcomingWork,
@@ -72,6 +75,14 @@ export {
   type Evaluation,
 } from './evaluate.ts';
 export { findFailedSuccessor } from './failed-successors.ts';
+export {
+  listLinkCopies,
+  listNameDifferences,
+  listOwnNamesakes,
+  type LinkedClusters,
+  type NameDifference,
+} from './link-names.ts';
+export type { NameUse } from './name-uses.ts';
 export { findNamedOriginals, type NamedOriginal } from './named-originals.ts';
 export { avoidAliases, isAliasName, listLostNames, toProxmoxName, type DesiredName } from './names.ts';
 export {
@@ -166,14 +177,14 @@ export {
   type AttemptInputs,
   type RetryDecision,
 } from './retries.ts';
-export { byNewestBuild, describeSeparateBuilds, findSeparateBuilds, hasBuildDate } from './build-dates.ts';
 export {
-  canStandIn,
-  groupMergedOriginals,
-  groupSameNames,
-  listLocalStandIns,
-  toCandidate,
-} from './same-names.ts';
+  byNewestBuild,
+  dateOriginal,
+  describeSeparateBuilds,
+  findSeparateBuilds,
+  hasBuildDate,
+} from './build-dates.ts';
+export { groupMergedOriginals, groupSameNames, listLocalStandIns, toCandidate } from './same-names.ts';
 export { readServedTemplates, type ServedTemplate } from './served.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';

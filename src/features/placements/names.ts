@@ -37,7 +37,7 @@ export interface NamedGuest extends Pick<
   readonly node: string;
   /** Template Hub, the legacy application, or `other` for users' originals and class templates. */
   readonly creator: 'hub' | 'legacy' | 'other';
-  /** The regular name that the policy gives a replica. It applies only if the creator is `hub`. */
+  /** The regular name that the policy gives a replica, or that a link gives its copy. It applies only if the creator is `hub`. */
   readonly policyName?: string;
   readonly isRevoked: boolean;
   /** The aliases of the channels that point to the template's version. */
@@ -46,7 +46,7 @@ export interface NamedGuest extends Pick<
   readonly isUpdating?: boolean;
   /** Whether an orphan, a link copy or a base's replica must yield its name. For other replicas, `policyName` says so. */
   readonly mustYield?: boolean;
-  /** Whether its original has namesakes. If so, `shared-names.ts` decides both `policyName` and when to rename. */
+  /** Whether `shared-names.ts` or `link-names.ts` has decided both `policyName` and when to rename. */
   readonly hasSharedName?: boolean;
   /** Whether this database has set the template's name or tags. */
   readonly isRecorded: boolean;

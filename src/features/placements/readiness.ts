@@ -1,10 +1,9 @@
 /** Decides whether a version is ready, and explains where it cannot be cloned. */
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
-import { isSelectedByLink } from '../../domain/template-selector.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
+import { isSelected, listOwnNamesakes } from './link-names.ts';
 import { findPlacementBlocker, isSourceDelay, type NodePlacement } from './placement.ts';
 import { describeFailure } from './retries.ts';
 import type { SnapshotLink } from './snapshot.ts';
@@ -132,9 +131,8 @@ export function listLinkGaps(
         ({ vmid, mergedWith }) => attempted.has(vmid) || !mergedWith.some((other) => attempted.has(other)),
       )
       .filter((row) => isWanted(row) && getTemplateRole(row) === 'original' && row.withdrawal !== 'RETIRED')
-      .filter(
-        (row) => !transferred.has(row.buildId) && row.standing !== 'DISPLACED' && isSelected(link, row),
-      );
+      .filter((row) => !transferred.has(row.buildId) && row.standing !== 'DISPLACED' && isSelected(link, row))
+      .filter((row) => listOwnNamesakes(row, to).length === 0);
     const versions = new Set(sources.map(({ versionId }) => versionId));
     const sourceFamilies = new Set(sources.flatMap(({ versionId }) => familyIds.get(versionId) ?? []));
     const orphaned = targets
@@ -151,10 +149,6 @@ export function listLinkGaps(
       ...orphaned.map((row): Gap => ({ ...locate(row), clusterId: from.id, kind: 'ORPHANED', reason })),
     ];
   });
-}
-
-function isSelected({ templates }: SnapshotLink, row: EvaluatedOriginal): boolean {
-  return isSelectedByLink(templates, { ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined });
 }
 
 function explainTransfer(

@@ -33,34 +33,34 @@ export interface RecordedNamesake extends Namesake {
 
 export interface SharedName {
   readonly name: string;
+  /** False if the name has one original or no candidate, or under `sameName: separate`. Nothing then has a standing. */
+  readonly isShared: boolean;
   readonly current: RecordedNamesake | undefined;
   /** `standing` is undefined if a family or a request decides which original of the pool is used. */
   readonly namesakes: readonly (RecordedNamesake & { readonly standing: Standing | undefined })[];
 }
 
-/**
- * Chooses the current original for each name that several originals share, including missing originals. Returns an
- * empty list under `sameName: separate`.
- */
-export function decideSharedNames(cluster: ClusterSnapshot, originals: readonly Original[]): SharedName[] {
-  if (cluster.policy.sameName !== 'merge') return [];
+/** Groups the trusted originals by name, including missing ones, and chooses the current one for each shared name. */
+export function groupNamesakes(cluster: ClusterSnapshot, originals: readonly Original[]): SharedName[] {
   // A link copy that has just arrived gets its original's pool and age only from the next scan.
   const known = originals.filter(
     ({ sourceClusterId, generation }) => sourceClusterId === null || generation !== null,
   );
   const trusted = listNamesakes(cluster, known.filter(actsAsOriginal)).filter(({ isTrusted }) => isTrusted);
-  return [...Map.groupBy(trusted, ({ kind, name }) => `${kind} ${name}`).values()].flatMap((group) => {
-    const candidate = group.find((item) => isAvailable(item) || item.holdsName);
-    if (group.length === 1 || !candidate) return [];
-    const current = isSplitBetweenPools(group) ? undefined : chooseCurrentOriginal(group);
+  return [...Map.groupBy(trusted, ({ kind, name }) => `${kind} ${name}`).values()].map((group) => {
+    const isShared =
+      cluster.policy.sameName === 'merge' &&
+      group.length > 1 &&
+      group.some((item) => isAvailable(item) || item.holdsName);
+    const current = !isShared || isSplitBetweenPools(group) ? undefined : chooseCurrentOriginal(group);
     const mayDisplace = cluster.policy.mode !== 'ON_DEMAND' && !group.some(belongsToFamily);
     const namesakes = group.map((item) => {
       const standing = getStanding(item, current, group);
       const applies =
         !belongsToFamily(item) && (mayDisplace || standing === 'OTHER_POOL' || standing === 'CONTESTED');
-      return { ...item, standing: applies ? standing : undefined };
+      return { ...item, standing: isShared && applies ? standing : undefined };
     });
-    return { name: candidate.name, current, namesakes };
+    return { name: group[0]?.name ?? '', isShared, current, namesakes };
   });
 }
 
@@ -146,7 +146,7 @@ function describeOriginal(
     ...toCandidate(row, policy),
     ...facts,
     row,
-    // A link copy keeps its name when its original is renamed.
+    // A link copy may have another name than its original (see `link-names.ts`).
     name: row.name,
     node: isLinkCopy || isAdoptedOriginal(row) ? null : row.node,
     missing: missing?.get(row.id),

@@ -55,6 +55,8 @@ export interface SnapshotFamily {
   readonly aliases: Readonly<Record<string, string>>;
   /** The clusters in which the family's originals are made. Undefined means all clusters. See `listHomeClusters`. */
   readonly homeClusters?: readonly string[];
+  /** The glob patterns of the names that the family claims, and the clusters in which it does. Unset if dormant. */
+  readonly claims?: { readonly names: readonly string[]; readonly clusters?: readonly string[] };
   /** The cluster that builds the family from a cloud image, if any. */
   readonly buildCluster?: string;
   readonly versions: readonly SnapshotVersion[];
@@ -83,6 +85,8 @@ export interface SnapshotLink
   readonly toId: string;
   /** The transfers and updates that are planned or in a run. They are derived by `addTransfers`. */
   readonly transfers?: readonly DueWork[];
+  /** The new names of the link's copies, by template ID. They are derived by `addTransfers` too. */
+  readonly renames?: ReadonlyMap<number, string>;
 }
 
 /** The part of the state that all clusters share. */
@@ -117,6 +121,7 @@ const templateColumns = {
   sourceVmid: true,
   sourceGeneration: true,
   mayBeNewer: true,
+  reopenedAt: true,
   hasLostMarker: true,
   versionId: true,
   buildId: true,
@@ -212,6 +217,7 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
       dormant,
       aliases: dormant ? {} : listAliases(rules),
       homeClusters: listHomeClusters(rules),
+      claims: dormant ? undefined : rules.originals,
       buildCluster: rules.source?.cluster,
       hasRetention: !dormant && Object.keys(rules.keep ?? {}).length > 0,
       hasChannelTags: !dormant && rules.channels === 'tags',

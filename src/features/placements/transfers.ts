@@ -1,14 +1,16 @@
-/** Derives which transfers and updates over links are planned or running, from the evaluations of both clusters. */
+/** Derives which transfers, updates and renames over links are planned or running, from the evaluations of both clusters. */
 import { createDueFinder, type DueWork } from './due-work.ts';
 import type { Evaluation } from './evaluate.ts';
+import { planLinkRenames } from './link-names.ts';
 import { listTransfers } from './outstanding.ts';
 import type { SnapshotLink } from './snapshot.ts';
 
-/** Returns the links with their `transfers` at `now` (epoch milliseconds). */
+/** Returns the links with their `transfers` and `renames` at `now` (epoch milliseconds). */
 export function addTransfers(evaluation: Evaluation, now: number): SnapshotLink[] {
   return evaluation.links.map((link) => {
     const cluster = evaluation.clusters.find(({ id }) => id === link.fromId);
-    if (cluster === undefined) return link;
+    const to = evaluation.clusters.find(({ id }) => id === link.toId);
+    if (cluster === undefined || to === undefined) return link;
     const findDue = createDueFinder(cluster);
     const running = cluster.originals.flatMap(({ vmid, transfersTo }) =>
       transfersTo.includes(link.toId) ? { vmid } : [],
@@ -18,6 +20,7 @@ export function addTransfers(evaluation: Evaluation, now: number): SnapshotLink[
       .flatMap(
         ({ target, retryAt }): DueWork | [] => findDue(target, retryAt === undefined ? [] : [target]) ?? [],
       );
-    return { ...link, transfers: [...running, ...planned] };
+    const renames = planLinkRenames({ link, from: cluster, to, families: evaluation.families });
+    return { ...link, transfers: [...running, ...planned], renames };
   });
 }

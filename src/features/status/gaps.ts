@@ -39,9 +39,7 @@ export function findLinkGap(target: ClusterEvaluation, source: EvaluatedOriginal
   const copies = offered.filter(({ sourceClusterId }) => sourceClusterId === source.clusterId);
   if (copies.some(({ buildId, state }) => buildId === source.buildId && state === 'PRESENT'))
     return undefined;
-  const hasOlderImage =
-    copies.some(({ sourceVmid, state }) => sourceVmid === source.vmid && state === 'OUTDATED') ||
-    offered.some((other) => isOlderVersion(other, source));
+  const hasOlderImage = offered.some((other) => other.name === source.name || isOlderVersion(other, source));
   return { template: formatTemplate(source), linkTo: target.id, hasOlderImage };
 }
 

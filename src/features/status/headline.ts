@@ -135,7 +135,8 @@ function describeInventory({ clusters, problems }: HeadlineFacts): Headline {
     describeUncloneable([...originals, ...clusters.flatMap(({ bases }) => bases)]),
     problems.some(({ code, severity }) => code === 'NEVER_SCANNED' && severity === 'INFO') &&
       'a first scan is under way',
-    problems.some(({ code }) => code === 'TRANSFER_SCHEDULED') && 'a transfer waits for a later run',
+    problems.some(({ kind, subject }) => kind === 'PENDING' && subject === 'link') &&
+      'a transfer waits for a later run',
     problems.some(({ code }) => staleDataCodes.has(code)) && 'this may be out of date',
   ].filter((clause) => typeof clause === 'string');
   const isComplete =

@@ -300,6 +300,7 @@ const blockerReasons: Record<StandInBlocker, string> = {
   OTHER_NAME: 'it copies a template with another name',
   OTHER_GUEST_TYPE: 'one is a VM and the other a container',
   NO_DATA_DISK: 'it has no data disk',
+  FROM_LINK: 'it came over a link',
   OTHER_POOL: 'it is not in the same pool',
   UNTRUSTED: 'it is untrusted or unverified',
   DISK_MISSING: 'one of its disks is missing',

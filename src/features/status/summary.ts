@@ -16,6 +16,7 @@ import { readExpiryProblems } from './expiry.ts';
 import { addRetries } from './failures.ts';
 import { readForeignHosts } from './hosts.ts';
 import { readHubProblems } from './hub.ts';
+import { readLinkNameProblems } from './link-names.ts';
 import { addMissingSpace } from './missing-space.ts';
 import { operationTopic } from './operations.ts';
 import { listLinkProblems, placementTopic } from './placements.ts';
@@ -53,7 +54,7 @@ const sources = topics.flatMap((topic) => topic.sources ?? []);
 /**
  * Lists the problems of the configured clusters in the store's access scope, most severe first.
  *
- * @param clusterId - Omits the problems of other clusters, unless they block a transfer from this one.
+ * @param clusterId - Omits the problems of other clusters, unless they concern a link from this one.
  */
 export async function listProblems(
   store: Store,
@@ -139,7 +140,10 @@ async function readProblems(
     ...describeUnconfirmedPromotions(clusters.flatMap(({ unconfirmed }) => unconfirmed)),
     ...recorded.flat(),
   ]);
-  const all = addUnservedProblems(facts, specific);
+  const all = [
+    ...addUnservedProblems(facts, specific),
+    ...(await readLinkNameProblems(prisma, facts, specific)),
+  ];
   const causes = attributeToCauses(
     omitFutileRuns(omitSupersededDrift(addRetries(all, clusters, clock.now()))),
   );

@@ -3,17 +3,18 @@
  * problem, unless work is due, another problem explains it, or someone chose that.
  *
  * These are choices: an excluded node or template, a copy that nobody has requested under `ON_DEMAND`, a retired or
- * revoked version, a pause, a schedule, runs that only people start, a link's `outdated: keep`, and a removed link.
+ * revoked version, a pause, a schedule, and runs that only people start. `link-names.ts` applies the rule across links.
  */
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
+import { actsAsOriginal } from '../../domain/template-role.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
-import type {
-  ClusterEvaluation,
-  EvaluatedBase,
-  EvaluatedOriginal,
-  Evaluation,
-  NodePlacement,
+import {
+  isOverdue,
+  type ClusterEvaluation,
+  type EvaluatedBase,
+  type EvaluatedOriginal,
+  type Evaluation,
+  type NodePlacement,
 } from '../placements/index.ts';
 import { createRunRemedy } from './causes.ts';
 import { addCause, requireFix } from './explanations.ts';
@@ -69,18 +70,18 @@ export function addUnservedProblems(facts: ServiceFacts, problems: readonly Prob
   const findUnserved = createUnservedFinder(facts, problems);
   const clusters = facts.evaluation.clusters.filter(({ id }) => facts.clusterIds.includes(id));
   const overdue = new Set<Problem>();
-  const added = clusters.flatMap((cluster) => [
-    ...[...cluster.originals.filter(actsAsOriginal), ...cluster.bases].flatMap((source) =>
+  const added = clusters.flatMap((cluster) =>
+    [...cluster.originals.filter(actsAsOriginal), ...cluster.bases].flatMap((source) =>
       findUnserved(cluster, source).flatMap(({ placement, named }) => {
-        for (const note of named) if (isOverdue(note, cluster, source)) overdue.add(note);
+        const note = named.find(({ code, severity }) => code === 'REPLICA_MISSING' && severity === 'INFO');
+        if (note && isNeglected(cluster, source, placement)) overdue.add(note);
         const isExplained = named.length > 0 || isExplainedElsewhere(source, placement, problems);
         return isExplained || isChosen(cluster, placement)
           ? []
           : describeUncloneable(cluster, source, placement);
       }),
     ),
-    ...cluster.originals.flatMap((copy) => describeOutdatedLinkCopy(copy, cluster, facts) ?? []),
-  ]);
+  );
   return [...problems.map((problem) => (overdue.has(problem) ? raise(problem) : problem)), ...added];
 }
 
@@ -89,11 +90,14 @@ function isChosen({ isPaused }: ClusterEvaluation, { exclusion }: NodePlacement)
   return isPaused || (exclusion !== undefined && exclusion.code !== 'SHARED_STORAGE');
 }
 
-/** Returns whether a note concerns a missing copy that the server has stopped planning, because no run makes it. */
-function isOverdue({ code, severity, nodes }: Problem, cluster: ClusterEvaluation, source: Source): boolean {
-  const startsRuns = cluster.newWork !== undefined && !cluster.isPaused;
-  const awaitsRetry = source.failures.some(({ node }) => node !== undefined && nodes.includes(node));
-  return code === 'REPLICA_MISSING' && severity === 'INFO' && startsRuns && !awaitsRetry;
+/** Returns whether a node lacks a copy that no run makes. A failed one has a problem of its own. */
+function isNeglected(
+  cluster: ClusterEvaluation,
+  { vmid, failures }: Source,
+  { node }: NodePlacement,
+): boolean {
+  const hasFailed = failures.some((failure) => failure.node === node);
+  return !cluster.isPaused && !hasFailed && isOverdue(cluster, { vmid, node });
 }
 
 function raise(note: Problem): Problem {
@@ -138,50 +142,6 @@ function describeUncloneable(cluster: ClusterEvaluation, source: Source, placeme
       summary: addCause(statement, why),
       message: addSentence(statement, reason?.message ?? placement.reason ?? undefined),
       remedies: [requireFix(createRunRemedy(clusterId, 'Retry', vmid), why, clusterId)],
-    },
-  );
-}
-
-/** Reports a link copy that users still get, although its original was rebuilt and no transfer is on its way. */
-function describeOutdatedLinkCopy(
-  copy: EvaluatedOriginal,
-  to: ClusterEvaluation,
-  { evaluation: { links, clusters }, replicating }: ServiceFacts,
-): Problem | undefined {
-  if (copy.state !== 'OUTDATED' || copy.withdrawal) return undefined;
-  const link = links.find(({ fromId, toId }) => fromId === copy.sourceClusterId && toId === to.id);
-  // The evaluation lacks a source that the caller may not see.
-  const from = clusters.find(({ id }) => id === link?.fromId);
-  if (!link || !from || !from.isAvailable || !to.isAvailable) return undefined;
-  if (link.paused || link.schedule || link.outdated === 'keep' || from.isPaused || to.isPaused)
-    return undefined;
-  const rebuilds = from.originals.filter(
-    (row) => getTemplateRole(row) === 'original' && (row.vmid === copy.sourceVmid || row.name === copy.name),
-  );
-  const isAccountedFor = ({ id, vmid, buildId, integrity, withdrawal, failures }: EvaluatedOriginal) =>
-    integrity !== 'VERIFIED' ||
-    withdrawal !== undefined ||
-    to.originals.some((other) => other.buildId === buildId && other.state === 'PRESENT') ||
-    link.transfers?.some((transfer) => transfer.vmid === vmid) ||
-    failures.some(({ linkTo }) => linkTo === to.id) ||
-    from.blockers.some(
-      ({ linkTo, templateId, kind }) => linkTo === to.id && (templateId ?? id) === id && kind !== 'DEGRADED',
-    );
-  const nodes = copy.placements.flatMap(({ node, required, cloneable }) =>
-    required && cloneable ? node : [],
-  );
-  const [rebuild] = rebuilds;
-  if (!rebuild || nodes.length === 0 || replicating?.has(from.id) || rebuilds.some(isAccountedFor))
-    return undefined;
-  return createProblem(
-    { clusterId: to.id, nodes, vmid: copy.vmid },
-    {
-      kind: 'OUTDATED',
-      code: 'REPLICA_OUTDATED',
-      subject: 'replicas',
-      title: 'Copy outdated',
-      summary: `${formatTemplate(copy)} gives an older image than its original in cluster ${from.id}, and no transfer is planned`,
-      remedies: [createRunRemedy(from.id, 'Replicate now', rebuild.vmid)],
     },
   );
 }

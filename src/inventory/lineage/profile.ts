@@ -74,7 +74,13 @@ export type ProfileRow = Pick<TemplateRow, 'vmid' | 'name'> &
 /** Returns the profile of a recorded original. A link copy has the profile of its original in the source cluster. */
 export function readProfile(row: ProfileRow): TemplateProfile {
   if (!row.sourceClusterId) return readOwnProfile(row);
-  return parseProfile(row.sourceProfile) ?? { ...readOwnProfile(row), isEstimate: true };
+  return (
+    parseProfile(row.sourceProfile) ?? {
+      ...readOwnProfile(row),
+      clusterId: row.sourceClusterId,
+      isEstimate: true,
+    }
+  );
 }
 
 function readOwnProfile(row: ProfileRow): TemplateProfile {

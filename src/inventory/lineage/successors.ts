@@ -40,6 +40,7 @@ export type StandInBlocker =
   | 'OTHER_NAME'
   | 'OTHER_GUEST_TYPE'
   | 'NO_DATA_DISK'
+  | 'FROM_LINK'
   | 'OTHER_POOL'
   | 'UNTRUSTED'
   | 'DISK_MISSING'
@@ -58,10 +59,16 @@ export function findStandInBlocker(
   if (!isSameFamily && candidate.name !== other.name) return 'OTHER_NAME';
   if (candidate.kind !== other.kind) return 'OTHER_GUEST_TYPE';
   if (other.dataDisks > 0 && candidate.dataDisks === 0) return 'NO_DATA_DISK';
+  if (!isSameFamily && isFromLink(candidate, other)) return 'FROM_LINK';
   if (!isSameFamily && isInOtherPool(candidate, other)) return 'OTHER_POOL';
   if (!candidate.isTrusted) return 'UNTRUSTED';
   if (candidate.hasMissingDisk) return 'DISK_MISSING';
   return candidate.isSelected ? undefined : 'NOT_SELECTED';
+}
+
+/** Whoever controls a link's source must not be able to replace what people in the target made. */
+function isFromLink(candidate: TemplateProfile, other: TemplateProfile): boolean {
+  return candidate.clusterId !== undefined && other.clusterId === undefined;
 }
 
 /** Returns whether its pool shows that `candidate` is unrelated to the earlier template `other`. */
@@ -121,7 +128,8 @@ export function mayBeRestoredSince(
  * Chooses the template that the copies of a lost original follow: a stand-in that has taken its VMID, or that has its
  * name and was discovered after it. Unless the result `supersedes` it, removing those copies needs approval.
  *
- * Another version of its family under another VMID is no rebuild, because versions are meant to exist side by side.
+ * Another version of its family under another VMID is no rebuild, because versions are meant to exist side by side. Nor
+ * is a link copy ever the rebuild of a local original, even within a family.
  * Of several rebuilds, the one with the same VMID is preferred, then a newer one, and then the last discovered.
  */
 export function findRebuild<Item extends StandInCandidate>(
@@ -140,6 +148,7 @@ export function findAnyRebuild<Item extends StandInCandidate>(
   findFamily?: FamilyLookup,
 ): Item | undefined {
   return candidates
+    .filter((item) => !isFromLink(item, lost))
     .filter(
       (item) => hasSameVmid(item, lost) || (item.name === lost.name && compareDiscovery(item, lost) > 0),
     )

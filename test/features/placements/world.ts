@@ -80,6 +80,7 @@ export function original(version: number, change: Change = {}): SnapshotTemplate
     sourceVmid: null,
     sourceClusterId: null,
     mayBeNewer: false,
+    reopenedAt: null,
     hasLostMarker: false,
     sourceGeneration: null,
     diskBytes: 1024n,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createProblem, type Problem } from '../../../src/domain/problem.ts';
-import type { ClusterEvaluation, Evaluation } from '../../../src/features/placements/index.ts';
+import type { Evaluation } from '../../../src/features/placements/index.ts';
 import { listCopyProblems } from '../../../src/features/status/placements.ts';
 import { addUnservedProblems } from '../../../src/features/status/unserved.ts';
 import { evaluate, original, replica, type World } from '../placements/world.ts';
@@ -20,7 +20,7 @@ describe('a node that lacks its replica', () => {
   const templates = [original(1), replica(1, 3)];
   const givenUp = {
     newWork: 'IMMINENT',
-    dueWork: [{ vmid: 100, node: 'pve2', isUnplanned: true }],
+    dueWork: [{ vmid: 100, node: 'pve2', isUnplanned: true, isDeferred: true }],
   } satisfies Partial<World>;
 
   test('gets a warning once the server no longer plans the copy', () => {
@@ -33,6 +33,10 @@ describe('a node that lacks its replica', () => {
 
   test.each<[string, Partial<World>]>([
     ['the copy is due', { newWork: 'IMMINENT' }],
+    [
+      'the server is about to try again',
+      { ...givenUp, dueWork: [{ vmid: 100, node: 'pve2', isUnplanned: true }] },
+    ],
     ['the copy waits for a schedule', { newWork: 'DEFERRED' }],
     ['only people start runs', {}],
     ['replication is paused', { ...givenUp, isPaused: true }],
@@ -92,52 +96,5 @@ describe('an original that cannot be cloned on its own node', () => {
     ['its version is retired', { retired: [1] }],
   ])('gets none if %s', (_title, world) => {
     expect(listWarnings(evaluate({ templates, ...world }).evaluation)).toEqual([]);
-  });
-});
-
-describe('a link copy whose original was rebuilt', () => {
-  const copy = original(1, { state: 'OUTDATED', sourceClusterId: 'main', sourceVmid: 200, versionId: null });
-  const templates = [copy, replica(1, 2), replica(1, 3)];
-  const source = {
-    ...evaluate({ templates: [original(2)], policy: { mode: 'ON_DEMAND' } }).cluster,
-    id: 'main',
-  };
-
-  interface Change {
-    readonly link?: Partial<Evaluation['links'][number]> | null;
-    readonly from?: Partial<ClusterEvaluation> | null;
-    readonly to?: Partial<World>;
-    readonly replicating?: string[];
-  }
-
-  function warn({ link, from, to, replicating }: Change) {
-    const { cluster, evaluation } = evaluate({ templates, ...to });
-    const rules = { fromId: 'main', toId: 'lab', paused: false, templates: cluster.policy.templates };
-    const links = link === null ? [] : [{ ...rules, ...link }];
-    const clusters = from === null ? [cluster] : [cluster, { ...source, ...from }];
-    return listWarnings({ ...evaluation, links, clusters }, [], replicating);
-  }
-
-  test('gets a warning if no transfer is planned', () => {
-    expect(warn({})).toEqual(['REPLICA_OUTDATED pve1,pve2,pve3']);
-  });
-
-  const blocker = { subject: 'link', kind: 'BLOCKED', code: 'NO_SPACE', message: '', linkTo: 'lab' } as const;
-  const arrived = original(2, { sourceClusterId: 'main', sourceVmid: 200 });
-
-  test.each<[string, Change]>([
-    ['its transfer is due', { link: { transfers: [{ vmid: 200 }] } }],
-    ['a run of the source is queued', { replicating: ['main'] }],
-    ['the rebuild has arrived', { to: { templates: [...templates, arrived] } }],
-    ['a blocker explains it', { from: { blockers: [{ ...blocker, templateId: 200 }] } }],
-    ['the link is paused', { link: { paused: true } }],
-    ['the link has a schedule', { link: { schedule: '0 2 * * *' } }],
-    ['the link keeps outdated copies', { link: { outdated: 'keep' } }],
-    ['the link was removed', { link: null }],
-    ['the source is paused', { from: { isPaused: true } }],
-    ['the source is unreachable', { from: { isAvailable: false } }],
-    ['the caller cannot see the source', { from: null }],
-  ])('gets none if %s', (_title, change) => {
-    expect(warn(change)).toEqual([]);
   });
 });

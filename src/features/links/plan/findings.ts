@@ -9,6 +9,7 @@ import type { LinkPlan } from './types.ts';
  * Such an original may merely have taken the VMID of the copy's original.
  */
 const withheldCodes = new Set<ProblemCode | undefined>([
+  'SAME_NAME',
   'SOURCE_NOT_VERIFIED',
   'VERSION_RETIRED',
   'VERSION_REVOKED',

@@ -9,12 +9,12 @@ import { findLinkedSuccessor, toLinkCopy } from '../../../inventory/link-origina
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import {
   byNewestBuild,
-  canStandIn,
   describeModifiedCopy,
   describeSameName,
   findDisplacement,
   findIntegrityExclusion,
   formatWorkKey,
+  listOwnNamesakes,
   needsRepair,
 } from '../../placements/index.ts';
 import {
@@ -130,18 +130,22 @@ function planNewCopy(
   const existing = copy && { vmid: copy.vmid, node: copy.node ?? undefined };
   if (input.running.has(sourceVmid)) return { line: { ...base, ...existing, status: 'IN_PROGRESS' } };
   const hasCopy = copy !== undefined && copy.integrity !== 'DISK_MISSING';
+  const isRepair = copy !== undefined && isCurrent(copy, original);
   const exclusion =
     findIntegrityExclusion(original) ??
     findExclusion(original, { input, hasCopy }) ??
-    (copy
-      ? undefined
-      : (findDisplacement(original, input.request?.vmids) ?? findSameNameExclusion(original, context)));
+    (copy ? undefined : findDisplacement(original, input.request?.vmids)) ??
+    (isRepair ? undefined : findTakenName(original, context)) ??
+    (copy ? undefined : findSameNameExclusion(original, context));
   if (exclusion)
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : 'EXCLUDED', reason: exclusion } };
   const block = (reason: Reason): OriginalPlan => {
     const status = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : status, reason } };
   };
+  // A repair takes no name, unless the original has been renamed since.
+  const taken = isRepair && copy.name !== original.name ? findTakenName(original, context) : undefined;
+  if (taken) return { line: { ...base, ...existing, status: 'BLOCKED', reason: taken } };
   const blockedBy = blocker ?? findSourceBlocker(original, context.source);
   if (blockedBy) return block(blockedBy);
   if (!isObserved(original))
@@ -160,20 +164,39 @@ function planNewCopy(
   return { line: { ...base, status, replacesVmid: copy?.vmid, vmid, node, bytes, warnings }, step };
 }
 
-/**
- * Under `sameName: merge`, a link brings a name to its target once: not if an original of the target can stand in,
- * and from only one of several merged originals. A family's version does not yield to the target's original.
- */
-function findSameNameExclusion(original: PlanTemplate, context: TransferContext): Reason | undefined {
-  const { input, source, target } = context;
-  const isOwn = ({ lineage, integrity }: PlanTemplate) =>
-    lineage.role === 'original' && !lineage.origin && integrity === 'VERIFIED';
-  const remote = { ...original, profile: { ...original.profile, clusterId: input.link.from } };
-  const inTarget = target.sources.find(
-    (other) => other.name === original.name && isOwn(other) && canStandIn(other, remote, input.target.policy),
+/** Applies `listOwnNamesakes` to the target as it is now, which may have changed since its last recorded scan. */
+function findTakenName(
+  { name, vmid, row }: PlanTemplate,
+  { input, target }: TransferContext,
+): Reason | undefined {
+  const { policy, observation, nameUses } = input.target;
+  const observed = new Map(observation.templates.map((template) => [template.vmid, template.name]));
+  const recorded = nameUses?.get(name) ?? [];
+  const added = target.sources
+    .filter((other) => other.name === name && isOwn(other))
+    .filter((other) => !recorded.some((use) => use.row?.vmid === other.vmid))
+    .map(({ profile }) => ({ profile, replicas: [], holdsName: true }));
+  const uses = new Map([...(nameUses ?? []), [name, [...recorded, ...added]]]);
+  const original = { name, vmid, versionId: row?.versionId ?? null };
+  const isUnchanged = (guest: { vmid: number; name: string }) => observed.get(guest.vmid) === guest.name;
+  // An original that was renamed has given up the name. One that was deleted holds it through its replicas.
+  const holder = listOwnNamesakes(original, { policy, nodes: target.nodes, nameUses: uses }).find(
+    (use) =>
+      isUnchanged(use.profile) ||
+      (!(use.row && observed.has(use.row.vmid)) && use.replicas.some(isUnchanged)),
   );
-  if (inTarget && input.target.policy.sameName === 'merge' && !original.row?.versionId)
-    return describeSameName(inTarget);
+  if (!holder) return undefined;
+  const message = `The transfer waits, because cluster ${input.link.to} has its own template of this name (${holder.profile.vmid}), or a replica of it. "template-hub status" shows the remedies`;
+  return { code: 'SAME_NAME', message };
+}
+
+function isOwn({ lineage, integrity }: PlanTemplate): boolean {
+  return lineage.role === 'original' && !lineage.origin && integrity === 'VERIFIED';
+}
+
+/** Under `sameName: merge`, a link brings a name to its target from only one of several merged originals. */
+function findSameNameExclusion(original: PlanTemplate, context: TransferContext): Reason | undefined {
+  const { input, source } = context;
   if (input.source.policy.sameName !== 'merge') return undefined;
   const others = source.listSameNames(original).filter(isOwn);
   const selected = [original, ...others]

@@ -5,7 +5,12 @@ import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { PlacementStatus, AttemptInputs, ReplicationPolicy } from '../../placements/index.ts';
+import type {
+  ClusterEvaluation,
+  PlacementStatus,
+  AttemptInputs,
+  ReplicationPolicy,
+} from '../../placements/index.ts';
 import type { PlanInput } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
@@ -34,6 +39,8 @@ export interface LinkPlanInput extends Pick<
   target: LinkSide & {
     endpoints: readonly EndpointFacts[];
     paused?: boolean;
+    /** As of the last recorded scan. */
+    nameUses?: ClusterEvaluation['nameUses'];
     facts: ClusterFacts;
     /** The range that applies if the policy has none, and the last VMID used in the range that applies. */
     vmids: { range: VmidRange; lastUsed?: number };

@@ -24,7 +24,7 @@ type NamesakeRow = Pick<
 >;
 
 /**
- * Returns an upper bound on the number of namesakes that `decideSharedNames` finds for a name.
+ * Returns an upper bound on the number of namesakes that `groupNamesakes` finds for a name.
  *
  * @param rows - A cluster's originals with the name, and the replicas whose original may have had it.
  */

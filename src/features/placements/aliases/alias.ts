@@ -14,7 +14,9 @@ export const aliasRulesSchema = z.object({
   name: z.string(),
   aliases: z.record(z.string(), z.string()).optional(),
   source: z.object({ cluster: z.string() }).optional(),
-  originals: z.object({ clusters: z.array(z.string()).optional() }).optional(),
+  originals: z
+    .object({ names: z.array(z.string()).default([]), clusters: z.array(z.string()).optional() })
+    .optional(),
   channels: z.unknown().optional(),
   keep: z.record(z.string(), z.unknown()).optional(),
 });

@@ -23,6 +23,10 @@ export interface SiteOptions {
   readonly moreLabNodes?: readonly string[];
   /** The nodes of the cluster `edge` besides edge1. Without this, there is no such cluster and no link. */
   readonly moreEdgeNodes?: readonly string[];
+  /** Whether containers have a network device. Without its MAC address, a rebuild looks like the same guest. */
+  readonly hasNetwork?: boolean;
+  /** Whether `lab` has only pve1. */
+  readonly isStandalone?: boolean;
   /** Continues where a release has stopped. `now` is in epoch milliseconds. */
   readonly recorded?: { world: WorldInput; now: number; files: DatabaseFiles };
   /** Changes the clusters while no server is running. */
@@ -31,10 +35,11 @@ export interface SiteOptions {
 
 export type NamesakeSite = Awaited<ReturnType<typeof openNamesakeSite>>;
 
-function buildWorld({ moreLabNodes = ['pve3'], moreEdgeNodes }: SiteOptions): WorldInput {
+function buildWorld({ moreLabNodes = ['pve3'], moreEdgeNodes, isStandalone }: SiteOptions): WorldInput {
   const build = (id: 'lab' | 'edge', moreNodes: readonly string[]) => {
     const cluster = buildCluster(id, 'shared');
     const nodes = [...cluster.nodes, ...moreNodes.map((name) => ({ name }))];
+    if (isStandalone) return { ...cluster, name: null, nodes: nodes.slice(0, 1), guests: [] };
     const gpu = { type: 'pci' as const, id: 'gpu', nodes: nodes.map(({ name }) => name) };
     return { ...cluster, nodes, mappings: [gpu] };
   };
@@ -81,15 +86,22 @@ export async function openNamesakeSite(options: SiteOptions = {}) {
     readImage,
     listGuests: list,
     /** Builds a template, by default `web` on the local storage of pve1. */
-    make: (vmid: number, image: string, more: Partial<GuestInput> & { storage?: string } = {}) => {
-      const { storage = 'data', ...overrides } = more;
+    make: (
+      vmid: number,
+      image: string,
+      more: Partial<GuestInput> & { storage?: string; cluster?: string } = {},
+    ) => {
+      const { storage = 'data', cluster, ...overrides } = more;
       const ctime = Math.floor(clock.now() / 1000);
       const uuid = `${String(vmid).padStart(8, '0')}-0000-4000-9000-${String(ctime).padStart(12, '0')}`;
+      const net0 = `name=eth0,bridge=vmbr0,hwaddr=BC:24${ctime.toString(16).toUpperCase().replaceAll(/../g, ':$&')}`;
       const config: Record<string, string> =
-        type === 'lxc' ? { unprivileged: '1' } : { smbios1: `uuid=${uuid}`, meta: `ctime=${ctime}` };
+        type === 'lxc'
+          ? { unprivileged: '1', ...(options.hasNetwork && { net0 }) }
+          : { smbios1: `uuid=${uuid}`, meta: `ctime=${ctime}` };
       const disks = [{ key: type === 'lxc' ? 'rootfs' : 'scsi0', storage, size: '64M', image }];
       const guest = { vmid, type, name: 'web', node: 'pve1', template: true, config, disks, ...overrides };
-      return simulator.control({ do: 'add-guest', guest });
+      return simulator.control({ do: 'add-guest', cluster, guest });
     },
     delete: (vmid: number) => simulator.control({ do: 'remove-guest', vmid, task: true }),
     setPool: (id: string, guests: number[]) => simulator.control({ do: 'set-pool', pool: { id, guests } }),
@@ -106,7 +118,7 @@ export async function openNamesakeSite(options: SiteOptions = {}) {
     lookUp: async (name = 'web', clusterId = 'lab') => {
       const images = [];
       for (const node of world.clusters.find(({ id }) => id === clusterId)?.nodes ?? []) {
-        const query = `{ result: resolveTemplate(name: "${name}", node: "${node.name}") { vmid } }`;
+        const query = `{ result: resolveTemplate(name: "${name}", node: "${node.name}", clusterId: "${clusterId}") { vmid } }`;
         const { vmid } = await hub.query(query, {}, z.object({ vmid: z.int().nullable() }));
         images.push(vmid && readImage(vmid, clusterId));
       }

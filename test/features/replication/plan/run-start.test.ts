@@ -297,4 +297,11 @@ describe('upcoming work', () => {
     const { dueWork } = describeUpcomingWork(tracked, decideRunStart(tracked, conditions), conditions);
     expect(dueWork).toEqual([{ ...copy.target, isUnplanned: true }]);
   });
+
+  test('defers work that three runs have not ended', () => {
+    const conditions = { ...idle, now: 0 };
+    const tracked = trackWork([], [copy], 0).map((work) => ({ ...work, starts: 3 }));
+    const { dueWork } = describeUpcomingWork(tracked, decideRunStart(tracked, conditions), conditions);
+    expect(dueWork).toEqual([{ ...copy.target, isUnplanned: true, isDeferred: true }]);
+  });
 });

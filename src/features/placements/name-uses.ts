@@ -1,0 +1,46 @@
+/** Indexes what has each name in a cluster, for the rules in `link-names.ts`. Everything here is pure. */
+import { getTemplateRole } from '../../domain/template-role.ts';
+import { getProxmoxName } from '../../inventory/assigned-name.ts';
+import { readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
+import type { SharedName } from './shared-names.ts';
+import type { SnapshotTemplate } from './snapshot.ts';
+
+/** An original, a link copy or a class base that has a name, or that was deleted and may get it back. */
+export interface NameUse {
+  /** For a link copy, the profile of its original, whose `clusterId` is the link's source. */
+  readonly profile: TemplateProfile;
+  /** Undefined if it was deleted. */
+  readonly row?: SnapshotTemplate;
+  readonly replicas: readonly SnapshotTemplate[];
+  /** Whether the name gives its image, or would give it but for a contest between pools. */
+  readonly holdsName: boolean;
+}
+
+/**
+ * Indexes the uses by their name, and by the names that their replicas have in Proxmox.
+ *
+ * @param names - All results of `groupNamesakes`.
+ */
+export function indexNameUses(
+  names: readonly SharedName[],
+  templates: readonly SnapshotTemplate[],
+): Map<string, NameUse[]> {
+  const index = new Map<string, NameUse[]>();
+  const add = (name: string, use: NameUse) => index.set(name, [...(index.get(name) ?? []), use]);
+  for (const namesake of names.flatMap(({ namesakes }) => namesakes)) {
+    const { name, row, replicas, nameHolders, standing } = namesake;
+    // The replicas of a deleted original keep its name only until they are renamed.
+    if (!row && replicas.length > 0 && !namesake.holdsName) continue;
+    const hasYielded = standing === 'DISPLACED' || standing === 'OTHER_POOL';
+    const use = { profile: namesake, row, replicas, holdsName: !hasYielded && Boolean(row ?? replicas[0]) };
+    for (const key of new Set([name, ...nameHolders.map(getProxmoxName)])) add(key, use);
+  }
+  for (const row of templates) {
+    const isBase = getTemplateRole(row) === 'class-base';
+    const isDoubtful = !row.isReplica && (row.integrity === 'UNVERIFIED' || row.integrity === 'UNTRUSTED');
+    // Lookups prefer an original to a base with the same name.
+    const holdsName = isBase && !isDoubtful && !index.has(row.name);
+    if (isBase || isDoubtful) add(row.name, { profile: readProfile(row), row, replicas: [], holdsName });
+  }
+  return index;
+}
