@@ -114,8 +114,15 @@ export const faultSchema = z.discriminatedUnion('kind', [
     ms: z.int().positive().default(60_000),
     times,
   }),
-  /** Blocks traffic between this cluster and the cluster `other`, or all other clusters by default. */
-  z.object({ kind: z.literal('clusters-apart'), other: z.string().optional() }),
+  /**
+   * Blocks traffic between this cluster and the cluster `other`, or all other clusters by default. With `drops`, packets
+   * get no answer, as behind a firewall, and `remote_migrate` responds with HTTP 596 after 30 s and starts no task.
+   */
+  z.object({
+    kind: z.literal('clusters-apart'),
+    other: z.string().optional(),
+    drops: z.boolean().optional(),
+  }),
   /** Truncates the body of a 200 response. */
   z.object({ kind: z.literal('broken-json'), ...requests }),
   /** Resets the connection without responding, either before or after the request is executed. */

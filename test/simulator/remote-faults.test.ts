@@ -122,6 +122,14 @@ describe('a remote migration', () => {
     const { reason } = await sites.call('POST', send, { body: sites.parameters() });
     expect(reason).toBe(`500 Can't connect to 10.50.0.11:8006 (No route to host)`);
   });
+
+  test('times out without a task while a firewall drops the packets', async () => {
+    await sites.fault({ kind: 'clusters-apart', drops: true }, 'south');
+    const { status, reason } = await sites.call('POST', send, { body: sites.parameters() });
+    expect([status, reason]).toEqual([596, 'Connection timed out']);
+    const tasks = await sites.call('GET', '/nodes/north1/tasks?source=all&typefilter=qmigrate');
+    expect(tasks.data).toEqual([]);
+  });
 });
 
 describe('a guest left behind by an interrupted remote migration', () => {

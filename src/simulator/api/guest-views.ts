@@ -108,10 +108,11 @@ export function serializeConfig(
   config: ReadonlyMap<string, string>,
   options: Endpoint['parameters'],
 ): Record<string, unknown> {
-  const entries = [...config].map(
+  const { lxc, plain = [] } = Object.groupBy(config, ([key]) => (key.startsWith('lxc.') ? 'lxc' : 'plain'));
+  const entries = plain.map(
     ([key, value]) => [key, serializeValue(cluster, { key, value, options })] as const,
   );
-  return Object.fromEntries(entries);
+  return { ...Object.fromEntries(entries), ...(lxc && { lxc }) };
 }
 
 /** Handles `GET …/config`. */

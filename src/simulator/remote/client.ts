@@ -14,8 +14,10 @@ export interface RemoteEndpoint {
   readonly fingerprint: string | undefined;
 }
 
-/** Milliseconds before a connection attempt fails. */
-const connectTimeout = 3_000;
+/** Milliseconds before a connection attempt fails if no host has the address. */
+const noRouteTime = 3_000;
+/** The same if packets are dropped. By then, pveproxy has answered the waiting request with HTTP 596. */
+const connectTimeout = 60_000;
 /** Milliseconds needed for a TLS handshake. */
 const handshakeTime = 20;
 
@@ -58,9 +60,10 @@ export class RemoteClient {
   async connect(): Promise<NodeEndpoint> {
     const { host, port, fingerprint } = this.endpoint;
     const remote = this.network.find(host, port);
-    if (!remote || this.network.isCut(this.#from, remote.cluster)) {
-      await this.#from.clock.sleep(connectTimeout);
-      throw this.#connectionError('No route to host');
+    const cut = remote && this.network.findCut(this.#from, remote.cluster);
+    if (!remote || cut) {
+      await this.#from.clock.sleep(cut?.drops ? connectTimeout : noRouteTime);
+      throw this.#connectionError(cut?.drops ? 'Connection timed out' : 'No route to host');
     }
     await this.#from.clock.sleep(handshakeTime);
     const presented = findFingerprint(remote);

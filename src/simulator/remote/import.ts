@@ -20,7 +20,9 @@ import type { Tunnel, TunnelGuest } from './tunnel.ts';
 const uncheckedKeys: ReadonlySet<string> = new Set(['vmgenid', 'meta', 'unprivileged']);
 
 /** Writes the configuration received through the tunnel. Rejects options that the caller may not set. */
-export function importConfig(call: StorageCall, tunnel: Tunnel, config: ReadonlyMap<string, string>): void {
+export function importConfig(call: StorageCall, tunnel: Tunnel, sent: ReadonlyMap<string, string>): void {
+  // A container loses its raw lines without a warning (observed on Proxmox VE 9.2).
+  const config = new Map([...sent].filter(([key]) => !key.startsWith('lxc.')));
   const { cluster, node } = call;
   const { vmid, type } = tunnel.guest;
   const guest = requireGuest(cluster, type, { node, vmid });

@@ -49,12 +49,11 @@ export class Network {
     );
   }
 
-  /** Checks whether a fault blocks traffic between two clusters. */
-  isCut(from: Cluster, to: Cluster): boolean {
-    const cuts = (candidate: Cluster, other: Cluster): boolean =>
-      candidate.faults.find('clusters-apart', ({ other: id }) => id === undefined || id === other.id) !==
-      undefined;
-    return from !== to && (cuts(from, to) || cuts(to, from));
+  /** Returns the fault that blocks traffic between two clusters, if any. */
+  findCut(from: Cluster, to: Cluster): { readonly drops?: boolean } | undefined {
+    const find = (candidate: Cluster, other: Cluster) =>
+      candidate.faults.find('clusters-apart', ({ other: id }) => id === undefined || id === other.id);
+    return from === to ? undefined : (find(from, to) ?? find(to, from));
   }
 
   #listPorts({ id }: Cluster): number[] {

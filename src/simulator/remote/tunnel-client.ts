@@ -45,7 +45,7 @@ export class TunnelClient {
   }
 
   get isCut(): boolean {
-    return this.#network.isCut(this.#source.cluster, this.cluster);
+    return this.#network.findCut(this.#source.cluster, this.cluster) !== undefined;
   }
 
   /** Executes a command on the target. `parameters` are used only in error messages. */
