@@ -123,6 +123,8 @@ export interface TemplateDetails {
   privileged?: boolean;
   /** A container's feature flags, such as `nesting=1`. */
   features?: string[];
+  /** The keys of a container's raw `lxc.*` lines. They are neither stored nor compared. */
+  rawLxcKeys?: string[];
   needs: HostRequirements;
   cores?: number;
   memoryBytes?: number;

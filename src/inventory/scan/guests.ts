@@ -132,6 +132,7 @@ export function toTemplateDetails(
     onboot: config.options['onboot'] === '1',
     privileged: kind === 'lxc' ? config.options['unprivileged'] !== '1' : undefined,
     features: config.options['features']?.split(','),
+    rawLxcKeys: config.rawLxcKeys,
     needs: parseHostRequirements(kind, config.options),
     cores: config.cores,
     memoryBytes: config.memory === undefined ? undefined : config.memory * mebibyte,

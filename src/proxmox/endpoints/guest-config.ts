@@ -39,6 +39,8 @@ export interface GuestConfig {
   disks: Disk[];
   /** All scalar options in the guest configuration, converted to strings. */
   options: Readonly<Record<string, string>>;
+  /** The keys of a container's raw `lxc.*` lines, if it has any. The API cannot set them, so `options` omits them. */
+  rawLxcKeys?: string[];
 }
 
 const configFields = z.object({
@@ -57,15 +59,19 @@ const configFields = z.object({
   meta: maybe(text),
 });
 
-const configResponse = z
-  .record(z.string(), z.unknown())
-  .transform(toOptions)
-  .transform((options, context): GuestConfig => {
-    const parsed = configFields.safeParse(options);
-    if (parsed.success) return toConfig(parsed.data, options);
-    for (const { message, path } of parsed.error.issues) context.addIssue({ code: 'custom', message, path });
-    return z.NEVER;
-  });
+/** Proxmox lists raw lines as pairs of key and value, and a key may repeat. */
+const rawLxcKeys = z
+  .array(z.tuple([text], z.unknown()))
+  .transform((lines) => [...new Set(lines.map(([key]) => key))]);
+
+const configResponse = z.record(z.string(), z.unknown()).transform((raw, context): GuestConfig => {
+  const options = toOptions(raw);
+  const parsed = configFields.safeParse(options);
+  if (parsed.success)
+    return { ...toConfig(parsed.data, options), rawLxcKeys: rawLxcKeys.safeParse(raw['lxc']).data };
+  for (const { message, path } of parsed.error.issues) context.addIssue({ code: 'custom', message, path });
+  return z.NEVER;
+});
 
 /**
  * Fetches the configuration that a guest has now and that a clone would get. Requires VM.Audit.

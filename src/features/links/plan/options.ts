@@ -34,20 +34,21 @@ interface OptionTarget extends Pick<EndpointFacts, 'permissions'> {
   removed: readonly string[];
 }
 
-/** Returns a blocker listing the options that the target is known to reject, if any. */
+/** Returns a blocker listing the options that the target is known to reject or drop, if any. */
 export function findOptionBlocker(template: Template, target: OptionTarget): Reason | undefined {
   const { clusterId, version, permissions, removed } = target;
   const keys = Object.keys(template.details.settings).filter((key) => !removed.includes(key));
   const missing = findMissingPrivileges(listOptionPrivileges(template, version), permissions);
   const reasons = [
     ...keys.flatMap((key) => checkOption(key, template, version) ?? []),
+    ...checkRawLines(template),
     ...missing.map(({ key, path, privilege }): Reason => ({
       code: 'PRIVILEGE_MISSING',
       message: `The link's token needs ${privilege} on ${path} to set ${key}; grant the privilege or change the template`,
     })),
   ];
   const details = reasons.map(({ message }) => message).join('. ');
-  const message = `Cluster ${clusterId} would reject template ${template.vmid}. ${details}`;
+  const message = `Cluster ${clusterId} cannot receive template ${template.vmid} as it is. ${details}`;
   return reasons[0] && { code: reasons[0].code, message };
 }
 
@@ -63,6 +64,13 @@ function checkOption(key: string, template: Template, version: string | undefine
   if (release === undefined || version === undefined || !isOlderVersion(version, release)) return undefined;
   const message = `Proxmox VE ${version} does not support ${key}; upgrade the target or ${advice}`;
   return { code: 'OPTION_REJECTED', message };
+}
+
+/** The target drops a container's raw `lxc.*` lines without a warning (observed on Proxmox VE 9.2). */
+function checkRawLines({ vmid, node, details: { rawLxcKeys = [] } }: Template): Reason[] {
+  if (rawLxcKeys.length === 0) return [];
+  const message = `Proxmox would drop its raw lines (${rawLxcKeys.join(', ')}); remove them from /etc/pve/lxc/${vmid}.conf on ${node}, or exclude the template from the link`;
+  return [{ code: 'OPTION_REJECTED', message }];
 }
 
 /** Describes the container features that need root: all except `nesting=1` on an unprivileged container. */
