@@ -174,9 +174,10 @@ function describeEndpoints(plan: LinkPlanView): Block[] {
     [styled('bold', formatLinkName(plan)), errorMessage === null ? '' : `: ${errorMessage}`],
     ...endpoints.map(({ address, node, error }) =>
       error === null
-        ? createNote(styled('green', '✓'), `${address} (${node ?? ''}) is accessible`)
+        ? createNote(styled('green', '✓'), `${address} (${node ?? ''}) is accessible from Template Hub`)
         : createNote(styled('red', '✗'), `${address}: ${error}`),
     ),
+    'The source nodes must reach these addresses too, which this check cannot test.',
     ...describeCommands(commands.map((command) => inCluster(plan.toClusterId, command))),
   ];
 }

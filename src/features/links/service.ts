@@ -45,7 +45,7 @@ function toDiagnosis({ plan, input }: LinkPlanResult) {
     toClusterId,
     errorCode: blocker?.code ?? null,
     errorMessage: blocker?.message ?? null,
-    endpoints: checkLinkEndpoints(input).map((status) => ({ ...status, error: status.error ?? null })),
+    endpoints: checkLinkEndpoints(input, plan).map((status) => ({ ...status, error: status.error ?? null })),
     lines: lines.map(({ sourceName, status: state, reason, warnings }) => ({
       sourceName,
       state,

@@ -9,7 +9,7 @@ test('a template that was transferred between clusters is visible in the CLI and
   const print = async (...args: string[]) => (await scenario.hub(...args)).stdout;
   const check = await scenario.hub('link', 'check');
   expect(check).toMatchObject({ code: 0, stderr: '' });
-  expect(check.stdout).toMatch(/lab → edge[^]*\(edge1\) is accessible/);
+  expect(check.stdout).toMatch(/lab → edge[^]*\(edge1\) is accessible from Template Hub/);
   expect(await print('link', 'plan')).toMatch(/1 to transfer, .*[^]*9000 +debian-1.0.0 +planned/i);
   expect(await scenario.hub('link', 'plan', '--to', 'nowhere')).toMatchObject({ code: 1 });
   expect(await print('doctor')).toContain('to edge: no problems found');
@@ -72,4 +72,16 @@ test('a link that is unknown or paused in the clusters file cannot be resumed', 
   expect(await scenario.hub('link', 'resume', 'edge', 'lab')).toMatchObject({ code: 1 });
   expect(await scenario.hub('link', 'resume', 'lab', 'edge')).toMatchObject({ code: 1 });
   expect(await scenario.hubJson('link', 'list')).toMatchObject([{ paused: true }]);
+});
+
+test('the link check fails only if the target lacks a storage that a selected template needs', async () => {
+  const link = { ...labToEdge, storage: 'absent' };
+  // A missing bridge is the first reason that the plan gives.
+  const scenario = await openScenario('link', { links: [{ ...link, bridge: 'absent' }] });
+  const { code, stdout } = await scenario.hub('link', 'check');
+  expect(code).toBe(1);
+  expect(stdout).toMatch(/Storage absent[^]*"storage"/);
+
+  scenario.configure({}, { links: [{ ...link, templates: { exclude: { vmids: [9000] } } }] });
+  expect(await scenario.hub('link', 'check')).toMatchObject({ code: 0 });
 });

@@ -2,7 +2,8 @@ import { mapName } from '../../../domain/name-map.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { requiredTo, toNetworkPath } from '../../../proxmox/privileges.ts';
 import { buildGrant } from '../../doctor/index.ts';
-import type { LinkPlanInput } from './types.ts';
+import { describeMissingStorages } from './storages.ts';
+import type { LinkPlan, LinkPlanInput } from './types.ts';
 
 /** The resources that a transferred guest uses and on which the link's token needs privileges. */
 export interface IncomingGuest {
@@ -64,8 +65,10 @@ export interface LinkEndpointStatus {
   commands: readonly string[];
 }
 
-/** Checks that each endpoint is reachable and that the link's token has the required privileges. */
-export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): LinkEndpointStatus[] {
+/** Checks that Template Hub reaches each endpoint, and that the required privileges and storages exist there. */
+export function checkLinkEndpoints(input: LinkPlanInput, plan: LinkPlan): LinkEndpointStatus[] {
+  const { link, source, target } = input;
+  const storageError = describeMissingStorages(input, plan);
   const details = source.observation.templates.flatMap((template) => template.details ?? []);
   const disks = details.flatMap((template) => template.disks.filter(({ cdrom }) => !cdrom));
   const storages = disks.flatMap(({ storage }) => (storage ? mapName(link.storage, storage) : []));
@@ -80,7 +83,7 @@ export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): Lin
   return target.endpoints.map(({ entry, node, permissions, access, error }) => {
     const status = { address: `${entry.host}:${entry.port}`, node };
     const missing = findMissingPrivileges(needed, permissions);
-    if (missing.length === 0) return { ...status, error, commands: [] };
+    if (missing.length === 0) return { ...status, error: error ?? storageError, commands: [] };
     const feature = 'links' as const;
     const needs = missing.map(({ path, privilege }) => ({ path, privileges: [privilege], feature }));
     const { commands = [], cause = '' } = access ? buildGrant(needs, access, version ?? '9') : {};

@@ -95,7 +95,7 @@ const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').implement({
     endpoints: t.field({
       type: [LinkEndpointRef],
       description: 'The test result for each API endpoint of the target cluster.',
-      resolve: ({ input }) => checkLinkEndpoints(input),
+      resolve: ({ input, plan }) => checkLinkEndpoints(input, plan),
     }),
     lines: t.field({
       type: [LinkPlanLine],
