@@ -231,6 +231,7 @@ const ownCodes = [
   'MANY_BUILDS',
   // Links
   'NO_ENDPOINT',
+  'ENDPOINT_UNREACHABLE',
   'TARGET_NOT_LISTED',
   'LEFTOVERS',
   'OPTION_REJECTED',

@@ -27,6 +27,8 @@ export const causeSchema = z.discriminatedUnion('type', [
   }),
   /** A guest with a lock that no task holds. */
   z.object({ type: z.literal('lock'), clusterId, vmid: z.number() }),
+  /** A link's endpoint (`host:port`) that a node of the source cluster cannot reach. */
+  z.object({ type: z.literal('endpoint'), clusterId, node: z.string(), address: z.string() }),
   /** A template whose disks must be on ZFS to reach their target, so that no retry can help. */
   z.object({ type: z.literal('needs-zfs'), clusterId }),
 ]);

@@ -218,6 +218,8 @@ const cloneStateSchema = z.object({
   teacher: z
     .object({ mustStart: z.boolean(), starts: z.int(), isCaptured: z.boolean().optional() })
     .optional(),
+  /** How many requests to start a transfer have timed out without a task being found for them. */
+  timeouts: z.int().optional(),
   /** VMIDs of the sources from which this step failed to copy. */
   failedSources: z.array(z.int()).optional(),
   /** Fingerprints of the finished template. Set only if other steps may clone that template. */

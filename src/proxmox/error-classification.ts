@@ -1,5 +1,5 @@
 import type { Cause } from '../domain/reason.ts';
-import type { FailureClass, ProxmoxErrorCode, Retryable } from './errors.ts';
+import type { FailureClass, ProxmoxError, ProxmoxErrorCode, Retryable } from './errors.ts';
 import type { HttpMethod, TransportPhase } from './http/transport.ts';
 import { findFailureReason, isSpecificReason } from './tasks/failure-reason.ts';
 
@@ -55,6 +55,16 @@ export function isHostFailure(status: number, message: string): boolean {
       /ipcc_send_rec\S* failed: Connection refused|pve configuration filesystem not mounted/.test(message)
     );
   return (status >= 502 && status <= 504) || (status >= 520 && status <= 530);
+}
+
+/** Checks whether pveproxy or a reverse proxy stopped waiting for the response. The request may still be running. */
+export function isProxyTimeout({ status }: ProxmoxError): boolean {
+  return status === 596 || status === 504;
+}
+
+/** Checks whether the node received a request, but could not connect to the other host that the request names. */
+export function isRemoteUnreachable({ serverMessage }: ProxmoxError): boolean {
+  return classifyMessage(serverMessage)?.code === 'NODE_UNREACHABLE';
 }
 
 function classifyServerError({ method, status, message }: ErrorResponse): FailureClass {

@@ -10,7 +10,6 @@ type Explanation = readonly [cause: string, fix?: string];
 const noSpace: Explanation = ['a storage lacks space', 'free space on the storage, or extend it'];
 const noPrivilege: Explanation = ['the Proxmox account lacks a privilege', 'grant the missing privilege'];
 const inactiveStorage: Explanation = ['a storage is not available', 'activate the storage in Proxmox'];
-const nodeDown: Explanation = ['a node does not answer', 'bring the node back online'];
 const clusterDown: Explanation = ['a cluster does not answer', 'restore the connection'];
 
 const explanations: Partial<Record<ProblemCode, Explanation>> = {
@@ -21,8 +20,8 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
   SERVER_ERROR: ['Proxmox reported an error'],
   SAME_CLUSTER: ['the clusters file has two entries for one cluster', 'remove one of the entries'],
   NO_QUORUM: ['the cluster has no quorum', 'bring its nodes back online'],
-  NODE_OFFLINE: nodeDown,
-  NODE_UNREACHABLE: nodeDown,
+  NODE_OFFLINE: ['a node does not answer', 'bring the node back online'],
+  NODE_UNREACHABLE: ['a node cannot be reached', 'check that the node is on, and that no firewall blocks it'],
   NODE_IN_MAINTENANCE: ['the node is in maintenance', 'end the maintenance'],
   SSH_BROKEN: ['SSH between the nodes does not work', 'repair SSH between the nodes'],
   BRIDGE_MISSING: ['the target lacks a network bridge', 'create the bridge'],
@@ -84,8 +83,11 @@ interface Coded {
   readonly proxmoxError?: string;
 }
 
-function findExplanation({ code }: Coded): Explanation | undefined {
-  return explanations[parseProblemCode(code ?? '')];
+function findExplanation({ code, cause }: Coded): Explanation | undefined {
+  if (cause?.type !== 'endpoint') return explanations[parseProblemCode(code ?? '')];
+  const clause = `${cause.node} cannot reach ${cause.address}`;
+  const fix = `check the firewall and the link's "endpoints"`;
+  return [`${clause} (${fix})`, `${fix}, because source node ${clause}`];
 }
 
 /** Completes a summary, such as `Run 7 failed`, with its cause. Adds at most 12 words. */

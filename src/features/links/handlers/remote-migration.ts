@@ -1,3 +1,4 @@
+import type { Reason } from '../../../domain/reason.ts';
 import {
   addLeftoverVolumes,
   awaitTask,
@@ -31,6 +32,7 @@ import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { findTunnelTask, migrateToCluster } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { getTaskLog } from '../../../proxmox/endpoints/tasks.ts';
+import { isProxyTimeout, isRemoteUnreachable } from '../../../proxmox/error-classification.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { TaskResult } from '../../../proxmox/tasks/polling.ts';
 import type { Link } from '../link.ts';
@@ -43,6 +45,12 @@ const migrationTaskTypes = ['qmigrate', 'vzmigrate'];
  * locked guest that only root can remove.
  */
 const maxFailedMigrations = 2;
+
+/**
+ * Maximum number of requests per step that time out without starting a migration. That happens if a firewall drops the
+ * packets, and each such request stalls the source node's API for up to 30 s (observed on Proxmox VE 9.2).
+ */
+const maxTimeouts = 2;
 
 export interface TransferRoute {
   link: Link;
@@ -97,7 +105,7 @@ function failMigration(result: TaskResult, vmid: number, { to }: Link): never {
   throw new StepFailure('give-up', { ...failure, message, cause: undefined });
 }
 
-/** Resumes tracking a migration that an earlier process started without saving the task ID (UPID). */
+/** Resumes tracking a migration whose task ID (UPID) was not saved, because of a crash or a lost response. */
 async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow | undefined> {
   const { client, signal, journal } = context;
   const vmid = requireVmid(step);
@@ -105,9 +113,10 @@ async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow |
     findRunningTasks(client, { node: step.targetNode, type, vmid, signal }),
   );
   const [running] = (await Promise.all(searches)).flat();
-  return (
-    running && recordTunnelTask(context, await journal.writeStep(step, { upid: running.upid }), running.upid)
-  );
+  if (running === undefined) return undefined;
+  const { upid } = running;
+  const parameters = formatCloneState({ ...readCloneState(step), timeouts: undefined });
+  return recordTunnelTask(context, await journal.writeStep(step, { upid, parameters }), upid);
 }
 
 /**
@@ -163,7 +172,8 @@ async function startMigration(
   { guest, target, route }: { guest: PresentGuest; target: TransferTarget; route: TransferRoute },
 ): Promise<StepRow> {
   const { client, journal, lease, signal } = context;
-  const { crossing: mapping } = readCloneState(step).recipe;
+  const { recipe, timeouts = 0 } = readCloneState(step);
+  const { crossing: mapping } = recipe;
   if (mapping === undefined) {
     const message = `Step ${step.id} has no storage mapping for cluster ${route.link.to}.`;
     throw new StepFailure('give-up', { code: 'INTERNAL', message });
@@ -171,24 +181,44 @@ async function startMigration(
   // A crash may have occurred between updating the step and updating the marker.
   if (guest.marker?.vmid !== target.vmid) await writeTargetMarker(context, step, guest);
   const { host, port, fingerprint } = await route.findEndpoint(target.node);
+  const unreachable = (evidence: string) => describeUnreachable(guest, `${host}:${port}`, evidence);
+  if (timeouts >= maxTimeouts)
+    throw new StepFailure(
+      'give-up',
+      unreachable(`${timeouts} requests timed out without starting a migration`),
+    );
   const { token, bandwidthLimit: bwlimit } = route.link;
   const endpoint = { host, port, token: token.reveal(), fingerprint };
   const { storage, bridge } = mapping;
   const storages = listTargetStorages(guest.config, storage);
-  await new PoolWatch(context, step, target.context.client).begin(step, {
+  const watched = await new PoolWatch(context, step, target.context.client).begin(step, {
     node: target.node,
     storages,
     bandwidthLimit: bwlimit,
   });
   lease.assertHeld();
   const migration = { endpoint, vmid: target.vmid, storage, bridge, bwlimit, signal };
-  const upid = await migrateToCluster(client, guest.address, migration);
+  const upid = await migrateToCluster(client, guest.address, migration).catch(async (error: unknown) => {
+    if (!isProxmoxError(error)) throw error;
+    if (isRemoteUnreachable(error)) throw new StepFailure('retry', unreachable(error.message), error);
+    // The request may have started a task all the same, which the next attempt looks for first.
+    if (isProxyTimeout(error)) {
+      const parameters = formatCloneState({ ...readCloneState(watched), timeouts: timeouts + 1 });
+      await journal.writeStep(step, { parameters });
+    }
+    throw error;
+  });
   const started = await journal.writeStep(step, {
     upid,
     remoteUpid: null,
     bytesDone: computeBytesAfterClone(step),
   });
   return recordTunnelTask(context, started, upid);
+}
+
+function describeUnreachable({ address: { node } }: PresentGuest, address: string, evidence: string): Reason {
+  const message = `Source node ${node} cannot reach ${address}; check the firewall and the link's "endpoints". ${evidence}`;
+  return { code: 'ENDPOINT_UNREACHABLE', message, cause: { type: 'endpoint', node, address } };
 }
 
 const maxLogPolls = 5;

@@ -90,7 +90,9 @@ export async function startTransfer(
   const isUsable = isInRange && (await isVmidFree(client, target.vmid, signal));
   const remoteVmid = isUsable ? target.vmid : await allocateTargetVmid(context, target);
   await recordVmid(context.store.prisma, client.clusterId, range, remoteVmid);
-  const parameters = formatCloneState({ ...state, avoid: [...new Set([...state.avoid, remoteVmid])] });
+  const avoid = [...new Set([...state.avoid, remoteVmid])];
+  // A step that is retried counts its timeouts anew.
+  const parameters = formatCloneState({ ...state, avoid, timeouts: undefined });
   return allocatePhase(context, await context.journal.writeStep(step, { remoteVmid, parameters }));
 }
 
