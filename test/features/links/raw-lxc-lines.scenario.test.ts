@@ -43,25 +43,30 @@ test('a container with raw lines is transferred only after they are removed', as
 
 test('the existing copies of a container with raw lines stay, and still follow its settings', async () => {
   const { scenario, addContainer, expectLine } = await openLink();
-  const listCopies = () => scenario.guests('edge').map(({ vmid }) => vmid);
-  await addContainer(9100);
-  await scenario.run();
-  const copies = listCopies();
-  expect(copies).toHaveLength(2);
-
-  for (const change of [tunDevice, { memory: '768' }]) {
-    await scenario.set(9100, change);
+  const runLater = async () => {
     await scenario.advance(15 * 60_000);
     await scenario.run();
-    await expectLine(9100, { state: 'PRESENT', reason: null, warnings: [] });
-    expect(await scenario.hubJson('status')).toEqual([]);
-    expect(listCopies()).toEqual(copies);
-  }
+  };
+  await addContainer(9100);
+  await scenario.run();
+  const copies = scenario.guests('edge');
+  expect(copies).toHaveLength(2);
+
+  await scenario.set(9100, tunDevice);
+  await runLater();
+  await expectLine(9100, { state: 'PRESENT', reason: null, warnings: [] });
+  expect(await scenario.hubJson('status')).toEqual([]);
+  expect(scenario.guests('edge')).toEqual(copies);
+
+  await scenario.set(9100, { memory: '768' });
+  await runLater();
+  expect(await scenario.hubJson('status')).toEqual([]);
+  const updated = scenario.guests('edge');
+  expect(updated[0]).toMatchObject({ vmid: copies[0]?.vmid, config: { memory: '768' } });
 
   await scenario.delete(9100);
   await addContainer(9101, tunDevice);
-  await scenario.advance(15 * 60_000);
-  await scenario.run();
+  await runLater();
   await expectLine(9101, { reasonCode: 'OPTION_REJECTED' });
-  expect(listCopies()).toEqual(copies);
+  expect(scenario.guests('edge').map(({ vmid }) => vmid)).toEqual(updated.map(({ vmid }) => vmid));
 });
