@@ -113,6 +113,8 @@ test('a note does not keep a complete inventory from being OK', () => {
 });
 
 test("the headline is not OK while a transfer waits for its link's schedule", () => {
-  const problems = [problem({ severity: 'INFO', code: 'TRANSFER_SCHEDULED' })];
+  const problems = [
+    problem({ severity: 'INFO', code: 'TRANSFER_SCHEDULED', kind: 'PENDING', subject: 'link' }),
+  ];
   expect(compute({ templates: synced }, { problems }).state).toBe('INFO');
 });
