@@ -26,6 +26,7 @@ const originalsDocument = graphql(`
         pool
         kind
         state
+        sourceClusterId
       }
     }
   }
@@ -106,6 +107,12 @@ export async function isDeletedName(api: ApiClient, clusterId: string, name: str
   return currentOriginals.every(({ original }) => original.state === 'MISSING');
 }
 
+/** Lists the originals and link copies that a name means in a cluster, except deleted ones. */
+export async function listExisting(api: ApiClient, clusterId: string, name: string) {
+  const { currentOriginals } = await api.request(originalsDocument, { name, clusterId });
+  return currentOriginals.map(({ original }) => original).filter(({ state }) => state !== 'MISSING');
+}
+
 export async function hasKeptImages(api: ApiClient, clusterId: string, name: string): Promise<boolean> {
   return (await api.request(imagesDocument, { clusterId, name })).keptImages.length > 0;
 }
@@ -115,7 +122,8 @@ async function findByName(
   name: string,
   { cluster, includeDeleted }: Search,
 ): Promise<NamedOriginal> {
-  const { currentOriginals } = await api.request(originalsDocument, { name, clusterId: cluster });
+  const found = await api.request(originalsDocument, { name, clusterId: cluster });
+  const currentOriginals = preferSources(found.currentOriginals);
   const [first, second] = currentOriginals;
   if (!first) {
     const where = cluster === undefined ? '' : ` in ${cluster}`;
@@ -130,6 +138,13 @@ async function findByName(
   }
   if (second) throw new CommandFailed('NAME_AMBIGUOUS', describeChoices(name, currentOriginals));
   return first;
+}
+
+/** Omits each link copy whose source cluster has an original with the same name. */
+function preferSources(named: readonly NamedOriginal[]): NamedOriginal[] {
+  const own = named.filter(({ original }) => original.sourceClusterId === null);
+  const sources = new Set(own.flatMap(({ original }) => original.clusterId ?? []));
+  return named.filter(({ original }) => !sources.has(original.sourceClusterId ?? ''));
 }
 
 /** Returns the end of a sentence about an unknown name: a similar name, or else where to find the names. */

@@ -17,7 +17,7 @@ import { formatBytes } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
-import { clusterOption, hasTemplateOrCopies, locateCluster } from './clusters/locate.ts';
+import { clusterOption, hasOwnImage, ignoreNotFound, locateCluster } from './clusters/locate.ts';
 import { listRollbackCommands } from './families/rollback-hint.ts';
 import { followOwnTemplate } from './replication/own-template.ts';
 import { runFields } from './replication/run-view.ts';
@@ -103,11 +103,11 @@ interface Invocation {
 
 async function recoverTemplate(api: ApiClient, name: string, invocation: Invocation): Promise<void> {
   const { options, context } = invocation;
-  const clusterId = await locateCluster(api, [name], {
-    cluster: options.cluster,
-    has: hasTemplateOrCopies,
-    scan: true,
-  });
+  const { cluster } = options;
+  // If only a link copy is left, its cluster explains that no image is kept.
+  const clusterId =
+    (await locateCluster(api, [name], { cluster, has: hasOwnImage, scan: true }).catch(ignoreNotFound)) ??
+    (await locateCluster(api, [name], { cluster }));
   const input = { clusterId, name, vmid: options.vmid, node: options.node, pool: options.pool };
   const preview = (from?: number) => mutate(api, recoverDocument, { ...input, from, dryRun: true });
   const { plan } = await preview(options.from).catch(async (error: unknown) => {

@@ -5,13 +5,12 @@ import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.t
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import { parseTemplateArgument, type TemplateReference } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
-import { CommandFailed } from '../errors.ts';
 import { formatExamples } from '../help.ts';
 import { formatRelative } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
-import { clusterOption, hasTemplateOrCopies, locateCluster } from './clusters/locate.ts';
+import { clusterOption, hasTemplateOrCopies, ignoreNotFound, locateCluster } from './clusters/locate.ts';
 import { resolveOriginal } from './originals.ts';
 
 export function registerClones(group: Command, context: CliContext): void {
@@ -60,11 +59,6 @@ async function findTemplate(api: ApiClient, reference: TemplateReference, cluste
     (await findFamily(api, reference, cluster).catch(ignoreNotFound)) ??
     findOriginal(true)
   );
-}
-
-function ignoreNotFound(error: unknown): undefined {
-  if (error instanceof CommandFailed && error.code === 'TEMPLATE_NOT_FOUND') return undefined;
-  throw error;
 }
 
 /** Finds a template of the family with a name or alias. Any version stands for the whole family. */

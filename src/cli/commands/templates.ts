@@ -143,7 +143,11 @@ async function printTemplate(
     });
     const found = await findTemplates(api, { cluster: clusterId, vmid, includeDeleted: true });
     return Promise.all(
-      found.map(async (template) => ({ ...template, ...(await fetchTemplateStatus(api, template)) })),
+      found.map(async (template) => ({
+        ...template,
+        ...(await fetchTemplateStatus(api, template)),
+        linkCopies: await listLinkCopies(api, template),
+      })),
     );
   });
   if (templates.length === 0)
@@ -158,8 +162,20 @@ async function printTemplate(
     templates.flatMap((template) => [
       ...describeTemplateDetails(template, now),
       ...describeTemplateStatus(template),
+      ...(template.linkCopies.length > 0 ? ['', 'Link copies', tabulate(template.linkCopies, true)] : []),
     ]),
   );
+}
+
+/** Lists an original's link copies, including outdated ones that still have its name. */
+async function listLinkCopies(api: ApiClient, original: TemplateView): Promise<TemplateView[]> {
+  const { clusterId, name, buildId } = original;
+  if (getTemplateRole(original) !== 'original' || buildId === null) return [];
+  const copies = await listTemplates(api, {
+    role: { eq: 'LINK_COPY' },
+    OR: [{ buildId: { eq: buildId } }, { name: { eq: name }, state: { eq: 'OUTDATED' } }],
+  });
+  return copies.filter(({ sourceClusterId }) => sourceClusterId === clusterId);
 }
 
 const distributionDocument = graphql(`
@@ -325,14 +341,15 @@ function listTemplates(api: ApiClient, where: TemplateFilter): Promise<TemplateV
 function describeTemplates(templates: readonly TemplateView[]): Block[] {
   if (templates.length === 0) return ['No templates found.'];
   const hasClusters = new Set(templates.map(({ clusterId, clusterIp }) => clusterId ?? clusterIp)).size > 1;
-  return [
-    createTable(
-      ['vmid', 'name', 'cluster', 'node', 'role', 'state', 'size', 'seen'],
-      templates.toSorted(byClusterAndVmid).map((template) => templateRow(template, hasClusters)),
-      ['seen', 'size'],
-    ),
-    summarizeTemplates(templates),
-  ];
+  return [tabulate(templates, hasClusters), summarizeTemplates(templates)];
+}
+
+function tabulate(templates: readonly TemplateView[], hasClusters: boolean): Block {
+  return createTable(
+    ['vmid', 'name', 'cluster', 'node', 'role', 'state', 'size', 'seen'],
+    templates.toSorted(byClusterAndVmid).map((template) => templateRow(template, hasClusters)),
+    ['seen', 'size'],
+  );
 }
 
 function byClusterAndVmid(a: TemplateView, b: TemplateView): number {

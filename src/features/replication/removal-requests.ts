@@ -366,6 +366,12 @@ function toRequestedRemoval(
       `Template ${vmid} was not found in cluster ${clusterId}. Check the VMID or scan the cluster.`,
     );
   }
+  if (getTemplateRole(row) === 'link-copy') {
+    const message = `${formatTemplate(row)} is a link copy. To delete it, first remove the link or add the name to its templates.exclude, and reload the server. Then pause cluster ${clusterId}, remove the copy's replicas with the following command, and run the destroy command that it prints. See docs/guides/cross-cluster-replication.md.`;
+    throw new JobError('NOT_A_REPLICA', message).suggest(
+      `template-hub replicate remove --cluster ${clusterId} --source ${vmid}`,
+    );
+  }
   // A previous image follows no original. `resolveMarkerSources` finds the one that its marker names.
   const sourceVmid = row.state === 'PREVIOUS' ? 0 : row.sourceVmid;
   if (!row.isReplica || sourceVmid === null) {

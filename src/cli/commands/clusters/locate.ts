@@ -3,7 +3,7 @@ import type { ApiClient } from '../../api/client.ts';
 import { graphql } from '../../api/graphql.ts';
 import type { TemplateReference } from '../../arguments.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
-import { hasKeptImages, suggestOriginal } from '../originals.ts';
+import { hasKeptImages, listExisting, suggestOriginal } from '../originals.ts';
 import { scanClusters } from './scan.ts';
 import { listClusters, selectCluster } from './view.ts';
 
@@ -53,6 +53,11 @@ export async function locateCluster(
   throw hasName ? new CommandFailed('NAME_AMBIGUOUS', message) : new UsageError(message);
 }
 
+export function ignoreNotFound(error: unknown): undefined {
+  if (error instanceof CommandFailed && error.code === 'TEMPLATE_NOT_FOUND') return undefined;
+  throw error;
+}
+
 async function describeAbsence(api: ApiClient, references: readonly TemplateReference[]): Promise<string> {
   const list = references.join(', ');
   return references.length > 1
@@ -70,22 +75,9 @@ const templatesDocument = graphql(`
   }
 `);
 
-const originalsDocument = graphql(`
-  query ($clusterId: String!, $name: String!) {
-    currentOriginals(clusterId: $clusterId, name: $name) {
-      original {
-        state
-      }
-    }
-  }
-`);
-
 /** Finds any template with the VMID, or an original with the name. Deleted ones do not count. */
 const hasTemplate: Probe = async (api, clusterId, reference) => {
-  if (typeof reference === 'string') {
-    const { currentOriginals } = await api.request(originalsDocument, { clusterId, name: reference });
-    return currentOriginals.some(({ original }) => original.state !== 'MISSING');
-  }
+  if (typeof reference === 'string') return (await listExisting(api, clusterId, reference)).length > 0;
   const where = { clusterId: { eq: clusterId }, vmid: { eq: reference } };
   return (await api.request(templatesDocument, { where })).templates.nodes.length > 0;
 };
@@ -96,6 +88,13 @@ export const hasTemplateOrCopies: Probe = async (api, clusterId, reference) => {
   if (typeof reference === 'string') return hasKeptImages(api, clusterId, reference);
   const where = { clusterId: { eq: clusterId }, isReplica: { eq: true }, sourceVmid: { eq: reference } };
   return (await api.request(templatesDocument, { where })).templates.nodes.length > 0;
+};
+
+/** Like `hasTemplateOrCopies` for a name, but ignores link copies. Only their source cluster keeps their images. */
+export const hasOwnImage: Probe = async (api, clusterId, reference) => {
+  const name = String(reference);
+  const originals = await listExisting(api, clusterId, name);
+  return originals.some((row) => row.sourceClusterId === null) || hasKeptImages(api, clusterId, name);
 };
 
 const lookupDocument = graphql(`
