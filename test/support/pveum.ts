@@ -64,6 +64,11 @@ const commands: readonly Command[] = [
     options: ['privsep'],
   },
   {
+    usage: ['user', 'token', 'remove', '<userid>', '<tokenid>'],
+    method: 'DELETE',
+    path: ([user = '', token]) => `/access/users/${encodeURIComponent(user)}/token/${token}`,
+  },
+  {
     usage: ['group', 'add', '<groupid>'],
     method: 'POST',
     path: () => '/access/groups',
