@@ -367,7 +367,7 @@ function toRequestedRemoval(
     );
   }
   if (getTemplateRole(row) === 'link-copy') {
-    const message = `${formatTemplate(row)} is a link copy. To delete it, first remove the link or add the name to its templates.exclude, and reload the server. Then pause cluster ${clusterId}, remove the copy's replicas with the following command, and run the destroy command that it prints. See docs/guides/cross-cluster-replication.md.`;
+    const message = `${formatTemplate(row)} is a link copy. To delete it, first remove the link or add the name to its templates.exclude, and reload the server. Then pause cluster ${clusterId}, remove the copy's replicas, and run the destroy command that their removal prints.`;
     throw new JobError('NOT_A_REPLICA', message).suggest(
       `template-hub replicate remove --cluster ${clusterId} --source ${vmid}`,
     );
