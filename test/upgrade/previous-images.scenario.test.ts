@@ -36,16 +36,18 @@ test('previous images keep their dates, and a fourth displaces none', async () =
 });
 
 test('copies that were moved during the upgrade stay intact', async () => {
-  const { site, recordedGuests } = await upgradeSite(release, async (simulator, clock) => {
-    const control = (step: Parameters<typeof simulator.control>[0]) =>
-      driveUntil(clock, [], { promise: simulator.control(step) });
-    await control({ do: 'set-storage', storage: { id: 'new', type: 'lvmthin', content: ['images'] } });
-    const copies = simulator
-      .state()
-      .clusters.flatMap(({ guests }) => guests)
-      .filter(({ vmid }) => vmid !== 500);
-    for (const { vmid } of copies)
-      for (const storage of ['new', 'data']) await moveDisks({ simulator, control }, { vmid, storage });
+  const { site, recordedGuests } = await upgradeSite(release, {
+    beforeStart: async (simulator, clock) => {
+      const control = (step: Parameters<typeof simulator.control>[0]) =>
+        driveUntil(clock, [], { promise: simulator.control(step) });
+      await control({ do: 'set-storage', storage: { id: 'new', type: 'lvmthin', content: ['images'] } });
+      const copies = simulator
+        .state()
+        .clusters.flatMap(({ guests }) => guests)
+        .filter(({ vmid }) => vmid !== 500);
+      for (const { vmid } of copies)
+        for (const storage of ['new', 'data']) await moveDisks({ simulator, control }, { vmid, storage });
+    },
   });
   await site.settle(1);
 

@@ -1,0 +1,1 @@
+REPLACE INTO link_states VALUES('lab','edge','{"paused":false,"templates":{"include":{"names":["*"],"tags":[],"pools":[],"vmids":[]},"exclude":{"names":[],"tags":[],"pools":[],"vmids":[]}},"storage":{},"bridge":{},"concurrency":2,"quietHours":[],"timezone":"UTC","outdated":"replace"}',NULL,'2026-01-15T01:08:21.000+00:00',NULL);
