@@ -44,15 +44,17 @@ function readContents(simulator: Simulator) {
 /** Upgrades, and lets more days pass than any image is kept by default. */
 async function upgrade(patch?: string) {
   let recorded: ReturnType<typeof readContents> | undefined;
-  const { site, recordedGuests } = await upgradeSite(release, {
+  let recordedNames: string[] = [];
+  const { site } = await upgradeSite(release, {
     moreEdgeNodes: ['edge2'],
     patch,
     beforeStart: async (simulator) => {
       recorded = readContents(simulator);
+      recordedNames = listGuests(simulator.state()).map(({ name }) => name);
     },
   });
   await site.settle(10 * 24);
-  return { site, recorded, recordedGuests };
+  return { site, recorded, recordedNames };
 }
 
 async function expectImages(site: NamesakeSite, images: Record<string, string | null>): Promise<void> {
@@ -68,12 +70,12 @@ async function listProblems({ hub }: NamesakeSite) {
 }
 
 function problem(clusterId: string, code: string, severity: string, template: string) {
-  return { clusterId, code, severity, message: expect.stringMatching(`\\b${template}\\b`) };
+  const message: unknown = expect.stringMatching(`\\b${template}\\b`);
+  return { clusterId, code, severity, message };
 }
 
 async function expectProblems(site: NamesakeSite, expected: ReturnType<typeof problem>[]): Promise<void> {
   const problems = await listProblems(site);
-  console.log(problems.map((p) => Object.values(p).join(' ')).join('\n')); // DEBUG
   expect.soft(problems).toEqual(expect.arrayContaining(expected));
   expect.soft(problems).toHaveLength(expected.length);
 }
@@ -104,15 +106,16 @@ test('stale names change without a transfer or a removal, and the others are rep
   await expectProblems(site, [...expectedProblems, problem('edge', 'LINK_NAME_DIFFERS', 'WARNING', 'mail')]);
 });
 
-test('a link that was paused before the upgrade changes no name until it is resumed', async () => {
-  const { site, recorded, recordedGuests } = await upgrade('pause.sql');
+test('a link that was paused before the upgrade renames no copy until it is resumed', async () => {
+  const { site, recorded, recordedNames } = await upgrade('pause.sql');
   expect.soft(readContents(site.simulator)).toEqual(recorded);
-  expect
-    .soft(site.listGuests().map(({ name }) => name))
-    .toEqual(recordedGuests.map(({ name, config }) => name ?? config['name'] ?? config['hostname']));
+  const renamed = site.listGuests().filter(({ name }, index) => name !== recordedNames[index]);
+  // The pause does not concern the target's own replicas, which 0.12.0 had wrongly withdrawn as outdated.
+  expect.soft(renamed.map(({ name }) => name)).toEqual(['db-replica', 'cache-replica']);
 
   expect(await site.hub.mutate('resumeLink', { fromClusterId: 'lab', toClusterId: 'edge' })).toBeUndefined();
   await site.settle(1);
   expect.soft(readContents(site.simulator)).toEqual(recorded);
   await expectImages(site, expectedImages);
+  await expectProblems(site, expectedProblems);
 });
