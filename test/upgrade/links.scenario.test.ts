@@ -42,7 +42,7 @@ function readContents(simulator: Simulator) {
 }
 
 /** Upgrades, and lets more days pass than any image is kept by default. */
-async function upgrade(patch?: string) {
+async function upgrade(patch?: 'pause.sql') {
   let recorded: ReturnType<typeof readContents> | undefined;
   let recordedNames: string[] = [];
   const { site } = await upgradeSite(release, {

@@ -13,7 +13,10 @@ const data = join(import.meta.dirname, '..', '..', 'data');
 export const releases = readdirSync(join(data, 'releases')).filter((name) => /^\d/.test(name));
 
 /** Reads a release's database dump (`.sql`) or the state of everything else (`.json`). */
-export function readReleaseFile(release: string, name: `${Provider}.${'sql' | 'json'}`): string {
+export function readReleaseFile(
+  release: string,
+  name: 'pause.sql' | `${Provider}.${'sql' | 'json'}`,
+): string {
   return readFileSync(join(data, 'releases', release, name), 'utf8');
 }
 

@@ -11,7 +11,7 @@ const stateSchema = z.object({ now: z.number(), world: worldSchema });
 
 interface UpgradeOptions extends Pick<SiteOptions, 'beforeStart' | 'moreEdgeNodes'> {
   /** A further SQL file of the release, which is applied before the upgrade. */
-  readonly patch?: string;
+  readonly patch?: 'pause.sql';
 }
 
 /** Starts a server on the database and the clusters that a release has left in a namesake site. */
