@@ -213,7 +213,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...names,
     names: new Map([...names.names, ...bases.flatMap((base) => nameBaseCopies(base, cluster, updating))]),
     sharedNames,
-    nameUses: indexNameUses(allNames, templates),
+    nameUses: indexNameUses(allNames, templates, names.names),
     yieldingNodes: yields.yieldingNodes,
     firstScanAt: cluster.firstScanAt,
     changesAt: cluster.changesAt ?? Infinity,

@@ -2,6 +2,7 @@
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
+import type { DesiredName } from './names.ts';
 import type { SharedName } from './shared-names.ts';
 import type { SnapshotTemplate } from './snapshot.ts';
 
@@ -20,17 +21,20 @@ export interface NameUse {
  * Indexes the uses by their name, and by the names that their replicas have in Proxmox.
  *
  * @param names - All results of `groupNamesakes`.
+ * @param desired - The names that templates are about to get, by template ID.
  */
 export function indexNameUses(
   names: readonly SharedName[],
   templates: readonly SnapshotTemplate[],
+  desired: ReadonlyMap<number, DesiredName>,
 ): Map<string, NameUse[]> {
   const index = new Map<string, NameUse[]>();
   const add = (name: string, use: NameUse) => index.set(name, [...(index.get(name) ?? []), use]);
   for (const namesake of names.flatMap(({ namesakes }) => namesakes)) {
     const { name, row, replicas, nameHolders, standing } = namesake;
-    // The replicas of a deleted original keep its name only until they are renamed.
-    if (!row && replicas.length > 0 && !namesake.holdsName) continue;
+    // The replicas of a deleted original hold its name while they have it, or are about to get it back.
+    const isReturning = replicas.some(({ id }) => desired.get(id)?.role === 'regular');
+    if (!row && replicas.length > 0 && !namesake.holdsName && !isReturning) continue;
     const hasYielded = standing === 'DISPLACED' || standing === 'OTHER_POOL';
     const use = { profile: namesake, row, replicas, holdsName: !hasYielded && Boolean(row ?? replicas[0]) };
     for (const key of new Set([name, ...nameHolders.map(getProxmoxName)])) add(key, use);

@@ -69,7 +69,7 @@ function describeDifference(difference: NameDifference, facts: LinkFacts): Probl
   const foreign = holders.filter(({ profile }) => profile.clusterId !== from.id);
   const rivals = obstacles.length > 0 ? obstacles : foreign;
   const nodes = to.nodes.flatMap((node) => (node.state === 'ONLINE' ? node.name : []));
-  const result = holders.length === 0 ? 'gives nothing' : 'gives another template';
+  const result = holders.some(({ row }) => row) ? 'gives another template' : 'does not give it';
   const finding = `${formatTemplate(original)} is linked from cluster ${from.id}, but its name ${result} in cluster ${to.id}`;
   const problem = createProblem(
     { clusterId: to.id, nodes, vmid: [...holders, ...rivals].find(({ row }) => row)?.row?.vmid },
