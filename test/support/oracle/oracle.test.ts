@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createSimulator } from '../../../src/simulator/simulator.ts';
 import { ManualClock } from '../manual-clock.ts';
+import { listHarm, type OwnTemplate } from './harm.ts';
 import { judge, type Cause, type Expectations, type Intent, type ReportedProblem } from './oracle.ts';
 
 const noble: Intent = { clusterId: 'lab', name: 'noble', content: 'new', proxmoxNames: ['noble'] };
@@ -33,7 +34,7 @@ function openSite(copy: Copy = {}, answers: Record<string, number> = { pve1: 100
     const findings = await judge({ simulator, lookUp, problems }, { intents: [noble], ...expectations });
     return [...new Set(findings.map(({ kind }) => kind))];
   };
-  return { simulator, listKinds };
+  return { simulator, lookUp, listKinds };
 }
 
 function warn(code: string, message: string, fields: Partial<ReportedProblem> = {}): ReportedProblem {
@@ -118,10 +119,62 @@ describe('the shared oracle', () => {
     expect(await openSite({}, {}).listKinds([], { intents })).toEqual([]);
   });
 
+  it('accepts a note only for what people may have chosen, and no warning about that', async () => {
+    const { listKinds } = openSite({ image: 'own' });
+    const cause: Cause = { codes: ['LINK_NAME_DIFFERS'], affects: () => true };
+    const choice = { causes: [{ ...cause, isChoice: true }] };
+    const note = warn('LINK_NAME_DIFFERS', 'noble differs', { severity: 'INFO' });
+    expect(await listKinds([note], { causes: [cause] })).toEqual(['false_green']);
+    expect(await listKinds([note], choice)).toEqual([]);
+    expect(await listKinds([], choice)).toEqual(['false_green']);
+    expect(await listKinds([{ ...note, severity: 'WARNING' }], choice)).toEqual(['false_alarm']);
+  });
+
+  it("accepts a warning in a link's source if it names the original or a node on the way", async () => {
+    const { listKinds } = openSite({ image: 'old' });
+    const expectations: Expectations = {
+      intents: [{ ...noble, vmids: [100], origin: { clusterId: 'main', vmids: [900], nodes: ['main1'] } }],
+      causes: [{ codes: ['NO_SPACE'], affects: () => true }],
+    };
+    const check = (fields: Partial<ReportedProblem>) =>
+      listKinds([warn('NO_SPACE', 'No room', { clusterId: 'main', ...fields })], expectations);
+    expect(await check({ vmids: [900] })).toEqual([]);
+    expect(await check({ nodes: ['main1'] })).toEqual([]);
+    expect(await check({ vmids: [100], nodes: ['main2'] })).toEqual(['false_green']);
+  });
+
   it("compares students' disks", async () => {
     const { listKinds } = openSite();
     const student = { clusterId: 'lab', vmid: 101, content: 'new' };
     expect(await listKinds([], { students: [student] })).toEqual([]);
     expect(await listKinds([], { students: [{ ...student, content: 'next' }] })).toEqual(['wrong_student']);
+  });
+});
+
+describe("the harm to a link's target", () => {
+  const own: OwnTemplate = { clusterId: 'lab', name: 'noble', content: 'new', ownsName: true };
+  const listKinds = async (site: ReturnType<typeof openSite>, changes: Partial<OwnTemplate> = {}) => [
+    ...new Set((await listHarm(site, [{ ...own, ...changes }])).map(({ kind }) => kind)),
+  ];
+
+  it('includes an image without a copy, or with only a previous image', async () => {
+    const site = openSite({ image: 'own' });
+    const deleted = { content: 'own', ownsName: false };
+    expect(await listKinds(site, deleted)).toEqual([]);
+    await site.simulator.control({ do: 'set-guest', vmid: 101, config: { name: 'previous-101-noble' } });
+    expect(await listKinds(site, deleted)).toEqual(['image_lost']);
+    await site.simulator.control({ do: 'remove-guest', vmid: 101 });
+    expect(await listKinds(site, deleted)).toEqual(['image_lost']);
+  });
+
+  it('includes a lookup that gives another image, but not one that gives nothing', async () => {
+    expect(await listKinds(openSite({ image: 'linked' }), { rivals: ['linked'] })).toEqual(['name_taken']);
+    expect(await listKinds(openSite({}, { pve1: 100 }))).toEqual([]);
+  });
+
+  it('includes another image under the name in Proxmox, unless it was there first', async () => {
+    const site = openSite({ image: 'linked' }, { pve1: 100 });
+    expect(await listKinds(site)).toEqual(['name_taken']);
+    expect(await listKinds(site, { rivals: ['linked'] })).toEqual([]);
   });
 });

@@ -38,6 +38,14 @@ export interface Intent {
   readonly proxmoxNames?: readonly string[];
   /** The nodes that people have chosen to go without it, for example by excluding them. */
   readonly exemptNodes?: readonly string[];
+  /** Set in a link's target. A problem may then name the template in the source instead, or a node that it must pass. */
+  readonly origin?: Origin;
+}
+
+/** Where a template in a link's target comes from. */
+export interface Origin extends Pick<Intent, 'clusterId' | 'vmids'> {
+  /** The nodes at both ends of its transfer. */
+  readonly nodes?: readonly string[];
 }
 
 /** A guest that Template Hub has made for a student. No warning excuses other content. */
@@ -55,6 +63,8 @@ export interface Cause<Wanted extends Intent = Intent> {
   readonly mentions?: readonly string[];
   /** Returns whether the cause can keep a template from a node. By default, its warnings excuse nothing. */
   readonly affects?: (intent: Wanted, node: string) => boolean;
+  /** Set if people may have wanted the result. A note then explains it, and the cause justifies no warning. */
+  readonly isChoice?: boolean;
 }
 
 /** What the actors have recorded. A node that is off and a missing bridge need no cause, as the simulator shows them. */
@@ -98,8 +108,15 @@ export async function judge<Wanted extends Intent>(
   const defects = await listDefects(site, intents);
   const { clusters } = site.simulator.state();
   const alarms = site.problems.filter(({ severity }) => severity !== 'INFO');
-  const known = [...causes, ...clusters.flatMap(listOutages), ...defects.flatMap(listMissingBridges)];
-  const unexplained = defects.filter((defect) => !alarms.some((alarm) => explains(alarm, defect, causes)));
+  const choices = causes.filter(({ isChoice }) => isChoice);
+  const faults = causes.filter(({ isChoice }) => !isChoice);
+  const known = [...faults, ...clusters.flatMap(listOutages), ...defects.flatMap(listMissingBridges)];
+  const unexplained = defects
+    .filter((defect) => !alarms.some((alarm) => explains(alarm, defect, faults)))
+    .filter(
+      (defect) =>
+        defect.startLog !== undefined || !site.problems.some((problem) => explains(problem, defect, choices)),
+    );
   const groundless = alarms.filter((alarm) => !known.some((cause) => states(alarm, cause)));
   const listed = alarms.map(({ code }) => code).join(', ') || 'none';
   return [
@@ -213,7 +230,12 @@ function explains<Wanted extends Intent>(
   const { intent, node } = defect;
   const bridges = listMissingBridges(defect);
   const own = bridges.length > 0 ? bridges : causes.filter(({ affects }) => affects?.(intent, node));
-  return own.some((cause) => states(problem, cause)) && (names(problem, intent) || hasWord(problem, node));
+  const { origin } = intent;
+  const isNamed =
+    names(problem, intent) ||
+    (origin !== undefined && names(problem, { ...intent, vmids: [], ...origin })) ||
+    [node, ...(origin?.nodes ?? [])].some((name) => hasWord(problem, name));
+  return isNamed && own.some((cause) => states(problem, cause));
 }
 
 function states(problem: ReportedProblem, { codes, mentions = [] }: Statement): boolean {

@@ -97,7 +97,7 @@ export async function passHours({ lab, undo }: Administrator, hours: number): Pr
  * last meant on every node, or a warning names the template and the cause. The lookups agree, unless a warning names
  * the template. No node has two replicas under that name.
  *
- * @param causes - The codes of the warnings that people have caused. Any other warning in the first cluster fails.
+ * @param causes - The codes of the warnings that people have caused. Any other warning fails.
  */
 export async function expectMeaning(
   admin: Administrator,
@@ -108,7 +108,7 @@ export async function expectMeaning(
   const duplicate = await findDuplicate(admin, meant.name);
   ok(duplicate === undefined, duplicate);
   await expectTrueStatus(admin.lab, meant, causes);
-  // The oracle covers neither REST nor a link's target.
+  // The oracle does not cover REST.
   const defect = await findOtherImage(admin, meant);
   const isReported = (await listWarnings(admin.lab)).some((warning) => mentions(warning, meant.name));
   ok(defect === undefined || isReported, `${defect}, and no warning names ${meant.name}`);

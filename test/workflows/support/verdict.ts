@@ -1,4 +1,4 @@
-/** Asks the shared oracle about the first cluster. It needs the simulator, so it finds nothing on a real cluster. */
+/** Asks the shared oracle about each cluster. It needs the simulator, so it finds nothing on a real cluster. */
 import { ok } from 'node:assert/strict';
 import { z } from 'zod';
 import {
@@ -7,11 +7,12 @@ import {
   reportedProblemSchema,
   type Cause,
   type Intent,
+  type Site,
 } from '../../support/oracle/oracle.ts';
 import { queryVmid } from './agreement.ts';
-import { clusterId, type Lab } from './lab.ts';
+import { clusterId, listClusters, type Lab } from './lab.ts';
 
-/** What people mean a name to give. */
+/** What people mean a name to give, in a link's target too. */
 export interface Meaning extends Pick<Intent, 'name' | 'proxmoxNames' | 'exemptNodes'> {
   readonly label: string;
   /** The VMID of the original, which may have been deleted. */
@@ -28,23 +29,30 @@ export async function findFalseStatus(
   causes: readonly Cause[] = [],
 ): Promise<string | undefined> {
   if (!lab.simulation) return undefined;
+  const clusterIds = listClusters(lab).map(({ id }) => id);
   const problems = (await lab.query(problemsQuery, problemsShape)).filter(
-    (problem) => lab.isOwnProblem(problem) && (problem.clusterId ?? clusterId) === clusterId,
+    (problem) => lab.isOwnProblem(problem) && clusterIds.includes(problem.clusterId ?? clusterId),
   );
-  const lookUp = async ({ name }: Intent, node: string) => ({
-    resolveTemplate: await queryVmid(lab, 'resolveTemplate', { key: `name: "${name}"`, clusterId, node }),
+  const intents = meanings.flatMap(({ label, vmid, ...meaning }): Intent[] => {
+    const origin = { clusterId, vmids: [vmid] };
+    const intent = { ...meaning, content: label };
+    return [
+      { ...intent, ...origin },
+      ...(lab.linkTarget ? [{ ...intent, clusterId: lab.linkTarget.id, origin }] : []),
+    ];
   });
-  const intents = meanings.map(({ label, vmid, ...meaning }) => ({
-    ...meaning,
-    clusterId,
-    vmids: [vmid],
-    content: label,
-  }));
   const findings = await judge(
-    { simulator: lab.simulation.simulator, lookUp, problems },
+    { simulator: lab.simulation.simulator, lookUp: lookUpByName(lab), problems },
     { intents, causes },
   );
   return findings.map(({ message }) => message).join('\n') || undefined;
+}
+
+/** Returns the oracle's lookup for templates outside families. */
+export function lookUpByName(lab: Lab): Site['lookUp'] {
+  return async ({ name, clusterId: id }, node) => ({
+    resolveTemplate: await queryVmid(lab, 'resolveTemplate', { key: `name: "${name}"`, clusterId: id, node }),
+  });
 }
 
 /** Throws unless the name gives its image on every node, or a warning with one of the codes says why it does not. */

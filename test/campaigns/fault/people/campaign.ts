@@ -75,6 +75,7 @@ function summarize(reports: readonly SequenceReport[]): string {
     'revoked_served',
     'unsafe_removals',
     'lost',
+    'name_taken',
     'false_success',
     'selector_wrong',
     'silent',

@@ -1,8 +1,8 @@
 /** Tells the shared oracle what people have done that justifies a warning, and which builds that can keep from a node. */
 import type { Cause, Intent } from '../../../support/oracle/oracle.ts';
 import { lacksBridge, listNamesakes, mayBeRevoked, type Build } from './model.ts';
-import type { HealthView } from './view.ts';
-import { intendedRules, mappedDevice, secondBridge, type Guest, type Rules } from './world.ts';
+import { readMarker, type HealthView } from './view.ts';
+import { intendedRules, linkEndpoint, mappedDevice, secondBridge, type Guest, type Rules } from './world.ts';
 
 /** A build that a lookup must give. */
 export interface BuildIntent extends Intent {
@@ -21,19 +21,20 @@ const consequences: BuildCause = {
 export function listCauses(view: HealthView, rules: Rules): BuildCause[] {
   const causes = [
     ...listClusterCauses(view),
-    ...view.guests
-      .filter(({ clusterId }) => clusterId === 'lab')
-      .flatMap((guest) => listGuestCauses(guest, view)),
+    ...view.guests.flatMap((guest) => listGuestCauses(guest, view)),
     ...view.model.builds.flatMap((build) => listBuildCauses(build, view)),
     ...listInstallationCauses(view, rules),
   ];
   return [
     ...causes,
     ...(causes.length > 0 ? [consequences] : []),
-    ...(view.restrictedClusters.includes('lab')
-      ? [{ codes: ['PRIVILEGE_MISSING'], mentions: ['classes'] }]
-      : []),
+    ...(view.restrictedClusters.length > 0 ? [{ codes: ['PRIVILEGE_MISSING'], mentions: ['classes'] }] : []),
   ];
+}
+
+/** Lists the nodes that a build passes on its way over the link: that of its original, and the link's endpoint. */
+export function listLinkEnds({ originalId }: Build, guests: readonly Guest[]): string[] {
+  return [...guests.flatMap(({ id, node }) => (id === originalId ? node : [])), linkEndpoint];
 }
 
 function when(isTrue: boolean | undefined, cause: BuildCause): BuildCause[] {
@@ -48,8 +49,8 @@ function listClusterCauses({ guests, volumes, offlineNodes, fullNodes }: HealthV
   // A copy needs its source's node as well as its target.
   const touches =
     (nodes: readonly string[]): BuildCause['affects'] =>
-    ({ build }, node) =>
-      nodes.includes(node) ||
+    ({ build, origin }, node) =>
+      [node, ...(origin?.nodes ?? [])].some((name) => nodes.includes(name)) ||
       guests.some((guest) => guest.id === build.originalId && nodes.includes(guest.node));
   return [
     ...when(offlineNodes.length > 0, {
@@ -68,7 +69,10 @@ function listClusterCauses({ guests, volumes, offlineNodes, fullNodes }: HealthV
 function listGuestCauses(guest: Guest, { model }: HealthView): BuildCause[] {
   const { id, image, config, lock } = guest;
   const ofItsBuild: BuildCause['affects'] = ({ build }) => build.image === image;
-  const onItsNode: BuildCause['affects'] = (_, node) => node === guest.node;
+  // A link copy is the source of the replicas in its cluster.
+  const isLinkCopy = readMarker(guest)?.kind === 'link-copy';
+  const onItsNode: BuildCause['affects'] = ({ clusterId, build }, node) =>
+    node === guest.node || (isLinkCopy && clusterId === guest.clusterId && build.image === image);
   const device = config['hostpci0'];
   return [
     ...when(device === mappedDevice, {

@@ -44,6 +44,7 @@ export interface Violation {
     | 'revoked_served'
     | 'unsafe_removals'
     | 'lost'
+    | 'name_taken'
     | 'false_success'
     | 'selector_wrong'
     | 'silent'

@@ -58,6 +58,16 @@ test.each([
     'the printed command deletes a revoked original whose disks were moved',
     'zfs operator-revoke:6 move-original-disks:24',
   ],
+  ['a link follows a rename', 'source-build:ubuntu source-build:web source-rename:web:ubuntu'],
+  ['a link reports a template that was copied by hand', 'source-build-and-copy:ubuntu source-build:ubuntu'],
+  [
+    "a rebuild in the source leaves the name to the target's template",
+    'source-build:ubuntu target-build:ubuntu source-build:ubuntu',
+  ],
+  [
+    "a rename in the source spares the last replica of the target's template",
+    'target-build:db source-build:web target-delete:db source-rename:web:db',
+  ],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
 });

@@ -6,6 +6,8 @@ import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { findOrphanedVolumes, isManaged } from '../support/audit.ts';
 import { actions, confirmRestoredStable, promote } from './actions.ts';
 import { listUnaliasedNodes } from './aliases.ts';
+import { generateLinkSteps, isLinkStep } from './link-names/actions.ts';
+import { executeLinkSteps } from './link-names/run.ts';
 import { createModel, findBuild, isPeoples } from './model.ts';
 import type { Violation } from './oracle.ts';
 import { repairBlockers } from './placement-actions.ts';
@@ -16,7 +18,10 @@ import { listDefects } from './status.ts';
 import { findGuest, type Problem } from './view.ts';
 import { buildWorld, describeGuest, locations } from './world.ts';
 
-/** Actions in the form `name` or `name:choice`. A leading `zfs` selects ZFS instead of LVM-thin. */
+/**
+ * Actions in the form `name` or `name:choice`, and the steps of `link-names/actions.ts`, which have clusters of their
+ * own. A leading `zfs` selects ZFS instead of LVM-thin.
+ */
 export type Sequence = string[];
 
 export interface SequenceReport {
@@ -66,12 +71,14 @@ export function generateSequences({ runs, seed }: { runs: number; seed: number }
     weight: weights[name] ?? 1,
   }));
   const action = fc.tuple(fc.oneof(...names), fc.nat(59)).map((parts) => parts.join(':'));
+  const linkSteps = generateLinkSteps({ runs, seed });
   return fc
     .sample(fc.array(action, { minLength: 6, maxLength: 12 }), {
       numRuns: runs,
       seed,
       unbiased: true,
     })
+    .map((sequence, index) => [...sequence, ...(linkSteps[index] ?? [])])
     .map((sequence, index) => (index % 2 === 0 ? sequence : ['zfs', ...sequence]));
 }
 
@@ -104,11 +111,22 @@ export async function openSession(storage: StockStorage, log?: Log): Promise<Ses
 /** Executes a sequence up to its first violation. If there is none, checks that the installation converges. */
 export async function executeSequence(sequence: Sequence, log?: Log): Promise<SequenceReport> {
   const isZfs = sequence[0] === 'zfs';
-  const session = await openSession(isZfs ? 'local-zfs' : 'local-lvm', log);
+  const items = sequence.slice(isZfs ? 1 : 0);
+  const linkSteps = items.filter(isLinkStep);
+  const others = items.filter((item) => !isLinkStep(item));
+  if (linkSteps.length > 0) {
+    const report = await executeLinkSteps(linkSteps, isZfs ? 'zfs' : 'lvmthin', log);
+    if (!report.converged || others.length === 0) return report;
+  }
+  return executeActions(others, isZfs ? 'local-zfs' : 'local-lvm', log);
+}
+
+async function executeActions(items: Sequence, storage: StockStorage, log?: Log): Promise<SequenceReport> {
+  const session = await openSession(storage, log);
   const { violations } = session.oracle;
   try {
     await session.hub.start();
-    for (const item of sequence.slice(isZfs ? 1 : 0)) {
+    for (const item of items) {
       const [name = '', choice = '0'] = item.split(':');
       const action = actionsByName.get(name);
       if (!action)

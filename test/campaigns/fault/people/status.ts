@@ -10,7 +10,7 @@ import {
   type Site,
 } from '../../../support/oracle/oracle.ts';
 import { stripWithdrawal } from '../sweep/world.ts';
-import { listCauses, type BuildIntent } from './causes.ts';
+import { listCauses, listLinkEnds, type BuildIntent } from './causes.ts';
 import { listSilentLookups } from './health.ts';
 import type { Hub } from './hub.ts';
 import {
@@ -39,8 +39,7 @@ interface Session extends Pick<HealthView, 'model' | 'guests'> {
 const lastRunQuery = `query ($clusterId: String) {
   result: replicationRuns(clusterId: $clusterId, kind: REPLICATION, first: 1) { nodes { outcome } }
 }`;
-const problemsQuery = `{ result: problems { subject ${reportedProblemFields} } }`;
-const problemsSchema = z.array(reportedProblemSchema.extend({ subject: z.string() }));
+const problemsQuery = `{ result: problems { ${reportedProblemFields} } }`;
 const runsSchema = z.object({ nodes: z.array(z.object({ outcome: z.string().nullable() })) });
 
 /** Checks that the status after a run does not hide a defect. */
@@ -60,20 +59,14 @@ export async function checkStatus(session: Session, view: HealthView): Promise<v
   await checkOutcome(session, view);
 }
 
-/** Asks the shared oracle about `lab`. In the link's target, any warning still excuses a defect. */
+/** Asks the shared oracle about both clusters. */
 async function checkTruth(session: Session, view: HealthView): Promise<void> {
   const { hub, oracle } = session;
-  const [site, intents] = [openSite(session), await listIntents(session)];
-  const { lab = [], edge = [] } = Object.groupBy(intents, ({ clusterId }) => clusterId);
-  const problems = (await hub.query(problemsQuery, {}, problemsSchema)).filter(
-    ({ clusterId, subject }) => clusterId !== 'edge' && subject !== 'link',
-  );
+  const intents = await listIntents(session);
+  const problems = await hub.query(problemsQuery, {}, z.array(reportedProblemSchema));
   const causes = listCauses(view, hub.rules);
-  for (const { kind, message } of await judge({ ...site, problems }, { intents: lab, causes }))
+  for (const { kind, message } of await judge({ ...openSite(session), problems }, { intents, causes }))
     oracle.report(kind === 'false_alarm' ? 'stale_problems' : 'false_success', message);
-  if (view.problems.every(({ severity }) => severity === 'INFO'))
-    for (const { message } of await listSiteDefects(site, edge))
-      oracle.report('false_success', `no warning or error is reported, but ${message}`);
 }
 
 /** Checks after a scan that missing copies are reported, and that `latest` is not READY while one is merely pending. */
@@ -215,11 +208,14 @@ async function listIntents(session: Session): Promise<BuildIntent[]> {
     isNeeded: (location: Location) => boolean,
   ) => {
     const { clusterId, build, user } = intent;
-    const holders = guests.filter((guest) => guest.clusterId === clusterId && guest.image === build.image);
+    const listHolders = (id: string) =>
+      guests.filter((guest) => guest.clusterId === id && guest.image === build.image).map(({ vmid }) => vmid);
+    const origin = { clusterId: 'lab', vmids: listHolders('lab'), nodes: listLinkEnds(build, guests) };
     intents.push({
       ...intent,
+      ...(clusterId === 'edge' && { origin }),
       content: describeContent(build.image, user),
-      vmids: holders.map(({ vmid }) => vmid),
+      vmids: listHolders(clusterId),
       exemptNodes: locations.flatMap((location) => (isNeeded(location) ? [] : location.node)),
     });
   };

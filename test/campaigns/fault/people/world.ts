@@ -23,6 +23,8 @@ export interface Location {
 }
 
 export const labLocations = locations.filter(({ clusterId }) => clusterId === 'lab');
+/** The node of `edge` that receives the transfers. */
+export const linkEndpoint = 'edge1';
 export const dayMs = 86_400_000;
 
 /** The hostile user gets the lowest VMIDs, because lookups prefer them. Only the administrator's are trusted. */
