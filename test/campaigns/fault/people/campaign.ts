@@ -1,11 +1,6 @@
 import { executeInPool } from '../support/pool.ts';
-import {
-  executeSequence,
-  generateSequences,
-  shrinkSequence,
-  type Sequence,
-  type SequenceReport,
-} from './sequence.ts';
+import type { SequenceReport } from './oracle.ts';
+import { executeSequence, generateSequences, shrinkSequence, type Sequence } from './sequence.ts';
 import type { Log } from './session.ts';
 
 const maxPrintedViolations = 5;

@@ -41,7 +41,7 @@ function when(isTrue: boolean | undefined, cause: BuildCause): BuildCause[] {
   return isTrue ? [cause] : [];
 }
 
-function listClusterCauses({ guests, volumes, offlineNodes, fullNodes }: HealthView): BuildCause[] {
+function listClusterCauses({ guests, volumes, offlineNodes, fullNodes, storage }: HealthView): BuildCause[] {
   const used = new Set(
     guests.flatMap(({ config }) => Object.values(config).map((value) => value.split(',')[0])),
   );
@@ -63,6 +63,12 @@ function listClusterCauses({ guests, volumes, offlineNodes, fullNodes }: HealthV
       codes: ['STORAGE_LOW', 'STORAGE_FULL', 'NO_SPACE', 'NO_SPACE_ON_SOURCE', 'INCOMPLETE_COPY'],
       affects: touches(fullNodes),
     }),
+    // A failed transfer has this code whatever its cause, so the message must name the full pool.
+    ...fullNodes.map((node) => ({
+      codes: ['PREVIOUSLY_REJECTED'],
+      mentions: [storage, node],
+      affects: touches([node]),
+    })),
   ];
 }
 

@@ -54,6 +54,12 @@ export interface Violation {
   readonly message: string;
 }
 
+export interface SequenceReport {
+  readonly violations: readonly Violation[];
+  readonly converged: boolean;
+  readonly error?: string;
+}
+
 const resolveQuery = `query ($family: String!, $channel: String!, $clusterId: String, $node: String) {
   result: resolveTemplate(name: $family, channel: $channel, clusterId: $clusterId, node: $node) { vmid version reason }
 }`;

@@ -9,7 +9,7 @@ import { listUnaliasedNodes } from './aliases.ts';
 import { generateLinkSteps, isLinkStep } from './link-names/actions.ts';
 import { executeLinkSteps } from './link-names/run.ts';
 import { createModel, findBuild, isPeoples } from './model.ts';
-import type { Violation } from './oracle.ts';
+import type { SequenceReport } from './oracle.ts';
 import { repairBlockers } from './placement-actions.ts';
 import { confirmPromotions, listRootCommands } from './remedies.ts';
 import { Session, type Log, type Snapshot } from './session.ts';
@@ -23,12 +23,6 @@ import { buildWorld, describeGuest, locations } from './world.ts';
  * own. A leading `zfs` selects ZFS instead of LVM-thin.
  */
 export type Sequence = string[];
-
-export interface SequenceReport {
-  readonly violations: readonly Violation[];
-  readonly converged: boolean;
-  readonly error?: string;
-}
 
 const actionsByName = new Map(Object.entries(actions));
 

@@ -99,7 +99,7 @@ const targetActions: Record<string, LinkAction> = {
 };
 
 /** A step has the form `source-build:ubuntu` or `target-swap:ubuntu:db`. */
-export const linkActions = new Map([
+export const linkActions = new Map<string, LinkAction>([
   ...Object.entries(listActions(source)).map(([verb, action]) => [`source-${verb}`, action] as const),
   ...Object.entries(targetActions).map(([verb, action]) => [`target-${verb}`, action] as const),
 ]);

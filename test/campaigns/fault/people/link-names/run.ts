@@ -5,8 +5,7 @@ import { judge, reportedProblemFields, reportedProblemSchema } from '../../../..
 import { openSimulatedLab } from '../../../../workflows/support/simulated-lab.ts';
 import { lookUpByName } from '../../../../workflows/support/verdict.ts';
 import type { StorageKind } from '../../sweep/world.ts';
-import type { Violation } from '../oracle.ts';
-import type { SequenceReport } from '../sequence.ts';
+import type { SequenceReport, Violation } from '../oracle.ts';
 import type { Log } from '../session.ts';
 import { describeGuest } from '../world.ts';
 import { containers, hurry, linkActions } from './actions.ts';
