@@ -1,7 +1,7 @@
 /** Tells the shared oracle what people have done that justifies a warning, and which builds that can keep from a node. */
 import type { Cause, Intent } from '../../../support/oracle/oracle.ts';
 import { lacksBridge, listNamesakes, mayBeRevoked, type Build } from './model.ts';
-import { readMarker, type HealthView } from './view.ts';
+import type { HealthView } from './view.ts';
 import { intendedRules, linkEndpoint, mappedDevice, secondBridge, type Guest, type Rules } from './world.ts';
 
 /** A build that a lookup must give. */
@@ -15,7 +15,15 @@ type BuildCause = Cause<BuildIntent>;
 
 /** These problems name no cause, so they excuse nothing. Each needs another cause to exist. */
 const consequences: BuildCause = {
-  codes: ['OUTDATED', 'CHANNEL_UNAVAILABLE', 'ALIAS_BEHIND', 'ALIAS_MISSING', 'COPIES_BLOCKED', 'RUN_FAILED'],
+  codes: [
+    'OUTDATED',
+    'CHANNEL_UNAVAILABLE',
+    'ALIAS_BEHIND',
+    'ALIAS_MISSING',
+    'COPIES_BLOCKED',
+    'RUN_FAILED',
+    'SOURCE_NOT_VERIFIED',
+  ],
 };
 
 export function listCauses(view: HealthView, rules: Rules): BuildCause[] {
@@ -75,10 +83,11 @@ function listClusterCauses({ guests, volumes, offlineNodes, fullNodes, storage }
 function listGuestCauses(guest: Guest, { model }: HealthView): BuildCause[] {
   const { id, image, config, lock } = guest;
   const ofItsBuild: BuildCause['affects'] = ({ build }) => build.image === image;
-  // A link copy is the source of the replicas in its cluster.
-  const isLinkCopy = readMarker(guest)?.kind === 'link-copy';
+  // Every copy in the link's target starts on the node that receives the transfers. One without a disk has only its name.
+  const isCopyOf = (build: Build) =>
+    image === undefined ? build.names.some((name) => guest.name.includes(name)) : build.image === image;
   const onItsNode: BuildCause['affects'] = ({ clusterId, build }, node) =>
-    node === guest.node || (isLinkCopy && clusterId === guest.clusterId && build.image === image);
+    node === guest.node || (guest.node === linkEndpoint && clusterId === guest.clusterId && isCopyOf(build));
   const device = config['hostpci0'];
   return [
     ...when(device === mappedDevice, {
