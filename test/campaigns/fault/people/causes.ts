@@ -83,9 +83,8 @@ function listClusterCauses({ guests, volumes, offlineNodes, fullNodes, storage }
 function listGuestCauses(guest: Guest, { model }: HealthView): BuildCause[] {
   const { id, image, config, lock } = guest;
   const ofItsBuild: BuildCause['affects'] = ({ build }) => build.image === image;
-  // Every copy in the link's target starts on the node that receives the transfers. One without a disk has only its name.
-  const isCopyOf = (build: Build) =>
-    image === undefined ? build.names.some((name) => guest.name.includes(name)) : build.image === image;
+  // Every copy in the link's target starts on the node that receives the transfers. One without a disk may be of any build.
+  const isCopyOf = (build: Build) => image === undefined || build.image === image;
   const onItsNode: BuildCause['affects'] = ({ clusterId, build }, node) =>
     node === guest.node || (guest.node === linkEndpoint && clusterId === guest.clusterId && isCopyOf(build));
   const device = config['hostpci0'];

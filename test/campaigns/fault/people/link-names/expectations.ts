@@ -44,16 +44,17 @@ function listNamesakeCauses(own: Made, clusters: LinkedClusters): Cause[] {
   const { name } = own;
   const original = clusters.find(source, name);
   const affects: Cause['affects'] = (intent) => intent.origin !== undefined && intent.name === name;
-  const differs = { codes: ['LINK_NAME_DIFFERS'], mentions: [name], affects };
   const mayBeAsNew = original !== undefined && own.sitting >= original.sitting;
   const isWanted = mayBeAsNew && own.state === 'present';
+  // People have put a backup or an old template beside another image of that name.
+  const isDuplicate = own.state === 'present' && own.rivals.length > 0;
+  const differs = { codes: ['LINK_NAME_DIFFERS'], mentions: [name], affects };
+  const duplicate = { ...differs, codes: ['SAME_NAME_OLDER', 'SAME_NAME_NOT_NEWER'] };
   return [
     ...(mayBeAsNew ? [{ ...differs, isChoice: true }] : []),
     ...(original && !isWanted ? [differs] : []),
-    // People have put a backup or an old template beside another image of that name.
-    ...(own.state === 'present' && own.rivals.length > 0
-      ? [{ codes: ['SAME_NAME_NOT_NEWER'], mentions: [name], affects }]
-      : []),
+    ...(isDuplicate ? [duplicate] : []),
+    ...(isDuplicate && mayBeAsNew ? [{ ...duplicate, isChoice: true }] : []),
   ];
 }
 
