@@ -114,7 +114,7 @@ export class LinkedClusters {
       name: _name,
       hostname: _hostname,
       ...inherited
-    } = from?.config ?? this.#configure();
+    } = from?.config ?? this.#configure(serial);
     const uuid = `uuid=00000000-0000-4000-8000-${String(serial).padStart(12, '0')}`;
     const config = { ...inherited, ...(type === 'qemu' && !isRestored && { smbios1: uuid }) };
     const disks = [{ key, storage: this.lab.storage, size: '4M', data: '1M', image: made.image }];
@@ -165,11 +165,19 @@ export class LinkedClusters {
     made.ownsName = isNewImage || made.rivals.length === 0;
   }
 
-  #configure(): Guest['config'] {
-    if (this.#type === 'lxc') return { ostype: 'debian', memory: '512', unprivileged: '1' };
+  /** Proxmox gives each new guest a MAC address of its own. */
+  #configure(serial: number): Guest['config'] {
+    const mac = `BC:24:11:00:00:${String(serial).padStart(2, '0')}`;
+    if (this.#type === 'lxc')
+      return {
+        ostype: 'debian',
+        memory: '512',
+        unprivileged: '1',
+        net0: `name=eth0,bridge=vmbr0,hwaddr=${mac},type=veth`,
+      };
     return {
       memory: '1024',
-      net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0',
+      net0: `virtio=${mac},bridge=vmbr0`,
       meta: `creation-qemu=9.0.2,ctime=${Math.floor(this.lab.now() / 1000)}`,
     };
   }
