@@ -90,7 +90,7 @@ const expectedProblems = [
   problem('edge', 'LINK_NAME_DIFFERS', 'WARNING', 'cache'),
   problem('edge', 'LINK_NAME_DIFFERS', 'WARNING', 'tools'),
   problem('edge', 'LINK_NAME_DIFFERS', 'INFO', 'shop'),
-  problem('edge', 'SAME_NAME_OLDER', 'INFO', 'web'),
+  problem('edge', 'SAME_NAME_OLDER', 'WARNING', 'web'),
 ];
 
 test('stale names change without a transfer or a removal, and the others are reported', async () => {

@@ -217,7 +217,9 @@ function describeCopy(
   // A replica that differs from its original has an integrity problem, which does not say what holds up its repair.
   const { unusable, isBlocked, reasonCode: obstacle } = missingReplica;
   const isHeldUp = isBlocked || (obstacle !== null && isSourceDelay(obstacle));
-  if (unusable?.state === 'PRESENT' && !failure && !(isHeldUp && needsRepair(unusable))) return undefined;
+  // An unverified source has an integrity problem too.
+  const hasOwnCause = isHeldUp && obstacle !== 'SOURCE_NOT_VERIFIED';
+  if (unusable?.state === 'PRESENT' && !failure && !(hasOwnCause && needsRepair(unusable))) return undefined;
   // A further replica that is on its way is reported with the alias that waits for it.
   if (isUsable && problem.kind === 'PENDING') return undefined;
   const { reasonCode, reason, cause } =

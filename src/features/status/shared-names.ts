@@ -65,11 +65,13 @@ function listDisplaced(
     const fallback = `While it has the name, the nodes return to it ${replicas.length > 0 ? 'at once ' : ''}if ${winner.vmid} is deleted. Renaming it prevents that`;
     // Someone may be building on each node in turn.
     const isWaiting = isWaitingSince(current.discoveredAt, now);
+    // Nobody in this cluster has chosen a link copy over the original.
+    const isUnchosen = winner.sourceClusterId !== null;
     return createProblem(row, {
       ...conflict,
       code: 'SAME_NAME_OLDER',
       title: 'Older original',
-      severity: servesNode && !isWaiting ? 'WARNING' : 'INFO',
+      severity: isUnchosen || (servesNode && !isWaiting) ? 'WARNING' : 'INFO',
       summary,
       message: `${summary}. ${fallback}`,
       remedies,

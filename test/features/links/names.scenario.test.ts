@@ -203,3 +203,26 @@ test('copies whose originals are gone get one note, and a deleted copy is sent a
   await site.expectInEdge('web-1', 'build-1');
   await site.expectInEdge('web-3', 'build-3');
 });
+
+test("the name of the target's deleted template does not fall back to the link copy that it displaced", async () => {
+  const site = await openSites({ moreEdgeNodes: ['edge2'] });
+  await site.make(300, 'linked');
+  await site.settle(3);
+  await site.makeInEdge(800, 'own');
+  await site.settle(3);
+  await site.deleteInEdge(800);
+  await site.settle(3);
+  expect(await site.lookUp('web', 'edge')).not.toContain('linked');
+  expect(await site.listWarnings()).toContain('ORIGINAL_MISSING');
+});
+
+test("the target's older template gets a warning if it is renamed to a link copy's name", async () => {
+  const site = await openSites({ moreEdgeNodes: ['edge2'] });
+  await site.makeInEdge(800, 'own', 'db');
+  await site.settle(3);
+  await site.make(300, 'linked');
+  await site.settle(3);
+  await site.rename(800, 'web', 'edge');
+  await site.settle(1);
+  expect(await site.listWarnings()).toEqual(['SAME_NAME_OLDER']);
+});

@@ -55,7 +55,7 @@ export function listSkippedIds(
 ): number[] {
   return sharedNames
     .filter((shared) => shared.name === name)
-    .flatMap(({ namesakes }) => {
+    .flatMap(({ namesakes, current: meant }) => {
       const rows = originals.filter(({ id }) => namesakes.some(({ row }) => row?.id === id));
       const current = rows.flatMap(({ standing, placements }) =>
         standing === 'CURRENT' ? placements.filter((item) => item.node === node) : [],
@@ -65,9 +65,12 @@ export function listSkippedIds(
       const displaced = namesakes.filter(({ standing }) => standing === 'DISPLACED');
       const localStandIn = displaced.find(({ row }) => isLocalStandIn(row?.vmid));
       const isServed = !node || localStandIn !== undefined || current.some(({ isUsable }) => isUsable);
+      // The name of a template that the cluster made does not fall back to a link while that template's replicas have it.
+      const isKept = ({ clusterId }: { clusterId?: string }) =>
+        clusterId !== undefined && meant?.missing && meant.holdsName && meant.clusterId === undefined;
       const others = [
         ...namesakes.filter(({ standing }) => standing === 'OTHER_POOL'),
-        ...displaced.filter((item) => isServed && item !== localStandIn),
+        ...displaced.filter((item) => (isServed && item !== localStandIn) || isKept(item)),
       ].flatMap(({ row, replicas }) => [row, ...replicas]);
       // A contested original is used only on its own node, even if it is on shared storage.
       const contested = rows.filter((row) => row.standing === 'CONTESTED' && node && row.node !== node);

@@ -15,15 +15,7 @@ type BuildCause = Cause<BuildIntent>;
 
 /** These problems name no cause, so they excuse nothing. Each needs another cause to exist. */
 const consequences: BuildCause = {
-  codes: [
-    'OUTDATED',
-    'CHANNEL_UNAVAILABLE',
-    'ALIAS_BEHIND',
-    'ALIAS_MISSING',
-    'COPIES_BLOCKED',
-    'RUN_FAILED',
-    'SOURCE_NOT_VERIFIED',
-  ],
+  codes: ['OUTDATED', 'CHANNEL_UNAVAILABLE', 'ALIAS_BEHIND', 'ALIAS_MISSING', 'COPIES_BLOCKED', 'RUN_FAILED'],
 };
 
 export function listCauses(view: HealthView, rules: Rules): BuildCause[] {
