@@ -1,5 +1,6 @@
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { getAccountUser } from '../domain/account.ts';
+import { stripNameNotes } from '../inventory/assigned-name.ts';
 import { isBaseCopyToken } from '../inventory/lineage/base-copies.ts';
 import { fingerprintGeneration, wasCopyReopened } from '../inventory/lineage/generation.ts';
 import { markDescription, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
@@ -134,7 +135,8 @@ export function describeCopy(
   { config, generation }: SourceGuest,
   { note, vault, classKey }: { note?: string; vault: Vault; classKey?: string },
 ): string {
-  const text = note === undefined ? config.description : `${note}\n\n${config.description ?? ''}`;
+  const inherited = stripNameNotes(config.description);
+  const text = note === undefined ? inherited : `${note}\n\n${inherited}`;
   return markDescription(
     withBaselineNote(step, config, text),
     signMarker(vault, step.clusterId, describeLineage(step, generation, classKey)),

@@ -86,6 +86,14 @@ export function writeNameNote(
 }
 
 /**
+ * Removes the name notes, even malformed ones, from the notes that a copy inherits. The copy's origin will be proven and
+ * its VMID can be guessed, so the owner of its source could otherwise choose its regular name.
+ */
+export function stripNameNotes(description = ''): string {
+  return description.replaceAll(/\n*template-hub-name:.*/g, '');
+}
+
+/**
  * Restores the regular names that a scan did not find. A template that could not be read keeps its recorded name, because
  * Proxmox lists no names for a node that is off. One whose notes were overwritten must still have its assigned name.
  */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readRegularName, writeNameNote } from '../../src/inventory/assigned-name.ts';
+import { readRegularName, stripNameNotes, writeNameNote } from '../../src/inventory/assigned-name.ts';
 
 const names = { vmid: 100, regular: 'debian-1', assigned: 'debian' };
 const description = writeNameNote('Notes', names);
@@ -15,6 +15,11 @@ test.each([
 test.each(['$(id)', 'a;b', '-a', 'a..b', 'a_b'])('ignores a note with the invalid name %s', (regular) => {
   const forged = writeNameNote('', { ...names, regular });
   expect(readRegularName(100, { name: 'debian', description: forged })).toBe('debian');
+});
+
+test.each(['\n', '\r', '\u2028'])('strips every note, also one that trimming would validate (%j)', (end) => {
+  const line = writeNameNote('', names);
+  expect(stripNameNotes([` ${line}`, line, 'Notes', `${line} `].join(end)).trim()).toBe('Notes');
 });
 
 test('removing the note restores the description', () => {

@@ -7,6 +7,7 @@
 import {
   findRebuild,
   findStandInBlocker,
+  isFromLink,
   supersedes,
   type StandInCandidate,
 } from '../../inventory/lineage/successors.ts';
@@ -57,7 +58,9 @@ export function chooseCurrentOriginal<Item extends Namesake>(namesakes: readonly
       ? named
       : ranked.filter((item) => isAvailable(item) || isAwaitingRebuild(item, available));
   const [first] = candidates;
-  if (!first || candidates.some(({ pool }) => pool !== first.pool)) return undefined;
+  // A link copy has the pool of its original, which people in the source can change.
+  if (!first || candidates.some((item) => item.pool !== first.pool && !isFromLink(item, first)))
+    return undefined;
   const previous = first.missing ? findReplacement(first, available) : first;
   if (!previous) return first;
   const equivalents = [previous, ...available.filter((item) => areManualCopies(item, previous))];

@@ -1,6 +1,6 @@
 /** Indexes what has each name in a cluster, for the rules in `link-names.ts`. Everything here is pure. */
 import { getTemplateRole } from '../../domain/template-role.ts';
-import { getProxmoxName } from '../../inventory/assigned-name.ts';
+import { getProxmoxName, hasYieldedName } from '../../inventory/assigned-name.ts';
 import { readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import type { DesiredName } from './names.ts';
 import type { SharedName } from './shared-names.ts';
@@ -32,12 +32,15 @@ export function indexNameUses(
   const add = (name: string, use: NameUse) => index.set(name, [...(index.get(name) ?? []), use]);
   for (const namesake of names.flatMap(({ namesakes }) => namesakes)) {
     const { name, row, replicas, nameHolders, standing } = namesake;
+    const use = { profile: namesake, row, replicas, holdsName: true };
+    for (const key of new Set(replicas.map(getProxmoxName))) if (hasYieldedName(key, name)) add(key, use);
     // The replicas of a deleted original hold its name while they have it, or are about to get it back.
     const isReturning = replicas.some(({ id }) => desired.get(id)?.role === 'regular');
     if (!row && replicas.length > 0 && !namesake.holdsName && !isReturning) continue;
     const hasYielded = standing === 'DISPLACED' || standing === 'OTHER_POOL';
-    const use = { profile: namesake, row, replicas, holdsName: !hasYielded && Boolean(row ?? replicas[0]) };
-    for (const key of new Set([name, ...nameHolders.map(getProxmoxName)])) add(key, use);
+    const holdsName = !hasYielded && Boolean(row ?? replicas[0]);
+    const regularUse = { ...use, holdsName };
+    for (const key of new Set([name, ...nameHolders.map(getProxmoxName)])) add(key, regularUse);
   }
   for (const row of templates) {
     const isBase = getTemplateRole(row) === 'class-base';

@@ -15,6 +15,7 @@ import {
   type LocalCandidate,
 } from './lineage-index.ts';
 import { unknownGeneration, type RemoteOrigin } from './marker.ts';
+import { recallSource } from './orphans.ts';
 import { findRebuild, mayBeRestoredSince, supersedes } from './successors.ts';
 
 /** Adds the profile of its original to the lineage of a link copy. */
@@ -66,6 +67,8 @@ export function followLinkCopy(
   if (lineage?.role !== 'replica' || lineage.classId !== undefined) return undefined;
   const sameBuild = linkCopies.get(readBuildId(vmid, index)) ?? [];
   if (sameBuild.length === 0 || hasUnchangedSource(lineage, index)) return undefined;
+  // A build ID is a hash of settings, which people in the link's source can imitate.
+  if (hadLocalOriginal(vmid, lineage, index)) return undefined;
 
   const { sourceVmid, sourceGeneration = unknownGeneration } = lineage;
   if (sourceVmid === undefined || !sameBuild.includes(sourceVmid))
@@ -76,6 +79,17 @@ export function followLinkCopy(
   const copiedDisks = index.templates.get(vmid)?.details?.disks.filter(isCopiedDisk) ?? [];
   const hasLostDisk = copiedDisks.some((disk) => source?.disks.every(({ drive }) => drive !== disk.drive));
   return hasLostDisk ? { ...lineage, sourceGeneration: source?.generation } : lineage;
+}
+
+/** Returns whether a replica is known to be a copy of an original that was made in this cluster. */
+function hadLocalOriginal(vmid: number, lineage: Lineage, index: LineageIndex): boolean {
+  const { sourceVmid, sourceGeneration } = lineage;
+  if (sourceVmid === undefined) return false;
+  // A superseded link copy is recorded as a replica, without its source cluster.
+  const row = index.rows.get(sourceVmid);
+  if (row?.isReplica && row.generation === sourceGeneration) return false;
+  const source = recallSource({ ...lineage, vmid, sourceVmid }, index);
+  return source !== undefined && source.clusterId === undefined;
 }
 
 /** Returns whether a replica's source exists, and is not known to have changed since it was copied. */

@@ -106,7 +106,7 @@ function isSourceRowOf(copy: Copy, { rows }: LineageIndex): boolean {
 }
 
 /** Returns a lost source as a scan last saw it, or undefined if the database has no record of it. */
-function recallSource(copy: Copy, index: LineageIndex): TemplateProfile | undefined {
+export function recallSource(copy: Copy, index: LineageIndex): TemplateProfile | undefined {
   const sourceRow = index.rows.get(copy.sourceVmid);
   if (sourceRow && isSourceRowOf(copy, index)) return readProfile(sourceRow);
   return [index.rows.get(copy.vmid)?.sourceProfile, sourceRow?.previousProfile]

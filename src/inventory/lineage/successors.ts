@@ -67,7 +67,7 @@ export function findStandInBlocker(
 }
 
 /** Whoever controls a link's source must not be able to replace what people in the target made. */
-function isFromLink(candidate: TemplateProfile, other: TemplateProfile): boolean {
+export function isFromLink(candidate: TemplateProfile, other: TemplateProfile): boolean {
   return candidate.clusterId !== undefined && other.clusterId === undefined;
 }
 

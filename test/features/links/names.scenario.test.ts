@@ -226,3 +226,47 @@ test("the target's older template gets a warning if it is renamed to a link copy
   await site.settle(1);
   expect(await site.listWarnings()).toEqual(['SAME_NAME_OLDER']);
 });
+
+describe("whoever controls the source's templates", () => {
+  test.each(['qemu', 'lxc'] as const)('cannot name a copy through the notes (%s)', async (type) => {
+    const site = await openSites({ type, moreEdgeNodes: ['edge2'] });
+    await site.make(300, 'linked');
+    const description = 'template-hub-name: vmid=90000 regular=secret assigned=web';
+    await site.simulator.control({ do: 'set-guest', vmid: 300, config: { description } });
+    // Without its original, nothing would correct the copy's name.
+    while (site.countTransfers() === 0) await site.hub.wait(1000);
+    await site.delete(300);
+    await site.settle(1);
+    expect(site.listInEdge()).toContainEqual(expect.objectContaining({ vmid: 90_000, image: 'linked' }));
+    expect(await site.lookUp('secret', 'edge')).toEqual([null, null]);
+    await site.expectInEdge('web', 'linked');
+  });
+
+  test("cannot contest the name of the target's own template through a pool", async () => {
+    const site = await openSites({ isStandalone: true, moreEdgeNodes: [] });
+    await site.make(300, 'linked');
+    await site.settle(24);
+    await site.makeInEdge(800, 'own');
+    await site.settle(24);
+    await site.setPool('other', [300]);
+    await site.settle(1);
+    await site.expectInEdge('web', 'own');
+  });
+
+  test("cannot replace the last replica of the target's template through an equal build ID", async () => {
+    // Containers without a network device have the same build ID if their VMIDs and disk sizes are equal.
+    const site = await openSites({ type: 'lxc', hasNetwork: false, moreEdgeNodes: ['edge2'] });
+    await site.makeInEdge(800, 'own', 'db');
+    await site.settle(24);
+    await site.make(800, 'linked');
+    await site.settle(3);
+    await site.deleteInEdge(800);
+    await site.settle(24);
+    const disks = [{ key: 'rootfs', storage: 'data', size: '128M', image: 'other' }];
+    await site.make(800, 'other', { name: 'other', cluster: 'edge', node: 'edge1', disks });
+    await site.settle(24);
+    await site.settle(24);
+    expect(site.listInEdge().filter(({ image }) => image === 'own')).toMatchObject([{ name: 'db-replica' }]);
+    await site.expectInEdge('web', 'linked');
+  });
+});

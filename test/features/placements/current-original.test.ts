@@ -32,6 +32,7 @@ const soon = { node: 'pve2', discoveredAt: 12 * hour };
 const later = { node: 'pve2', discoveredAt: 24 * hour };
 const deleted = { ...later, holdsName: true, missing: 'WAITING' } as const;
 const tenant = { pool: 'tenant' };
+const linked = { ...tenant, clusterId: 'main', node: null };
 
 const first: Standing[] = ['CURRENT', 'DISPLACED'];
 const second: Standing[] = ['DISPLACED', 'CURRENT'];
@@ -90,6 +91,9 @@ test.each<[string, Partial<Namesake>[], Standing[]]>([
   ],
   ['without an incumbent, no pool gets the name', [{}, tenant], neither],
   ['nor with one in each pool', [named, { ...named, ...tenant }], neither],
+  ["a link copy's pool contests nothing", [{}, { ...linked, ...yielded }], ['CURRENT', 'OTHER_POOL']],
+  ['not even while it has the name too', [named, { ...linked, ...named }], ['CURRENT', 'OTHER_POOL']],
+  ['but it stays the only incumbent', [{}, { ...linked, ...named }], ['OTHER_POOL', 'CURRENT']],
   ['a new database learns the choice from the replicas', [yielded, { ...named, node: 'pve2' }], second],
   [
     'also against a later ctime',

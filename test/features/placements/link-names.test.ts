@@ -85,6 +85,11 @@ describe('a transfer of web', () => {
   });
 });
 
+test("a transfer waits for the name that a replica of the target's original got when it yielded", () => {
+  const { to } = connect([], [own('db'), replica(8, 2, { name: 'namesake-800-db' })]);
+  expect(listOwnNamesakes(plain(1, 'namesake-800-db'), to)).toHaveLength(1);
+});
+
 describe('the copy of an original that was renamed from web to db', () => {
   const rename = (targets: SnapshotTemplate[], options?: Options, change: Change = {}) => [
     ...planLinkRenames(connect([plain(1, 'db', change)], [copyOf(1, 'web'), ...targets], options)).values(),
