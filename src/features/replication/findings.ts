@@ -8,12 +8,13 @@ import { isDerivable, type FoundBlocker } from '../placements/index.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 
 /**
- * The codes of the warnings that need not be stored, because a template's integrity status or the readiness monitor
- * already reports the same problem for as long as it lasts.
+ * The codes of the warnings that need not be stored, because a template's integrity, the readiness monitor or
+ * the evaluation already reports the same problem for as long as it lasts.
  */
 const reportedElsewhere: ReadonlySet<ProblemCode> = new Set([
   'BRIDGE_MISSING',
   'DISK_MISSING',
+  'LINK_NAME_DIFFERS',
   'SETTINGS_DRIFTED',
   'POOL_UNSAFE',
 ]);

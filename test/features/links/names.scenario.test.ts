@@ -102,6 +102,10 @@ describe.each<[string, SiteOptions]>([
     const problems = await site.readLinkProblems();
     expect(problems).toMatchObject([{ code: 'LINK_NAME_DIFFERS', severity: 'WARNING' }]);
     expect(site.countTransfers()).toBe(0);
+    const plan = await withServer(site.hub, (url) =>
+      site.hub.waitFor(confirmCommand('template-hub link plan', url)),
+    );
+    expect(plan.stdout).toContain('web (300)');
 
     await site.paste(problems[0]?.commands ?? []);
     await site.settle();

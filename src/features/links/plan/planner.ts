@@ -131,20 +131,28 @@ function planNewCopy(
   if (input.running.has(sourceVmid)) return { line: { ...base, ...existing, status: 'IN_PROGRESS' } };
   const hasCopy = copy !== undefined && copy.integrity !== 'DISK_MISSING';
   const isRepair = copy !== undefined && isCurrent(copy, original);
+  // A repair takes no name, unless the original has been renamed since.
+  const taken = isRepair && copy.name === original.name ? undefined : findTakenName(original, context);
   const exclusion =
     findIntegrityExclusion(original) ??
     findExclusion(original, { input, hasCopy }) ??
     (copy ? undefined : findDisplacement(original, input.request?.vmids)) ??
-    (isRepair ? undefined : findTakenName(original, context)) ??
+    (isRepair ? undefined : taken) ??
     (copy ? undefined : findSameNameExclusion(original, context));
+  // Plans show an excluded template only on request, but every warning.
+  if (taken && exclusion === taken && !copy) {
+    const warning = {
+      code: 'LINK_NAME_DIFFERS',
+      message: `${formatTemplate(original)}: ${taken.message}`,
+    } as const;
+    return { line: { ...base, status: 'EXCLUDED', reason: taken, warnings: [warning] } };
+  }
   if (exclusion)
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : 'EXCLUDED', reason: exclusion } };
   const block = (reason: Reason): OriginalPlan => {
     const status = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : status, reason } };
   };
-  // A repair takes no name, unless the original has been renamed since.
-  const taken = isRepair && copy.name !== original.name ? findTakenName(original, context) : undefined;
   if (taken) return { line: { ...base, ...existing, status: 'BLOCKED', reason: taken } };
   const blockedBy = blocker ?? findSourceBlocker(original, context.source);
   if (blockedBy) return block(blockedBy);
