@@ -29,7 +29,7 @@ interface NewTemplate {
   readonly vmid?: number;
   /** The template whose settings and notes it inherits. */
   readonly from?: Guest;
-  /** Whether it is restored from a backup of `from`, which also keeps the UUID. */
+  /** Whether it is restored from a backup of `from`, which also keeps the UUID and the MAC address. */
   readonly isRestored?: boolean;
 }
 
@@ -109,14 +109,12 @@ export class LinkedClusters {
     };
     const type = this.#type;
     const key = type === 'lxc' ? 'rootfs' : 'scsi0';
-    const {
-      [key]: _disk,
-      name: _name,
-      hostname: _hostname,
-      ...inherited
-    } = from?.config ?? this.#configure(serial);
+    const fresh = this.#configure(serial);
+    const { [key]: _disk, name: _name, hostname: _hostname, ...inherited } = from?.config ?? fresh;
     const uuid = `uuid=00000000-0000-4000-8000-${String(serial).padStart(12, '0')}`;
-    const config = { ...inherited, ...(type === 'qemu' && !isRestored && { smbios1: uuid }) };
+    // A clone gets a new MAC address and UUID (`clone_vm` in qemu-server and pve-container).
+    const identity = { net0: fresh.net0 ?? '', ...(type === 'qemu' && { smbios1: uuid }) };
+    const config = { ...inherited, ...(!isRestored && identity) };
     const disks = [{ key, storage: this.lab.storage, size: '4M', data: '1M', image: made.image }];
     const guest = { vmid: made.vmid, node: side.node, type, name, template: true, config, disks };
     this.#log?.(`  add ${name} (${made.vmid} on ${side.node}, ${made.image})`);
