@@ -16,6 +16,8 @@ export interface Made {
   readonly image: string;
   /** The sitting in which people made it. Hours lie between two sittings, and minutes between the steps of one. */
   readonly sitting: number;
+  /** Whether it came straight from a backup, so that nobody but people can tell how old its image is. */
+  readonly isRestored: boolean;
   name: string;
   /** `deleted` leaves its copies behind. People have `abandoned` it if they have replaced it or removed those too. */
   state: 'present' | 'deleted' | 'abandoned';
@@ -103,6 +105,7 @@ export class LinkedClusters {
       vmid: vmid ?? firstVmid + serial,
       image: `${side.clusterId}-image-${serial}`,
       sitting: this.sitting,
+      isRestored,
       state: 'present',
       ownsName: false,
       rivals: [],

@@ -1,7 +1,7 @@
 /** Tells the shared oracle what people on both sides of a link mean. It follows from their steps alone. */
 import type { OwnTemplate } from '../../../../support/oracle/harm.ts';
 import type { Cause, Intent } from '../../../../support/oracle/oracle.ts';
-import { source, target, type LinkedClusters, type Made } from './clusters.ts';
+import { source, target, type LinkedClusters, type Made, type Side } from './clusters.ts';
 
 /** Each name in the source must give its image in both clusters, and each that the target owns must give the target's. */
 export function listIntents(clusters: LinkedClusters): Intent[] {
@@ -36,6 +36,7 @@ export function listCauses(clusters: LinkedClusters): Cause[] {
   return [
     ...clusters.listMade(target, 'present', 'deleted').flatMap((own) => listNamesakeCauses(own, clusters)),
     ...clusters.made.flatMap((made) => listRemainCauses(made, clusters)),
+    ...clusters.made.flatMap((made) => listBackupCauses(made, clusters)),
   ];
 }
 
@@ -70,4 +71,24 @@ function listRemainCauses(made: Made, clusters: LinkedClusters): Cause[] {
   const affects: Cause['affects'] = (intent) =>
     made.side === source && state !== 'present' && intent.name === name;
   return [{ codes: ['ORIGINAL_MISSING', 'SAME_NAME_NOT_NEWER'], affects }];
+}
+
+/**
+ * People have deleted a template or its link copy, and a later backup has its name in that cluster. Only they know
+ * whether the backup is as good, so they must decide about the remaining copies. That excuses no wrong image.
+ */
+function listBackupCauses(made: Made, clusters: LinkedClusters): Cause[] {
+  const { name, image } = made;
+  const later = clusters.made.slice(clusters.made.indexOf(made) + 1);
+  const hasBackup = (side: Side) =>
+    later.some((other) => other.isRestored && other.side === side && other.name === name);
+  const isOriginalReplaced = made.state !== 'present' && hasBackup(made.side);
+  const isLinkCopyReplaced = clusters.deletedCopies.some((copy) => copy.image === image) && hasBackup(target);
+  return [
+    ...(isOriginalReplaced ? [source] : []),
+    ...(isOriginalReplaced || isLinkCopyReplaced ? [target] : []),
+  ]
+    .flatMap((side) => clusters.listTemplates(side))
+    .filter((guest) => guest.image === image && !guest.name.startsWith('previous-'))
+    .map((kept) => ({ codes: ['MAY_BE_NEWER'], mentions: [kept.name, kept.node] }));
 }
