@@ -280,10 +280,7 @@ test('a transfer that keeps failing holds no other template back', async () => {
     { do: 'add-guest', guest: buildTemplate({ vmid: 8001, name: 'refused' }) },
   );
   await cluster.wait(2 * minute);
-  expect([cluster.listNodes('refused'), await cluster.readWarnings()]).toEqual([
-    nodes,
-    ['PREVIOUSLY_REJECTED'],
-  ]);
+  expect([cluster.listNodes('refused'), await cluster.readWarnings()]).toEqual([nodes, ['FORBIDDEN']]);
   await cluster.change({ do: 'add-guest', guest: buildTemplate(added) });
   await cluster.wait(2 * minute);
   expect(cluster.listNodes(added.name)).toEqual(nodes);

@@ -44,9 +44,9 @@ export function describeBlocker(
 ): Problem {
   const subject = linkTo === undefined ? 'plan' : 'link';
   const ownTitle = blockerTitles[subject][blocker.kind];
-  const { title, discriminator } = identifyCause(blocker.code, blocker, ownTitle);
-  const { where, proxmoxError } = locateFailure(failure);
-  const why = { code: failure?.code ?? blocker.code, cause: blocker.cause, proxmoxError };
+  const { where, failedNode: node = blocker.node, proxmoxError } = locateFailure(failure);
+  const { title, discriminator } = identifyCause(blocker.code, { ...blocker, node }, ownTitle);
+  const why = { code: blocker.code, cause: blocker.cause, proxmoxError };
   const template = source ? formatTemplate(source) : `template ${blocker.vmid}`;
   const object = blocker.vmid ? ` of ${template}` : '';
   const localWork = blocker.kind === 'DEGRADED' ? 'A planned copy' : 'The removal';

@@ -395,7 +395,7 @@ function listLinkFailures(
     const [failure] = own.filter(isOutstanding).sort((a, b) => b.failedAt - a.failedAt);
     if (!failure) return [];
     const message = `${formatTemplate(original)} to ${linkTo}: ${describeFailure(failure)}`;
-    const reason = { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } as const;
+    const reason = { code: failure.code, message, cause: failure.cause };
     return { ...reason, subject: 'link', kind: 'FAILED', templateId, vmid, linkTo, failure };
   });
 }

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import { listCommands } from '../../../src/domain/remedy-commands.ts';
+import { groupProblems } from '../../../src/features/status/causes.ts';
 import { addRetries } from '../../../src/features/status/failures.ts';
 import { listCopyProblems, listLinkProblems } from '../../../src/features/status/placements.ts';
 import { evaluate, original, replica } from '../placements/world.ts';
@@ -61,3 +63,31 @@ test("a failed transfer is reported at once, with the first time that the link's
     'template-hub replicate run --cluster lab --retry --vmid 100',
   );
 });
+
+test.each(['STORAGE_FULL', 'FORBIDDEN', 'TASK_FAILED'] as const)(
+  'a transfer that failed with %s is reported with that code',
+  (code) => {
+    expect(listTransferFailures(code, ['pve1'])).toMatchObject([{ kind: 'FAILED', code }]);
+  },
+);
+
+test.each([
+  [['pve1', 'pve1'], 1],
+  [['pve1', 'pve2'], 2],
+])('transfers that found full storages on %j are %i problems', (nodes, count) => {
+  expect(groupProblems(listTransferFailures('STORAGE_FULL', nodes))).toHaveLength(count);
+});
+
+/** Lists the problems of one original for each node, whose transfer has failed on that node. */
+function listTransferFailures(code: ProblemCode, nodes: readonly string[]) {
+  const { cluster, evaluation } = evaluate({ templates: nodes.map((_, index) => original(index + 1)) });
+  const originals = cluster.originals.map((row, index) => {
+    const message = `The clone on ${nodes[index]} failed: some error`;
+    const attempt = { sourceVmid: row.vmid, sourceGeneration: null, runId: 1, failedAt: 0, inputs: {} };
+    return { ...row, failures: [{ ...attempt, kind: 'TRANSFER' as const, linkTo: 'edge', code, message }] };
+  });
+  const source = { ...cluster, originals };
+  const clusters = [source, { ...evaluate({ templates: [] }).cluster, id: 'edge' }];
+  const links = [{ fromId: 'lab', toId: 'edge', paused: false, templates: cluster.policy.templates }];
+  return listLinkProblems(source, { ...evaluation, clusters, links }, []);
+}
