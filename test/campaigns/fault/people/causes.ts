@@ -41,7 +41,7 @@ function when(isTrue: boolean | undefined, cause: BuildCause): BuildCause[] {
   return isTrue ? [cause] : [];
 }
 
-function listClusterCauses({ guests, volumes, offlineNodes, fullNodes, storage }: HealthView): BuildCause[] {
+function listClusterCauses({ guests, volumes, offlineNodes, fullNodes }: HealthView): BuildCause[] {
   const used = new Set(
     guests.flatMap(({ config }) => Object.values(config).map((value) => value.split(',')[0])),
   );
@@ -63,12 +63,6 @@ function listClusterCauses({ guests, volumes, offlineNodes, fullNodes, storage }
       codes: ['STORAGE_LOW', 'STORAGE_FULL', 'NO_SPACE', 'NO_SPACE_ON_SOURCE', 'INCOMPLETE_COPY'],
       affects: touches(fullNodes),
     }),
-    // A failed transfer has this code whatever its cause, so the message must name the full pool.
-    ...fullNodes.map((node) => ({
-      codes: ['PREVIOUSLY_REJECTED'],
-      mentions: [storage, node],
-      affects: touches([node]),
-    })),
   ];
 }
 
@@ -110,9 +104,17 @@ function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCaus
   const affects: BuildCause['affects'] = (intent) => intent.build === build;
   const isAmbiguous =
     build.names.length > 1 || build.vmids.length > 1 || listNamesakes(model, build).length > 0;
-  const isDeleted = !guests.some(({ id }) => id === build.originalId);
+  const original = guests.find(({ id }) => id === build.originalId);
+  const namesake = guests.find(
+    ({ id, name }) =>
+      name === original?.name && listNamesakes(model, build).some(({ originalId }) => originalId === id),
+  );
   return [
-    ...when(isDeleted || model.abandoned.has(build.image), {
+    ...when(namesake !== undefined && !model.policy.isMerging, {
+      codes: ['SAME_NAME'],
+      mentions: [original, namesake].map((guest) => `${guest?.vmid} on ${guest?.node}`),
+    }),
+    ...when(!original || model.abandoned.has(build.image), {
       codes: ['ORIGINAL_MISSING', 'CHANNEL_GONE', 'MAY_BE_NEWER', 'STILL_WANTED'],
       affects,
     }),
