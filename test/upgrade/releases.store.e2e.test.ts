@@ -40,7 +40,7 @@ function listGuests({ simulator }: Site) {
   );
 }
 
-/** Checks that no error is logged and status is green, and which image a tool gets on each node when it clones a channel by name. */
+/** Checks that no error is logged and no warning is false, and which image a tool gets on each node when it clones a channel by name. */
 async function expectServed(site: Site, images: { latest: number; stable: number }): Promise<void> {
   expect(site.errors).toEqual([]);
   for (const [channel, number] of Object.entries(images)) {
@@ -51,7 +51,9 @@ async function expectServed(site: Site, images: { latest: number; stable: number
       ['edge1', 'lab1', 'lab2'].map((node) => `${channel} ${node} image-${number}`),
     );
   }
-  expect((await site.listProblems()).filter(({ severity }) => severity !== 'INFO')).toEqual([]);
+  // In the recorded world, only lab1 has the router's bridge. Those releases did not report that.
+  const warnings = (await site.listProblems()).filter(({ severity }) => severity !== 'INFO');
+  expect(warnings.map(({ key }) => key)).toEqual(['lab/bridge-vmbr1/BRIDGE_MISSING']);
 }
 
 test.each(releases)('a server continues the work of version %s', async (release) => {
