@@ -93,11 +93,7 @@ export function evaluateNames(
         ),
       ),
       isShared: (name, node) =>
-        aliases.some(
-          (alias) =>
-            alias.pattern === name &&
-            findAliasPlacement(alias, node, originals)?.exclusion?.code === 'SHARED_STORAGE',
-        ),
+        aliases.some((alias) => alias.pattern === name && isShared(alias, node, originals)),
       isReplicating,
     },
   );
@@ -127,6 +123,10 @@ export function evaluateNames(
       )
       .map(inheritBlocker),
   };
+}
+
+function isShared(alias: ClusterAlias, node: string, originals: readonly PlacedOriginal[]): boolean {
+  return findAliasPlacement(alias, node, originals)?.exclusion?.code === 'SHARED_STORAGE';
 }
 
 /**

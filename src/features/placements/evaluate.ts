@@ -162,12 +162,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     templates.filter(({ isReplica, state }) => isReplica && state !== 'ORPHANED'),
     ({ sourceVmid, node, isClassTemplate }) => `${sourceVmid} ${node} ${isClassTemplate}`,
   );
-  const abandoned = new Map(
-    templates.flatMap((row) => {
-      const build = catalog.abandoned.get(row.buildId ?? '');
-      return build && findCreator(row, catalog.built) === 'hub' ? [[row.vmid, build]] : [];
-    }),
-  );
+  const abandoned = listAbandonedTemplates(templates, catalog);
   const described = describeOriginals(cluster, catalog, { abandoned, aliases });
   const allNames = groupNamesakes(
     cluster,
@@ -230,6 +225,18 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
       templates: originals,
     }),
   };
+}
+
+function listAbandonedTemplates(
+  templates: readonly SnapshotTemplate[],
+  catalog: Catalog,
+): Map<number, AbandonedBuild> {
+  return new Map(
+    templates.flatMap((row) => {
+      const build = catalog.abandoned.get(row.buildId ?? '');
+      return build && findCreator(row, catalog.built) === 'hub' ? [[row.vmid, build]] : [];
+    }),
+  );
 }
 
 function sortSnapshot(unsorted: ClusterSnapshot): ClusterSnapshot {
