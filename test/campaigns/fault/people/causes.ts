@@ -128,8 +128,11 @@ function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCaus
   ];
 }
 
-function listInstallationCauses({ model }: HealthView, rules: Rules): BuildCause[] {
+function listInstallationCauses({ model, guests }: HealthView, rules: Rules): BuildCause[] {
+  // Builds pile up while a blocker holds back their successors. Deleting over two at once needs an approval.
+  const present = model.builds.filter(({ image }) => guests.some((guest) => guest.image === image));
   return [
+    ...when(present.length - rules.keep > 2, { codes: ['MANY_BUILDS'] }),
     ...when(model.wasDatabaseReplaced, {
       codes: ['PROMOTIONS_UNCONFIRMED', 'DATABASE_RECOVERED'],
       affects: ({ selector }) => selector === 'stable',
