@@ -174,6 +174,7 @@ function toFailedAttempt(step: ReplicationStep): FailedAttempt {
     sourceVmid,
     sourceGeneration,
     ...(remoteClusterId === null ? { node: step.targetNode } : { linkTo: remoteClusterId }),
+    remoteNode: step.remoteNode ?? undefined,
     cloneSourceNode: step.cloneSourceNode ?? undefined,
     runId,
     failedAt: findFailureTime(step),

@@ -394,7 +394,9 @@ function listLinkFailures(
       (kind === 'TRANSFER' && (gaps.length > 0 || copy?.integrity === 'DISK_MISSING'));
     const [failure] = own.filter(isOutstanding).sort((a, b) => b.failedAt - a.failedAt);
     if (!failure) return [];
-    const message = `${formatTemplate(original)} to ${linkTo}: ${describeFailure(failure)}`;
+    // Proxmox's error names only the source's node, even if the storage that failed is the target's.
+    const target = failure.remoteNode ? `${linkTo} (node ${failure.remoteNode})` : linkTo;
+    const message = `${formatTemplate(original)} to ${target}: ${describeFailure(failure)}`;
     const reason = { code: failure.code, message, cause: failure.cause };
     return { ...reason, subject: 'link', kind: 'FAILED', templateId, vmid, linkTo, failure };
   });

@@ -112,6 +112,11 @@ test('a failed transfer names the cluster that lacks the template', async () => 
   await lab.apply({ do: 'fault-on', cluster: 'lab', fault: failTasks('qmclone', 'bad sector') });
   const summary = expect.stringMatching(/failed on .*cannot clone .*edge/);
   expect(await replicate(lab)).toContainEqual(
-    expect.objectContaining({ subject: 'link', proxmoxError: 'bad sector', summary }),
+    expect.objectContaining({
+      subject: 'link',
+      proxmoxError: 'bad sector',
+      summary,
+      message: expect.stringContaining('edge1'),
+    }),
   );
 });
