@@ -1,5 +1,8 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { classifyBaseCopy, type ClassTemplate } from '../../../src/inventory/lineage/base-copy-states.ts';
+import type { LineageTemplate } from '../../../src/inventory/lineage/lineage-index.ts';
+import { resolveLineage } from '../../../src/inventory/lineage/lineage.ts';
+import { template } from '../../features/replication/plan/support/observed.ts';
 import { baseRow, copyRow, earlierCopyRow as earlier } from '../support/class-rows.ts';
 
 const base = baseRow();
@@ -71,4 +74,38 @@ test.each<[string, ClassTemplate, ClassTemplate[], string]>([
   ],
 ])('a copy that %s', (_title, copy, others, state) => {
   expect(classifyBaseCopy(copy, [copy, ...others]).state).toBe(state);
+});
+
+describe("a base's standing order during a scan", () => {
+  function scanBase(uuid: string, size: string): LineageTemplate {
+    const config = { smbios1: `uuid=${uuid}`, scsi0: `local:410/base-410-disk-0.raw,size=${size}` };
+    return { vmid: 410, name: 'net', details: template({ vmid: 410, node: 'pve1', config }).details };
+  }
+
+  const registered = scanBase('first', '10G');
+
+  /** Returns the state of a copy of `registered`, once a scan finds `scanned` under that base's VMID. */
+  function resolveCopy(scanned: LineageTemplate) {
+    const { generation, identity } = registered.details ?? {};
+    const rows = [
+      baseRow({ generation, identity, history: 'CONVERTED' }),
+      copyRow(502, { sourceGeneration: generation }),
+    ];
+    const input = { at: later.getTime(), templates: [scanned], rows, nodes: ['pve1', 'pve2'] };
+    return resolveLineage(input).get(502)?.baseCopy;
+  }
+
+  test('covers the copies of the same guest, even after a resize', () => {
+    expect(resolveCopy(registered)).toEqual({ state: 'PRESENT', baseVmid: 410 });
+    expect(resolveCopy(scanBase('first', '20G'))).toMatchObject({ state: 'OUTDATED', baseVmid: 410 });
+  });
+
+  // Replication would replace an outdated copy, although nobody has ordered copies of the new guest.
+  test('does not pass to another guest with the same VMID and name', () => {
+    expect(resolveCopy(scanBase('second', '20G'))).toEqual({ state: 'ORPHANED' });
+  });
+
+  test('does not pass to a restored backup', () => {
+    expect(resolveCopy({ ...registered, history: 'RESTORED' })).toEqual({ state: 'PRESENT' });
+  });
 });
