@@ -1,13 +1,14 @@
 /**
  * Compares schema.graphql with a Git revision (default: HEAD): `npm run -s schema:check [-- <revision>]`.
- * Fails on breaking changes, unless the element was already deprecated, or the package version declares a breaking
- * release or ends with `-dev`.
+ * Before version 2.0, fails on every break of that revision's stable core. Fails on other breaking changes, unless
+ * the element was already deprecated, or the package version declares a breaking release or ends with `-dev`.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { explainAcceptance, listBreakingChanges } from './schema-changes.ts';
+import { listCoreBreaks, type CoreSources } from './stable-core.ts';
 
 const root = join(import.meta.dirname, '..');
 const [revision = 'HEAD'] = process.argv.slice(2);
@@ -17,12 +18,19 @@ const baseManifest = readCommitted('package.json');
 if (baseSchema === undefined || baseManifest === undefined) {
   process.stdout.write(`Skipped the check: cannot read schema.graphql and package.json at ${revision}.\n`);
 } else {
-  const changes = listBreakingChanges(baseSchema, readFileSync(join(root, 'schema.graphql'), 'utf8'));
-  const baseVersion = parseVersion(baseManifest);
-  const version = parseVersion(readFileSync(join(root, 'package.json'), 'utf8'));
-  const acceptance = explainAcceptance(baseVersion, version);
-  for (const change of changes) process.stdout.write(`Breaking change: ${change}\n`);
-  if (changes.length === 0) {
+  const base = readSources(readCommitted);
+  const current = readSources(readCurrent);
+  const version = parseVersion(readCurrent('package.json'));
+  const coreBreaks = listCoreBreaks(base, current, version);
+  const changes = listBreakingChanges(baseSchema, current.schema);
+  const acceptance = explainAcceptance(parseVersion(baseManifest), version);
+  for (const change of coreBreaks) process.stdout.write(`Breaks the stable core: ${change}\n`);
+  for (const change of changes)
+    if (!coreBreaks.includes(change)) process.stdout.write(`Breaking change: ${change}\n`);
+  if (coreBreaks.length > 0) {
+    process.stdout.write('The stable core must not break before version 2.0. Restore these elements.\n');
+    process.exitCode = 1;
+  } else if (changes.length === 0) {
     process.stdout.write(`No breaking schema changes since ${revision}.\n`);
   } else if (acceptance !== undefined) {
     process.stdout.write(`Accepted because ${acceptance}.\n`);
@@ -32,6 +40,18 @@ if (baseSchema === undefined || baseManifest === undefined) {
     );
     process.exitCode = 1;
   }
+}
+
+function readSources(read: (file: string) => string | undefined): CoreSources {
+  return {
+    schema: read('schema.graphql') ?? '',
+    readme: read('README.md') ?? '',
+    reference: read('docs/reference/graphql.md') ?? '',
+  };
+}
+
+function readCurrent(file: string): string {
+  return readFileSync(join(root, file), 'utf8');
 }
 
 /** Returns a file's content at the revision, or undefined if Git cannot provide it. */

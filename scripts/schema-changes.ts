@@ -13,15 +13,15 @@ import {
 
 /** Describes each breaking change between two SDL schemas. Ignores elements that were already deprecated. */
 export function listBreakingChanges(before: string, after: string): string[] {
-  const stable = readStableSchema(parse(before, { noLocation: true }));
+  const supported = buildWithoutDeprecated(parse(before, { noLocation: true }));
   const breaking: ReadonlySet<string> = new Set(Object.values(BreakingChangeType));
-  return findSchemaChanges(stable, buildSchema(after))
+  return findSchemaChanges(supported, buildSchema(after))
     .filter(({ type }) => breaking.has(type))
     .map(({ description }) => description);
 }
 
 /** Builds a schema without deprecated elements or the types that are reachable only through them. */
-function readStableSchema(document: DocumentNode): GraphQLSchema {
+function buildWithoutDeprecated(document: DocumentNode): GraphQLSchema {
   const removeDeprecated = (node: ASTNode) =>
     'directives' in node && node.directives?.some(({ name }) => name.value === 'deprecated')
       ? null

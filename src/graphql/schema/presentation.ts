@@ -30,12 +30,24 @@ const rootFields = {
     createToken rotateToken revokeToken createWebhook updateWebhook testWebhook deleteWebhook`,
 };
 
+const stable = 'Stable: no breaking change before version 2.0.';
 export const forOwnClients =
   "Exists only for Template Hub's own dashboard and CLI, and may change in any release.";
 const experimental = "Experimental: sending a family's versions over a link.";
 
 /** The sentences that end the descriptions of some root fields. */
 const notes: Readonly<Partial<Record<string, string>>> = {
+  templates: stable,
+  template: stable,
+  templatesByName: stable,
+  nodeDistribution: stable,
+  resolveTemplate: stable,
+  templateClones: stable,
+  stats: stable,
+  replicationRun: stable,
+  replicate: stable,
+  registerClassTemplate: stable,
+  createClass: stable,
   headline: forOwnClients,
   placementCounts: forOwnClients,
   rosterPreview: forOwnClients,
