@@ -91,7 +91,7 @@ interface NameKey {
 
 interface LineageKey {
   readonly template: Template;
-  readonly query: TemplateQuery;
+  readonly query: TemplateQuery & { where?: Prisma.TemplateWhereInput };
 }
 
 /**
@@ -467,9 +467,9 @@ async function loadSources(options: LoaderOptions, keys: readonly LineageKey[], 
   );
 }
 
-async function loadReplicas(options: LoaderOptions, keys: readonly LineageKey[], query: TemplateQuery) {
+async function loadReplicas(options: LoaderOptions, keys: readonly LineageKey[], query: LineageKey['query']) {
   const sources = keys.map(({ template }) => template);
-  const where = { OR: listCopyConditions(sources) };
+  const where = { AND: [query.where ?? {}, { OR: listCopyConditions(sources) }] };
   const found = await findRows<Template>(options, 'Template', { ...query, where, orderBy: { id: 'asc' } });
   const byAddress = Map.groupBy(found, (copy) => formatAddress(copy, copy.sourceVmid));
   return sources.map((source) =>

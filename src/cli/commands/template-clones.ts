@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { clonesQuery, describeEvidence, describeGuestState, groupClones } from '../../domain/clone-groups.ts';
+import { whereAnyName } from '../../domain/name-search.ts';
 import type { ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
@@ -72,8 +73,8 @@ async function findFamily(api: ApiClient, name: string, cluster: string | undefi
 }
 
 const membersDocument = graphql(`
-  query ($clusterId: String!, $name: String!) {
-    templates(where: { clusterId: { eq: $clusterId }, name: { eq: $name } }, first: 100) {
+  query ($where: TemplateWhere!, $name: String!) {
+    templates(where: $where, first: 100) {
       nodes {
         vmid
         family {
@@ -98,7 +99,8 @@ async function findFamilyMember(
   clusterId: string,
   name: string,
 ): Promise<number | undefined> {
-  const { templates, family } = await api.request(membersDocument, { clusterId, name });
+  const where = { clusterId: { eq: clusterId }, ...whereAnyName({ eq: name }) };
+  const { templates, family } = await api.request(membersDocument, { where, name });
   const aliased = templates.nodes.find((template) => template.family !== null);
   const originals = family?.versions.flatMap((version) => version.originals) ?? [];
   return (aliased ?? originals.find((original) => original.clusterId === clusterId))?.vmid;

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { findHealthyState } from '../../domain/display-state.ts';
+import { whereAnyName } from '../../domain/name-search.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
@@ -124,7 +125,7 @@ function buildFilter(options: ListOptions): TemplateFilter {
     ...(cluster !== undefined && { clusterId: { eq: cluster } }),
     ...(node !== undefined && { node: { eq: node } }),
     ...(storage !== undefined && { storage: { eq: storage } }),
-    ...(name !== undefined && { name: { eq: name } }),
+    ...(name !== undefined && whereAnyName({ eq: name })),
     ...(vmid !== undefined && { vmid: { eq: vmid } }),
     ...(role !== undefined && { isClassTemplate: { eq: role === 'class' } }),
     ...(role !== undefined && role !== 'class' && { isReplica: { eq: role === 'replica' } }),

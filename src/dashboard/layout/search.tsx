@@ -1,6 +1,7 @@
 import { Search } from 'lucide-preact';
 import { useLocation } from 'preact-iso/router';
 import { useRef, useState } from 'preact/hooks';
+import { whereAnyName } from '../../domain/name-search.ts';
 import { Sheet } from '../components/sheet.tsx';
 import { graphql, type ResultOf } from '../live/graphql.ts';
 import { useAllPages, useQuery } from '../live/queries.ts';
@@ -10,7 +11,7 @@ import { nameRun } from '../texts/states.ts';
 import { listPages } from './pages.ts';
 
 const searchDocument = graphql(`
-  query Find($text: String!, $number: Int!, $id: ID!) {
+  query Find($named: TemplateWhere!, $number: Int!, $id: ID!) {
     templates(
       first: 8
       orderBy: [{ field: NAME, direction: ASC }]
@@ -18,7 +19,7 @@ const searchDocument = graphql(`
         cluster: { OR: [{ configured: { eq: true } }, { lastScanAt: { isNull: false } }] }
         isReplica: { eq: false }
         isClassTemplate: { eq: false }
-        OR: [{ name: { contains: $text } }, { vmid: { eq: $number } }]
+        OR: [$named, { vmid: { eq: $number } }]
       }
     ) {
       nodes {
@@ -89,7 +90,8 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   const index = useQuery(indexDocument, {}, { kinds: [] }).data;
   const classes = useAllPages(classesDocument, []).data ?? [];
   const number = /^\d{1,9}$/.test(text) ? Number(text) : 0;
-  const { data } = useQuery(searchDocument, { text, number, id: String(number) }, { kinds: [] });
+  const named = whereAnyName({ contains: text });
+  const { data } = useQuery(searchDocument, { named, number, id: String(number) }, { kinds: [] });
   /** The previous search results, which stay visible while the next query loads. */
   const lastData = useRef(data);
   lastData.current = data ?? lastData.current;

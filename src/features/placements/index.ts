@@ -84,7 +84,14 @@ export {
 } from './link-names.ts';
 export type { NameUse } from './name-uses.ts';
 export { findNamedOriginals, type NamedOriginal } from './named-originals.ts';
-export { avoidAliases, isAliasName, listLostNames, toProxmoxName, type DesiredName } from './names.ts';
+export {
+  avoidAliases,
+  isAliasName,
+  isWithdrawnName,
+  listLostNames,
+  toProxmoxName,
+  type DesiredName,
+} from './names.ts';
 export {
   findAliasConflict,
   recordConflictingGuests,

@@ -426,10 +426,14 @@ export function avoidAliases(
  * that VMID: `deb-1-copy-900`, and `deb-1-revoked-900` from release 0.7.0 and earlier.
  */
 export function isAliasName(assigned: string, vmid: number): boolean {
-  const isWithdrawn = [...Object.values(withdrawalPrefixes), 'namesake'].some((reason) =>
+  return !isWithdrawnName(assigned, vmid) && !assigned.endsWith(`-${vmid}`);
+}
+
+/** Returns whether a template got its assigned name because it must not be cloned, such as `damaged-900-deb-1`. */
+export function isWithdrawnName(assigned: string, vmid: number): boolean {
+  return [...Object.values(withdrawalPrefixes), 'namesake'].some((reason) =>
     assigned.startsWith(`${reason}-${vmid}-`),
   );
-  return !isWithdrawn && !assigned.endsWith(`-${vmid}`);
 }
 
 /**

@@ -32,6 +32,8 @@ export interface FilterTarget {
   readonly model: Prisma.ModelName;
   /** The distinct values of the columns that this filter has read, keyed by `Model.column`. */
   readonly texts: Map<string, string[]>;
+  /** The groups that enclose the condition being translated, from the model's outermost group inwards. */
+  readonly path: readonly Where[];
 }
 
 /** The GraphQL type and Prisma translation of one filter field. */
@@ -92,7 +94,7 @@ export function relationFilter(
     type: () => type,
     inner: () => fields,
     translate: async (where, target) => {
-      const condition = await translateWhere(where, fields, { ...target, model });
+      const condition = await translateWhere(where, fields, { ...target, model, path: [] });
       return { [relation]: { is: all([condition, ...getScopeCondition(target.store, model)]) } };
     },
   };
@@ -105,10 +107,10 @@ export function relationFilter(
 export function translateFilter(
   where: Where,
   fields: FilterFields,
-  { store, clock, model }: Omit<FilterTarget, 'texts'>,
+  { store, clock, model }: Omit<FilterTarget, 'texts' | 'path'>,
 ): Promise<Condition> {
   validateFilter(where, fields);
-  return translateWhere(where, fields, { store, clock, model, texts: new Map() });
+  return translateWhere(where, fields, { store, clock, model, texts: new Map(), path: [] });
 }
 
 /**
@@ -118,8 +120,9 @@ export function translateFilter(
 export async function translateWhere(
   where: Where,
   fields: FilterFields,
-  target: FilterTarget,
+  outer: FilterTarget,
 ): Promise<Condition> {
+  const target = { ...outer, path: [...outer.path, where] };
   const translateEach = async (groups: readonly Where[]) => {
     const conditions: Condition[] = [];
     for (const group of groups) conditions.push(await translateWhere(group, fields, target));

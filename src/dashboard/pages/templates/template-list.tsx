@@ -1,4 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
+import { whereAnyName } from '../../../domain/name-search.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { useListControls, useSearchParams } from '../../components/hooks.ts';
@@ -62,7 +63,7 @@ export function TemplatesPage() {
   const field = columns.find(({ name }) => name === sort?.column)?.field ?? 'NAME';
   const order = { field, direction: sort?.isDescending ? 'DESC' : 'ASC' } as const;
   const pagination = usePagination(JSON.stringify([text, order]));
-  const where = text ? { name: { contains: text } } : null;
+  const where = text ? whereAnyName({ contains: text }) : null;
   const result = useQuery(listDocument, { after: pagination.after, where, order }, { kinds: ['templates'] });
   // Keep the table mounted while the next result loads, so that it does not lose the keyboard focus.
   const shown = useRef(result.data);

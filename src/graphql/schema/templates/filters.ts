@@ -1,7 +1,7 @@
 import type { InputRef } from '@pothos/core';
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { whereRole } from '../../../domain/template-role.ts';
-import { needsReplica, readEvaluation } from '../../../features/placements/index.ts';
+import { isWithdrawnName, needsReplica, readEvaluation } from '../../../features/placements/index.ts';
 import { listCopyConditions } from '../../../inventory/lineage/relatives.ts';
 import { whereListed } from '../../../store/clusters.ts';
 import { all, any, not, type Condition } from '../../reads/conditions.ts';
@@ -74,7 +74,7 @@ const templateFilter: FilterFields = {
   databaseId: columnFilter('id', IntFilter, 'Database ID (`id` in the REST API).'),
   name: {
     description:
-      'Matches `name` or `versionedName`. `ne` and `notIn` exclude a template that has either name.',
+      'Matches `name` or `versionedName`. `ne` and `notIn` exclude a template that has either name. A template that was renamed because it must not be cloned matches only its `name`, unless the filter also asks for its `state` or `integrity` with `eq` or `in`.',
     type: () => StringFilter,
     translate: translateName,
   },
@@ -179,16 +179,39 @@ export async function translateTemplateFilter(
   return { AND: [whereListed, asksForMissing(where) ? {} : { state: { not: 'MISSING' } }, filter] };
 }
 
-/** A filter that merely excludes another state does not ask for deleted templates. */
-function asksForMissing({ state, missingSince, AND, OR, NOT }: Where, isNegated = false): boolean {
-  const { eq, ne, in: oneOf, notIn }: FilterOperators = isGroup(state) ? state : {};
-  const named = isNegated ? [ne, notIn] : [eq, oneOf];
-  return (
-    named.flat().includes('MISSING') ||
-    (isGroup(missingSince) && requiresValue(missingSince, isNegated)) ||
-    [...(AND ?? []), ...(OR ?? [])].some((part) => asksForMissing(part, isNegated)) ||
-    (isDefined(NOT) && asksForMissing(NOT, !isNegated))
-  );
+interface NestedGroup {
+  readonly group: Where;
+  readonly isNegated: boolean;
+}
+
+/** Lists a group and those nested in it, except the groups in `path` and their alternatives in an OR. */
+function flattenGroups(group: Where, path: readonly Where[] = [], isNegated = false): NestedGroup[] {
+  const { AND, OR, NOT } = group;
+  const flatten = (part: Where, negates: boolean) =>
+    path.includes(part) ? [] : flattenGroups(part, path, negates);
+  const alternatives = OR?.some((part) => path.includes(part)) ? [] : (OR ?? []);
+  return [
+    { group, isNegated },
+    ...[...(AND ?? []), ...alternatives].flatMap((part) => flatten(part, isNegated)),
+    ...(isDefined(NOT) ? flatten(NOT, !isNegated) : []),
+  ];
+}
+
+/** Returns whether a group asks for a value. One that merely excludes other values does not. */
+function asksFor({ group, isNegated }: NestedGroup, field: 'state' | 'integrity', value: string): boolean {
+  const operators = group[field];
+  const { eq, ne, in: oneOf, notIn }: FilterOperators = isGroup(operators) ? operators : {};
+  return (isNegated ? [ne, notIn] : [eq, oneOf]).flat().includes(value);
+}
+
+function asksForMissing(where: Where): boolean {
+  return flattenGroups(where).some((part) => {
+    const { missingSince } = part.group;
+    return (
+      asksFor(part, 'state', 'MISSING') ||
+      (isGroup(missingSince) && requiresValue(missingSince, part.isNegated))
+    );
+  });
 }
 
 /** Returns whether operators reject null. Only `ne`, `notIn` and `isNull: true` accept it. */
@@ -210,15 +233,43 @@ async function translateName(
   { ne, notIn, ...others }: FilterOperators,
   target: FilterTarget,
 ): Promise<Condition> {
-  const translateBoth = (operators: FilterOperators) =>
-    Promise.all(['proxmoxName', 'name'].map((column) => translateOperators(operators, column, target)));
-  return all([any(await translateBoth(others)), ...(await translateBoth({ ne, notIn }))]);
+  const matchEither = async (operators: FilterOperators) =>
+    any([
+      await translateOperators(operators, 'proxmoxName', target),
+      await matchVersionedName(operators, target),
+    ]);
+  const unwanted = [...(isDefined(ne) ? [ne] : []), ...(notIn ?? [])];
+  const parts = Object.values(others).some(isDefined) ? [await matchEither(others)] : [];
+  if (unwanted.length > 0) parts.push(not(await matchEither({ in: unwanted })));
+  return all(parts);
+}
+
+/**
+ * A withdrawn template was renamed so that nobody clones it. Its versioned name therefore matches only if the
+ * conditions around the name ask for its state or integrity.
+ */
+async function matchVersionedName(operators: FilterOperators, target: FilterTarget): Promise<Condition> {
+  const matches = await translateOperators(operators, 'name', target);
+  // A withdrawn name contains the row's own VMID, which a Prisma condition cannot express.
+  const renamed = await target.store.prisma.template.findMany({
+    where: { AND: [{ assignedName: { not: null } }, matches] },
+    select: { id: true, vmid: true, proxmoxName: true, state: true, integrity: true },
+  });
+  const groups = target.path.flatMap((group) => flattenGroups(group, target.path));
+  const hidden = renamed.filter(
+    ({ vmid, proxmoxName, state, integrity }) =>
+      isWithdrawnName(proxmoxName, vmid) &&
+      !groups.some((group) => asksFor(group, 'state', state) || asksFor(group, 'integrity', integrity)),
+  );
+  return all([matches, { id: { notIn: hidden.map(({ id }) => id) } }]);
 }
 
 /** Matches the replicas whose original matches a filter. There is no foreign key, so the originals are read first. */
 async function translateSource(where: Where, target: FilterTarget): Promise<Condition> {
   const originals = await target.store.prisma.template.findMany({
-    where: { AND: [{ isReplica: false }, await translateWhere(where, templateFilter, target)] },
+    where: {
+      AND: [{ isReplica: false }, await translateWhere(where, templateFilter, { ...target, path: [] })],
+    },
     select: { clusterId: true, clusterIp: true, vmid: true, state: true },
   });
   // As in `isSourceOf`, an orphaned replica belongs only to a missing original.

@@ -84,7 +84,7 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     }),
     replicaTemplates: t.int({
       description:
-        'Number of replicas, including outdated and orphaned ones and previous images. Unlike `Template.replicas`, it excludes class bases and deleted replicas.',
+        'Number of replicas, including outdated and orphaned ones and previous images. Unlike `Template.replicas`, it excludes class bases.',
       resolve: ({ present }) => sumCounts(selectRole(present, 'replica')).count,
     }),
     classTemplates: t.int({

@@ -153,8 +153,9 @@ builder.prismaObjectFields('Template', (t) => ({
   replicas: t.prismaField({
     type: ['Template'],
     description:
-      'The templates in this cluster that have `isReplica` set and this VMID as their `sourceVmid`, sorted by database ID. Besides current replicas, these are outdated, unverified and deleted ones, previous images, and class bases, whose content may differ. Published class bases and copies in other clusters are excluded. Orphaned copies are included only if this template is deleted. To find what to clone, use `resolveTemplate`.',
-    resolve: (query, template, _args, { loaders }) => loaders.replicas.load({ template, query }),
+      'The existing templates in this cluster that have `isReplica` set and this VMID as their `sourceVmid`, sorted by database ID. Besides current replicas, these are outdated and unverified ones, previous images, and class bases, whose content may differ. Deleted templates, published class bases and copies in other clusters are excluded. Orphaned copies are included only if this template is deleted. To find what to clone, use `resolveTemplate`.',
+    resolve: (query, template, _args, { loaders }) =>
+      loaders.replicas.load({ template, query: { ...query, where: { state: { not: 'MISSING' } } } }),
   }),
 }));
 

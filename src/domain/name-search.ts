@@ -1,0 +1,16 @@
+/** How the dashboard and the CLI search for templates by name. */
+import type { Integrity } from '../../prisma/generated/sqlite/enums.ts';
+
+const integrities: Integrity[] = [
+  'DISK_MISSING',
+  'MODIFIED',
+  'OUTDATED',
+  'UNTRUSTED',
+  'UNVERIFIED',
+  'VERIFIED',
+];
+
+/** Builds a `TemplateWhere` for a name. It asks for every integrity, so that withdrawn templates match their versioned name. */
+export function whereAnyName(name: { eq: string } | { contains: string }) {
+  return { name, integrity: { in: integrities } };
+}
