@@ -19,8 +19,8 @@ function readExamples(file: string): string[] {
   return [...text.matchAll(/```graphql\n([\s\S]*?)```/g)].map(([, document = '']) => document);
 }
 
-const examples = globSync(['README.md', 'docs/**/*.md'], { cwd: root }).flatMap((file) =>
-  readExamples(file).map((document, index) => [`${file} ${index + 1}`, document] as const),
+const examples = globSync(['README.md', 'docs/**/*.md', 'test/docs/stable-core.md'], { cwd: root }).flatMap(
+  (file) => readExamples(file).map((document, index) => [`${file} ${index + 1}`, document] as const),
 );
 const tabs = createGraphiqlTabs({ vmid: 9000, name: 'debian', node: 'pve1' }).map(
   (document, index) => [`GraphiQL tab ${index + 1}`, document] as const,
