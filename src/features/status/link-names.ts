@@ -174,6 +174,7 @@ function listLostCopies(sides: LinkedClusters, others: readonly Problem[]): Prob
     const isReported = others.some(({ clusterId, vmid }) => clusterId === to.id && vmid === copy.vmid);
     if (!isLost || isReported || copy.withdrawal) return [];
     const replicas = to.currentReplicas.filter(({ sourceVmid }) => sourceVmid === copy.vmid);
+    const isRecoverable = from.orphans.some(({ buildId }) => buildId === copy.buildId);
     return createProblem(copy, {
       kind: 'ORPHANED',
       code: 'ORIGINAL_MISSING',
@@ -182,7 +183,11 @@ function listLostCopies(sides: LinkedClusters, others: readonly Problem[]): Prob
       discriminator: from.id,
       title: 'Original deleted',
       summary: `${formatGuest(copy)} stays in service, although its original in cluster ${from.id} is gone`,
-      remedies: [createRemoveRemedy('Remove the copies that nobody needs', replicas, copy)],
+      remedies: [
+        isRecoverable
+          ? createRemedy(`First recover the original in cluster ${from.id}, or remove its replicas there`)
+          : createRemoveRemedy('Remove the copies that nobody needs', replicas, copy),
+      ],
     });
   });
 }

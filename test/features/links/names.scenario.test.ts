@@ -204,6 +204,8 @@ test('copies whose originals are gone get one note, and a deleted copy is sent a
   await site.deleteInEdge(site.listInEdge().find(({ name }) => name === 'web-3')?.vmid ?? 0);
   await site.settle(24);
   expect(await site.readLinkProblems()).toMatchObject([{ code: 'ORIGINAL_MISSING', severity: 'INFO' }]);
+  // The source can still recover them, so nothing invites their removal.
+  expect((await site.readLinkProblems())[0]?.remedies.flatMap(({ steps }) => steps)).toEqual([]);
   await site.expectInEdge('web-1', 'build-1');
   await site.expectInEdge('web-3', 'build-3');
 });
