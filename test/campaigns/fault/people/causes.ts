@@ -1,7 +1,7 @@
 /** Tells the shared oracle what people have done that justifies a warning, and which builds that can keep from a node. */
 import type { Cause, Intent } from '../../../support/oracle/oracle.ts';
 import { lacksBridge, listNamesakes, mayBeRevoked, type Build } from './model.ts';
-import type { HealthView } from './view.ts';
+import { readMarker, type HealthView } from './view.ts';
 import { intendedRules, linkEndpoint, mappedDevice, secondBridge, type Guest, type Rules } from './world.ts';
 
 /** A build that a lookup must give. */
@@ -95,6 +95,10 @@ function listGuestCauses(guest: Guest, { model }: HealthView): BuildCause[] {
       affects: onItsNode,
     }),
     ...when(model.foreign.has(id), { codes: ['UNVERIFIED', 'UNTRUSTED', 'SOURCE_UNTRUSTED'] }),
+    ...when(model.wasDatabaseReplaced && readMarker(guest)?.classId !== undefined, {
+      codes: ['LEFTOVER_GUEST'],
+      mentions: [String(guest.vmid)],
+    }),
     ...when(model.adopted.has(id), { codes: ['ADOPTED_NOT_SELECTED'] }),
     ...when(guest.name === model.policy.alias, { codes: ['ALIAS_TAKEN'] }),
   ];
@@ -121,6 +125,13 @@ function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCaus
     ...when(isAmbiguous, { codes: ['FAMILY_WARNING', 'SAME_NAME_NOT_NEWER'], affects }),
     // A template that appears under an old version is removed only after an approval.
     ...when(isAmbiguous, { codes: ['RULES_CHANGED'] }),
+    // The replicas of a template that was restored under a retired version are not renewed.
+    ...when(isAmbiguous, { codes: ['VERSION_RETIRED'], mentions: [String(original?.vmid)] }),
+    // A revoked original whose disks were moved looks like another build of its version.
+    ...when(mayBeRevoked(model, build.image), {
+      codes: ['FAMILY_WARNING'],
+      mentions: [String(original?.vmid)],
+    }),
     ...when(mayBeRevoked(model, build.image), {
       codes: ['CHANNEL_REVOKED', 'VERSION_REVOKED', 'REVOKED_BY_OPERATOR'],
       affects,
