@@ -68,6 +68,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'domain/defaults.ts',
     'domain/host-commands.ts',
     'domain/mutation.ts',
+    'domain/name-search.ts',
     'domain/plan-line.ts',
     'domain/problem-codes.ts',
     'domain/problem.ts',
