@@ -40,7 +40,7 @@ export function createBridgeCheck() {
   };
 }
 
-/** Asks the online nodes that did not list a bridge that they need. One that could not be read before has listed none. */
+/** Returns whether an online node that lacked a needed bridge, or could not be read, now lists a new bridge. */
 async function hasGainedBridge(
   { client, observation, signal }: RecordedScan,
   uses: readonly BridgeUse[],
@@ -57,7 +57,10 @@ async function hasGainedBridge(
   return (await Promise.all(gains)).includes(true);
 }
 
-/** A copy has its source's bridges, or is about to get them. Its own count only while the source cannot be read. */
+/**
+ * Lists the bridges that each served template needs. A copy needs those of its source, because it has them or is about
+ * to get them. The copy's own bridges are used only while the source cannot be read.
+ */
 function listBridgeUses(
   served: readonly ServedTemplate[],
   templates: readonly ObservedTemplate[],

@@ -53,7 +53,7 @@ export function evaluateNames(
     new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
   const reserved = expand(aliases);
   const sources = new Map(originals.map((original) => [original.vmid, original]));
-  // These yield their name even if no original needs it, because nothing keeps them current.
+  // A base's replicas yield their name even if no original needs it, because nothing keeps them current.
   const baseReplicas = listBaseReplicas(templates);
   const renames = new Map(links.flatMap((link) => [...(link.renames ?? [])]));
   const guests = templates.flatMap((row) => {

@@ -118,7 +118,7 @@ export function planLinkRenames(sides: LinkedClusters): Map<number, string> {
   );
 }
 
-/** Lists the names whose image the link has yet to bring, and may bring. */
+/** Lists the names whose originals await a transfer that none of the target's own templates blocks. */
 function listAwaitedNames(sides: LinkedClusters): Set<string> {
   const builds = new Set(sides.to.originals.map(({ buildId }) => buildId));
   const names = Map.groupBy(listMeantOriginals(sides), ({ name }) => name);
@@ -157,7 +157,7 @@ export function listNameDifferences(sides: LinkedClusters): NameDifference[] {
     const isOutdated = holders.some(
       ({ row }) => row?.sourceClusterId === from.id && row.state === 'OUTDATED',
     );
-    // These have rules of their own for names, so only an outdated copy counts.
+    // Families and `sameName: separate` have their own rules for names, so only an outdated copy is reported.
     const hasOwnRules =
       to.policy.sameName !== 'merge' ||
       belongsToFamily(name, sides) ||

@@ -13,7 +13,7 @@ export interface NameUse {
   /** Undefined if it was deleted. */
   readonly row?: SnapshotTemplate;
   readonly replicas: readonly SnapshotTemplate[];
-  /** Whether the name gives its image, or would give it but for a contest between pools. */
+  /** Whether a lookup of the name gives this template's image. Also true if its standing is CONTESTED. */
   readonly holdsName: boolean;
 }
 

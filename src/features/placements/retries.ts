@@ -83,7 +83,7 @@ export interface FailedAttempt extends Reason {
   readonly node?: string;
   /** The target cluster of a link. */
   readonly linkTo?: string;
-  /** The node in that cluster to which the step wrote. */
+  /** The node in the link's target cluster to which the step wrote. */
   readonly remoteNode?: string;
   /** The node from which the step cloned in the end, which need not be the planned one. */
   readonly cloneSourceNode?: string;

@@ -200,7 +200,7 @@ function explains(cause: Problem, copy: Problem): boolean {
   return isCauseOf(cause, copy);
 }
 
-/** Ends the remedies of a cause with the run that repeats a copy or transfer that it holds back. */
+/** Appends Retry to the remedies of a cause. Its steps are the runs that the blocked copy's or transfer's problem offers. */
 export function appendRetry(cause: Problem, { remedies }: Problem): Problem {
   const retries = remedies.flatMap(({ caution, steps }) => {
     const runs = steps.filter((step) => isMutation(step, 'replicate'));

@@ -124,7 +124,7 @@ function suggestRelease(rivals: readonly NameUse[], name: string, facts: LinkFac
   const own = rivals.filter(({ profile }) => profile.clusterId === undefined);
   const orphans = listOrphans(rivals);
   const recovery = orphans[0] && suggestRecovery(orphans[0], images, evaluation);
-  // An original that has yielded the name would take it next.
+  // Displaced originals are renamed too, because one of them would otherwise take the name next.
   const uses = new Set([...own, ...(to.nameUses.get(name) ?? [])]);
   const rows = [...uses].flatMap(({ row }) =>
     row && row.sourceClusterId === null && !row.isBaseCopy ? row : [],

@@ -65,7 +65,7 @@ function listDisplaced(
     const fallback = `While it has the name, the nodes return to it ${replicas.length > 0 ? 'at once ' : ''}if ${winner.vmid} is deleted. Renaming it prevents that`;
     // Someone may be building on each node in turn.
     const isWaiting = isWaitingSince(current.discoveredAt, now);
-    // Nobody in this cluster has chosen a link copy over the original.
+    // Displacement by a link copy is always a warning, because nobody in this cluster made the newer template.
     const isUnchosen = winner.sourceClusterId !== null;
     return createProblem(row, {
       ...conflict,

@@ -85,7 +85,10 @@ export function addUnservedProblems(facts: ServiceFacts, problems: readonly Prob
   return [...problems.map((problem) => (overdue.has(problem) ? raise(problem) : problem)), ...added];
 }
 
-/** An excluded template still counts as required on a node that has it. Shared storage is no choice against a node. */
+/**
+ * Returns whether a pause or an exclusion explains why a node cannot clone a template. An excluded template still counts
+ * as required on a node that has it. The exclusion SHARED_STORAGE explains nothing, because that node needs the template.
+ */
 function isChosen({ isPaused }: ClusterEvaluation, { exclusion }: NodePlacement): boolean {
   return isPaused || (exclusion !== undefined && exclusion.code !== 'SHARED_STORAGE');
 }

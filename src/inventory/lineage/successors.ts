@@ -66,7 +66,10 @@ export function findStandInBlocker(
   return candidate.isSelected ? undefined : 'NOT_SELECTED';
 }
 
-/** Whoever controls a link's source must not be able to replace what people in the target made. */
+/**
+ * Returns whether `candidate` came over a link, whereas `other` was made in this cluster. Such a candidate must not
+ * replace `other`, because users of the link's source could otherwise delete the target's images.
+ */
 export function isFromLink(candidate: TemplateProfile, other: TemplateProfile): boolean {
   return candidate.clusterId !== undefined && other.clusterId === undefined;
 }

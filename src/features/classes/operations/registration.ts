@@ -323,7 +323,7 @@ async function recordRegistration(
     sourceVmid,
     sourceClusterId: null,
     sourceNode: original.node,
-    // It tells the bases that a deployment made from the registered ones.
+    // A registered base has no `copiedAt`, which distinguishes it from a base that a deployment made.
     copiedAt: existingRow?.isClassTemplate ? undefined : null,
     ...facts.build,
   };

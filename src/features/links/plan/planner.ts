@@ -131,7 +131,7 @@ function planNewCopy(
   if (input.running.has(sourceVmid)) return { line: { ...base, ...existing, status: 'IN_PROGRESS' } };
   const hasCopy = copy !== undefined && copy.integrity !== 'DISK_MISSING';
   const isRepair = copy !== undefined && isCurrent(copy, original);
-  // A repair takes no name, unless the original has been renamed since.
+  // The replacement of a damaged copy has the same name as that copy, unless the original was renamed in between.
   const taken = isRepair && copy.name === original.name ? undefined : findTakenName(original, context);
   const exclusion =
     findIntegrityExclusion(original) ??
@@ -139,7 +139,7 @@ function planNewCopy(
     (copy ? undefined : findDisplacement(original, input.request?.vmids)) ??
     (isRepair ? undefined : taken) ??
     (copy ? undefined : findSameNameExclusion(original, context));
-  // Plans show an excluded template only on request, but every warning.
+  // `link plan` hides excluded templates by default, so a warning says why this transfer waits.
   if (taken && exclusion === taken && !copy) {
     const warning = {
       code: 'LINK_NAME_DIFFERS',

@@ -39,7 +39,7 @@ export interface LinkPlanInput extends Pick<
   target: LinkSide & {
     endpoints: readonly EndpointFacts[];
     paused?: boolean;
-    /** As of the last recorded scan. */
+    /** The templates that had each name in the target at its last recorded scan. */
     nameUses?: ClusterEvaluation['nameUses'];
     facts: ClusterFacts;
     /** The range that applies if the policy has none, and the last VMID used in the range that applies. */

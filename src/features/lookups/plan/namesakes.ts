@@ -65,7 +65,7 @@ export function listSkippedIds(
       const displaced = namesakes.filter(({ standing }) => standing === 'DISPLACED');
       const localStandIn = displaced.find(({ row }) => isLocalStandIn(row?.vmid));
       const isServed = !node || localStandIn !== undefined || current.some(({ isUsable }) => isUsable);
-      // The name of a template that the cluster made does not fall back to a link while that template's replicas have it.
+      // While the replicas of a deleted local original hold its name, lookups must not fall back to a link copy.
       const isKept = ({ clusterId }: { clusterId?: string }) =>
         clusterId !== undefined && meant?.missing && meant.holdsName && meant.clusterId === undefined;
       const others = [
