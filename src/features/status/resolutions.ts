@@ -119,7 +119,7 @@ function describeRecovery(ended: EndedProblem, state: PresentState): string {
     ALIAS_TAKEN: `The alias of ${subject} no longer has this conflict`,
     STAGE_FAILING: `The stage "${getDiscriminator(ended)}" works again`,
     RUN_STALLED: 'The run has continued or ended',
-    LINK_NAME_DIFFERS: 'No older template has this name in the linked cluster any more',
+    LINK_NAME_DIFFERS: 'The name no longer needs attention, or its link was paused or no longer selects it',
     CLASS_BASE_MISSING: 'The class has a base again, or no longer needs one',
     IMAGE_STALE: `The ${subject} no longer uses a stale image`,
   };
