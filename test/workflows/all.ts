@@ -9,8 +9,12 @@ import { cloning, linking, rebuilding, slow, updating } from './renewing.ts';
 import { storageMaintenance } from './storage-maintenance.ts';
 import { undoWeek } from './undo-week.ts';
 
-/** The longest come first, so that a run on a real cluster does not end with one of them alone. */
+/**
+ * The order of a run on a real cluster. The core comes first, so that even an interrupted run tests it. The longest
+ * workflows follow, so that the run does not end with one of them alone.
+ */
 export const allWorkflows = [
+  ...core,
   ...storageMaintenance,
   ...portal,
   ...updating,
@@ -25,5 +29,4 @@ export const allWorkflows = [
   ...nightly,
   ...linking,
   ...slow,
-  ...core,
 ];

@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
+import { core } from '../core.ts';
+import { listCases } from '../support/workflow.ts';
 import { selectCases } from './selection.ts';
+
+test("the core's workflows come first", () => {
+  const { cases } = selectCases({ hasContainers: true, hasBackups: true, hasSecondStorage: true });
+  const expected = listCases(core).map(({ title }) => title);
+  expect(cases.slice(0, expected.length).map(({ title }) => title)).toEqual(expected);
+});
 
 test('a workflow that needs the simulator is named instead of run', () => {
   const { cases, omissions } = selectCases({ only: 'Bulk Migrate', hasContainers: true, hasBackups: true });
