@@ -165,8 +165,8 @@ test("the README's import uses the portal's clusters.json, and leaves its databa
   onTestFinished(() => temp.remove());
   const portal = copyPortal(temp.folder);
   const before = readFileSync(portal);
-  const [program, args = ''] = readBlocks('README.md', 'Import')[0]?.code.split(' -- ') ?? [];
-  expect(program).toBe('npm run -s hub');
+  const code = readBlocks('README.md', 'Import')[0]?.code ?? '';
+  const [, args = ''] = /^template-hub (import \S+)/m.exec(code) ?? [];
 
   const imported = await runHubInProcess(args.replace('/path/to/', '').split(' '), temp);
 

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { openCliSession } from '../cli/session.ts';
 import { runHubInProcess } from '../cli/support.ts';
+import { createLegacyDatabase } from '../features/legacy-import/support.ts';
 import { readBlocks, readPage, type CodeBlock } from '../support/markdown.ts';
 
 const tutorial = 'docs/getting-started.md';
@@ -178,6 +179,28 @@ test("the README's commands connect a cluster and replicate its templates", asyn
   await terminal.run('template-hub simulator --world demo --speed 50');
   await terminal.follow(readBlocks('README.md', 'Connect a cluster'));
   await expect.poll(() => terminal.readStats('alpha'), { interval: 500 }).toMatchObject(replicated);
+});
+
+test("the README's import scans the portal's cluster and shows the plan, but copies nothing", async () => {
+  const terminal = openTerminal();
+  await terminal.run('template-hub simulator --world demo --speed 50 --write-clusters clusters.json');
+  const [{ host }] = z
+    .tuple([z.object({ host: z.string() })], z.unknown())
+    .parse(JSON.parse(readFileSync(join(terminal.folder, 'clusters.json'), 'utf8')));
+  createLegacyDatabase(
+    join(terminal.folder, 'lab_portal.db'),
+    `CREATE TABLE templates (id INTEGER PRIMARY KEY, name, proxmox_vmid, cluster_ip, node);
+     INSERT INTO templates VALUES (1, 'ubuntu-22.04-template', 111, '${host}', 'pve1');`,
+  );
+  const commands = splitCommands(readBlocks('README.md', 'Import')[0]?.code ?? '');
+  const before = await terminal.listGuests('');
+
+  const outputs = [];
+  for (const command of commands) outputs.push(await terminal.run(command.replace('/path/to/', '')));
+
+  expect(outputs).toHaveLength(3);
+  expect(outputs.at(-1)).toMatch(/ubuntu-22\.04-template.*pve2/);
+  expect(await terminal.listGuests('')).toEqual(before);
 });
 
 test('the manual setup connects a new cluster and replicates its templates', async () => {
