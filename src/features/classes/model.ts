@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Database } from '../../store/database.ts';
 
 /** Database row types. They are generated for SQLite but also apply to PostgreSQL. */
 export type {
@@ -47,6 +48,18 @@ export function mergeClassSettings(
   change: Partial<ClassSettings>,
 ): string {
   return JSON.stringify({ ...z.record(z.string(), z.unknown()).parse(JSON.parse(settings)), ...change });
+}
+
+/** Stores changes to the settings of a class. Call this in a transaction, because it rewrites all settings. */
+export async function updateClassSettings(
+  database: Pick<Database, 'class'>,
+  classId: number,
+  change: Partial<ClassSettings>,
+): Promise<void> {
+  const where = { id: classId };
+  // The write locks the row, so that a concurrent change, such as a scan's record of a lost base, is not undone.
+  const classRow = await database.class.update({ where, data: where });
+  await database.class.update({ where, data: { settings: mergeClassSettings(classRow, change) } });
 }
 
 /** Splits a comma-separated column value. */

@@ -8,7 +8,7 @@ import {
 import { isBaseCopyToken } from '../../../inventory/lineage/base-copies.ts';
 import type { StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
-import { mergeClassSettings, type MachineRow } from '../model.ts';
+import { updateClassSettings, type MachineRow } from '../model.ts';
 import { markLateCopies } from '../pending-removals.ts';
 
 /** Returns the database row of the guest that a step creates. Ignores manually attached guests. */
@@ -84,10 +84,8 @@ export async function recordClassBase(database: Database, step: StepRow, now: Da
 
 /** Puts a publication in force. Bases that are missing on other nodes can now be copied from its first base. */
 async function recordPublication(database: Database, { classId, sourceGeneration }: StepRow): Promise<void> {
-  const where = { id: classId ?? 0 };
   const change = { publication: sourceGeneration ?? undefined, teacherOnly: false };
-  const settings = mergeClassSettings(await database.class.findUniqueOrThrow({ where }), change);
-  await database.class.update({ where, data: { settings } });
+  await updateClassSettings(database, classId ?? 0, change);
 }
 
 /**

@@ -21,8 +21,8 @@ import {
 } from '../input.ts';
 import { findStudent, readMachines, syncMachines } from '../machines.ts';
 import {
-  mergeClassSettings,
   parseClassSettings,
+  updateClassSettings,
   type ClassRow,
   type MachineRow,
   type TemplateRow,
@@ -120,10 +120,7 @@ async function recordRemovedStudents(
   await database.classMachine.deleteMany({ where: { classId, role: 'STUDENT', number: { in: numbers } } });
   const classRow = await findClass(database, classId);
   const removedStudents = [...(parseClassSettings(classRow).removedStudents ?? []), ...numbers];
-  await database.class.update({
-    where: { id: classId },
-    data: { settings: mergeClassSettings(classRow, { removedStudents }) },
-  });
+  await updateClassSettings(database, classId, { removedStudents });
 }
 
 async function loadDeletionPlan(context: ClassContext, classRow: ClassRow): Promise<GuestPlan> {

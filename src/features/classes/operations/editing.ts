@@ -22,7 +22,7 @@ import {
   type UpdateStudentInput,
 } from '../input.ts';
 import { findStudent, isCreatedGuest, readMachines } from '../machines.ts';
-import { mergeClassSettings, parseClassSettings, type ClassRow, type MachineRow } from '../model.ts';
+import { parseClassSettings, updateClassSettings, type ClassRow, type MachineRow } from '../model.ts';
 import { parsePreservedSettings } from '../preserved-settings.ts';
 import { assertNoneMissing } from '../privileges.ts';
 import { validateStudent } from '../roster.ts';
@@ -43,16 +43,15 @@ export async function updateClass(context: ClassContext, input: UpdateClassInput
   if (teacherAccess || (teacherAccess === null && parseClassSettings(existing).teacherAccess))
     await transferAccess(context, existing, teacherAccess);
   return context.store.transaction(async (database) => {
-    const classRow = await findLiveClass(database, classId);
-    const current = parseClassSettings(classRow);
-    const settings = mergeClassSettings(classRow, {
+    const current = parseClassSettings(await findLiveClass(database, classId));
+    await updateClassSettings(database, classId, {
       start: start ?? current.start,
       allowFullClones: allowFullClones ?? current.allowFullClones,
       dhcp: dhcp ?? current.dhcp,
     });
     return database.class.update({
       where: { id: classId },
-      data: { ...columns, owner, settings, nodes: nodes?.join(',') },
+      data: { ...columns, owner, nodes: nodes?.join(',') },
     });
   });
 }
@@ -125,8 +124,8 @@ async function transferAccess(
   await context.store.transaction(async (database) => {
     if (student)
       return database.classMachine.update({ where: { id: student.id }, data: { proxmoxUser: to } });
-    const settings = mergeClassSettings(await findLiveClass(database, classRow.id), { teacherAccess: to });
-    return database.class.update({ where: { id: classRow.id }, data: { settings } });
+    await findLiveClass(database, classRow.id);
+    return updateClassSettings(database, classRow.id, { teacherAccess: to });
   });
   if (to === null || !rules || rules.isExempt(to)) return;
   try {

@@ -8,7 +8,7 @@ import { findClass, findLiveClass, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { toClassStepSpecs } from '../handlers/step-specs.ts';
 import { assertWithinLimits, getLimits, lockLimits } from '../limits.ts';
-import { mergeClassSettings, type ClassRow, type ClassSettings, type ClassState } from '../model.ts';
+import { updateClassSettings, type ClassRow, type ClassSettings, type ClassState } from '../model.ts';
 import type { ClassPlan, GuestPlan } from '../plan/types.ts';
 import { findIncompleteGuests } from '../state.ts';
 
@@ -85,7 +85,7 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
       )
         throw createBusyError(classRow);
       await confirmLimits(context, database, request, plan);
-      await updateSettings(database, classRow, request.settings);
+      await updateClassSettings(database, classRow.id, request.settings ?? {});
       await request.onAccepted?.(database, plan);
       await request.onNoChanges?.(database);
     });
@@ -221,15 +221,6 @@ export function createActiveRunError(classRow: ClassRow, active: Pick<RunRow, 'i
   return new ClassError('CLASS_BUSY', message, { field: ['classId'] });
 }
 
-async function updateSettings(
-  database: Database,
-  { id }: ClassRow,
-  settings: Partial<ClassSettings> = {},
-): Promise<void> {
-  const classRow = await database.class.findUniqueOrThrow({ where: { id } });
-  await database.class.update({ where: { id }, data: { settings: mergeClassSettings(classRow, settings) } });
-}
-
 const keyedRequestSchema = z.object({ idempotencyKey: z.string().optional() });
 
 /** Returns the result of an earlier request with the same idempotency key, if any. */
@@ -272,7 +263,7 @@ async function recordPlan(
     else await database.classMachine.create({ data: { ...data, classId, role, number } });
   }
   await reserveVmids(database, classId, plan);
-  await updateSettings(database, classRow, settings);
+  await updateClassSettings(database, classId, settings ?? {});
   const state: ClassState = kind === 'CLASS_DELETE' ? 'DELETING' : 'DEPLOYING';
   await database.class.update({ where: { id: classId }, data: { state } });
 }
