@@ -30,14 +30,17 @@ export interface BaseLine {
   readonly reason?: string;
 }
 
-/**
- * Gives a base with a standing order one line for each node, and every other template one line.
- *
- * @param failures - Those of the class's latest run. They are shown beside the list, so no reason repeats them.
- */
+/** What is shown beside the list, and therefore not repeated in it. */
+interface ShownElsewhere {
+  /** Those of the class's latest run. */
+  readonly failures?: readonly { readonly message: string }[];
+  readonly pendingRemovals?: readonly { readonly vmid: number }[];
+}
+
+/** Gives a base with a standing order one line for each node, and every other template one line. */
 export function listBaseLines(
   templates: readonly BaseTemplate[],
-  failures: readonly { readonly message: string }[] = [],
+  { failures = [], pendingRemovals = [] }: ShownElsewhere = {},
 ): BaseLine[] {
   const placed = templates.flatMap(({ name, placements }) =>
     placements.map((placement) => describePlacement(name, placement)),
@@ -45,9 +48,11 @@ export function listBaseLines(
   const others = templates.filter(
     ({ vmid, node }) => !placed.some((line) => line.vmid === vmid && line.node === node),
   );
-  return [...placed, ...others.map(describeTemplate)].map((line) =>
-    failures.some(({ message }) => line.reason?.includes(message)) ? { ...line, reason: undefined } : line,
-  );
+  return [...placed, ...others.map(describeTemplate)]
+    .filter((line) => !pendingRemovals.some(({ vmid }) => vmid === line.vmid))
+    .map((line) =>
+      failures.some(({ message }) => line.reason?.includes(message)) ? { ...line, reason: undefined } : line,
+    );
 }
 
 function describePlacement(name: string, placement: BasePlacement): BaseLine {

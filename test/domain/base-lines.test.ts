@@ -44,7 +44,7 @@ test('a base has one line for each node, followed by the copies that no node use
 
 test('no reason repeats a failure of the latest run', () => {
   const placements = [{ ...absent, node: 'pve2', status: 'FAILED', reason: 'Run 4: Full' }] as const;
-  expect(listBaseLines([{ ...base, placements }], [{ message: 'Full' }])[0]).toMatchObject({
+  expect(listBaseLines([{ ...base, placements }], { failures: [{ message: 'Full' }] })[0]).toMatchObject({
     node: 'pve2',
     reason: undefined,
   });
@@ -56,4 +56,14 @@ test('a base without an order shows damage, but not the loss of its original', (
     { ...base, integrity: 'DISK_MISSING' },
   ]);
   expect(lines.map(({ state }) => state?.code)).toEqual([undefined, 'DISK_MISSING']);
+});
+
+test('a template that is pending removal has no line, with or without a placement', () => {
+  const placements = [
+    { ...present, node: 'pve1', vmid: 100, isOriginal: true },
+    { ...present, node: 'pve2', vmid: 101 },
+  ] as const;
+  const templates = [{ ...base, placements }, copy, { ...copy, vmid: 99, state: 'ORPHANED' }];
+  const lines = listBaseLines(templates, { pendingRemovals: [{ vmid: 99 }, { vmid: 101 }] });
+  expect(lines.map(({ vmid }) => vmid)).toEqual([100]);
 });

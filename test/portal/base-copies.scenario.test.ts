@@ -1,7 +1,8 @@
 /** Where the copies of a registered base go, and how they are repaired. All settings are the defaults. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { createTempFolder, runHubInProcess } from '../cli/support.ts';
 import { base, firstDisk, noticeMs, startCourse } from './support/course.ts';
-import { importAndStart, nodes, promisedMs } from './support/site.ts';
+import { importAndStart, nodes, promisedMs, startSite } from './support/site.ts';
 
 const { vmid } = base;
 
@@ -111,4 +112,26 @@ test('a copy is never offered if its base was edited while it was on its way', a
     await portal.wait(1000);
   }
   expect(cluster.describe(await course.getOffered('pve2'))).toMatchObject({ memory: 1024, vlan: 99 });
+});
+
+test('`class show` lists each copy once while linked clones keep it after the class was deleted', async () => {
+  const { portal, url } = await startSite('zfs');
+  const course = await startCourse(portal);
+  await course.expectStudents('at the start');
+  const copies = course.listCopies();
+  await portal.deleteClass(course.classId, 'Net');
+  await portal.wait(noticeMs);
+  const temp = createTempFolder();
+  onTestFinished(() => temp.remove());
+
+  const { stdout } = await runHubInProcess(['class', 'show', `${course.classId}`, '--server', url], {
+    ...temp,
+    environment: { COLUMNS: '80' },
+  });
+  const rows = stdout.split('\n').filter((line) => line.startsWith('base '));
+  expect(copies).toHaveLength(2);
+  for (const copy of copies)
+    expect(rows.filter((row) => row.includes(` ${copy.vmid} `))).toEqual([
+      expect.stringContaining('pending removal'),
+    ]);
 });

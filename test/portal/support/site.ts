@@ -167,7 +167,7 @@ export async function startSite(
       state: async () => simulator.state(),
     }),
   });
-  return { portal, prisma: hub.store.prisma };
+  return { portal, url, prisma: hub.store.prisma };
 }
 
 /** Like `startSite`, for a test that sees only what a portal can. */

@@ -280,7 +280,7 @@ function classRow(classView: ClassView): Cell[] {
 
 /** Formats a class with its base templates and VMs. */
 export function describeClassDetails(classView: Awaited<ReturnType<typeof findClass>>): Block[] {
-  const baseLines = listBaseLines(classView.baseTemplates, classView.failures);
+  const baseLines = listBaseLines(classView.baseTemplates, classView);
   const bases = baseLines.map((base): Cell[] => [
     'base',
     null,

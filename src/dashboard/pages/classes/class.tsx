@@ -217,7 +217,7 @@ function Facts({ classView }: { classView: ClassView }) {
 
 /** Shows the base templates, and the state on each node of those that replication keeps current. */
 function Bases({ classView }: { classView: ClassView }) {
-  const lines = listBaseLines(classView.baseTemplates, classView.failures);
+  const lines = listBaseLines(classView.baseTemplates, classView);
   if (lines.length === 0) return null;
   return (
     <Card title="Base templates">
