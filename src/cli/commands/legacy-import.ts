@@ -15,10 +15,11 @@ import type {
   ImportReport,
   ReplicaCandidate,
 } from '../../features/legacy-import/index.ts';
-import { parseDatabaseUrl } from '../../store/database-url.ts';
+import { redactUrl } from '../../lib/url-redaction.ts';
+import { parseDatabaseUrl, type DatabaseLocation } from '../../store/database-url.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize } from '../output/format.ts';
-import { writeJson, writeLine } from '../output/writer.ts';
+import { writeBlocks, writeJson } from '../output/writer.ts';
 import { addStoreOptions, overrideEnvironment, type SettingOptions } from '../settings.ts';
 
 interface ImportCommandOptions extends SettingOptions {
@@ -40,7 +41,8 @@ async function importFile(file: string, options: ImportCommandOptions, context: 
   const { databaseUrl, clusters } = loadStoreConfig({ environment, folder: context.folder });
   const { importLegacy } = await import('../../features/legacy-import/index.ts');
   const { openStore } = await import('../../store/store.ts');
-  const target = options.dryRun ? copyDatabase(databaseUrl, context.folder) : { url: databaseUrl };
+  const location = parseDatabaseUrl(databaseUrl, context.folder);
+  const target = options.dryRun ? copyDatabase(location) : { url: databaseUrl };
   try {
     const store = await openStore({ url: target.url, folder: context.folder });
     try {
@@ -54,7 +56,7 @@ async function importFile(file: string, options: ImportCommandOptions, context: 
         random: context.random,
       });
       if (options.json) writeJson(context.stdout, report);
-      else for (const line of describeImport(report)) writeLine(context.stdout, line);
+      else writeBlocks(context, [...describeImport(report), '', ...describeDestination(location, report)]);
     } finally {
       await store.close();
     }
@@ -67,9 +69,8 @@ async function importFile(file: string, options: ImportCommandOptions, context: 
  * Copies a SQLite database to a temporary directory, so that a dry run never creates or changes the real
  * database.
  */
-function copyDatabase(url: string, folder: string): { url: string; folder?: string } {
-  const location = parseDatabaseUrl(url, folder);
-  if (location.provider !== 'sqlite') return { url };
+function copyDatabase(location: DatabaseLocation): { url: string; folder?: string } {
+  if (location.provider !== 'sqlite') return { url: location.url };
   const copies = mkdtempSync(join(tmpdir(), 'template-hub-dry-run-'));
   const copy = join(copies, 'store.db');
   for (const suffix of ['', '-wal']) {
@@ -90,8 +91,22 @@ function describeImport(report: ImportReport): string[] {
     ...describeNotes('Repaired', report.repaired),
     ...describeNotes('Skipped', report.skipped),
     ...describeCandidates(report.candidates),
-    ...(report.dryRun ? ['Nothing was written (--dry-run).'] : []),
     ...describeUnmatched(report.unmatched),
+  ];
+}
+
+/** Names the database without its secrets, and says what to do next. */
+export function describeDestination(
+  location: DatabaseLocation,
+  { dryRun }: Pick<ImportReport, 'dryRun'>,
+): string[] {
+  const database = `  ${location.provider === 'sqlite' ? location.file : redactUrl(location.url)}`;
+  if (dryRun) return ['Nothing was imported (--dry-run). The records would go into this database:', database];
+  return [
+    'The records are in this database:',
+    database,
+    'Before you run "template-hub serve", review what it would copy:',
+    '  template-hub replicate plan',
   ];
 }
 

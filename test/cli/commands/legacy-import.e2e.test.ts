@@ -3,6 +3,7 @@ import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describeDestination } from '../../../src/cli/commands/legacy-import.ts';
 import { findSample, legacyClusters, createTempFolder, runHubInProcess, startHub } from '../support.ts';
 
 let temp: ReturnType<typeof createTempFolder>;
@@ -47,6 +48,24 @@ describe('template-hub import', () => {
     expect(JSON.parse(list)).toHaveLength(8);
   });
 
+  it('ends with its database, and with a command that plans from that database', async () => {
+    const clusters = legacyClusters.map((cluster, index) => ({ ...cluster, host: `127.0.0.1:${index + 1}` }));
+    writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(clusters));
+    const { stdout } = await hub('import', findSample('lab_portal'), '--database', 'file:./other.db');
+    const [file, , command = ''] = stdout.trimEnd().split('\n').slice(-3);
+    expect(file).toBe(`  ${join(temp.folder, 'other.db')}`);
+    expect(command).toBe('  template-hub replicate plan --database file:./other.db');
+    const plan = await hub(...command.trim().split(' ').slice(1), '--json');
+    expect(JSON.parse(plan.stdout)).toMatchObject(clusters.map(({ id }) => ({ clusterId: id })));
+  });
+
+  it.each([false, true])('names a PostgreSQL database without its secrets (dry run: %s)', (dryRun) => {
+    const url = 'postgresql://hub:hunter2@127.0.0.1/hub?sslpassword=hunter2';
+    const output = describeDestination({ provider: 'postgresql', url }, { dryRun }).join('\n');
+    expect(output).toContain('127.0.0.1/hub');
+    expect(output).not.toContain('hunter2');
+  });
+
   it('prints its report as JSON', async () => {
     const { stdout } = await hub('import', findSample('s5_rebuilt'), '--json');
     const report: unknown = JSON.parse(stdout);
@@ -87,6 +106,10 @@ describe('template-hub import', () => {
   it('neither creates nor modifies the database with --dry-run', async () => {
     const { stdout } = await hub('import', findSample('lab_portal'), '--dry-run');
     expect(stdout).toMatch(/^Would import from .*: 2 clusters, 36 templates/);
+    expect(stdout.trimEnd().split('\n').slice(-2)).toEqual([
+      expect.stringContaining('Nothing was imported'),
+      `  ${join(temp.folder, database)}`,
+    ]);
     expect(existsSync(join(temp.folder, 'data'))).toBe(false);
     await hub('import', findSample('s0_before_tracking'));
     const hashDatabase = () =>
