@@ -74,6 +74,7 @@ export function describePlanSize(
       ['vmid', 'template', 'replicas', 'space'],
       rows.map((row) => [row.vmid, row.name, row.replicas, formatBytes(row.bytes)]),
     ),
+    'These sizes estimate the added space. "template list" can show more, because it gives the full size of each disk, and includes your originals.',
     '',
     describeStorageUse([...storageUse, ...imageUse], observation),
   ];

@@ -75,7 +75,7 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
   const existing = readExistingEntries(context, file);
   accessSync(dirname(file), constants.W_OK);
   writeBlocks(context, [
-    `This setup writes ${file}.`,
+    `This setup ${existsSync(file) ? 'adds to' : 'creates'} ${file}.`,
     'It changes nothing in Proxmox. Press Ctrl-C to exit without saving.',
   ]);
 

@@ -64,10 +64,14 @@ export async function chooseStoragePolicy(
   const sharedStorage =
     context.options.sharedStorage ??
     (list
-      ? await promptChoice(context, `Some templates are on ${list}. Give each node a local replica?`, [
-          ['skip', 'No, clones on other nodes stay on shared storage'],
-          ['replicate', 'Yes, so that every node can clone to its own storage'],
-        ])
+      ? await promptChoice(
+          context,
+          `Some templates are on shared storage (${list}). Give each node a local replica?`,
+          [
+            ['skip', 'No, clones on other nodes stay on shared storage'],
+            ['replicate', 'Yes, so that every node can clone to its own storage'],
+          ],
+        )
       : 'skip');
   if (list && !context.options.sharedStorage && !context.isInteractive)
     printWarnings(context, [

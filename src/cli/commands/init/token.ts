@@ -16,7 +16,6 @@ export async function printAccountCommands(
     (await promptChoice(context, 'Which Proxmox VE version does the cluster run?', [
       ['9', 'Proxmox VE 9'],
       ['8', 'Proxmox VE 8'],
-      ['7', 'Proxmox VE 7'],
     ]));
   writeBlocks(context, [
     '',

@@ -29,5 +29,5 @@ test('both tables add up to the heading, even if a disk has less data than its s
       .match(/[\d.]+(?= GiB)/g)
       ?.map(Number),
   );
-  expect(sizes).toEqual([[9], [6, 3], [1, 4, 4]]);
+  expect(sizes).toEqual([[9], [6, 3], undefined, [1, 4, 4]]);
 });
