@@ -109,8 +109,7 @@ async function runInteractive(demo: Demo): Promise<void> {
     const view = createProgressView(stdout, clock, createResultView);
     await settle(started, view, signal).finally(() => view.end());
     if (signal.aborted) return;
-    const outcome = { ...(await readOutcome(started)), clones: countClones(demo.running) };
-    writeBlocks(demo.context, describeOutcome(outcome));
+    writeBlocks(demo.context, describeOutcome(await readOutcome(started)));
     await rebuildExample(started, demo);
     if (signal.aborted) return;
     await deployExamples(started, demo.context);
@@ -262,7 +261,7 @@ function describeExit({ isResumed, folder }: DemoDirectory): string[] {
   ];
 }
 
-type Outcome = Awaited<ReturnType<typeof readOutcome>> & { readonly clones: number };
+type Outcome = Awaited<ReturnType<typeof readOutcome>>;
 
 async function readOutcome({ hub }: DemoServer) {
   const plan = await planRequiredCopies(hub);
@@ -274,7 +273,7 @@ async function readOutcome({ hub }: DemoServer) {
 }
 
 /** Summarizes how many replicas are synced, are missing or cannot be created. */
-function describeOutcome({ counts, blocked, builds, clones }: Outcome): string[] {
+function describeOutcome({ counts, blocked, builds }: Outcome): string[] {
   const { originals, replicas, clusters, nodes, missing } = counts;
   const isComplete = missing === 0 && blocked.size === 0;
   const status = isComplete ? 'templates are synced' : 'possible copies are complete';
@@ -284,7 +283,7 @@ function describeOutcome({ counts, blocked, builds, clones }: Outcome): string[]
     ([reason, lines]) => `  ${pluralize(lines.length, 'placement')} blocked: ${reason}`,
   );
   return [
-    `${first} (${pluralize(clones, 'clone')} created):`,
+    `${first}:`,
     `  ${totals} on ${pluralize(nodes, 'node')} in ${pluralize(clusters, 'cluster')}`,
     ...builds.map((build) => `  ${build}`),
     ...reasons,

@@ -1,7 +1,6 @@
 import type { TemplateHub } from '../../../app/main.ts';
 import { whereActsAsOriginal, whereReplica } from '../../../domain/template-role.ts';
 import type { PlanPreview } from '../../../features/replication/index.ts';
-import { demoInputs } from './examples.ts';
 
 /** Placement states in which a required replica does not exist. */
 const missingStates = new Set(['WAITING', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);
@@ -64,21 +63,12 @@ export async function describeBuilds({ store }: TemplateHub): Promise<string[]> 
 
 /** Suggests what to try on the server at `url`, in lines of at most 80 columns. */
 export function describeNextSteps(url: string): string[] {
-  const { clusterId, vmids } = demoInputs.replicate;
-  const { classId, vmid, sourceVmid } = demoInputs.registerClassTemplate;
   return [
     'Try next:',
     `  See which node has which template: ${url}`,
+    `  Run the example queries in GraphiQL: ${url}/graphiql`,
     '  Use the CLI in a second terminal:',
     `    template-hub template list --server ${url}`,
     '    In a checkout, type "npm run -s hub --" instead of "template-hub".',
-    '  Ask the REST API:',
-    `    curl '${url}/api/templates?cluster_ip=127.0.0.1&node=pve1'`,
-    `    curl '${url}/api/templates/by-name/ubuntu-22.04-template'`,
-    `    curl '${url}/api/templates/nodes?vmid=${sourceVmid}'`,
-    `    curl '${url}/api/templates/stats?cluster_ip=127.0.0.1'`,
-    `  Run the tabs in GraphiQL: ${url}/graphiql`,
-    `    replicate copies rocky-9 (${vmids[0]}) in ${clusterId}, which copies only on demand.`,
-    `    registerClassTemplate adds ${vmid}, a clone of ${sourceVmid}, to class ${classId}.`,
   ];
 }

@@ -46,7 +46,7 @@ describe('template-hub demo --exit-when-settled', () => {
     expect(stdout).toMatch(/^(✓ .*\n){7}All templates/);
     expect(stdout.match(/^✓ \S+ → \w+$/gm)).toHaveLength(6);
     expect(stdout).toMatch(
-      /^All templates are synced \(7 clones created\):\n {2}5 originals and 6 replicas on 5 nodes in 2 clusters\n {2}debian-13 \d{8}\.1 built /m,
+      /^All templates are synced:\n {2}5 originals and 6 replicas on 5 nodes in 2 clusters\n {2}debian-13 \d{8}\.1 built /m,
     );
     expect(stdout).toMatch(/Clones created after the restart: 0\.\n$/);
     expect(existsSync(join(session.folder, 'data'))).toBe(false);
@@ -57,8 +57,13 @@ describe('template-hub demo', () => {
   it('reuses its state after a restart', async () => {
     const first = session.start(['demo', '--port', '0']);
     const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphiql/);
-    expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '9' });
+    expect(await first.waitFor(/ and (\d+) replicas on /)).toMatchObject({ 1: '8' });
+    const [, suggestion = ''] = await first.waitFor(/^ +template-hub (.*)/);
     await first.waitFor(/Ctrl-C/);
+    expect(await runHubInProcess(suggestion.split(' '), session)).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('ubuntu-22.04-template'),
+    });
     const query = async (...args: string[]) =>
       (await runHubInProcess([...args, '--server', url ?? ''], session)).stdout;
     expect(await query('family', 'show', 'debian-13')).toMatch(/^\d{8}\.1 +ready .*latest.*stable/m);
@@ -67,12 +72,11 @@ describe('template-hub demo', () => {
     expect(stats).toMatchObject({ total_templates: 17, original_templates: 6, replica_templates: 9 });
     expect(await first.stop()).toMatchObject({ code: 0, stdout: expect.not.stringContaining('reset') });
     const second = session.start(['demo', '--port', '0']);
-    expect(await second.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '0' });
     await second.waitFor(/Ctrl-C.* reset /);
     expect(await second.stop()).toMatchObject({
       code: 0,
       stderr: '',
-      stdout: expect.not.stringMatching(/example class|Rebuilding/),
+      stdout: expect.not.stringMatching(/example class|Rebuilding|✓/),
     });
     expect(existsSync(join(session.folder, 'data', 'demo', 'template-hub.db'))).toBe(true);
   });
@@ -87,13 +91,10 @@ describe('template-hub demo', () => {
     expect(kept.map((file) => readFileSync(file, 'utf8'))).toEqual([world, 'old']);
   });
 
-  it('stays healthy, and everything that it suggests has a result', async () => {
+  it('stays healthy, and its example mutations have a result', async () => {
     const running = await startDemo();
     onTestFinished(() => running.close());
-    const runCurlCommands = () =>
-      Promise.all(
-        [...running.output().matchAll(/curl '(.*)'/g)].map(async ([, url = '']) => (await fetch(url)).json()),
-      );
+    const readStats = async () => (await fetch(`${running.url}/api/templates/stats`)).json();
     const listDisks = (image: string) =>
       running.simulator
         .snapshot()
@@ -107,17 +108,14 @@ describe('template-hub demo', () => {
     };
 
     await expectHealthyAcrossTimers();
-    const original = expect.objectContaining({
-      name: 'ubuntu-22.04-template',
-      proxmox_vmid: 111,
-      node: 'pve1',
+    expect(running.output().match(/http:\S+$/gm)).toEqual(
+      expect.arrayContaining([running.url, `${running.url}/graphiql`]),
+    );
+    expect(await readStats()).toMatchObject({
+      original_templates: 6,
+      replica_templates: 9,
+      class_templates: 2,
     });
-    expect(await runCurlCommands()).toMatchObject([
-      expect.arrayContaining([original]),
-      expect.arrayContaining([original]),
-      { nodes: { pve1: { vmid: 111 }, pve2: { name: 'ubuntu-22.04-template-replica' } } },
-      { original_templates: 6, replica_templates: 9, class_templates: 2 },
-    ]);
     expect(listDisks('rocky-9')).toMatchObject([{ node: 'pve4' }]);
     const ubuntuDisks = listDisks('ubuntu-22.04');
     expect(ubuntuDisks.map(({ vmid }) => vmid)).toEqual(expect.arrayContaining([111, 112]));
@@ -135,7 +133,7 @@ describe('template-hub demo', () => {
     await expectHealthyAcrossTimers();
     expect(listDisks('rocky-9')).toMatchObject([{ node: 'pve4' }, { node: 'pve5' }]);
     expect(listDisks('ubuntu-22.04')).toEqual(ubuntuDisks);
-    expect((await runCurlCommands()).at(-1)).toMatchObject({
+    expect(await readStats()).toMatchObject({
       original_templates: 5,
       replica_templates: 10,
       class_templates: 3,
