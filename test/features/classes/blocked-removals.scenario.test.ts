@@ -88,6 +88,25 @@ describe('an HA-managed VM', () => {
   });
 });
 
+describe('a VM that Proxmox refuses to delete', () => {
+  it.each([
+    ['reset 1 1', []],
+    ['delete 1', [{ code: 0 }]],
+  ])('`class %s` prints only a retry that works', async (command, results) => {
+    await openClass('class-privileges');
+    await grant('VM.PowerMgmt VM.Config.Network');
+    const fault = { kind: 'refuse', method: 'DELETE', status: 500, reason: 'unknown' } as const;
+    await scenario.control({ do: 'fault-on', fault });
+    const { code, stdout, stderr } = await scenario.hub('class', ...command.split(' '), '--yes');
+    expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining('replicate status 2') });
+    await scenario.control({ do: 'fault-off' });
+    const retries = (stdout + stderr).match(/replicate retry \d+/g) ?? [];
+    expect(await Promise.all(retries.map((retry) => scenario.hub(...retry.split(' '))))).toMatchObject(
+      results,
+    );
+  });
+});
+
 describe('protected class guests', () => {
   it('a protected teacher VM and base template are kept when the class is deleted', async () => {
     await openClass('class-privileges');

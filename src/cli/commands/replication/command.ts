@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { z } from 'zod';
 import { addApiOptions, withApi, type ClusterOptions } from '../../api/connection.ts';
 import { addRequestOptions, parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
@@ -21,8 +22,10 @@ import {
   addWatchOptions,
   followReplication,
   assertRunsSucceeded,
+  isUnsuccessful,
   printRuns,
   requestRuns,
+  type RunRequest,
   type WatchOptions,
 } from './run-watcher.ts';
 
@@ -64,18 +67,18 @@ export function registerReplicate(group: Command, context: CliContext): void {
 }
 
 async function startRun(options: RunOptions, context: CliContext): Promise<void> {
-  const { runs, plans } = await withApi(
+  const { request, runs, plans } = await withApi(
     options,
     { ...context, runsJobs: options.wait, needsClusters: true },
     async (api) => {
       const request = await toRunRequest(api, options);
       const queued = await requestRuns(api, request);
-      if (!options.wait) return { runs: queued, plans: [] };
+      if (!options.wait) return { request, runs: queued, plans: [] };
       const finished = await followReplication(api, queued, { options, context });
       // A plan explains why a run copied nothing. A requested VMID or node may exist in only one cluster, so all
       // clusters are planned together.
       const needsPlans = !options.json && finished.some(copiedNothing);
-      return { runs: finished, plans: needsPlans ? await fetchPlans(api, request) : [] };
+      return { request, runs: finished, plans: needsPlans ? await fetchPlans(api, request) : [] };
     },
   );
   if (!options.wait) {
@@ -88,13 +91,46 @@ async function startRun(options: RunOptions, context: CliContext): Promise<void>
       context.stdout,
       runs.map((run) => ({ ...run, problems: selectProblems(problems, run.clusterId) })),
     );
-  else writeBlocks(context, describeResults(runs, plans, problems));
+  else
+    writeBlocks(
+      context,
+      describeResults(
+        runs,
+        plans,
+        problems.map((problem) => omitRetries(problem, runs, request)),
+      ),
+    );
   assertRunsSucceeded(runs);
 }
 
 /** Returns whether a run ended without steps and without a failure. */
 function copiedNothing({ outcome, stepsTotal }: RunView): boolean {
   return stepsTotal === 0 && (outcome === 'SUCCEEDED' || outcome === 'BLOCKED');
+}
+
+const retryInputSchema = z.object({ clusterId: z.string().optional(), vmids: z.array(z.int()).default([]) });
+
+/** Removes the commands from a problem's remedies that the retry of an unsuccessful run makes unnecessary. */
+function omitRetries(problem: ProblemView, runs: readonly RunView[], request: RunRequest): ProblemView {
+  const isCovered = ({ mutation, input }: ProblemView['remedies'][number]['steps'][number]) => {
+    if (mutation !== 'replicate' && mutation !== 'retryReplicationRun') return false;
+    const { clusterId = problem.clusterId, vmids } = retryInputSchema.parse(input);
+    return (
+      runs.some((run) => run.clusterId === clusterId && isUnsuccessful(run)) &&
+      vmids.every((vmid) => request.vmids?.includes(vmid) ?? true) &&
+      problem.nodes.every((node) => request.nodes?.includes(node) ?? true)
+    );
+  };
+  const remedies = problem.remedies.map((remedy) =>
+    remedy.steps.some(isCovered)
+      ? {
+          ...remedy,
+          label: `${remedy.label} (see "Try again" below)`,
+          steps: remedy.steps.filter((step) => !isCovered(step)),
+        }
+      : remedy,
+  );
+  return { ...problem, remedies };
 }
 
 /** Formats finished runs and the problems that remain. */
@@ -106,9 +142,11 @@ function describeResults(
   const busy = runs.filter((run) => !copiedNothing(run));
   const idle = runs
     .filter(({ clusterId }) => !busy.some((run) => run.clusterId === clusterId))
-    .flatMap(({ databaseId, clusterId, outcome }) => [
-      `Run ${databaseId} on ${clusterId} ${outcome === 'BLOCKED' ? 'could not make the required copies' : 'had nothing to do'}.`,
-      ...plans.filter((plan) => plan.clusterId === clusterId).flatMap((plan) => describePlan(plan, problems)),
+    .flatMap((run) => [
+      `Run ${run.databaseId} on ${run.clusterId} ${run.outcome === 'BLOCKED' ? 'could not make the required copies' : 'had nothing to do'}.`,
+      ...plans
+        .filter((plan) => plan.clusterId === run.clusterId)
+        .flatMap((plan) => describePlan(plan, problems, { hasRetryCommand: isUnsuccessful(run) })),
     ]);
   const remaining = new Set(busy.flatMap(({ clusterId }) => selectProblems(problems, clusterId)));
   // The cause of a blocked transfer may be in the target cluster.

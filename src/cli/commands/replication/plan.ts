@@ -61,7 +61,7 @@ async function printPlan(options: PlanOptions, context: CliContext): Promise<voi
     const problems = await fetchProblems(options, context);
     writeBlocks(
       context,
-      plans.flatMap((plan) => describePlan(plan, problems, options.all)),
+      plans.flatMap((plan) => describePlan(plan, problems, options)),
     );
   }
   const failed = plans.filter((plan) => plan.errorCode !== null);
@@ -120,9 +120,15 @@ type PlanLine = PlanView['lines'][number];
 
 /**
  * Formats the copies, removals and blocked placements in a plan, followed by the cluster's other problems.
- * If `all` is set, also lists synced and excluded placements.
+ *
+ * @param options.all - Whether to list synced and excluded placements too.
+ * @param options.hasRetryCommand - Whether the caller prints the command for a retry.
  */
-export function describePlan(plan: PlanView, recorded: readonly ProblemView[], all = false): Block[] {
+export function describePlan(
+  plan: PlanView,
+  recorded: readonly ProblemView[],
+  { all = false, hasRetryCommand = false } = {},
+): Block[] {
   if (plan.errorCode !== null && plan.lines.length === 0) return [];
   // Until a run has recorded that the policy excludes a new template, its replicas count as missing.
   const excluded = plan.lines.filter(({ state }) => state === 'EXCLUDED');
@@ -145,6 +151,7 @@ export function describePlan(plan: PlanView, recorded: readonly ProblemView[], a
     ...describeCost(requested),
     ...describeRemovals(plan),
     ...describeReasons(requested.filter((line) => all || !needsNoAction(line))),
+    ...(hasRetryCommand ? [] : listReasonHints(requested)),
     ...describeWarnings(requested),
     ...describePolicyWarnings(plan.warnings),
     ...describeProblems(omitPlanned(current, plan)),
@@ -236,7 +243,7 @@ function describeReasons(lines: readonly PlanLine[]): Block[] {
     lines.filter(({ reason }) => reason !== null),
     ({ state, targetNode, reason }) => JSON.stringify([state, targetNode, reason]),
   );
-  return [...[...groups.values()].flatMap(describeGroup), ...listReasonHints(lines)];
+  return [...groups.values()].flatMap(describeGroup);
 }
 
 function describeGroup(group: readonly PlanLine[]): Block[] {

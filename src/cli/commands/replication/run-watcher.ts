@@ -208,11 +208,14 @@ export function printRuns(runs: readonly RunView[], { options, context }: WatchI
   else writeBlocks(context, describeRuns(runs));
 }
 
-/** Throws `RUN_NOT_SUCCEEDED` unless every run succeeded or left only copies that wait for offline nodes. */
+/** Returns false if a run succeeded or left only copies that wait for offline nodes. */
+export function isUnsuccessful({ outcome, errorCode }: RunView): boolean {
+  return outcome === 'BLOCKED' ? !isCode(errorCode, 'NODE_OFFLINE') : outcome !== 'SUCCEEDED';
+}
+
+/** Throws `RUN_NOT_SUCCEEDED` if any run is unsuccessful. The message says how to retry each. */
 export function assertRunsSucceeded(runs: readonly RunView[]): void {
-  const unsuccessful = runs.filter(({ outcome, errorCode }) =>
-    outcome === 'BLOCKED' ? !isCode(errorCode, 'NODE_OFFLINE') : outcome !== 'SUCCEEDED',
-  );
+  const unsuccessful = runs.filter(isUnsuccessful);
   if (unsuccessful.length === 0) return;
   throw new CommandFailed('RUN_NOT_SUCCEEDED', unsuccessful.map(describeUnsuccessfulRun).join('\n'));
 }
@@ -225,7 +228,9 @@ function describeUnsuccessfulRun(run: RunView): string {
       : '';
   const reason = errorMessage ? `: ${toSingleLine(errorMessage)}` : '';
   const result = formatEnum(run.outcome ?? run.status);
-  return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: template-hub replicate status ${id}\nTry again: template-hub replicate retry ${id}`;
+  // A retry cannot finish a reset, because the VMs that it did not reach may contain newer work.
+  const retry = run.kind === 'CLASS_RESET' ? 'repeat the reset' : `template-hub replicate retry ${id}`;
+  return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: template-hub replicate status ${id}\nTry again: ${retry}`;
 }
 
 /** Initial and maximum polling intervals. Polling starts fast so that short runs return promptly. */
