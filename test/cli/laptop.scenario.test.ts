@@ -91,7 +91,8 @@ it.each(['flag', 'variable'])('prints remedies for the server of the %s', (sourc
       '    Run here:',
       `      template-hub scan ${flags}`,
       '  To leave it as it is:',
-      `  template-hub problem acknowledge paused:lab ${flags}`,
+      `  template-hub problem acknowledge paused:lab --server ${url} \\`,
+      '    --plain-http',
       'For details:',
       `template-hub status --verbose ${flags}`,
     ]);
@@ -113,7 +114,8 @@ it('prints remedies for the database of the flag, although the variable names a 
   const flag = '--database file:./data/template-hub.db';
   const { stdout } = await hub(`status ${flag}`, unreachable);
   expect(stdout).toContain(`template-hub scan ${flag}\n`);
-  const [acknowledge = ''] = /problem acknowledge .*/.exec(stdout) ?? [];
+  const [acknowledge = ''] = /problem acknowledge .*/.exec(stdout.replaceAll(/\\\n */g, '')) ?? [];
+  expect(acknowledge).toContain(flag);
   expect(await hub(acknowledge, unreachable)).toMatchObject({ code: 0 });
 });
 

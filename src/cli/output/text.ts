@@ -2,6 +2,7 @@ import { styleText } from 'node:util';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { groupCommands, parseHostMark, type HostCommand } from '../../domain/host-commands.ts';
+import { wrapShell } from '../../lib/shell.ts';
 import { toPrintable, toSingleLine } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../context.ts';
 import { formatServerFlags, usesApi, type ServerOptions } from '../server-flags.ts';
@@ -83,14 +84,18 @@ export function createNote(mark: Text, message: string): Note {
 
 const minWrapWidth = 8;
 
-/** Renders a note with a hanging indent. */
+/** Renders a note with a hanging indent. A final command that is too wide continues on the next line, as in a shell. */
 export function renderNote(
   { mark, message }: Note,
   { output, width }: { output: TextOutput; width: number | undefined },
 ): string[] {
   const indent = stringWidth(plainText(mark)) + 1;
   const maxWidth = width === undefined ? undefined : Math.max(minWrapWidth, width - indent);
-  const [first = '', ...rest] = wrap(toSingleLine(message), maxWidth, true);
+  const lines = wrap(toSingleLine(message), maxWidth, true);
+  const last = lines.at(-1) ?? '';
+  if (maxWidth && last.startsWith('template-hub ') && last.length > maxWidth)
+    lines.splice(-1, 1, ...wrapShell(last, maxWidth));
+  const [first = '', ...rest] = lines;
   return [`${renderText(mark, output)} ${first}`, ...rest.map((line) => `${' '.repeat(indent)}${line}`)];
 }
 
