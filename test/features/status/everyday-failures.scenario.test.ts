@@ -218,6 +218,9 @@ test('a transfer into a full storage is no problem of its own', async () => {
   await lab.hub('scan');
   const run = await lab.run('--cluster', 'lab');
   expect(run).toMatchObject({ code: 1, stdout: expect.stringContaining('pvesm list local-lvm') });
+  expect((run.stdout + run.stderr).match(/replicate (?:retry|run)/g), run.stdout).toEqual([
+    'replicate retry',
+  ]);
   expect((await lab.hub('link', 'plan', '--json')).stdout).toContain('NO_SPACE');
   expect((await lab.hub('status', '--json')).stdout).toContain('web (9001) is not copied');
   const { stdout } = await lab.hub('status');
