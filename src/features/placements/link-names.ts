@@ -84,14 +84,16 @@ function listObstacles(name: string, vmid: number, { from, to }: LinkedClusters)
 }
 
 /**
- * Decides the new names of a link's copies, by template ID. The first matching row applies.
+ * Decides the new names of a link's copies, by template ID. The first matching row applies. A copy is stale if it has
+ * another name than its original.
  *
  * | Condition                                                         | Name                        |
  * | ----------------------------------------------------------------- | --------------------------- |
- * | The link is paused, or the copy has a version or no original      | stays                       |
+ * | The link is paused, or the copy has a version                     | stays                       |
  * | Another original with the copy's name awaits its transfer         | stays                       |
  * | The original is selected, is what its name means, and it is free  | the original's              |
- * | Another copy from this link needs the copy's name                 | the same, with its VMID     |
+ * | Another copy from this link needs the name of this stale copy     | the same, with its VMID     |
+ * | It keeps its name from the right copy (`keepsNameFrom`)           | the same, with its VMID     |
  * | Otherwise                                                         | stays                       |
  */
 export function planLinkRenames(sides: LinkedClusters): Map<number, string> {
@@ -101,21 +103,34 @@ export function planLinkRenames(sides: LinkedClusters): Map<number, string> {
   const isFree = (name: string, vmid: number) =>
     !belongsToFamily(name, sides) && listObstacles(name, vmid, sides).length === 0;
   const copies = listLinkCopies(sides).flatMap(({ copy, original }) => {
-    if (!original || copy.versionId !== null || copy.generation === null) return [];
+    if (copy.versionId !== null || copy.generation === null) return [];
+    if (!original) return { copy, isStale: false, name: undefined };
     const name = sanitizeGuestName(original.name);
     const isStale = copy.name !== name && !awaited.has(copy.name);
     const follows = meant.has(original) && (isStale ? isFree(name, copy.vmid) : copy.name === name);
     return { copy, isStale, name: follows ? name : undefined };
   });
-  const needed = new Set(copies.map(({ name }) => name));
+  const claimants = Map.groupBy(copies, ({ name }) => name);
   return new Map(
-    copies.flatMap(({ copy, isStale, name }) => {
-      if (!isStale) return [];
+    copies.flatMap(({ copy, isStale, name }): [number, string][] => {
+      if (name !== undefined) return isStale ? [[copy.id, name]] : [];
+      const isInTheWay = claimants
+        .get(copy.name)
+        ?.some((other) => isStale || keepsNameFrom(copy, other.copy, sides.to));
       const ownName = formatReplicaName('<name>-<vmid>', { ...copy, node: '' });
-      const next = name ?? (needed.has(copy.name) && isFree(ownName, copy.vmid) ? ownName : undefined);
-      return next === undefined ? [] : [[copy.id, next]];
+      return isInTheWay && isFree(ownName, copy.vmid) ? [[copy.id, ownName]] : [];
     }),
   );
+}
+
+/**
+ * Returns whether the target leaves a name with a copy although `other` has that name too, for example because their
+ * originals are in different pools. An outdated copy does not count, because a run replaces it.
+ */
+function keepsNameFrom(copy: EvaluatedOriginal, other: EvaluatedOriginal, target: Target): boolean {
+  if (target.policy.sameName !== 'merge' || copy.state !== 'PRESENT') return false;
+  const holdsName = target.nameUses.get(copy.name)?.some((use) => use.row?.id === copy.id && use.holdsName);
+  return holdsName === true && other.name === copy.name && other.kind === copy.kind;
 }
 
 /** Lists the names whose originals await a transfer that none of the target's own templates blocks. */

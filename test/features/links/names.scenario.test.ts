@@ -195,6 +195,20 @@ test('a copy keeps its name until the successor that was built after a rename ha
   await site.expectInEdge('web-old', 'old');
 });
 
+test('the copy of a deleted original gives up its name to a successor in another pool', async () => {
+  const site = await openSites({ isStandalone: true, moreEdgeNodes: [] });
+  await site.make(300, 'old');
+  await site.settle(3);
+  await site.delete(300);
+  await site.make(301, 'new');
+  await site.setPool('gold', [301]);
+  await site.settle(3);
+  expect(await site.lookUp()).toEqual(['new']);
+  await site.expectInEdge('web', 'new');
+  await site.expectInEdge('web-90000', 'old');
+  expect(await site.listWarnings()).toEqual([]);
+});
+
 test('copies whose originals are gone get one note, and a deleted copy is sent again', async () => {
   const site = await openSites({ moreEdgeNodes: ['edge2'] });
   for (const night of [1, 2, 3]) await site.make(300 + night, `build-${night}`, { name: `web-${night}` });

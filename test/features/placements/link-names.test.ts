@@ -128,6 +128,30 @@ describe('the copy of an original that was renamed from web to db', () => {
   });
 });
 
+describe('a copy that has the name web, although its original is gone', () => {
+  const rename = (targets: SnapshotTemplate[], options?: Options) =>
+    Object.fromEntries(planLinkRenames(connect([plain(2, 'web')], targets, options)));
+  const onDemand = { to: { policy: { mode: 'ON_DEMAND' } } } as const;
+
+  test('makes room if the target would not displace it', () => {
+    expect(rename([copyOf(1, 'web'), copyOf(2, 'web')], onDemand)).toEqual({ 9001: 'web-9001' });
+  });
+
+  test.each<[string, SnapshotTemplate[], Options?]>([
+    ['the other copy has not arrived', [copyOf(1, 'web')], onDemand],
+    ['it is about to be replaced', [copyOf(1, 'web', { state: 'OUTDATED' }), copyOf(2, 'web')], onDemand],
+    ['it has another guest type', [copyOf(1, 'web', { kind: 'LXC' }), copyOf(2, 'web')], onDemand],
+    ['it has yielded already', [copyOf(1, 'web', { assignedName: 'namesake-9001-web' }), copyOf(2, 'web')]],
+    [
+      'the target allows namesakes',
+      [copyOf(1, 'web'), copyOf(2, 'web')],
+      { to: { policy: { sameName: 'separate' } } },
+    ],
+  ])('stays if %s', (_title, targets, options) => {
+    expect(rename(targets, options)).toEqual({});
+  });
+});
+
 describe('a name whose original was rebuilt', () => {
   const outdated = copyOf(1, 'web', { state: 'OUTDATED' });
   const count = (targets: SnapshotTemplate[], options?: Options) =>
