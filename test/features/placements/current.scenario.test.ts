@@ -25,6 +25,8 @@ import {
 } from './world.ts';
 
 const epoch = new Date(0);
+/** A row without `discoveredAt` would count as imported. */
+const dates = { createdAt: epoch, discoveredAt: epoch };
 const clock = { now: () => 1000 };
 let store: Store;
 let databaseId: string;
@@ -65,7 +67,7 @@ beforeEach(async () => {
       channels: { create: ['latest', 'stable'].map((name) => ({ name, movedAt: epoch })) },
     },
   });
-  await prisma.template.createMany({ data: templates.map((row) => ({ ...row, createdAt: epoch })) });
+  await prisma.template.createMany({ data: templates.map((row) => ({ ...row, ...dates })) });
   await prisma.revokedBuild.createMany({ data: versionIds.map((id) => ({ buildId: `build-${id}` })) });
   const image = {
     family: 'deb',
@@ -108,7 +110,7 @@ function listEvents(world: World): (() => Promise<unknown>)[] {
     updateCluster({ usedAliases: JSON.stringify(cluster.usedAliases) }),
     each(cluster.nodes, ({ name, state }) => prisma.node.updateMany({ where: { name }, data: { state } })),
     each(cluster.templates, (row) =>
-      prisma.template.upsert({ where: { id: row.id }, create: { ...row, createdAt: epoch }, update: row }),
+      prisma.template.upsert({ where: { id: row.id }, create: { ...row, ...dates }, update: row }),
     ),
     () => prisma.template.updateMany({ where: { vmid: { notIn: vmids } }, data: { state: 'MISSING' } }),
     () => prisma.family.updateMany({ data: { spec: formatSpec(world.aliases) } }),

@@ -174,12 +174,14 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
     isPaused: world.isPaused ?? false,
     newWork: world.newWork,
     dueWork: world.dueWork ?? [],
+    imported: new Set(),
     recorded: new Set(templates.map(({ vmid, generation }) => `${vmid} ${generation}`)),
   };
   const family = {
     id: 1,
     name: 'deb',
     dormant: false,
+    claims: { names: ['deb-*'] },
     aliases,
     hasChannelTags: false,
     hasRetention: false,

@@ -84,8 +84,9 @@ test.each(['data', 'thin'])('copies a base on %s once, and leaves the class as i
   expect(await finish(first)).toBe('SUCCEEDED');
   expect(describeCopies()).toEqual(everywhere);
   expect((await register()).plan).toMatchObject({ create: [], remove: [] });
-  const { state, generation, settings } = created;
-  expect(await prisma.class.findFirst()).toMatchObject({ state, generation, settings });
+  const stored = await prisma.class.findFirstOrThrow();
+  expect(stored).toMatchObject({ state: created.state, generation: created.generation });
+  expect(JSON.parse(stored.settings)).toEqual({ ...JSON.parse(created.settings), lostBase: null });
 
   await finish(await drive(classes.deleteClass({ classId: created.id, trigger: 'MUTATION' })));
   expect(describeCopies()).toEqual([]);
