@@ -89,11 +89,13 @@ export function isAvailable({ missing, isTrusted, isSelected, hasMissingDisk }: 
 
 /**
  * Returns whether a missing original remains a candidate although no replica holds the name. Otherwise, deleting it for
- * a rebuild would pass the name to another pool, or to an older image on another node.
+ * a rebuild would pass the name to another pool, to a link copy, or to an older image on another node.
  */
 function isAwaitingRebuild(item: Namesake, available: readonly Namesake[]): boolean {
   if (item.missing !== 'WAITING') return false;
-  return item.hasReplicas || available.some((other) => other.node !== item.node && displaces(item, other));
+  const outranks = (other: Namesake) =>
+    isFromLink(other, item) || (other.node !== item.node && displaces(item, other));
+  return item.hasReplicas || available.some(outranks);
 }
 
 /**

@@ -82,7 +82,7 @@ export {
   type LinkedClusters,
   type NameDifference,
 } from './link-names.ts';
-export type { NameUse } from './name-uses.ts';
+export { isJustDeleted, type NameUse } from './name-uses.ts';
 export { findNamedOriginals, type NamedOriginal } from './named-originals.ts';
 export {
   avoidAliases,

@@ -9,7 +9,7 @@ import { matchesAnyGlob } from '../../lib/glob.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import { isOverdue } from './due-work.ts';
 import type { ClusterEvaluation, EvaluatedOriginal } from './evaluate.ts';
-import type { NameUse } from './name-uses.ts';
+import { isJustDeleted, type NameUse } from './name-uses.ts';
 import { formatReplicaName, sanitizeGuestName } from './policy/replica-name.ts';
 import type { Catalog, SnapshotLink } from './snapshot.ts';
 
@@ -34,15 +34,16 @@ export function isSelected({ templates }: SnapshotLink, row: EvaluatedOriginal):
  */
 export function listOwnNamesakes(original: Transferable, target: Target): NameUse[] {
   if (original.versionId !== null || target.policy.sameName !== 'merge') return [];
-  return listUses(original, target).filter((use) => use.holdsName && use.profile.clusterId === undefined);
+  return listHolders(original, target).filter(({ profile }) => profile.clusterId === undefined);
 }
 
-/** Lists what has the name that a link copy would get, or the name of one of its replicas. */
-function listUses({ name, vmid }: Omit<Transferable, 'versionId'>, { policy, nodes, nameUses }: Target) {
+/** Lists what holds the name that a link copy would get, or the name of one of its replicas. */
+function listHolders({ name, vmid }: Omit<Transferable, 'versionId'>, { policy, nodes, nameUses }: Target) {
   const replicaNames = nodes.map((node) =>
     formatReplicaName(policy.namePattern, { name, vmid, node: node.name }),
   );
-  return [...new Set([name, ...replicaNames].flatMap((key) => nameUses.get(key) ?? []))];
+  const uses = new Set([name, ...replicaNames].flatMap((key) => nameUses.get(key) ?? []));
+  return [...uses].filter(({ holdsName }) => holdsName);
 }
 
 /** Lists the originals that the link selects, and that their names mean in the source. */
@@ -78,9 +79,9 @@ function belongsToFamily(name: string, { to, families }: LinkedClusters): boolea
   );
 }
 
-/** Lists what keeps a link copy from being renamed to a name: anything with that name that is not from this link. */
+/** Lists what keeps a link copy from being renamed to a name: a holder of that name that is not from this link. */
 function listObstacles(name: string, vmid: number, { from, to }: LinkedClusters): NameUse[] {
-  return listUses({ name, vmid }, to).filter(({ profile }) => profile.clusterId !== from.id);
+  return listHolders({ name, vmid }, to).filter(({ profile }) => profile.clusterId !== from.id);
 }
 
 /**
@@ -148,7 +149,7 @@ export interface NameDifference {
   readonly originals: readonly [EvaluatedOriginal, ...EvaluatedOriginal[]];
   /** What the name gives in the target. */
   readonly holders: readonly NameUse[];
-  /** What has the name in the target and is not from this link. The link waits until that changes. */
+  /** What holds the name in the target and is not from this link. The link waits until that changes. */
   readonly obstacles: readonly NameUse[];
 }
 
@@ -166,7 +167,8 @@ export function listNameDifferences(sides: LinkedClusters): NameDifference[] {
     if (!first) return [];
     const hasImage = (row: NameUse['row']) => group.some(({ buildId }) => buildId === row?.buildId);
     const isRight = ({ row }: NameUse) => hasImage(row) && row?.state === 'PRESENT';
-    const holders = (to.nameUses.get(sanitizeGuestName(name)) ?? []).filter((use) => use.holdsName);
+    const uses = to.nameUses.get(sanitizeGuestName(name)) ?? [];
+    const holders = uses.filter((use) => use.holdsName && !isJustDeleted(use));
     if (holders.length > 0 && holders.every(isRight)) return [];
     const copies = (allCopies.get(name) ?? []).flatMap(({ copy }) => (hasImage(copy) ? copy : []));
     const isOutdated = holders.some(

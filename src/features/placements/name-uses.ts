@@ -13,8 +13,16 @@ export interface NameUse {
   /** Undefined if it was deleted. */
   readonly row?: SnapshotTemplate;
   readonly replicas: readonly SnapshotTemplate[];
-  /** Whether a lookup of the name gives this template's image. Also true if its standing is CONTESTED. */
+  /**
+   * Whether a lookup of the name gives this template's image. Also true if its standing is CONTESTED, and for a deleted
+   * original during the waiting period.
+   */
   readonly holdsName: boolean;
+}
+
+/** Returns whether no guest is left of a use, so that only the waiting period for a rebuild keeps its name. */
+export function isJustDeleted({ row, replicas }: NameUse): boolean {
+  return !row && replicas.length === 0;
 }
 
 /**
@@ -37,9 +45,7 @@ export function indexNameUses(
     // The replicas of a deleted original hold its name while they have it, or are about to get it back.
     const isReturning = replicas.some(({ id }) => desired.get(id)?.role === 'regular');
     if (!row && replicas.length > 0 && !namesake.holdsName && !isReturning) continue;
-    const hasYielded = standing === 'DISPLACED' || standing === 'OTHER_POOL';
-    const holdsName = !hasYielded && Boolean(row ?? replicas[0]);
-    const regularUse = { ...use, holdsName };
+    const regularUse = { ...use, holdsName: standing !== 'DISPLACED' && standing !== 'OTHER_POOL' };
     for (const key of new Set([name, ...nameHolders.map(getProxmoxName)])) add(key, regularUse);
   }
   for (const row of templates) {

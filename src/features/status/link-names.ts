@@ -7,6 +7,7 @@ import { waitingPeriodMs } from '../../inventory/waiting-period.ts';
 import type { Database } from '../../store/database.ts';
 import {
   dateOriginal,
+  isJustDeleted,
   listLinkCopies,
   listNameDifferences,
   type Evaluation,
@@ -85,7 +86,10 @@ function describeDifference(difference: NameDifference, facts: LinkFacts): Probl
   return { ...problem, templateName: name };
 }
 
-/** Describes a name that something else has in the target. A namesake that may be as new as the source's is a note. */
+/**
+ * Describes a name that something else holds in the target. It is a note if that may be as new as the source's image, or
+ * if the link only waits for a rebuild.
+ */
 function describeRivals(
   finding: string,
   rivals: readonly NameUse[],
@@ -95,17 +99,21 @@ function describeRivals(
   const { from, to } = facts;
   const madeAt = Math.max(...originals.map((row) => dateImage({ row, profile: row.profile }, from)));
   const mayBeAsNew = (use: NameUse) => rivals.includes(use) && madeAt - dateImage(use, to) <= waitingPeriodMs;
-  const isNote = holders.length > 0 && holders.every(mayBeAsNew);
+  const isWaiting = rivals.every(isJustDeleted);
+  const isNote = isWaiting || (holders.length > 0 && holders.every(mayBeAsNew));
   const [first] = rivals;
   const holder = first?.row ? formatGuest(first.row) : 'a deleted template';
   const doubt = isNote ? 'It may be the same image, or a newer one' : 'The link leaves it alone';
+  const reason = isWaiting
+    ? 'a template with that name was just deleted. The link waits two hours for its rebuild'
+    : `${holder} has that name. ${doubt}`;
   return {
     kind: 'CONFLICT',
     severity: isNote ? 'INFO' : 'WARNING',
     title: 'Name taken in linked cluster',
-    summary: `${finding}. There, ${holder} has that name. ${doubt}`,
+    summary: `${finding}. There, ${reason}`,
     remedies: [
-      ...suggestRelease(rivals, originals[0].name, facts),
+      ...(isWaiting ? [] : suggestRelease(rivals, originals[0].name, facts)),
       createRemedy(
         `To keep it that way, add ${originals[0].name} to templates.exclude.names of the link from ${from.id}, and reload`,
       ),

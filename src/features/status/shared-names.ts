@@ -106,8 +106,8 @@ function listLostLinkCopies(
 }
 
 /**
- * Reports a name that several pools use. It is only a note while its current original exists. Another pool's template
- * may be a stranger's, so no remedy that gives it the name comes first.
+ * Reports a name that several pools use. It is a warning if the name is contested, or stays with the copies of a deleted
+ * original. Another pool's template may be a stranger's, so no remedy that gives it the name comes first.
  */
 function describePools(
   { name, current, namesakes }: SharedName,
@@ -138,7 +138,7 @@ function describePools(
     templateName: name,
   });
   const places = others.map(describePlace).join(', and ');
-  if (current?.missing) {
+  if (current?.missing && (current.row ?? current.replicas[0])) {
     const deleted = `The pools differ: the deleted ${name} (${current.vmid}) was ${describePool(current)}`;
     const caution = `${vmid} becomes the rebuild of the old copies, and replaces them. To keep their image, recover the deleted original instead`;
     const removal = createRemoveRemedy('Remove the old copies', current.replicas, current.row);

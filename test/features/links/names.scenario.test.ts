@@ -26,8 +26,8 @@ async function openSites(options: SiteOptions) {
     ...site,
     rename,
     listInEdge,
-    makeInEdge: (vmid: number, image: string, name = 'web') =>
-      site.make(vmid, image, { name, node: 'edge1', cluster: 'edge' }),
+    makeInEdge: (vmid: number, image: string, name = 'web', storage = 'data') =>
+      site.make(vmid, image, { name, storage, node: 'edge1', cluster: 'edge' }),
     deleteInEdge: (vmid: number) =>
       simulator.control({ do: 'remove-guest', cluster: 'edge', vmid, task: true }),
     rebuild: async (image: string) => {
@@ -180,6 +180,102 @@ describe.each(['qemu', 'lxc'] as const)("the last replica of the target's delete
     await site.expectInEdge('db', 'own');
   });
 });
+
+describe.each<[string, SiteOptions, string]>([
+  ['a VM on a stand-alone host', { isStandalone: true, moreEdgeNodes: [] }, 'data'],
+  ['a container on a stand-alone host', { type: 'lxc', isStandalone: true, moreEdgeNodes: [] }, 'data'],
+  ['a VM on shared storage', { moreEdgeNodes: ['edge2'], policy: { sharedStorage: 'skip' } }, 'nas'],
+])("the target's deleted template without replicas (%s)", (_title, options, storage) => {
+  /** Deletes the target's `web`, and lets twenty minutes pass. */
+  async function expectToWait(site: Awaited<ReturnType<typeof openSites>>) {
+    await site.deleteInEdge(800);
+    await site.settle();
+    await site.settle(1 / 3);
+    expect(await site.lookUp('web', 'edge')).not.toContain('linked');
+    expect(site.listInEdge().filter(({ name }) => name === 'web' || name === 'web-replica')).toEqual([]);
+    expect(await site.readLinkProblems()).toMatchObject([{ code: 'LINK_NAME_DIFFERS', severity: 'INFO' }]);
+    expect(await site.listWarnings()).toEqual([]);
+  }
+
+  async function openWithOwnTemplate() {
+    const site = await openSites(options);
+    await site.makeInEdge(800, 'own', 'web', storage);
+    await site.settle(24);
+    return site;
+  }
+
+  test('makes a transfer wait for its rebuild', async () => {
+    const site = await openWithOwnTemplate();
+    await site.make(300, 'linked');
+    await site.settle(24);
+    await expectToWait(site);
+    await site.makeInEdge(800, 'rebuilt', 'web', storage);
+    await site.settle(3);
+    expect(new Set(await site.lookUp('web', 'edge'))).toEqual(new Set(['rebuilt']));
+    expect(site.countTransfers()).toBe(0);
+  });
+
+  test.each(['web', 'web-new'])('leaves the name to the link after two hours (made as %s)', async (name) => {
+    const site = await openWithOwnTemplate();
+    await site.make(300, 'linked', { name });
+    await site.settle(1);
+    await site.rename(300, 'web');
+    await site.settle(1);
+    await expectToWait(site);
+    await site.settle(2);
+    await site.settle();
+    await site.expectInEdge('web', 'linked');
+    expect(await site.readLinkProblems()).toEqual([]);
+  });
+
+  test('is not replaced by the link copy that it displaced, whichever pool that has', async () => {
+    const site = await openSites(options);
+    await site.make(300, 'linked');
+    await site.settle(24);
+    await site.makeInEdge(800, 'own', 'web', storage);
+    await site.settle(24);
+    await site.setPool('other', [300]);
+    await site.settle(1);
+    expect(new Set(await site.lookUp('web', 'edge'))).toEqual(new Set(['own']));
+    await expectToWait(site);
+    await site.settle(2);
+    await site.settle();
+    await site.expectInEdge('web', 'linked');
+  });
+});
+
+test('a run does not take the name of a template whose deletion no scan has recorded', async () => {
+  const site = await openSites({ isStandalone: true, moreEdgeNodes: [] });
+  await site.makeInEdge(800, 'own');
+  await site.make(300, 'linked');
+  await site.settle(24);
+  await site.deleteInEdge(800);
+  await site.paste(['template-hub replicate run --cluster lab']);
+  await site.settle();
+  expect(site.countTransfers()).toBe(0);
+});
+
+test.each(['qemu', 'lxc'] as const)(
+  'copies swap their names beside an untrusted namesake in the target (%s)',
+  async (type) => {
+    const site = await openSites({
+      type,
+      moreEdgeNodes: ['edge2'],
+      trust: { vmidRanges: [{ first: 300, last: 399 }] },
+    });
+    await site.make(300, 'old');
+    await site.settle(3);
+    await site.make(500, 'tenant', { node: 'edge2', cluster: 'edge' });
+    await site.make(301, 'new', { name: 'web-new' });
+    await site.settle(3);
+    await site.rename(300, 'web-old');
+    await site.rename(301, 'web');
+    await site.settle(3);
+    expect(await site.lookUp('web', 'edge')).toEqual(['new', 'new']);
+    await site.expectInEdge('web-old', 'old');
+    expect(await site.readLinkProblems()).toEqual([]);
+  },
+);
 
 test('a copy keeps its name until the successor that was built after a rename has arrived', async () => {
   const site = await openSites({ moreEdgeNodes: ['edge2'] });

@@ -94,6 +94,11 @@ test.each<[string, Partial<Namesake>[], Standing[]]>([
   ["a link copy's pool contests nothing", [{}, { ...linked, ...yielded }], ['CURRENT', 'OTHER_POOL']],
   ['not even while it has the name too', [named, { ...linked, ...named }], ['CURRENT', 'OTHER_POOL']],
   ['but it stays the only incumbent', [{}, { ...linked, ...named }], ['OTHER_POOL', 'CURRENT']],
+  [
+    'a link copy waits for the rebuild of a deleted original without replicas',
+    [{ missing: 'WAITING' }, { ...linked, ...yielded }],
+    ['CURRENT', 'OTHER_POOL'],
+  ],
   ['a new database learns the choice from the replicas', [yielded, { ...named, node: 'pve2' }], second],
   [
     'also against a later ctime',

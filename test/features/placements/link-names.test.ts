@@ -9,6 +9,7 @@ import {
 import { replicationPolicySchema } from '../../../src/features/placements/policy/policy.ts';
 import { listLinkGaps } from '../../../src/features/placements/readiness.ts';
 import type { SnapshotTemplate } from '../../../src/features/placements/snapshot.ts';
+import { readProfile } from '../../../src/inventory/lineage/profile.ts';
 import { buildSnapshot, original, replica, type World } from './world.ts';
 
 type Change = Partial<SnapshotTemplate>;
@@ -25,6 +26,8 @@ interface Options {
   readonly link?: Partial<LinkedClusters['link']>;
   readonly from?: Partial<LinkedClusters['from']>;
   readonly to?: Partial<World>;
+  /** The target's originals that were deleted within the waiting period. */
+  readonly deleted?: SnapshotTemplate[];
   /** The names that a family claims in the target. */
   readonly claims?: string[];
 }
@@ -36,6 +39,7 @@ function connect(
 ): LinkedClusters {
   const source = buildSnapshot({ templates: sources });
   const { cluster, catalog } = buildSnapshot({ templates: targets, ...options.to });
+  const deleted = options.deleted?.map((row) => ({ ...row, profile: readProfile(row) }));
   return {
     link: {
       fromId: 'main',
@@ -45,10 +49,14 @@ function connect(
       ...options.link,
     },
     from: { ...evaluateCluster(source.cluster, source.catalog), id: 'main', ...options.from },
-    to: evaluateCluster(cluster, catalog),
+    to: evaluateCluster({ ...cluster, deleted }, catalog),
     families: catalog.families.map((family) => ({ ...family, claims: { names: options.claims ?? [] } })),
   };
 }
+
+const justDeleted = (name: string, change: Change = {}) => ({
+  deleted: [own(name, { state: 'MISSING', ...change })],
+});
 
 const selecting = (...names: string[]) => ({
   link: { templates: replicationPolicySchema.parse({ templates: { include: { names } } }).templates },
@@ -63,6 +71,15 @@ describe('a transfer of web', () => {
     ['an original with the name of its replicas', [own('web-replica')], true],
     ['a class base', [base('web')], true],
     ['a replica of a deleted original', [orphan('web-replica')], true],
+    ['a just-deleted original without replicas', [], true, justDeleted('web')],
+    ['a just-deleted container', [], true, justDeleted('web', { kind: 'LXC' })],
+    ['a just-deleted untrusted template', [], false, justDeleted('web', { integrity: 'UNTRUSTED' })],
+    [
+      'a just-deleted original that had left the name to a link copy',
+      [copyOf(5, 'web')],
+      false,
+      justDeleted('web'),
+    ],
     ['a previous image', [orphan('web', { state: 'PREVIOUS' })], false],
     ['an untrusted template', [own('web', { integrity: 'UNTRUSTED' })], false],
     ['a copy from another link', [copyOf(5, 'web', { sourceClusterId: 'other' })], false],
@@ -99,6 +116,10 @@ describe('the copy of an original that was renamed from web to db', () => {
     expect(rename([])).toEqual(['db']);
   });
 
+  test('follows beside an untrusted template, which does not hold the name', () => {
+    expect(rename([own('db', { integrity: 'UNTRUSTED' })])).toEqual(['db']);
+  });
+
   test.each<[string, SnapshotTemplate[], Options?, Change?]>([
     ['the link is paused', [], { link: { paused: true } }],
     ['the link does not select the new name', [], selecting('web')],
@@ -106,7 +127,7 @@ describe('the copy of an original that was renamed from web to db', () => {
     ['a family would claim the name', [], { claims: ['d*'] }],
     ['an alias has the name', [original(3)], { to: { aliases: { stable: 'db' }, channels: { stable: 3 } } }],
     ["the target's original has the name", [own('db')]],
-    ['an untrusted template has the name', [own('db', { integrity: 'UNTRUSTED' })]],
+    ["the target's original with that name was just deleted", [], justDeleted('db')],
     ['a class base has the name', [base('db')]],
     ['an orphan has the name', [orphan('db-replica')]],
     ["another link's copy has the name", [copyOf(5, 'db', { sourceClusterId: 'other' })]],
@@ -126,6 +147,19 @@ describe('the copy of an original that was renamed from web to db', () => {
     );
     expect(Object.fromEntries(planLinkRenames(sides))).toEqual({ 9001: 'web-9001', 9002: 'web' });
   });
+});
+
+test("copies swap their names beside another pool's template, which does not hold the name", () => {
+  const sides = connect(
+    [plain(1, 'web-old'), plain(2, 'web')],
+    [copyOf(1, 'web'), copyOf(2, 'web-new'), own('web', { id: 9999, pool: 'tenant', buildId: null })],
+  );
+  expect(Object.fromEntries(planLinkRenames(sides))).toEqual({ 9001: 'web-old', 9002: 'web' });
+});
+
+test('a just-deleted original makes the link wait, but gives no image', () => {
+  const [difference] = listNameDifferences(connect([plain(1, 'web')], [], justDeleted('web')));
+  expect(difference).toMatchObject({ holders: [], obstacles: [{ profile: { vmid: 800 } }] });
 });
 
 describe('a copy that has the name web, although its original is gone', () => {

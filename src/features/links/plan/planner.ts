@@ -186,15 +186,12 @@ function findTakenName(
     .map(({ profile }) => ({ profile, replicas: [], holdsName: true }));
   const uses = new Map([...(nameUses ?? []), [name, [...recorded, ...added]]]);
   const original = { name, vmid, versionId: row?.versionId ?? null };
-  const isUnchanged = (guest: { vmid: number; name: string }) => observed.get(guest.vmid) === guest.name;
-  // An original that was renamed has given up the name. One that was deleted holds it through its replicas.
+  // An original that was renamed has given up the name. One that was deleted still holds it.
   const holder = listOwnNamesakes(original, { policy, nodes: target.nodes, nameUses: uses }).find(
-    (use) =>
-      isUnchanged(use.profile) ||
-      (!(use.row && observed.has(use.row.vmid)) && use.replicas.some(isUnchanged)),
+    ({ row, profile }) => !row || (observed.get(row.vmid) ?? profile.name) === profile.name,
   );
   if (!holder) return undefined;
-  const message = `The transfer waits, because cluster ${input.link.to} has its own template of this name (${holder.profile.vmid}), or a replica of it. "template-hub status" shows the remedies`;
+  const message = `The transfer waits, because cluster ${input.link.to} has its own template of this name (${holder.profile.vmid}), has a replica of it, or has just deleted it. "template-hub status" shows the remedies`;
   return { code: 'SAME_NAME', message };
 }
 

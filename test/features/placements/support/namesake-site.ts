@@ -19,6 +19,8 @@ import { createRandom } from '../../replication/support/random.ts';
 export interface SiteOptions {
   readonly type?: 'qemu' | 'lxc';
   readonly policy?: object;
+  /** The trust rule of every cluster. */
+  readonly trust?: object;
   /** The nodes of the cluster `lab` besides pve1 and pve2. Default: pve3. */
   readonly moreLabNodes?: readonly string[];
   /** The nodes of the cluster `edge` besides edge1. Without this, there is no such cluster and no link. */
@@ -64,7 +66,11 @@ export async function openNamesakeSite(options: SiteOptions = {}) {
     environment: {},
     files: recorded?.files,
     buildClustersFile: () => ({
-      clusters: world.clusters.map(({ id }) => ({ ...configureCluster(id), replication: options.policy })),
+      clusters: world.clusters.map(({ id }) => ({
+        ...configureCluster(id),
+        replication: options.policy,
+        trust: options.trust,
+      })),
       links: moreEdgeNodes ? [link] : [],
     }),
   });
