@@ -39,6 +39,11 @@ export function actsAsOriginal(template: RoleColumns): boolean {
   return role === 'original' || role === 'link-copy';
 }
 
+/** Returns whether a template is a link copy that has just arrived, so that no scan has read it yet. */
+export function isUnscannedLinkCopy(row: { sourceClusterId: string | null; generation: string | null }) {
+  return row.sourceClusterId !== null && row.generation === null;
+}
+
 /** The query condition for `actsAsOriginal`. */
 export const whereActsAsOriginal = { isReplica: false, isClassTemplate: false } as const;
 

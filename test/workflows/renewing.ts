@@ -4,6 +4,7 @@ import { getGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import type { Administrator } from './support/administrator.ts';
 import { expectLookups, expectReplaced } from './support/aftermath.ts';
 import { listOwnGuests } from './support/diagnosis.ts';
+import { watchLinkedLookups } from './support/lookup-watch.ts';
 import type { Template } from './support/observer.ts';
 import type { Workflow } from './support/workflow.ts';
 
@@ -180,6 +181,7 @@ async function editMemory(admin: Administrator, template: Template, memory: stri
 const overLink: Workflow = {
   title: 'edit and rebuild an original that a link transfers',
   hasLink: true,
+  hasContainer: true,
   hasTwoNodes: true,
   namePattern: '<name>-replica',
   needsSimulatorFor: 'a link',
@@ -187,6 +189,7 @@ const overLink: Workflow = {
     let template = await admin.make({ name });
     await expectLookups(admin.lab, template, name);
     await editMemory(admin, template, '1024');
+    const expectNoFailedLookup = watchLinkedLookups(admin.lab, name);
     for (const vmid of [template.vmid, admin.takeVmid()]) {
       await admin.wait(minute);
       const old = template;
@@ -196,6 +199,7 @@ const overLink: Workflow = {
       await expectReplaced(admin, old);
     }
     await admin.wait(2 * minute);
+    expectNoFailedLookup();
   },
 };
 

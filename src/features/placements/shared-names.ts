@@ -2,7 +2,7 @@
  * Applies `current-original.ts` to each name that several originals of a cluster share, and derives which copies must
  * yield such a name. Everything here is pure.
  */
-import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
+import { actsAsOriginal, getTemplateRole, isUnscannedLinkCopy } from '../../domain/template-role.ts';
 import { getProxmoxName, hasYieldedName } from '../../inventory/assigned-name.ts';
 import { isAdoptedOriginal, readLostProfile, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
@@ -43,9 +43,7 @@ export interface SharedName {
 /** Groups the trusted originals by name, including missing ones, and chooses the current one for each shared name. */
 export function groupNamesakes(cluster: ClusterSnapshot, originals: readonly Original[]): SharedName[] {
   // A link copy that has just arrived gets its original's pool and age only from the next scan.
-  const known = originals.filter(
-    ({ sourceClusterId, generation }) => sourceClusterId === null || generation !== null,
-  );
+  const known = originals.filter((row) => !isUnscannedLinkCopy(row));
   const trusted = listNamesakes(cluster, known.filter(actsAsOriginal)).filter(({ isTrusted }) => isTrusted);
   return [...Map.groupBy(trusted, ({ kind, name }) => `${kind} ${name}`).values()].map((group) => {
     const isShared =

@@ -17,12 +17,12 @@ function readFingerprint({ prisma }: Store): Promise<unknown> {
 }
 
 export class Commits {
-  #look: (() => Promise<void>) | undefined;
+  readonly #looks: (() => Promise<void>)[] = [];
   #store: Store | undefined;
 
   /** Calls `look` after each commit that has changed something. No other write begins until it has returned. */
   watch(look: () => Promise<void>): void {
-    this.#look = look;
+    this.#looks.push(look);
   }
 
   /** Lists the codes of the problems that have been announced to webhooks. */
@@ -38,12 +38,11 @@ export class Commits {
     let last: unknown;
     return watchStore(store, {
       run: (name, operation, isInTransaction) => {
-        const look = this.#look;
-        if (!look || isInTransaction || !writeOperation.test(name)) return operation();
+        if (this.#looks.length === 0 || isInTransaction || !writeOperation.test(name)) return operation();
         return mutex.run(async () => {
           const result = await operation();
           const fingerprint = await readFingerprint(store);
-          if (!isDeepStrictEqual(fingerprint, last)) await look();
+          if (!isDeepStrictEqual(fingerprint, last)) for (const look of this.#looks) await look();
           last = fingerprint;
           return result;
         });

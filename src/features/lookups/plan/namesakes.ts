@@ -1,5 +1,6 @@
 /** Which image a node gets if several originals have the same name. */
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { isUnscannedLinkCopy } from '../../../domain/template-role.ts';
 import { readLostName, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { getBuildKey, type Build } from '../../../inventory/revocations.ts';
 import type { ClusterEvaluation, EvaluatedOriginal } from '../../placements/index.ts';
@@ -31,9 +32,7 @@ type NamesakeRow = Pick<
 export function countNamesakes(name: string, rows: readonly NamesakeRow[]): number {
   const originals = rows.filter(({ isReplica }) => !isReplica);
   // The evaluation does not yet know a link copy that no scan has read.
-  const known = originals.filter(
-    (row) => row.state !== 'MISSING' && (row.sourceClusterId === null || row.generation !== null),
-  );
+  const known = originals.filter((row) => row.state !== 'MISSING' && !isUnscannedLinkCopy(row));
   const absent = rows
     .filter(({ isReplica, state }) => isReplica && state !== 'PREVIOUS')
     .filter(({ state, sourceVmid }) => state === 'ORPHANED' || !known.some(({ vmid }) => vmid === sourceVmid))
@@ -87,7 +86,11 @@ interface NameFacts {
 
 /** Lists the VMIDs of the originals that a name refers to on a node, given the templates that match the name. */
 export function listMatchingOriginals(matches: readonly ServableTemplate[], facts: NameFacts): number[] {
-  const vmids = [...new Set(listNearestMatches(matches, facts).map(getOriginalVmid))];
+  const nearest = [...new Set(listNearestMatches(matches, facts).map(getOriginalVmid))];
+  // A link copy competes for its name only once a scan has read it. Until then, it is used if there is nothing else.
+  const unscanned = new Set(facts.originals.filter(isUnscannedLinkCopy).map(({ vmid }) => vmid));
+  const scanned = nearest.filter((vmid) => !unscanned.has(vmid));
+  const vmids = scanned.length > 0 ? scanned : nearest.slice(-1);
   const merged = findMergedOriginal(vmids, facts);
   return merged === undefined ? vmids : [merged];
 }

@@ -74,6 +74,23 @@ test('a node keeps using its replica beside a merged original that is not newer'
   expect(listMatchingOriginals(own, { originals, node: 'pve2', sharedIds: [] })).toEqual([100]);
 });
 
+test.each([
+  ['the old copy on their node', 'guest-100', { copy: 'pve1', lookup: 'pve1' }, 100],
+  ['the old copy without a node', 'guest-100', { copy: 'pve2', lookup: undefined }, 100],
+  ['the new copy on a node that has no other', 'guest-100', { copy: 'pve2', lookup: 'pve2' }, 200],
+  ['the last copy if no scan has read either', null, { copy: 'pve1', lookup: 'pve1' }, 200],
+])('until a scan has read a new link copy, a name gives %s', (_title, oldGeneration, nodes, expected) => {
+  const templates = [
+    original(1, { ...first, sourceClusterId: 'north', generation: oldGeneration }),
+    original(2, { ...second, sourceClusterId: 'north', generation: null, node: nodes.copy }),
+  ];
+  const { originals } = evaluate({ templates }).cluster;
+  const matches = [template(100), template(200, { node: nodes.copy })];
+  expect(listMatchingOriginals(matches, { originals, node: nodes.lookup, sharedIds: [] })).toEqual([
+    expected,
+  ]);
+});
+
 test.each(['displaced', 'in another pool'] as const)('a namesake that is %s is listed last', (key) => {
   const templates = [200, 203, 100, 102].map((id) => template(id));
   expect(toIds(sortDisplacedLast(templates, [arrange(key).cluster]))).toEqual([100, 102, 203, 200]);
