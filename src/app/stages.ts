@@ -111,6 +111,9 @@ export function createStages(context: StageContext, features: OptionalFeatures):
     follow: (events) => {
       events.on('scan', () => void reconcile(role === 'server' ? 'problems' : 'families'));
       events.on('poll', (clusterId) => attached?.names.retryInUse(clusterId));
+      events.on('settings', () => {
+        if (role === 'server') void afterChange();
+      });
       events.on('assigned', afterWork);
       events.on('step', ({ phase, remoteClusterId }) => {
         if (phase !== 'DONE' || remoteClusterId === null) return;

@@ -19,6 +19,8 @@ export interface JobEventMap {
   scan: [ClusterScanned];
   /** Emitted with a cluster's ID when the cluster has answered a poll for changes. */
   poll: [string];
+  /** Emitted when any process may have paused or resumed a cluster or a link, or changed a stored policy. */
+  settings: [];
   /** Emitted with a cluster's ID when another server changes that cluster's runs. */
   remoteChange: [string];
   /**

@@ -155,13 +155,17 @@ async function traceRun(context: RunContext, run: RunRow): Promise<void> {
 async function watchRequests(engine: Engine, signal: AbortSignal): Promise<void> {
   const { clock, intervals, clusters } = engine;
   let previous: SettingsVersions | undefined;
+  let previousLinkWrites: number | undefined;
   for (;;) {
     await clock.sleep(intervals.databasePollMs, signal).catch(() => undefined);
     if (signal.aborted) return;
     try {
       const [waiting, versions] = [await findWaiting(engine), await readSettingsVersions(engine)];
       const changed = [...clusters.keys()].filter((id) => previous && previous.get(id) !== versions.get(id));
-      previous = versions;
+      // The write counter also reveals a pause that began and ended between two polls.
+      const linkWrites = engine.store.revision.current().get('link_states');
+      if (changed.length > 0 || linkWrites !== previousLinkWrites) engine.events.emit('settings');
+      [previous, previousLinkWrites] = [versions, linkWrites];
       for (const id of new Set([...waiting, ...changed])) clusters.get(id)?.wakeSignal.notify();
     } catch {
       // Each worker will hit the same error and log it.

@@ -29,6 +29,8 @@ export interface SiteOptions {
   readonly hasNetwork?: boolean;
   /** Whether `lab` has only pve1. */
   readonly isStandalone?: boolean;
+  /** Whether the server polls its database as often as by default, which makes a test slower. */
+  readonly hasDefaultPolls?: boolean;
   /** Continues where a release has stopped. `now` is in epoch milliseconds. */
   readonly recorded?: { world: WorldInput; now: number; files: DatabaseFiles };
   /** Changes the clusters while no server is running. */
@@ -58,7 +60,7 @@ export async function openNamesakeSite(options: SiteOptions = {}) {
   await options.beforeStart?.(simulator, clock);
   const link = { from: 'lab', to: 'edge', token, templates: { include: { names: ['*'] } } };
   const hub = new Installation({
-    ...slowPolls,
+    ...(!options.hasDefaultPolls && slowPolls),
     proxmox: simulator,
     clock,
     random,
