@@ -32,7 +32,7 @@ test('a class with only a registered base is no draft, offers no deployment, and
   expect(await page.locator('.notice a[href$="/classes/2"]').allInnerTexts()).toEqual(['Networks']);
 });
 
-test('resetting all students of a class with two bases asks for one, and the preview names it', async () => {
+test('resetting all students of a class with two bases asks for one, as does adding a student once theirs is gone', async () => {
   const demo = await startDemo();
   onTestFinished(() => demo.close());
   const mutate = async (name: string, input: string) => {
@@ -71,4 +71,13 @@ test('resetting all students of a class with two bases asks for one, and the pre
   expect(await demo.query('{ class(id: "2") { students { baseVmid } } }')).toEqual({
     data: { class: { students: [{ baseVmid: 150 }, { baseVmid: 150 }] } },
   });
+
+  await demo.simulator.control({ do: 'remove-guest', cluster: 'alpha', vmid: 150 });
+  await demo.simulator.control({ do: 'broadcast', cluster: 'alpha' });
+  await page.getByRole('button', { name: 'Add students' }).click();
+  await dialog.getByRole('textbox').first().fill('1');
+  await dialog.getByText('week-2 is no longer available').waitFor();
+  await expect.poll(() => dialog.getByLabel('Base template').locator('option').count()).toBe(2);
+  await dialog.getByLabel('Base template').selectOption('112');
+  await dialog.getByText(/cloned from .* \(112\)/).waitFor();
 });

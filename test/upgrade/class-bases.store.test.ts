@@ -15,6 +15,7 @@ test.each(releases)('the students of %s have a known base, which nobody register
 
   const { students } = await readStudentBases(prisma, 1, listStudents(await readMachines(prisma, 1)));
   expect(students.map(({ baseName }) => baseName)).toEqual(['Linux-base-lab1', 'Linux-base-lab2']);
+  expect(students.map(({ isBaseManaged }) => isBaseManaged)).toEqual([true, true]);
 
   const rows = await readTemplateRows(prisma, { id: 'lab', host: '127.0.1.1' });
   expect(rows.filter(({ isClassTemplate }) => isClassTemplate).map(isRegisteredBase)).toEqual([false, false]);

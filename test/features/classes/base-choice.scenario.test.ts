@@ -1,4 +1,4 @@
-/** Tests which content students get when their class has registered bases under several names. */
+/** Tests which content students get when their class has several registered bases, or has lost theirs. */
 import { describe, expect, test } from 'vitest';
 import type { WorldCluster } from '../../../src/simulator/world/schema.ts';
 import { runHubInProcess } from '../../cli/support.ts';
@@ -10,7 +10,13 @@ interface Variant {
 }
 
 /** Opens the class Net with three students and the registered base week-1 (410). Each base has its own memory size. */
-async function openClass({ type, storage }: Variant = { type: 'qemu', storage: 'lvmthin' }) {
+async function openClass(variant?: Variant) {
+  const lab = await openPlainClass(variant);
+  await lab.register(410, 'week-1', week1);
+  return lab;
+}
+
+async function openPlainClass({ type, storage }: Variant = { type: 'qemu', storage: 'lvmthin' }) {
   const change = (cluster: WorldCluster): WorldCluster => ({
     ...cluster,
     guests: [],
@@ -40,20 +46,19 @@ async function openClass({ type, storage }: Variant = { type: 'qemu', storage: '
       .guests()
       .filter(({ name }) => /^Net-\d$/.test(name ?? ''))
       .toSorted((a, b) => a.vmid - b.vmid);
-  const expectRefusal = async (line: string) => {
+  const expectRefusal = async (line: string, advice = /week-1\s\(410\).*week-2\s\(4\d\d\).*--base/s) => {
     const before = listStudents();
-    const stderr = expect.stringMatching(/week-1\s\(410\).*week-2\s\(4\d\d\).*--base/s);
+    const stderr = expect.stringMatching(advice);
     expect(await hub(line)).toMatchObject({ code: 1, stderr });
     expect(listStudents()).toEqual(before);
   };
   await add(300, 'kali', '512');
   await succeed('class create Net --source 300 --students 3');
-  await register(410, 'week-1', week1);
   const listMemory = () => listStudents().map(({ config }) => config['memory']);
   return { ...lab, hub, succeed, register, expectRefusal, listMemory };
 }
 
-const [week1, week2] = ['1024', '2048'];
+const [original, week1, week2, exam] = ['512', '1024', '2048', '4096'];
 
 test.each([
   { type: 'qemu', storage: 'zfspool', vmid: 411 },
@@ -147,4 +152,108 @@ test('a publication needs no choice, and accepts none', async () => {
   expect(await lab.hub('class reset Net --all --yes --base 411')).toMatchObject({ code: 1 });
   await lab.succeed('class reset Net --all --yes');
   expect(lab.listMemory()).toEqual(['512', '512', '512']);
+});
+
+describe('if the students’ base is gone', () => {
+  const offersExam = /clone:\sexam\s\(41\d\).*--base/s;
+  const asksToRegister = /Register\sa\sbase.*replicate/s;
+
+  test.each([
+    { type: 'qemu', storage: 'lvmthin' },
+    { type: 'lxc', storage: 'zfspool' },
+    { type: 'qemu', storage: 'rbd' },
+  ] as const)('nobody gets the only other base unasked ($type, $storage)', async (variant) => {
+    const lab = await openClass(variant);
+    await lab.succeed('class deploy Net');
+    await lab.register(411, 'exam', exam);
+    // Linked clones prevent the deletion of their base on these storages.
+    if (variant.storage === 'lvmthin') await lab.delete(410);
+    else await lab.set(410, { template: null });
+
+    await lab.expectRefusal('class add-students Net 1', offersExam);
+    await lab.expectRefusal('class reset Net 2 --yes', offersExam);
+    await lab.succeed('class deploy Net');
+    await lab.succeed('class reset Net --teacher --yes');
+    await lab.succeed('class reset Net 2 --yes --base 411');
+    expect(lab.listMemory()).toEqual([week1, exam, week1]);
+    await lab.expectRefusal('class add-students Net 1', offersExam);
+
+    await lab.succeed('class reset Net --all --yes');
+    await lab.succeed('class add-students Net 1');
+    expect(lab.listMemory()).toEqual([exam, exam, exam, exam]);
+  });
+
+  test.each([false, true])('nobody gets the original unasked (VMID reused: %s)', async (isReused) => {
+    const lab = await openClass();
+    await lab.succeed('class deploy Net');
+    await lab.delete(410);
+    if (isReused) await lab.add(410, 'unrelated');
+    await lab.expectRefusal('class add-students Net 1', asksToRegister);
+    await lab.expectRefusal('class reset Net 2 --yes', asksToRegister);
+    await lab.succeed('class reset Net 2 --yes --refresh-base');
+    expect(lab.listMemory()).toEqual([week1, original, week1]);
+  });
+
+  test('nobody gets the base that took its VMID', async () => {
+    const lab = await openClass();
+    await lab.succeed('class deploy Net');
+    await lab.delete(410);
+    await lab.register(410, 'exam', exam);
+    await lab.expectRefusal('class add-students Net 1', offersExam);
+  });
+
+  test('nobody gets a base that took its former name', async () => {
+    const lab = await openClass();
+    await lab.succeed('class deploy Net');
+    await lab.set(410, { name: 'last-week' });
+    await lab.register(411, 'week-1', exam);
+    await lab.delete(410);
+    await lab.add(410, 'unrelated');
+    await lab.expectRefusal('class add-students Net 1', /week-1\s\(411\).*--base/s);
+  });
+
+  test('a failed run is not finished with another base', async () => {
+    const lab = await openClass();
+    await lab.control({ do: 'fault-on', fault: { kind: 'task-fails', type: 'qmclone', message: 'broken' } });
+    expect(await lab.hub('class deploy Net')).toMatchObject({ code: 1 });
+    await lab.control({ do: 'fault-off' });
+    await lab.register(411, 'exam', exam);
+    await lab.delete(410);
+    await lab.expectRefusal('class deploy Net', offersExam);
+    await lab.succeed('class deploy Net --base 411');
+    expect(lab.listMemory()).toEqual([exam, exam, exam]);
+  });
+
+  test.each([410, 411])('a newer base of the same name in %i needs no choice', async (vmid) => {
+    const lab = await openClass();
+    await lab.succeed('class deploy Net');
+    await lab.delete(410);
+    await lab.register(vmid, 'week-1', week2);
+    await lab.succeed('class add-students Net 1');
+    await lab.succeed('class reset Net 2 --yes');
+    expect(lab.listMemory()).toEqual([week1, week2, week1, week2]);
+  });
+
+  test('a class with a publication needs no choice', async () => {
+    const lab = await openClass();
+    await lab.succeed('class deploy Net');
+    await lab.delete(410);
+    await lab.succeed('class publish Net --yes');
+    await lab.succeed('class add-students Net 1');
+    await lab.succeed('class reset Net 2 --yes');
+    expect(lab.listMemory()).toEqual([week1, original, week1, original]);
+  });
+
+  test('a base that Template Hub made needs no choice', async () => {
+    const lab = await openPlainClass();
+    await lab.succeed('class deploy Net');
+    const made = lab.guests().filter(({ name }) => name?.includes('base'));
+    expect(made).toHaveLength(3);
+    for (const { vmid } of made) await lab.delete(vmid);
+    // The copies of this base take the VMIDs of the deleted ones.
+    await lab.register(410, 'week-1', week1);
+    await lab.succeed('class add-students Net 1');
+    await lab.succeed('class reset Net 2 --yes');
+    expect(lab.listMemory()).toEqual([original, week1, original, week1]);
+  });
 });

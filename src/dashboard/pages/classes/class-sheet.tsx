@@ -137,7 +137,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       )}
       {kind === 'deployTeacher' && <p>The student VMs are created when you publish the teacher VM.</p>}
       {kind === 'publish' && <p>Existing student VMs keep their contents until you reset them.</p>}
-      {clonesStudents && classView.revision === 0 && bases.length > 1 && (
+      {clonesStudents && classView.revision === 0 && bases.length > 0 && (
         <SelectField<string>
           name="baseVmid"
           label="Base template"

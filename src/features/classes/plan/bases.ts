@@ -1,5 +1,5 @@
 import { ClassError } from '../errors.ts';
-import type { BaseFacts, ClassFacts, SourceFacts, StudentFacts } from './facts.ts';
+import type { BaseFacts, ClassFacts, SourceFacts, StudentBase } from './facts.ts';
 import { formatBaseName } from './names.ts';
 import type { StorageCapabilities } from './storage.ts';
 import type { NodeTransfer, PlannedBase, PlannedGuest, SourceTemplate } from './types.ts';
@@ -27,7 +27,7 @@ export interface BaseRequest {
   /** The base with a standing order that the caller chose. */
   baseVmid?: number;
   /** The students whose base is used if the caller chose none. */
-  follow?: readonly Pick<StudentFacts, 'baseName'>[];
+  follow?: readonly StudentBase[];
 }
 
 /**
@@ -43,7 +43,7 @@ export function planBases(facts: ClassFacts, request: BaseRequest): BasePlan {
   const acceptsOlder = !refresh && !facts.source.publication;
   const accepted = facts.bases.filter((base) => acceptsOlder || isCurrentBase(facts, base));
   const eligible = accepted.filter((base) => online.has(base.node) && !base.damaged);
-  const chosen = chooseOrderedBase(accepted, request);
+  const chosen = chooseOrderedBase(facts, accepted, request);
   if (chosen)
     return {
       create: [],
@@ -78,8 +78,9 @@ export function planBases(facts: ClassFacts, request: BaseRequest): BasePlan {
  * @throws {ClassError} `INVALID_INPUT` if the caller must choose a base, or chose one that cannot be used.
  */
 function chooseOrderedBase(
+  facts: ClassFacts,
   bases: readonly BaseFacts[],
-  { nodes, baseVmid, follow = [] }: BaseRequest,
+  { nodes, refresh, baseVmid, follow = [] }: BaseRequest,
 ): BaseFacts | undefined {
   const ordered = bases
     .filter(({ vmid, order }) => order?.baseVmid === vmid)
@@ -90,6 +91,8 @@ function chooseOrderedBase(
       refuseChoice(`Template ${baseVmid} is not a base template that these students can get.`, ordered)
     );
   if (nodes.length === 0) return undefined;
+  // A refresh and a publication are meant to replace the students' content.
+  if (!refresh && !facts.source.publication) assertBasesLeft(facts, follow, ordered);
   if (ordered.every(({ name }) => name === ordered[0]?.name)) return ordered.at(-1);
   const followed = new Set(follow.map(({ baseName }) => baseName));
   return (
@@ -98,11 +101,29 @@ function chooseOrderedBase(
   );
 }
 
-function refuseChoice(reason: string, bases: readonly BaseFacts[]): never {
+/** Refuses to let other content take the place of a registered base that students have, or may have. */
+function assertBasesLeft(facts: ClassFacts, students: readonly StudentBase[], ordered: readonly BaseFacts[]) {
+  const { bases, hasRegisteredBase, lostBase } = facts;
+  // A base that came back without its order no longer serves the other nodes.
+  const unordered = bases.filter(({ vmid }) => !(lostBase?.replicate && lostBase.vmid === vmid));
+  const left = new Set((ordered.length > 0 ? ordered : unordered).map(({ name }) => name));
+  const advice = 'Register a base template with replicate: true.';
+  for (const { baseName } of students.filter(({ isBaseManaged }) => !isBaseManaged)) {
+    if (baseName !== undefined && !left.has(baseName))
+      refuseChoice(`The students' base template ${baseName} is no longer available.`, ordered, advice);
+    if (baseName === undefined && (hasRegisteredBase || lostBase))
+      refuseChoice("The students' base template is no longer known.", ordered, advice);
+  }
+}
+
+const chooseNone =
+  'Choose none: only a base that is registered with replication can be chosen, and a publication or a refresh takes precedence.';
+
+function refuseChoice(reason: string, bases: readonly BaseFacts[], adviceIfNone = chooseNone): never {
   const advice =
     bases.length > 0
       ? `Choose the one to clone: ${bases.map(({ name, vmid }) => `${name} (${vmid})`).join(', ')}.`
-      : 'Choose none: only a base that is registered with replication can be chosen, and a publication or a refresh takes precedence.';
+      : adviceIfNone;
   throw new ClassError('INVALID_INPUT', `${reason} ${advice}`, { field: ['baseVmid'] });
 }
 

@@ -1,6 +1,7 @@
 import type { InheritedContent, SpacePolicy } from '../../../guests/index.ts';
 import type { CloneBlocker } from '../../../inventory/cloneable.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
+import type { LostBase } from '../../../inventory/lost-bases.ts';
 import type { ObservedNodeState, ObservedStorage } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { Disk } from '../../../proxmox/guests/disks.ts';
@@ -110,15 +111,20 @@ export interface BaseFacts extends SourceTemplate {
   };
 }
 
+/** The base whose content a student got. Neither field is set if that is no longer known. */
+export interface StudentBase {
+  baseName?: string;
+  /** Whether Template Hub made the base. Otherwise it was registered. */
+  isBaseManaged?: boolean;
+}
+
 /** An existing student guest. */
-export interface StudentFacts {
+export interface StudentFacts extends StudentBase {
   number: number;
   vmid: number;
   node: string;
   name: string;
   baseVmid?: number;
-  /** The name of the base whose content the guest got, if that is known. */
-  baseName?: string;
   /** Whether Template Hub created the guest for the class. */
   managed: boolean;
 }
@@ -152,9 +158,11 @@ export interface ClassFacts {
   /** The teacher's guest, if it exists. */
   teacher?: MachineFacts;
   bases: readonly BaseFacts[];
+  hasRegisteredBase?: boolean;
+  lostBase?: Pick<LostBase, 'vmid' | 'replicate'> | null;
   students: readonly StudentFacts[];
   /** The students whose guests the latest run with students failed to create, and the base that they were to get. */
-  unfinished?: readonly { number?: number; baseName?: string }[];
+  unfinished?: readonly (StudentBase & { number?: number })[];
   roster?: readonly RosterStudent[];
   pendingRemovals: readonly ClassGuest[];
 }

@@ -158,3 +158,43 @@ describe('planBases with a standing order', () => {
     expect(plan(facts, ['pve1'], true).chosen).toEqual({ pve1: 'base-pve1' });
   });
 });
+
+describe('planBases if the students’ base is gone', () => {
+  const ordered = (vmid: number, name: string): BaseFacts => ({
+    ...base(vmid, 'pve1'),
+    name,
+    order: { baseVmid: vmid, discoveredAt: vmid, nodes: ['pve1'] },
+  });
+  const withExam = createClassFacts({ bases: [ordered(2, 'exam')], hasRegisteredBase: true });
+  const withNone = createClassFacts({ lostBase: { vmid: 1, replicate: true } });
+  const unordered = { ...base(1, 'pve1'), name: 'week-1' };
+  const week1 = { baseName: 'week-1' };
+  const published = { ...withNone, source: { ...withNone.source, publication: 'EXISTING' as const } };
+
+  it.each([
+    ['one other base is left', withExam, [week1]],
+    ['no base is left', createClassFacts(), [week1]],
+    ['only some students had it', withExam, [{ baseName: 'exam' }, week1]],
+    ['it came back without its order', { ...withNone, bases: [unordered] }, [week1]],
+    ['only another base has an order', { ...withExam, bases: [unordered, ...withExam.bases] }, [week1]],
+    ['it is unknown, and the class has a registered base', withExam, [{}]],
+    ['it is unknown, and the class has lost a base', withNone, [{}]],
+  ])('refuses if %s', (_title, facts, follow) => {
+    expect(() => plan(facts, ['pve1'], false, { follow })).toThrow(
+      expect.objectContaining({ code: 'INVALID_INPUT', field: ['baseVmid'] }),
+    );
+  });
+
+  it.each([
+    ['a chosen base', withExam, { follow: [week1], baseVmid: 2 }, 2],
+    ['a newer namesake', { ...withExam, bases: [ordered(3, 'week-1')] }, { follow: [week1] }, 3],
+    ['a base that never had an order', createClassFacts({ bases: [unordered] }), { follow: [week1] }, 1],
+    ['students from a base that Template Hub made', withExam, { follow: [{ isBaseManaged: true }] }, 2],
+    ['an unknown base in a class that registered none', createClassFacts(), { follow: [{}] }, 'base-pve1'],
+    ['a reset of the whole class', withExam, { follow: [] }, 2],
+    ['a refresh', withNone, { follow: [week1], refresh: true }, 'base-pve1'],
+    ['a publication', published, { follow: [week1] }, 'base-pve1'],
+  ])('accepts %s', (_title, facts, request, expected) => {
+    expect(plan(facts, ['pve1'], false, request).chosen).toEqual({ pve1: expected });
+  });
+});
