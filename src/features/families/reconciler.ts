@@ -10,7 +10,13 @@ import {
   type Coverage,
   type DesiredFamily,
 } from './plan/desired-state.ts';
-import { findNewlyKept, findOriginalsToRemove, fingerprintRules } from './plan/retention.ts';
+import {
+  findKeptForRollback,
+  findNewlyKept,
+  findOriginalsToRemove,
+  fingerprintRules,
+  rollbackWindowMs,
+} from './plan/retention.ts';
 import {
   canJoinFamily,
   countLocks,
@@ -140,10 +146,7 @@ function isEmptyDiff({ changed, moved, replicas, kept, removals: { added, remove
 }
 
 async function computeDiff(
-  database: Pick<
-    Database,
-    'cluster' | 'family' | 'imageBuild' | 'template' | 'pendingOriginalRemoval' | 'revokedBuild'
-  >,
+  database: Database,
   coverage: Coverage,
   { now, replacing }: { now: number; replacing: number | undefined },
 ): Promise<FamilyDiff> {
@@ -178,9 +181,19 @@ async function computeDiff(
     detached.flatMap(({ state, buildId }) => (state === 'ORPHANED' ? buildId : [])),
   );
   const facts = { coverage, orphanedBuilds, revocations, now };
-  const desired = families.map((family) =>
-    computeDesiredFamily(family, { ...facts, decisions: byFamily.get(family.name) ?? [] }),
-  );
+  const recentMoves = await database.channelMove.findMany({
+    where: { at: { gt: new Date(now - rollbackWindowMs) } },
+    orderBy: { id: 'asc' },
+  });
+  const moves = Map.groupBy(recentMoves, ({ familyId }) => familyId);
+  const desired = families.map((family) => {
+    const keptForRollback = findKeptForRollback(moves.get(family.id) ?? [], now);
+    return computeDesiredFamily(family, {
+      ...facts,
+      keptForRollback,
+      decisions: byFamily.get(family.name) ?? [],
+    });
+  });
   const idOf = new Map(
     families.flatMap(({ name, versions }) => versions.map((item) => [`${name} ${item.name}`, item.id])),
   );

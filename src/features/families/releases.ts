@@ -178,7 +178,7 @@ export async function rollbackChannel(
       const message = `Cannot roll back ${family.name}@${channel}: it has no usable previous version. Revoked, deleted and rebuilt versions are skipped. Promote a version instead.`;
       throw await refuseRollback(database, family, message);
     }
-    return moveChannel(database, family, rollback, { to: target, now, databaseId });
+    return moveChannel(database, family, { ...rollback, isRollback: true }, { to: target, now, databaseId });
   });
 }
 
@@ -252,11 +252,13 @@ async function readVersionFacts(
   return versions.map((version) => ({ ...version, hasOriginal: presentVersionIds.has(version.id) }));
 }
 
+type MoveRequest = ChannelRequest & { readonly isRollback?: boolean };
+
 /** Records that a channel was moved or, without `toVersion`, removed. `family` is the state before that change. */
 async function recordMove(
   database: Database,
   family: StoredFamily,
-  { channel, actor, isAdmin, reason }: ChannelRequest,
+  { channel, actor, isAdmin, reason, isRollback }: MoveRequest,
   { toVersion, at, databaseId }: { toVersion?: string; at: Date; databaseId: string },
 ): Promise<void> {
   const from = findChannelVersion(family, channel);
@@ -266,7 +268,9 @@ async function recordMove(
       where: { id: from.id, keptByRules: fingerprintRules(family.spec) },
       data: { keptByRules: formatUnpinnedMark(family.spec) },
     });
-  const { name: fromVersion, builds: fromBuilds } = from ?? {};
+  const fromVersion = from?.name;
+  // No rollback returns to the version that a rollback left, so retention need not keep it for one.
+  const fromBuilds = isRollback ? null : from?.builds;
   await database.channelMove.create({
     data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, toVersion, reason, databaseId },
   });
@@ -280,7 +284,7 @@ async function recordMove(
 async function moveChannel(
   database: Database,
   family: StoredFamily,
-  request: ChannelRequest,
+  request: MoveRequest,
   { to, now, databaseId }: { to: { id: number; name: string }; now: number; databaseId: string },
 ): Promise<ChannelMoveResult> {
   const { channel, dryRun } = request;

@@ -121,7 +121,7 @@ const definitionSchema = z.strictObject({
   aliases: aliasesSchema.optional(),
   /**
    * Retention limits. A version is retired when no channel points to it and it falls outside every limit that
-   * is set. If no limit is set, all versions are kept.
+   * is set. A promotion postpones that for seven days. If no limit is set, all versions are kept.
    */
   keep: z
     .strictObject({

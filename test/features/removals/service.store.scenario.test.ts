@@ -7,6 +7,7 @@ import { createTestEnvironment, type TestEnvironment } from '../../support/envir
 import { buildWorld } from '../replication/support/small-world.ts';
 import { approveAllRemovals } from './support.ts';
 
+const weekMs = 7 * 24 * 60 * 60_000;
 const family = {
   name: 'template',
   originals: { names: ['template-*'] },
@@ -61,12 +62,44 @@ test.each([
   ['an operator', 'removes', { replicas: 3, reasons: ['RETIRED_BY_OPERATOR'] }],
   ['an operator', 'moves', { replicas: 3, reasons: ['RETIRED_BY_OPERATOR'] }],
   ['an administrator', 'removes', { replicas: 2, reasons: [] }],
+  ['an administrator', 'moves', { replicas: 2, reasons: [] }],
 ] as const)('%s %s the channel that retained an old version', async (caller, change, expected) => {
   await service.promote({ ...request, channel: 'stable' });
   await service.save({ family: { ...family, keep: { versions: 2 } } });
   await channelChanges[change](caller === 'an administrator');
   await reconcileFamilies(environment);
+  if (change === 'moves') {
+    expect(await run()).toEqual({ replicas: 3, reasons: [] });
+    await environment.clock.advance(weekMs);
+    await reconcileFamilies(environment);
+  }
   expect(await run()).toEqual(expected);
+});
+
+test('a change of rules in the week after a promotion needs approval when that week ends', async () => {
+  await service.promote({ ...request, channel: 'stable' });
+  await service.save({ family: { ...family, keep: { versions: 2 } } });
+  await channelChanges.moves(true);
+  await service.save({ family: { ...family, keep: { versions: 2 }, graceDays: 5 } });
+  expect(await run()).toEqual({ replicas: 3, reasons: [] });
+  await environment.clock.advance(weekMs);
+  await reconcileFamilies(environment);
+  expect(await run()).toEqual({ replicas: 3, reasons: ['RULES_CHANGED'] });
+});
+
+test.each([
+  [
+    'a promotion',
+    3,
+    () => service.promote({ ...request, version: '9001', channel: 'stable', isAdmin: true }),
+  ],
+  ['a rollback', 2, () => service.rollback({ ...request, channel: 'stable', isAdmin: true })],
+])('%s that returns a channel from an old version leaves %i replicas', async (_name, replicas, move) => {
+  for (const version of ['9001', '9000']) await service.promote({ ...request, version, channel: 'stable' });
+  await service.save({ family: { ...family, keep: { versions: 2 } } });
+  await move();
+  await reconcileFamilies(environment);
+  expect(await run()).toEqual({ replicas, reasons: [] });
 });
 
 test('a bulk removal cannot bypass approval by selecting only some templates', async () => {

@@ -173,7 +173,8 @@ function RuleFields({ form, isNew, change }: RuleFieldsProps) {
       <Card title="Retention">
         <p>
           A version is retired if it exceeds all of the retention limits that are set and no channel points to
-          it. Leave both limits empty to keep all versions.
+          it. After a promotion, the previous version stays for seven days. Leave both limits empty to keep
+          all versions.
         </p>
         <div class="columns">
           <TextField {...bind('keep.versions')} inputMode="numeric" />

@@ -100,6 +100,8 @@ interface DesiredFamilyInput {
   readonly coverage: Coverage;
   /** The build IDs of the replicas whose original is gone. */
   readonly orphanedBuilds?: ReadonlySet<string | null>;
+  /** The versions that recent promotions left. */
+  readonly keptForRollback?: ReadonlySet<string>;
   /** The stored revocations by build key. */
   readonly revocations: ReadonlyMap<string, RevocationTimes>;
   /** The current time, in epoch milliseconds. */
@@ -117,7 +119,7 @@ const maxWarnings = 20;
 
 /** Computes a family's versions, `latest` channel and warnings from the templates in the family. */
 export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyInput): DesiredFamily {
-  const { decisions, coverage, orphanedBuilds, now } = input;
+  const { decisions, coverage, orphanedBuilds, keptForRollback, now } = input;
   const { spec, channels } = family;
   const standInBlockers = findVersionStandInBlockers(family, input);
   const versions = listVersions(family, input, standInBlockers);
@@ -138,6 +140,7 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
     family: spec,
     versions,
     pointedTo: new Set([...pointedTo, ...served.map(({ name }) => name)]),
+    keptForRollback,
     orphaned,
     standInBlockers,
     deleted,

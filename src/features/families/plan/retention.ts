@@ -1,4 +1,4 @@
-import type { PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ChannelMove, PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
 import type { StandInBlocker } from '../../../inventory/lineage/successors.ts';
 import { isRevoked } from '../../../inventory/revocations.ts';
 import { digest } from '../../../lib/digest.ts';
@@ -10,11 +10,33 @@ import { compareVersions, isValidVersion, type VersionFacts } from './versions.t
 
 const dayMs = 24 * 60 * 60 * 1000;
 
+/** How long a promotion keeps the version that its channel left, so that a rollback needs no copy. */
+export const rollbackWindowMs = 7 * dayMs;
+
+/**
+ * Returns the versions that channels left by their last change, if that was a promotion within the rollback window.
+ *
+ * @param moves - The history of a family's channels, oldest first. Moves before the window may be left out.
+ */
+export function findKeptForRollback(
+  moves: readonly Pick<ChannelMove, 'channel' | 'at' | 'fromVersion' | 'fromBuilds' | 'toVersion'>[],
+  now: number,
+): Set<string> {
+  const changes = moves.filter(({ fromVersion, toVersion }) => fromVersion !== toVersion);
+  const lastChanges = new Map(changes.map((move) => [move.channel, move]));
+  // A removal has no `toVersion`. Rollbacks and the moves of `latest` record no builds to return to.
+  const promotions = [...lastChanges.values()].filter((move) => move.toVersion && move.fromBuilds);
+  const recent = promotions.filter(({ at }) => now < at.getTime() + rollbackWindowMs);
+  return new Set(recent.flatMap(({ fromVersion }) => fromVersion ?? []));
+}
+
 interface RetiredSearch {
   readonly family: Pick<FamilySpec, 'version' | 'keep'>;
   readonly versions: readonly VersionFacts[];
   /** The versions that channels point to, or that a node still serves under an alias. */
   readonly pointedTo: ReadonlySet<string>;
+  /** The result of `findKeptForRollback`. It only postpones a retirement, and not that of a revoked version. */
+  readonly keptForRollback?: ReadonlySet<string>;
   /** The versions of which only link copies are left, so that the source cluster cannot get them back. */
   readonly orphaned?: ReadonlySet<string>;
   /** The versions that cannot stand in for the others, such as one without a disk, with the reason. */
@@ -30,7 +52,7 @@ interface RetiredSearch {
  * `keep.days` retains. A version that cannot be parsed is neither retired nor counted.
  */
 export function findRetired(search: RetiredSearch): Set<string> {
-  const { family, versions, pointedTo, deleted, now } = search;
+  const { family, versions, pointedTo, keptForRollback, deleted, now } = search;
   const { keep, version } = family;
   if (!hasRetention(family)) return new Set();
   const newestFirst = versions
@@ -44,6 +66,7 @@ export function findRetired(search: RetiredSearch): Set<string> {
     newestFirst
       .filter((candidate) => !pointedTo.has(candidate.name) && !newest.has(candidate))
       .filter(({ firstSeenAt }) => oldest === undefined || firstSeenAt.getTime() < oldest)
+      .filter((item) => !keptForRollback?.has(item.name) || item.retiredAt !== null || isRevoked(item, now))
       .map(({ name }) => name),
   );
 }
@@ -103,7 +126,7 @@ export function formatUnpinnedMark(spec: FamilySpec): string {
 /**
  * Returns the versions to mark as retained under the family's current rules, so that retiring them later
  * counts as routine. A version qualifies if the rules would retain it once all versions are READY, or if it
- * was added after an older version qualified.
+ * was added after an older version qualified. Being kept for a rollback does not count, as that would waive approvals.
  */
 export function findNewlyKept({ family, versions }: DesiredRetention, now: number): string[] {
   const { spec, channels } = family;

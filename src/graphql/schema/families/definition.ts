@@ -124,7 +124,8 @@ const ChannelAlias = defineOptionTypes('ChannelAlias', aliasSchema, {
 });
 
 const Retention = defineOptionTypes('FamilyRetention', shape.keep.unwrap(), {
-  description: 'A version is retired when no channel points to it and it exceeds every limit that is set.',
+  description:
+    'A version is retired when no channel points to it and it exceeds every limit that is set. A version that a promotion left is kept for seven days, for a rollback.',
   fields: {
     versions: { description: 'Number of most recent versions to keep.' },
     days: { description: 'Number of days to keep a version after it is first seen.' },

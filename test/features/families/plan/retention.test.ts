@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findRetired } from '../../../../src/features/families/plan/retention.ts';
+import { findKeptForRollback, findRetired } from '../../../../src/features/families/plan/retention.ts';
 import { compareVersions, type VersionFacts } from '../../../../src/features/families/plan/versions.ts';
 import { familySchema } from '../../../../src/features/families/spec.ts';
 import { order, today, versions } from './arbitraries.ts';
@@ -161,5 +161,55 @@ describe('retention', () => {
   ])('does not retire a version that %s', (_name, limits, facts) => {
     const spec = { version: { ...family.version, order: 'SEMVER' as const }, keep: limits };
     expect(findRetired({ family: spec, versions: facts, pointedTo: new Set(), now: today }).size).toBe(0);
+  });
+});
+
+describe('the version that a promotion left', () => {
+  /** As stored by 0.13.0. */
+  const fromBuilds =
+    '{"accepted":["8e50bc7d2bb9a71f"],"excluded":[],"machines":{"8e50bc7d2bb9a71f":"e7575ba260685f8f"}}';
+  const move = (fromVersion: string | null, toVersion: string | null, age: number, change: object = {}) => ({
+    channel: 'stable',
+    at: new Date(today - age * day),
+    fromVersion,
+    fromBuilds: fromVersion && fromBuilds,
+    toVersion,
+    ...change,
+  });
+  const promotion = move('1', '5', 6.99);
+
+  it.each([
+    ['is kept for seven days', [promotion], ['1']],
+    ['is kept no longer', [move('1', '5', 7)], []],
+    ['gives way at the next promotion', [promotion, move('5', '6', 1)], ['5']],
+    ['is not kept after a rollback', [promotion, move('5', '0', 1, { fromBuilds: null })], []],
+    ['is not kept after the channel is removed', [promotion, move('5', null, 1)], []],
+    ['does not return with a new channel', [promotion, move('5', null, 2), move(null, '5', 1)], []],
+    ['stays if the promotion is confirmed', [promotion, move('5', '5', 1)], ['1']],
+    ['gets no more time from a confirmation', [move('1', '5', 8), move('5', '5', 1)], []],
+    ['is kept for each channel', [promotion, move('2', '5', 1, { channel: 'beta' })], ['1', '2']],
+    ['is not kept for latest', [move('1', '5', 1, { channel: 'latest', fromBuilds: null })], []],
+  ])('%s', (_name, moves, expected) => {
+    expect([...findKeptForRollback(moves, today)]).toEqual(expected);
+  });
+
+  it.each([
+    ['stays while it is intact', {}, ['2.0.0']],
+    ['stays until a scheduled revocation', { revokedFrom: new Date(today + day) }, ['2.0.0']],
+    ['is retired if it is revoked', { revokedFrom: new Date(today) }, ['2.0.0', '1.0.0']],
+    ['does not return once it is retired', { retiredAt: new Date(today) }, ['2.0.0', '1.0.0']],
+  ])('%s', (_name, change, expected) => {
+    const retired = findRetired({
+      family: { ...family, keep: { versions: 1 } },
+      versions: [
+        describeVersion('1.0.0', 3, change),
+        describeVersion('2.0.0', 2),
+        describeVersion('3.0.0', 1),
+      ],
+      pointedTo: new Set(),
+      keptForRollback: new Set(['1.0.0']),
+      now: today,
+    });
+    expect([...retired]).toEqual(expected);
   });
 });
