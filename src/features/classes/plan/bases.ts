@@ -105,8 +105,8 @@ function chooseOrderedBase(
 function assertBasesLeft(facts: ClassFacts, students: readonly StudentBase[], ordered: readonly BaseFacts[]) {
   const { bases, hasRegisteredBase, lostBase } = facts;
   // A base that came back without its order no longer serves the other nodes.
-  const unordered = bases.filter(({ vmid }) => !(lostBase?.replicate && lostBase.vmid === vmid));
-  const left = new Set((ordered.length > 0 ? ordered : unordered).map(({ name }) => name));
+  const usable = bases.filter(({ vmid }) => !(lostBase?.replicate && lostBase.vmid === vmid));
+  const left = new Set((ordered.length > 0 ? ordered : usable).map(({ name }) => name));
   const advice = 'Register a base template with replicate: true.';
   for (const { baseName } of students.filter(({ isBaseManaged }) => !isBaseManaged)) {
     if (baseName !== undefined && !left.has(baseName))
