@@ -18,8 +18,13 @@ export async function readStudentBases(
   const stored = await database.class.findUnique({ where: { id: classId } });
   const templates = await database.template.findMany({ where: { classId, isClassTemplate: true } });
   const steps = await database.replicationStep.findMany({ where: { classId }, orderBy: { runId: 'asc' } });
+  const sources = new Set([...steps, ...templates].flatMap(({ sourceVmid }) => sourceVmid ?? []));
   const changes = await database.templateChange.findMany({
-    where: { clusterId: stored?.clusterId, kind: { in: ['REGISTERED', 'RENAMED'] } },
+    where: {
+      clusterId: stored?.clusterId,
+      vmid: { in: [...sources] },
+      kind: { in: ['REGISTERED', 'RENAMED'] },
+    },
     orderBy: { id: 'asc' },
   });
   const creations = steps.filter(
