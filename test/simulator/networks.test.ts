@@ -28,6 +28,30 @@ describe('the node network API', () => {
     expect(await listNames(lab, '/nodes/pve2/network?type=bridge')).toEqual(['vmbr9']);
   });
 
+  // As observed on Proxmox VE 9.2.11.
+  test('lists a pending bridge without "active", and omits one from interfaces.d', async () => {
+    const lab = new Lab(createCluster({ nodes }));
+    await lab.control({ do: 'set-node', node: 'pve1', unlistedBridges: ['vmbr1'] });
+    await lab.control({ do: 'set-node', node: 'pve2', pendingBridges: ['vmbr1'] });
+    expect(await listNames(lab, '/nodes/pve1/network?type=any_bridge')).toEqual(['vmbr0']);
+    const { data } = await lab.call('GET', '/nodes/pve2/network?type=any_bridge');
+    expect(data).toEqual([
+      expect.objectContaining({ iface: 'vmbr0', active: 1 }),
+      {
+        iface: 'vmbr1',
+        type: 'bridge',
+        autostart: 1,
+        method: 'manual',
+        method6: 'manual',
+        families: ['inet'],
+        bridge_ports: '',
+        bridge_stp: 'off',
+        bridge_fd: '0',
+        priority: expect.any(Number),
+      },
+    ]);
+  });
+
   test('lists only the bridges that the caller can use or audit', async () => {
     const acl = [{ path: '/sdn/zones/localnetwork/vmbr1', id: 'low@pve', role: 'PVESDNUser' }];
     const lab = new Lab(createCluster({ nodes, vnets, acl }));

@@ -21,8 +21,10 @@ function listInterfaces(call: ApiCall): object[] {
   const requested = parameters.text('type');
   const isAll = requested === undefined || requested === 'include_sdn';
   const wantsBridges = isAll || ['bridge', 'any_bridge', 'any_local_bridge'].includes(requested);
-  const bridges = node.bridges.flatMap((bridge, index) =>
-    wantsBridges && isVisible(call, bridge) ? [describeBridge(node, bridge, index)] : [],
+  const bridges = [...new Set([...node.bridges, ...node.pendingBridges])].flatMap((bridge, index) =>
+    wantsBridges && isVisible(call, bridge) && !node.unlistedBridges.includes(bridge)
+      ? [describeBridge(node, bridge, index)]
+      : [],
   );
   const cards = isAll || requested === 'eth' ? node.bridges.map((_, index) => describeCard(index)) : [];
   const withVnets = requested === 'any_bridge' || requested === 'include_sdn' || requested === 'vnet';
@@ -34,15 +36,16 @@ function listInterfaces(call: ApiCall): object[] {
 function describeBridge(node: Node, bridge: string, index: number): object {
   const [first = '10'] = node.ip.split('.');
   const address = { address: node.ip, netmask: '24', cidr: `${node.ip}/24`, gateway: `${first}.0.0.1` };
+  const isApplied = node.bridges.includes(bridge);
   return {
     iface: bridge,
     type: 'bridge',
-    active: 1,
+    ...(isApplied && { active: 1 }),
     autostart: 1,
     method: index === 0 ? 'static' : 'manual',
     method6: 'manual',
     families: ['inet'],
-    bridge_ports: describeCardName(index),
+    bridge_ports: isApplied ? describeCardName(index) : '',
     bridge_stp: 'off',
     bridge_fd: '0',
     priority: 10 + index,

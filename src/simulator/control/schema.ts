@@ -62,6 +62,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     node: z.string(),
     maintenance: z.boolean().optional(),
     bridges: z.array(z.string()).optional(),
+    unlistedBridges: z.array(z.string()).optional(),
+    pendingBridges: z.array(z.string()).optional(),
   }),
   /** Adds a guest with the tasks that would have made it: its creation and conversion or, if `restored`, a restore. */
   z.object({ do: z.literal('add-guest'), cluster, guest: guestSchema, restored: z.boolean().default(false) }),

@@ -168,6 +168,8 @@ function setNode(cluster: Cluster, step: StepByAction<'set-node'>): void {
   const node = requireNode(cluster, step.node);
   node.maintenance = step.maintenance ?? node.maintenance;
   node.bridges = step.bridges ?? node.bridges;
+  node.unlistedBridges = step.unlistedBridges ?? node.unlistedBridges;
+  node.pendingBridges = step.pendingBridges ?? node.pendingBridges;
 }
 
 /** Waits for the promise to settle. A manual clock is advanced during the wait. */

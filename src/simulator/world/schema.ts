@@ -66,6 +66,10 @@ export const nodeSchema = z.object({
   /** The network bandwidth for migrations, in bytes per second. */
   bandwidth: bytesSchema.default(1024 ** 3),
   bridges: z.array(z.string()).default(['vmbr0']),
+  /** Those of `bridges` that are defined in `/etc/network/interfaces.d`. They work, but the API omits them. */
+  unlistedBridges: z.array(z.string()).default([]),
+  /** Bridges that were created, but not applied. The API lists them without `active`, and guests cannot use them. */
+  pendingBridges: z.array(z.string()).default([]),
   /** Addresses of the PCI devices available for passthrough, such as `0000:01:00.0`. */
   pci: z.array(z.string()).default([]),
   /** The flags that the node's CPU lacks, as `/proc/cpuinfo` spells them. By default it supports x86-64-v4. */
