@@ -22,6 +22,8 @@ import type { ObservedStorage } from './observation.ts';
 export interface ClusterFacts {
   /** The bridges and SDN networks that the account may use, by node. */
   bridges: ReadonlyMap<string, ReadonlySet<string>>;
+  /** Those of `bridges` that are configured but not applied, as `node/bridge`. */
+  pendingBridges: ReadonlySet<string>;
   /** The guests' bridges that may exist although no node lists them, because the account may not see them. */
   hiddenBridges: ReadonlySet<string>;
   /** The volume IDs of the snippet files, keyed by `node/storage`. Omits the storages that would hide them. */
@@ -58,6 +60,7 @@ export interface GuestRequirements {
 
 export const unknownFacts: ClusterFacts = {
   bridges: new Map(),
+  pendingBridges: new Set(),
   hiddenBridges: new Set(),
   files: new Map(),
   isos: new Map(),
@@ -70,7 +73,7 @@ export const unknownFacts: ClusterFacts = {
   maintenance: new Set(),
 };
 
-export type BridgeFacts = Pick<ClusterFacts, 'bridges' | 'hiddenBridges'>;
+export type BridgeFacts = Pick<ClusterFacts, 'bridges' | 'pendingBridges' | 'hiddenBridges'>;
 
 export interface FactsRequest {
   client: ProxmoxClient;
@@ -130,7 +133,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   };
 }
 
-/** Returns whether a node is known to lack a bridge or SDN network. */
+/** Returns whether a node does not list a bridge or SDN network that the account could see. */
 export function lacksBridge({ bridges, hiddenBridges }: BridgeFacts, node: string, bridge: string): boolean {
   return bridges.get(node)?.has(bridge) === false && !hiddenBridges.has(bridge);
 }
@@ -162,13 +165,18 @@ export async function readBridgeFacts(
   nodes: readonly string[],
   needed: readonly string[],
 ): Promise<BridgeFacts> {
-  const bridges = await collect(nodes, (node) => ignoreProxmoxError(listBridges(client, node, { signal })));
+  const pendingBridges = new Set<string>();
+  const bridges = await collect(nodes, async (node) => {
+    const listed = await ignoreProxmoxError(listBridges(client, node, { signal }));
+    for (const { name, isPending } of listed ?? []) if (isPending) pendingBridges.add(`${node}/${name}`);
+    return listed?.map(({ name }) => name);
+  });
   const hiddenBridges = new Set<string>();
   for (const bridge of bridges.size > 0 ? unique(needed) : []) {
     if ([...bridges.values()].some((names) => names.has(bridge))) continue;
     if (!(await ignoreProxmoxError(canListBridge(client, bridge, signal)))) hiddenBridges.add(bridge);
   }
-  return { bridges, hiddenBridges };
+  return { bridges, pendingBridges, hiddenBridges };
 }
 
 /** The name may be that of a local bridge, or of an SDN network in any zone. A deeper ACL entry may hide either. */

@@ -41,6 +41,7 @@ const responses = {
 it('readClusterFacts reports an unlisted storage as missing only if the account has permission to list that storage', async () => {
   expect(await read(responses)).toEqual({
     bridges: new Map([['pve1', new Set(['vmbr0'])]]),
+    pendingBridges: new Set(),
     hiddenBridges: new Set(),
     files: new Map([['pve1/local', new Set(['local:snippets/a.pl'])]]),
     machines: new Map(),
@@ -80,8 +81,22 @@ it.each([
   expect([...hiddenBridges]).toEqual(hidden);
 });
 
+it('readClusterFacts takes only a Linux bridge without "active" for pending, and still lists it', async () => {
+  const { bridges, pendingBridges } = await read({
+    '/nodes/pve1/network?type=any_bridge': [
+      { iface: 'vmbr0', type: 'bridge', autostart: 1 },
+      { iface: 'vmbr1', type: 'bridge', autostart: 1, active: 1 },
+      { iface: 'vmbr2', type: 'OVSBridge' },
+      { iface: 'lab10', type: 'vnet', active: '0' },
+    ],
+  });
+  expect([...pendingBridges]).toEqual(['pve1/vmbr0']);
+  expect(bridges.get('pve1')?.size).toBe(4);
+});
+
 const empty = {
   bridges: new Map(),
+  pendingBridges: new Set(),
   hiddenBridges: new Set(),
   files: new Map(),
   machines: new Map(),

@@ -11,12 +11,16 @@ import type { ScanFinding } from './scan-findings.ts';
 
 const intervalMs = 60 * 60_000;
 
+const pendingAdvice = 'Apply the network configuration there (System > Network > Apply Configuration)';
+const unlistedAdvice =
+  'If the bridge is in /etc/network/interfaces.d, it works: acknowledge this warning. Otherwise create it and apply the configuration, or connect the template to another one';
+
 /** A bridge that the clones of a template need on a node. */
 type BridgeUse = Pick<ServedTemplate, 'source' | 'node'> & { readonly bridge: string };
 
 /**
  * Creates a check that lists the bridges of every online node hourly, and when the bridges or nodes in use change. Other
- * scans ask only the nodes that lack a bridge, so that the warning ends soon after the bridge is created.
+ * scans ask only the nodes that lack a bridge, so that the warning ends soon after the bridge is applied.
  */
 export function createBridgeCheck() {
   const checks = new Map<string, { at: number; inputs: string; facts: BridgeFacts }>();
@@ -40,21 +44,27 @@ export function createBridgeCheck() {
   };
 }
 
-/** Returns whether an online node that lacked a needed bridge, or could not be read, now lists a new bridge. */
+/** Returns whether an online node that lacked a needed bridge, or could not be read, has created or applied a bridge. */
 async function hasGainedBridge(
   { client, observation, signal }: RecordedScan,
   uses: readonly BridgeUse[],
   facts: BridgeFacts,
 ): Promise<boolean> {
-  const open = uses.filter(
-    ({ node, bridge }) => !facts.bridges.has(node) || lacksBridge(facts, node, bridge),
-  );
+  const open = uses.filter((use) => !facts.bridges.has(use.node) || isMissing(use, facts));
   const nodes = listOnlineNodes(observation).filter((name) => open.some(({ node }) => node === name));
   const gains = nodes.map(async (node) => {
     const listed = await ignoreProxmoxError(listBridges(client, node, { signal }));
-    return listed?.some((bridge) => !facts.bridges.get(node)?.has(bridge));
+    return listed?.some(
+      ({ name, isPending }) =>
+        !facts.bridges.get(node)?.has(name) || isPending !== facts.pendingBridges.has(`${node}/${name}`),
+    );
   });
   return (await Promise.all(gains)).includes(true);
+}
+
+/** A bridge counts once it is applied. */
+function isMissing({ node, bridge }: BridgeUse, facts: BridgeFacts): boolean {
+  return lacksBridge(facts, node, bridge) || facts.pendingBridges.has(`${node}/${bridge}`);
 }
 
 /**
@@ -78,16 +88,22 @@ export function findMissingBridges(
   facts: BridgeFacts,
   earlier: readonly ScanFinding[],
 ): ScanFinding[] {
-  const missing = uses.filter(({ node, bridge }) =>
-    facts.bridges.has(node)
-      ? lacksBridge(facts, node, bridge)
-      : earlier.some(({ subject, nodes }) => subject === `bridge ${bridge}` && nodes?.includes(node)),
+  const missing = uses.filter((use) =>
+    facts.bridges.has(use.node)
+      ? isMissing(use, facts)
+      : earlier.some(({ subject, nodes }) => subject === `bridge ${use.bridge}` && nodes?.includes(use.node)),
   );
   return [...Map.groupBy(missing, ({ bridge }) => bridge)].map(([bridge, group]) => {
     const nodes = [...new Set(group.map(({ node }) => node))].sort();
     const sources = [...new Set(group.map(({ source }) => source))];
-    const describe = (max: number) =>
-      `Clones of ${formatList(sources.map(formatTemplate), max)} cannot start on ${formatList(nodes, max)}, because bridge ${bridge} is missing there`;
+    const isListed = [...facts.bridges.values()].some((names) => names.has(bridge));
+    const isPending = nodes.every((node) => facts.pendingBridges.has(`${node}/${bridge}`));
+    const describe = (max: number) => {
+      const [templates, where] = [formatList(sources.map(formatTemplate), max), formatList(nodes, max)];
+      return isListed
+        ? `Clones of ${templates} cannot start on ${where}, because bridge ${bridge} is ${isPending ? 'not applied' : 'missing'} there`
+        : `Proxmox does not list bridge ${bridge} on ${where}, so clones of ${templates} may not start there. A bridge in /etc/network/interfaces.d works anyway`;
+    };
     return {
       kind: 'DEGRADED',
       code: 'BRIDGE_MISSING',
@@ -95,6 +111,8 @@ export function findMissingBridges(
       title: 'Bridge missing',
       summary: describe(4),
       message: describe(Infinity),
+      ...(isPending && { advice: pendingAdvice }),
+      ...(!isListed && { advice: unlistedAdvice }),
       nodes,
       vmids: sources.map(({ vmid }) => vmid),
     };

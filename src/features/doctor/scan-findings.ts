@@ -14,6 +14,8 @@ const findingSchema = z.object({
   vmids: z.array(z.int()).optional(),
   title: z.string().optional(),
   summary: z.string().optional(),
+  /** Replaces the usual remedy for a missing bridge. */
+  advice: z.string().optional(),
   severity: z.enum(['ERROR', 'WARNING']).optional(),
   nodes: z.array(z.string()).optional(),
   /** Commands for root on a node. A finding of an earlier version has none until the next scan replaces it. */

@@ -24,7 +24,10 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
   NODE_UNREACHABLE: ['a node cannot be reached', 'check that the node is on, and that no firewall blocks it'],
   NODE_IN_MAINTENANCE: ['the node is in maintenance', 'end the maintenance'],
   SSH_BROKEN: ['SSH between the nodes does not work', 'repair SSH between the nodes'],
-  BRIDGE_MISSING: ['the target lacks a network bridge', 'create the bridge'],
+  BRIDGE_MISSING: [
+    'the target does not list a network bridge',
+    'create and apply the bridge, or move it from interfaces.d to /etc/network/interfaces',
+  ],
   // Access
   FORBIDDEN: noPrivilege,
   PRIVILEGE_MISSING: noPrivilege,

@@ -43,7 +43,9 @@ function explainFinding(finding: ScanFinding, clusterId: string): Pick<Problem, 
     };
   }
   if (code === 'BRIDGE_MISSING') {
-    const advice = 'Create the bridge or SDN network there, or connect the template to another one';
+    const advice =
+      finding.advice ??
+      'Create the bridge or SDN network there and apply the configuration, or connect the template to another one';
     return { summary: finding.summary ?? finding.message, remedies: [createRemedy(advice)] };
   }
   if (code === 'PRIVILEGE_MISSING') {

@@ -180,7 +180,7 @@ export const findMissingBridges: Rule = ({ guest, node, purpose, facts }) => {
     .filter(({ bridge }) => lacksBridge(facts, node, bridge) || isUnusable(bridge))
     .map(({ key, bridge }) => ({
       code: 'BRIDGE_MISSING',
-      message: `Node ${node} has no bridge or network ${bridge} (${key})`,
+      message: `Node ${node} lists no bridge or network ${bridge} (${key})`,
     }));
 };
 

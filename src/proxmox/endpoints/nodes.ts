@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { listOf, maybe, number, sortedListOf, text } from '../lenient-schemas.ts';
+import { listOf, maybe, maybeFlag, number, sortedListOf, text } from '../lenient-schemas.ts';
 
 export interface Version {
   /** The full version, such as `9.2.11`. */
@@ -49,15 +49,17 @@ export function lacksKvm(cpuFlags: Iterable<string> | undefined): boolean {
 }
 
 const bridgesResponse = sortedListOf(
-  z.object({ iface: text }).transform(({ iface }) => iface),
-  (name) => name,
+  z
+    .object({ iface: text, type: maybe(text), active: maybeFlag })
+    .transform(({ iface, type, active }) => ({ name: iface, isPending: type === 'bridge' && !active })),
+  ({ name }) => name,
 );
 
 /**
- * Lists the bridges and SDN networks available to guests on a node. The list is empty without SDN.Use or
- * SDN.Audit.
+ * Lists a node's bridges and SDN networks, except those in `/etc/network/interfaces.d`. A Linux bridge `isPending` until
+ * its configuration is applied (observed on Proxmox VE 9.2). The list is empty without SDN.Use or SDN.Audit.
  */
-export function listBridges(client: ProxmoxClient, node: string, options?: CallOptions): Promise<string[]> {
+export function listBridges(client: ProxmoxClient, node: string, options?: CallOptions) {
   const path = buildPath('nodes', node, 'network');
   return client.call(get(path, bridgesResponse, { parameters: { type: 'any_bridge' }, ...options }));
 }

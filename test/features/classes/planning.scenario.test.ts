@@ -18,7 +18,7 @@ function students() {
 
 describe('deploying a class to nodes that lack a bridge or snippet', () => {
   it.each([
-    [9000, /^ {2}warning: Node pve2 has no bridge or network vmbr1 \(net0\): /m],
+    [9000, /^ {2}warning: Node pve2 lists no bridge or network vmbr1 \(net0\): /m],
     [9001, /^ {2}warning: Node pve2 is missing the file local:snippets\/user\.yaml \(cicustom\): /m],
   ])(
     'skips the affected node with a warning if the class is configured to start its VMs (template %i)',

@@ -6,6 +6,8 @@ import { base, noticeMs, startCourse } from '../../portal/support/course.ts';
 import { importAndStart, original, promisedMs } from '../../portal/support/site.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
 import { familyOf, labToEdge, openScenario } from '../../support/environment/scenario.ts';
+import { adviceSchema } from '../../support/remedies.ts';
+import { listAdviceDefects } from '../../workflows/support/advice.ts';
 import { buildWorld, clusterId } from '../replication/support/small-world.ts';
 
 const hourMs = 3_600_000;
@@ -104,6 +106,47 @@ test('a bridge that no node has is reported, unless the account may not see it',
   expect(await scanBridges(lab)).toMatchObject(expected);
 });
 
+test('a bridge that was created counts once it is applied', async () => {
+  const lab = await openScenario('one-template');
+  await lab.apply({ do: 'set-node', node: 'pve1', bridges: both });
+  await lab.set(9000, onBridge('vmbr1'));
+  await lab.run();
+  const key = 'lab/bridge-vmbr1/BRIDGE_MISSING';
+  const advising = (pattern: RegExp) => [
+    { key, severity: 'WARNING', nodes: ['pve2'], remedies: [{ label: expect.stringMatching(pattern) }] },
+  ];
+  expect(await scanBridges(lab)).toMatchObject(advising(/^Create .* apply /));
+
+  await lab.apply({ do: 'set-node', node: 'pve2', pendingBridges: ['vmbr1'] });
+  expect(await scanBridges(lab)).toMatchObject(advising(/^Apply /));
+  await lab.apply({ do: 'set-node', node: 'pve2', bridges: both, pendingBridges: [] });
+  expect(await scanBridges(lab)).toEqual([]);
+});
+
+test('a bridge that no node lists may be in interfaces.d, as the warning and a blocked link say', async () => {
+  const lab = await openScenario('link', { links: [labToEdge] });
+  const setBridges = async (unlistedBridges: string[]) => {
+    for (const { id: cluster, nodes } of lab.simulator.state().clusters)
+      for (const { name: node } of nodes)
+        await lab.apply({ do: 'set-node', cluster, node, bridges: both, unlistedBridges });
+  };
+  await setBridges(['vmbr1']);
+  await lab.set(9000, onBridge('vmbr1'));
+  await lab.run();
+  const problems = z.array(adviceSchema).parse(await scanBridges(lab));
+  const advice = problems.map(({ remedies: [first] }) => `${first?.label} ${first?.caution}`);
+  expect(advice).toHaveLength(2);
+  expect(advice).toContainEqual(expect.stringMatching(/interfaces\.d.*acknowledge/));
+  expect(advice).toContainEqual(expect.stringMatching(/interfaces\.d to \/etc\/network\/interfaces\b/));
+  expect(JSON.stringify(problems)).not.toMatch(/cannot start|is missing|has no bridge|lacks/);
+  expect(problems.flatMap((problem) => listAdviceDefects(problem))).toEqual([]);
+
+  await setBridges([]);
+  await lab.run();
+  expect(await scanBridges(lab)).toEqual([]);
+  expect(lab.guests('edge')).not.toEqual([]);
+});
+
 test.each([
   ['/sdn/zones/labs', []],
   ['/sdn/zones/labs/lab10', []],
@@ -177,5 +220,11 @@ test('a server asks every node hourly, and a node that lacks a bridge in every s
   expect(await scanAfter(hourMs)).toEqual({ asked: all, lacking: ['pve3'] });
   await lab.simulator.control({ do: 'fault-off' });
   await lab.simulator.control({ do: 'set-node', node: 'pve3', bridges: ['vmbr0'] });
+  expect(await scanAfter(60_000)).toEqual({ asked: all, lacking: [] });
+
+  await lab.simulator.control({ do: 'set-node', node: 'pve3', bridges: [], pendingBridges: ['vmbr0'] });
+  expect(await scanAfter(hourMs)).toEqual({ asked: all, lacking: ['pve3'] });
+  expect(await scanAfter(60_000)).toEqual({ asked: ['pve3'], lacking: ['pve3'] });
+  await lab.simulator.control({ do: 'set-node', node: 'pve3', bridges: ['vmbr0'], pendingBridges: [] });
   expect(await scanAfter(60_000)).toEqual({ asked: all, lacking: [] });
 });

@@ -87,7 +87,9 @@ export function listTestStorages({ storage, secondStorage }: TestCluster): strin
 
 /** No guest is started, so any bridge will do. */
 async function findCommonBridge(client: ProxmoxClient, nodes: readonly string[]): Promise<string> {
-  const lists = await Promise.all(nodes.map((node) => listBridges(client, node)));
+  const lists = await Promise.all(
+    nodes.map(async (node) => (await listBridges(client, node)).map(({ name }) => name)),
+  );
   const bridge = ['vmbr0', ...lists.flat()].find((name) => lists.every((list) => list.includes(name)));
   if (bridge === undefined) throw refuse(`The nodes ${nodes.join(', ')} need a bridge with the same name.`);
   return bridge;

@@ -185,8 +185,8 @@ async function promptBridge(context: SetupContext, { client, scan }: ImageInput)
   const lists = await Promise.all(
     listOnlineNodes(scan).map((node) => ignoreProxmoxError(listBridges(client, node))),
   );
-  const [first, ...others] = [...new Set(lists.flatMap((list) => list ?? []))]
-    .filter((name) => lists.every((list) => list?.includes(name) ?? true))
+  const [first, ...others] = [...new Set(lists.flatMap((list) => list?.map(({ name }) => name) ?? []))]
+    .filter((name) => lists.every((list) => list?.some((bridge) => bridge.name === name) ?? true))
     .sort((a, b) => Number(b === 'vmbr0') - Number(a === 'vmbr0') || a.localeCompare(b));
   if (first === undefined || others.length === 0) return first;
   return promptChoice(context, 'Network bridge of new VMs', [

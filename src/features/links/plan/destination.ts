@@ -113,7 +113,7 @@ function prepareForNode(
       },
     },
     {
-      BRIDGE_MISSING: `Create the bridge in cluster ${link.to} or change the link's "bridge" mapping`,
+      BRIDGE_MISSING: `Create and apply the bridge in cluster ${link.to}, or change the link's "bridge" mapping. Proxmox does not list a bridge in /etc/network/interfaces.d, so move such a bridge to /etc/network/interfaces`,
       STORAGE_UNAVAILABLE: `Correct the storage in cluster ${link.to} or change the link's "storage" mapping`,
       STORAGE_CANNOT_HOLD_BASES: `Change the link's "storage" mapping, or set fullCloneOnly: replicate in the policy of cluster ${link.to}`,
     },

@@ -49,9 +49,9 @@ it('listWarnings warns if the nodes have too little memory for the class VMs', (
 describe('listWarnings for a node that cannot start VMs', () => {
   const { spec } = createClassFacts();
   const used = [
-    'Node pve1 has no bridge or network vmbr1 (net0): VMs on this node cannot start until this is fixed.',
+    'Node pve1 lists no bridge or network vmbr1 (net0): VMs on this node cannot start until this is fixed.',
   ];
-  const leftOut = ['Node pve1 has no bridge or network vmbr1 (net0): no VMs are placed on this node.'];
+  const leftOut = ['Node pve1 lists no bridge or network vmbr1 (net0): no VMs are placed on this node.'];
 
   it.each([
     ['warns if the node gets student VMs', {}, [guest('STUDENT', 'pve1')], used],

@@ -87,6 +87,7 @@ const facts: fc.Arbitrary<ClusterFacts> = fc
       optionalEntry('pve1', new Set(['vmbr0'])),
       optionalEntry('pve2', new Set(['vmbr0', 'vmbr1'])),
     ),
+    pendingBridges: fc.constant(new Set<string>()),
     hiddenBridges: fc.constant(new Set<string>()),
     files: fc.oneof(
       optionalEntry('pve1/local', new Set(['local:snippets/hook.pl'])),
