@@ -29,8 +29,10 @@ export const causeSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('lock'), clusterId, vmid: z.number() }),
   /** A link's endpoint (`host:port`) that a node of the source cluster cannot reach. */
   z.object({ type: z.literal('endpoint'), clusterId, node: z.string(), address: z.string() }),
-  /** A template whose disks must be on ZFS to reach their target, so that no retry can help. */
+  /** A target storage on ZFS, which a source node without ZFS cannot reach. */
   z.object({ type: z.literal('needs-zfs'), clusterId }),
+  /** A source node without a storage on which disks can be converted for their target. */
+  z.object({ type: z.literal('needs-conversion'), clusterId }),
 ]);
 
 /** The thing in Proxmox that a reason is about. Code compares causes, never messages. */

@@ -1,7 +1,8 @@
 /** Says in a few words why work failed or is blocked. Stored reasons may quote Proxmox, so summaries use their codes. */
 import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import type { Cause } from '../../domain/reason.ts';
-import { localStep, type Remedy } from '../../domain/remedy.ts';
+import { createRemedy, localStep, type Remedy } from '../../domain/remedy.ts';
+import { stagingStorage } from '../../guests/index.ts';
 import { addSentence } from './problem.ts';
 
 /** A clause that follows "because", and what must be done before another attempt can succeed. */
@@ -113,6 +114,19 @@ export const refusedTagFix: Remedy = {
   steps: [],
 };
 
+const allowDisks =
+  'Allow disk images (content type images, or rootdir for containers) on a directory storage';
+
+/** Between ZFS and other types, Proxmox moves a disk only through a directory storage. The next run uses it unasked. */
+const storageFixes: Partial<Record<Cause['type'], Remedy>> = {
+  'needs-conversion': createRemedy(`${allowDisks} of the source node`),
+  'needs-zfs': {
+    ...createRemedy(`${allowDisks} of the target node, other than ${stagingStorage}`),
+    caution:
+      'The copy stays there, and a container there has no linked clones. If the policy or a link sets the storage, change it to this one',
+  },
+};
+
 /** Returns what removes a cause. For a missing privilege, the doctor prints the commands. */
 export function suggestFix(reason: Coded, clusterId: string): Remedy {
   const explanation = findExplanation(reason);
@@ -124,8 +138,10 @@ export function suggestFix(reason: Coded, clusterId: string): Remedy {
   return { label: fix.charAt(0).toUpperCase() + fix.slice(1), steps: [] };
 }
 
-/** Adds what must be done first, if that is known, to a remedy that tries the work again. */
+/** Adds what must be done first, if that is known, to a remedy that tries the work again. A storage fix replaces it. */
 export function requireFix(retry: Remedy, reason: Coded, clusterId: string): Remedy {
+  const storageFix = reason.cause && storageFixes[reason.cause.type];
+  if (storageFix) return storageFix;
   const [, fix] = findExplanation(reason) ?? [];
   if (fix === undefined) return retry;
   const { label, steps } = suggestFix(reason, clusterId);

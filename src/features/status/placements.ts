@@ -82,7 +82,7 @@ function listReplicaProblems(cluster: ClusterEvaluation): Problem[] {
         })
         .map((problem) =>
           problem.cause?.type === 'needs-zfs'
-            ? { ...problem, remedies: suggestRebuild(original, storageNames) }
+            ? { ...problem, remedies: [...suggestRebuild(original, storageNames), ...problem.remedies] }
             : mentionOrphans(problem, orphans),
         ),
     );
@@ -143,8 +143,7 @@ function suggestRebuild(
   { builtBy, supersededBy }: EvaluatedOriginal,
   storageNames: readonly string[],
 ): Remedy[] {
-  if (builtBy === undefined || supersededBy !== undefined)
-    return [createRemedy('Use another storage, as the details say')];
+  if (builtBy === undefined || supersededBy !== undefined) return [];
   const prepare = storageNames.includes(stagingStorage)
     ? shellStep(null, `pvesm set ${stagingStorage} --content ${stagingContent}`)
     : cliStep('family', 'check', builtBy);

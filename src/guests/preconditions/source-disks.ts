@@ -5,7 +5,6 @@ import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { isHostDisk, type Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { isFileStorage } from '../../proxmox/storage-types.ts';
-import { blockedBy } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
 import {
   acceptsDisks,
@@ -142,13 +141,14 @@ export function findConversion(
   const { name, type, node } = destination;
   const suitable = candidates.filter((via) => canMigrateVolume({ from: via.type, format: 'raw', to: type }));
   const via = suitable.find((candidate) => candidate.name === name) ?? suitable.sort(byFreeSpace)[0];
+  const allow = `Allow ${source.kind === 'qemu' ? 'disk images' : 'containers'} on a directory storage of node`;
   if (!via && type === 'zfspool') {
-    const message = `Proxmox copies to ZFS storage ${name} on ${node} only from ZFS, which ${source.node} does not have. Only rebuilding the template on a node with ZFS helps`;
+    const message = `Proxmox copies to ZFS storage ${name} on ${node} only from ZFS, which ${source.node} does not have. ${allow} ${node}, so that the copy can be stored there`;
     return { reason: { code: 'FORMAT_NOT_CONVERTIBLE', message, cause: { type: 'needs-zfs' } } };
   }
   if (!via) {
-    const message = `Disks cannot be migrated from any storage on node ${source.node} to storage ${name} (${type}) on node ${node}. Allow disk images on a directory storage of node ${source.node}, so that they can be converted`;
-    return blockedBy('FORMAT_NOT_CONVERTIBLE', message);
+    const message = `Disks cannot be migrated from any storage on node ${source.node} to storage ${name} (${type}) on node ${node}. ${allow} ${source.node}, so that the disks can be converted`;
+    return { reason: { code: 'FORMAT_NOT_CONVERTIBLE', message, cause: { type: 'needs-conversion' } } };
   }
   // Block storage accepts only raw images, and a clone to file storage keeps the source format by default
   // (`resolve_dst_disk_format` in qemu-server).
