@@ -12,7 +12,7 @@ export const gateTests = {
     'workflows/',
     'portal/term.',
     'timelines/',
-    'app/{main,optional-features,rebuilds,run-start,stages}.',
+    'app/{main,node-off,optional-features,rebuilds,run-start,stages}.',
     'cli/commands/serve/start-and-stop.',
     'docs/api-examples.',
     'examples/portal.',

@@ -99,10 +99,17 @@ export async function planNamesAndTags(
 
 /** Returns the pending name and tag updates of a cluster. `now` is in epoch milliseconds. */
 export async function findDrift(database: SyncTables, cluster: ManagedCluster, now: number): Promise<Drift> {
-  const { id: clusterId, newUsedAliases } = cluster.evaluation;
+  const { id: clusterId, newUsedAliases, isReplicating } = cluster.evaluation;
   const { plans, gone } = await planNamesAndTags(database, cluster);
+  // A rename that a run postpones has not succeeded, so its failure stays on record.
+  const isStillFailing = ({ name, guest }: SyncPlan) =>
+    isReplicating && name.role === 'kept' && Boolean(guest.record?.errorCode);
   const unrecorded = plans.filter(
-    (plan) => plan.tagCountChange === undefined && !isRecorded(plan) && !hasUnknownAlias(plan),
+    (plan) =>
+      plan.tagCountChange === undefined &&
+      !isRecorded(plan) &&
+      !hasUnknownAlias(plan) &&
+      !isStillFailing(plan),
   );
   const others = plans.filter(({ tagCountChange }) => tagCountChange !== undefined);
   const drifted = others.length > 0 ? await selectActionable(database, clusterId, { others, now }) : [];

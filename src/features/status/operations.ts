@@ -5,6 +5,7 @@ import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { cliStep, createRemedy, mutationStep, shellStep } from '../../domain/remedy.ts';
 import { nameRefusal } from '../../domain/state-names.ts';
+import { whereRole } from '../../domain/template-role.ts';
 import { createLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
@@ -198,13 +199,25 @@ const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   });
 };
 
-/** Reports the templates whose channel or policy tags could not be updated. */
+/**
+ * Reports the templates whose name or tags could not be updated. One that only waits for its node is part of that
+ * outage, unless it is a link copy, whose replicas on other nodes cannot follow a rename either.
+ */
 const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => {
   const rows = await prisma.appliedTags.findMany({
     where: { clusterId: { in: clusterIds }, errorMessage: { not: null } },
   });
-  return rows.map((row) => {
+  if (rows.length === 0) return [];
+  const linkCopies = await prisma.template.findMany({
+    where: { ...whereRole['link-copy'], clusterId: { in: clusterIds }, state: { not: 'MISSING' } },
+    select: { clusterId: true, vmid: true },
+  });
+  return rows.flatMap((row) => {
     const errorCode = parseProblemCode(row.errorCode ?? '');
+    const isLinkCopy = linkCopies.some(
+      ({ clusterId, vmid }) => clusterId === row.clusterId && vmid === row.vmid,
+    );
+    if (errorCode === 'NODE_OFFLINE' && !isLinkCopy) return [];
     const title = errorCode === 'BEING_CLONED' ? 'Old template still cloned' : 'Tags not updated';
     return createProblem(row, {
       ...identifyCause(errorCode, row, title),

@@ -57,7 +57,6 @@ function listClusterCauses({ guests, volumes, offlineNodes, fullNodes }: HealthV
       codes: ['NODE_OFFLINE', 'SOURCE_UNAVAILABLE'],
       affects: touches(offlineNodes),
     }),
-    ...when(offlineNodes.length > 0, { codes: ['TAGS_NOT_APPLIED'] }),
     ...when(hasUnusedVolume, { codes: ['UNREFERENCED_VOLUMES'] }),
     ...when(fullNodes.length > 0, {
       codes: ['STORAGE_LOW', 'STORAGE_FULL', 'NO_SPACE', 'NO_SPACE_ON_SOURCE', 'INCOMPLETE_COPY'],
@@ -66,7 +65,7 @@ function listClusterCauses({ guests, volumes, offlineNodes, fullNodes }: HealthV
   ];
 }
 
-function listGuestCauses(guest: Guest, { model }: HealthView): BuildCause[] {
+function listGuestCauses(guest: Guest, { model, offlineNodes }: HealthView): BuildCause[] {
   const { id, image, config, lock } = guest;
   const ofItsBuild: BuildCause['affects'] = ({ build }) => build.image === image;
   // Every copy in the link's target starts on the node that receives the transfers. One without a disk may be of any build.
@@ -88,6 +87,11 @@ function listGuestCauses(guest: Guest, { model }: HealthView): BuildCause[] {
     ...when(lock !== undefined, {
       codes: ['STALE_LOCK', 'LEFTOVER_GUEST', 'SOURCE_LOCKED'],
       affects: onItsNode,
+    }),
+    // Its replicas on other nodes cannot follow a rename, which the outage does not tell.
+    ...when(offlineNodes.includes(guest.node) && readMarker(guest)?.kind === 'link-copy', {
+      codes: ['TAGS_NOT_APPLIED'],
+      mentions: [String(guest.vmid)],
     }),
     ...when(model.edited.has(id), { codes: ['MODIFIED', 'COPY_MODIFIED'], affects: onItsNode }),
     ...when(model.damaged.has(id), {

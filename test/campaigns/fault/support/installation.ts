@@ -15,6 +15,7 @@ import { loadConfig } from '../../../../src/config/loader.ts';
 import { createFamilyService, familySchema } from '../../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../../src/features/links/index.ts';
 import { replicationPolicySchema } from '../../../../src/features/placements/index.ts';
+import { createProblemService } from '../../../../src/features/status/index.ts';
 import { createContext, type ContextOptions } from '../../../../src/graphql/context.ts';
 import { createGraphqlYoga, executeDocument } from '../../../../src/graphql/execution/yoga.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
@@ -301,6 +302,7 @@ export class Installation {
     });
     const services = {
       ...clusters,
+      problems: createProblemService(dependencies),
       families: features ? undefined : createFamilyService(dependencies, () => clusters.reconcileFamilies()),
     };
     return {

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { Random } from '../../../../src/lib/clock.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import { listNoise } from '../../../support/oracle/noise.ts';
 import { judge, listDefects, type Intent } from '../../../support/oracle/oracle.ts';
 import { findRemedy, listOfferedCommands, listRemedyCommands } from '../../../support/remedies.ts';
 import { setUp } from '../shapes/run.ts';
@@ -128,11 +129,13 @@ async function passOutage(year: Year, outage: Outage, isReceiverDown: boolean): 
       'mirror-down': async () => lab.stopMirror(),
       'pool-full': () => lab.fillPool(),
     };
+    const since = site.clock.now();
     const recover = await begin[outage]();
     receiver.isDown = isReceiverDown;
     // A server that retries with backoff needs several failures to tell an outage from a hiccup.
     await server.wait(dayMs, ...[1, 1, 2, 20].map((hours) => hours * hourMs));
     await checkNodes(year, { isWeekOver: false });
+    await checkNoise(year, since);
     receiver.isDown = false;
     await recover();
   }
@@ -142,6 +145,7 @@ async function passOutage(year: Year, outage: Outage, isReceiverDown: boolean): 
 /** The server has a day to repair what it can. The rest is left to the administrator. */
 async function passAccident(year: Year, accident: Accident): Promise<void> {
   const { site, lab, server, log } = year;
+  const since = site.clock.now();
   if (accident === 'reinstallation') {
     const { node } = lab.findOriginal();
     const recover = await lab.powerOff(node);
@@ -152,6 +156,7 @@ async function passAccident(year: Year, accident: Accident): Promise<void> {
   await server.wait(...oneDay);
   const alarms = await readAlarms(site, log);
   if (alarms.length === 0) return;
+  await checkNoise(year, since);
   await followRemedies(year, alarms, { isAllowed: true });
   await server.wait(dayMs);
   await checkCalm(year);
@@ -160,6 +165,7 @@ async function passAccident(year: Year, accident: Accident): Promise<void> {
 /** The daily check finds a further image two hours before the week ends. Nothing has had a day to recover by then. */
 async function passWeekend(year: Year, weekend: Weekend, end: number): Promise<void> {
   const { site, lab, server } = year;
+  const since = site.clock.now();
   await lab.publish(weekend === 'bad-image' ? 'hangs' : 'boots');
   const powerOn: Recover | undefined = weekend === 'node-off' ? await lab.powerOff() : undefined;
   const startMirror = weekend === 'mirror-hiccup' ? lab.stopMirror() : undefined;
@@ -167,7 +173,18 @@ async function passWeekend(year: Year, weekend: Weekend, end: number): Promise<v
   await startMirror?.();
   await server.wait(hourMs, hourMs);
   await checkNodes(year, { isWeekOver: true });
+  if (lab.causes.size > 0) await checkNoise(year, since);
   await powerOn?.();
+}
+
+/** Call this while a fault that began at `since` still lasts. A false or repeated message is a false alarm. */
+async function checkNoise({ site, server, log, report }: Year, since: number): Promise<void> {
+  const noise = await listNoise({
+    readMessages: () => server.readMessages(since),
+    live: (ms) => site.drive(site.clock.sleep(ms)),
+    readAlarms: () => readAlarms(site, log),
+  });
+  for (const message of noise) report({ counter: 'false_alarms', message });
 }
 
 async function checkNodes(

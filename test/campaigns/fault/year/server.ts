@@ -11,6 +11,7 @@ import { linkRulesSchema } from '../../../../src/features/links/index.ts';
 import { replicationPolicySchema } from '../../../../src/features/placements/index.ts';
 import type { Random } from '../../../../src/lib/clock.ts';
 import { createLogger } from '../../../../src/telemetry/logger.ts';
+import { readMessages } from '../../../support/oracle/noise.ts';
 import { reusePrisma } from '../../../support/reused-prisma.ts';
 import type { Log, Site } from '../shapes/site.ts';
 import { slowPolls } from '../support/slow-polls.ts';
@@ -75,6 +76,8 @@ export async function startServer(site: Site, random: Random, log: Log) {
         await settle();
       }
     },
+    /** Reads what the receiver was to get from a time on, even if it was down. */
+    readMessages: (since: number) => readMessages(hub.store, since),
     restart: async () => {
       await drive(hub.stop());
       hub = await boot();
@@ -83,7 +86,7 @@ export async function startServer(site: Site, random: Random, log: Log) {
   };
 }
 
-/** Only decides when time may be skipped. No verdict depends on the database. */
+/** Only decides when time may be skipped. No verdict depends on it. */
 async function isBusy({ store: { prisma } }: TemplateHub, now: number): Promise<boolean> {
   return (
     (await prisma.lease.count({ where: { expiresAt: { gt: new Date(now) } } })) > 0 ||
