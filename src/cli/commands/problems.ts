@@ -20,7 +20,7 @@ export function registerProblem(group: Command, context: CliContext): void {
       .command(name)
       .description(description)
       .argument('<key>', 'problem key, as shown by "template-hub status"');
-  const acknowledge = define('acknowledge', 'ignore a problem until it gets worse or recurs').option(
+  const acknowledge = define('acknowledge', 'ignore a problem until it gets worse or is over').option(
     '--until <time>',
     'end at a date (2027-01-31, in UTC), an RFC 3339 time, or after a duration (7d)',
   );

@@ -23,7 +23,7 @@ export function createProblemService({ store, clock }: { store: Store; clock: Cl
         ...createRecord({ ...problem, severity }, problem.since ?? new Date(clock.now())),
         ...state,
       };
-      const update = { severity, nodes: record.nodes, announceAt: null, ...state };
+      const update = { severity, nodes: record.nodes, announceAt: null, cleared: false, ...state };
       const { since } = await store.prisma.problemRecord.upsert({ where: { key }, create: record, update });
       return { ...problem, ...state, since };
     },

@@ -101,6 +101,7 @@ export async function trackProblems(store: Store, clock: Pick<Clock, 'now'>): Pr
     const next = decideTransition(record, problem, {
       now,
       isUnreachable,
+      isAvailability,
       // Neither a run nor an outage can hide that a cluster or node is unavailable.
       isBusy: isBusy && !isAvailability,
       offlineNodes: isAvailability ? [] : offlineNodes,

@@ -2,6 +2,7 @@
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import type { Problem } from '../../domain/problem.ts';
 import { presentFirstRemedy } from '../../domain/remedy-commands.ts';
+import { isWaitingSince } from '../../inventory/waiting-period.ts';
 import { isCauseOf } from './causes.ts';
 
 /** How long a problem must last before it is announced. */
@@ -33,10 +34,18 @@ function isWorse({ severity, nodes }: Problem, record: ProblemRecord): boolean {
   );
 }
 
+/** An acknowledgement lasts until its date. Without one, it outlives its problem by the time that a rebuild may take. */
+function hasAcknowledgement(
+  { acknowledged, acknowledgedUntil, cleared, since }: ProblemRecord,
+  now: number,
+): boolean {
+  if (acknowledgedUntil) return acknowledged && now < acknowledgedUntil.getTime();
+  return acknowledged && (!cleared || isWaitingSince(since, now));
+}
+
 /** Returns whether the record's acknowledgement has not expired and still covers the problem. */
 export function isAcknowledged(problem: Problem, record: ProblemRecord, now: number): boolean {
-  const until = record.acknowledgedUntil?.getTime() ?? Infinity;
-  return record.acknowledged && now < until && !isWorse(problem, record);
+  return hasAcknowledgement(record, now) && !isWorse(problem, record);
 }
 
 /**
@@ -78,6 +87,8 @@ interface TransitionContext extends ClusterActivity {
   readonly now: number;
   /** Whether the problem is a consequence of another. Its delay starts when that ends. */
   readonly isCovered?: boolean;
+  /** Whether the problem is that a cluster or node is unavailable. Each outage is a new one. */
+  readonly isAvailability?: boolean;
 }
 
 export interface Transition {
@@ -90,27 +101,31 @@ export interface Transition {
  * Decides the next state of one problem. It is announced after `announceDelayMs`, and again only if it gets worse
  * or its acknowledgement ends. An announced problem is reported as resolved even if it was acknowledged since.
  * An acknowledgement with a date covers the acknowledged severity and nodes until then, even after the problem has
- * improved or cleared.
+ * improved or cleared. One without a date covers a problem that returns within two hours, except for an outage.
  *
  * @param problem - Undefined if the problem is no longer listed.
  */
 export function decideTransition(
   previous: ProblemRecord,
   problem: Problem | undefined,
-  { now, isUnreachable, isBusy, offlineNodes, isCovered }: TransitionContext,
+  { now, isUnreachable, isBusy, offlineNodes, isCovered, isAvailability }: TransitionContext,
 ): Transition {
+  const acknowledged = hasAcknowledgement(previous, now);
   const record =
-    problem && previous.cleared ? { ...previous, cleared: false, since: new Date(now) } : previous;
-  const isDated = record.acknowledged && now < (record.acknowledgedUntil?.getTime() ?? now);
+    problem && previous.cleared
+      ? { ...previous, acknowledged, cleared: false, since: new Date(now) }
+      : previous;
+  const isDated = acknowledged && record.acknowledgedUntil !== null;
   const known = listNodes(record);
   const isHidden = (node: string) => isUnreachable || isBusy || offlineNodes.includes(node);
   const isUncertain = isUnreachable || isBusy || (known.length > 0 && known.every(isHidden));
   if (problem?.waiting && isAcknowledged(problem, record, now)) return { record };
   if (problem === undefined || problem.severity === 'INFO') {
     if (isUncertain && (record.announced || record.acknowledged || record.announceAt)) return { record };
-    const isKept = isDated || (problem !== undefined && record.severity === 'INFO');
+    const isKept = isDated || (problem ? record.severity === 'INFO' : acknowledged && !isAvailability);
+    const since = problem || record.cleared ? record.since : new Date(now);
     const next = isKept
-      ? { ...record, announced: false, announceAt: null, cleared: problem === undefined }
+      ? { ...record, since, announced: false, announceAt: null, cleared: problem === undefined }
       : problem && createRecord(problem, record.since);
     return record.announced ? { record: next, event: 'PROBLEM_RESOLVED' } : { record: next };
   }

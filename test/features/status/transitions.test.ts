@@ -22,7 +22,11 @@ const gone = undefined;
 const busy = { isBusy: true };
 
 /** The minute of an observation, the listed problem, and the state of its cluster. */
-type Observation = [number, Problem | undefined, Partial<ClusterActivity & { isCovered: boolean }>?];
+type Observation = [
+  number,
+  Problem | undefined,
+  Partial<ClusterActivity & Record<'isCovered' | 'isAvailability', boolean>>?,
+];
 
 function listEvents(observations: Observation[], initial?: ReturnType<typeof createRecord>): string[] {
   let record = initial;
@@ -88,11 +92,35 @@ test.each<[string, Observation[], string[]]>([
 test.each([
   [null, ['7 OPENED']],
   [acknowledged.acknowledgedUntil, []],
-])('only an acknowledgement with a date covers a relapse (%s)', (acknowledgedUntil, events) => {
-  const record = { ...acknowledged, nodes: 'a,b', acknowledgedUntil };
-  for (const improved of [a, gone])
+])(
+  'only an acknowledgement with a date covers a node that had recovered (%s)',
+  (acknowledgedUntil, events) => {
+    const record = { ...acknowledged, nodes: 'a,b', acknowledgedUntil };
     // prettier-ignore
-    expect(listEvents([[1, improved], [2, ab], [7, ab]], record)).toEqual(events);
+    expect(listEvents([[1, a], [2, ab], [7, ab]], record)).toEqual(events);
+  },
+);
+
+const undated = { ...acknowledged, acknowledgedUntil: null, announced: true };
+const availability = { isAvailability: true };
+
+// prettier-ignore
+test.each<[string, Observation[], string[]]>([
+  ['returns within two hours', [[500, gone], [560, gone], [619, a], [900, a], [905, a]], ['500 RESOLVED']],
+  ['returns soon, twice', [[1, gone], [100, a], [101, gone], [200, a], [205, a]], ['1 RESOLVED']],
+  ['returns after two hours', [[1, gone], [100, gone], [121, gone], [122, a], [127, a]], ['1 RESOLVED', '127 OPENED']],
+  ['returns after two hours that nobody watched', [[1, gone], [121, a], [126, a]], ['1 RESOLVED', '126 OPENED']],
+  ['returns more severely', [[1, gone], [2, error], [7, error]], ['1 RESOLVED', '7 OPENED']],
+  ['returns on more nodes', [[1, gone], [2, ab], [7, ab]], ['1 RESOLVED', '7 OPENED']],
+  ['is an outage, and returns', [[1, gone, availability], [2, a, availability], [7, a, availability]], ['1 RESOLVED', '7 OPENED']],
+])('a problem that is acknowledged without a date and %s', (_, observations, events) => {
+  expect(listEvents(observations, undated)).toEqual(events);
+});
+
+test('the record of an acknowledgement without a date is deleted two hours after its problem', () => {
+  const context = { now: 120 * minute, isUnreachable: false, isBusy: false, offlineNodes: [] };
+  const cleared = { ...undated, announced: false, cleared: true };
+  expect(decideTransition(cleared, gone, context)).toEqual({ record: undefined });
 });
 
 test('the record of a cleared problem is kept until the date, and a return counts as a new start', () => {

@@ -4,7 +4,7 @@ import type { Store } from '../../../src/store/store.ts';
 import { describeEvent, parseEventProblem } from '../../../src/webhooks/notification.ts';
 
 /** Long enough for two periodic runs, and for the announcement that may follow each. */
-export const quietMs = 70 * 60_000;
+const quietMs = 70 * 60_000;
 
 const problemSchema = z.object({ key: z.string(), severity: z.string(), nodes: z.array(z.string()) });
 

@@ -170,7 +170,7 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
           start="Acknowledge"
           action={acknowledge}
         >
-          <p>The problem stays out of the headline and notifications unless it gets worse or recurs.</p>
+          <p>The problem stays out of the headline and notifications until it gets worse or is over.</p>
           <TextField name="until" type="date" label="Until (optional)" value={day} change={setDay} />
         </FormSheet>
       )}
