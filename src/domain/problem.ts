@@ -67,6 +67,8 @@ export interface Problem extends Reason {
   readonly waitsFor?: readonly (Omit<Reason, 'message'> & { readonly node: string })[];
   /** The template that this problem keeps from being copied, such as `debian-12 (9000)`. Grouping lists these in the message. */
   readonly blockedTemplate?: string;
+  /** Whether a problem of a cluster, such as a full storage, is reported in place of a link's blocked transfer. */
+  readonly blocksTransfer?: boolean;
   /** The blocked template that the message itself names, so that grouping need not repeat it. */
   readonly namedTemplate?: string;
   /** When the work failed and when it is tried again, in epoch milliseconds. Status turns this into a sentence. */

@@ -38,7 +38,7 @@ describe('links in the dashboard', () => {
     await page.getByRole('navigation').getByRole('link', { name: 'Links' }).click();
     await page.getByRole('button', { name: 'Pause' }).click();
     await page.getByText('Paused', { exact: true }).waitFor();
-    await page.getByRole('button', { name: 'Resume' }).click();
+    await page.getByRole('table').getByRole('button', { name: 'Resume' }).click();
     await page.getByText('Enabled', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'View rules' }).click();
     expect(await page.getByRole('dialog').innerText()).toMatch(/\* → lan[^]*1\.5 MiB\/s/);

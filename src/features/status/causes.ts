@@ -154,6 +154,7 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
       message,
       templateName: collect(({ templateName }) => templateName).length === 1 ? first.templateName : undefined,
       ...(vmids.some((vmid) => vmid !== first.vmid) && { vmids }),
+      ...(group.some(({ blocksTransfer }) => blocksTransfer) && { blocksTransfer: true }),
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
       summary,
       remedies: mergeRemedies(group.flatMap(({ remedies }) => remedies)),

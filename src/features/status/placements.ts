@@ -367,7 +367,13 @@ export function listLinkProblems(
     if (!found) return { ...problem, ...waitForSource(blocker.code, source?.node) };
     const { severity } = problem.severity === 'ERROR' ? problem : found;
     const { blockedTemplate } = problem;
-    return { ...appendRetry(found, problem), severity, blockedTemplate, gap: problem.gap };
+    return {
+      ...appendRetry(found, problem),
+      severity,
+      blockedTemplate,
+      gap: problem.gap,
+      blocksTransfer: true,
+    };
   });
   return [...paused, ...blocked];
 }

@@ -5,10 +5,15 @@ import type { Dashboard } from './open-dashboard.ts';
 /** Creates an API token. Only the first token can be created without `adminToken`. */
 export async function createToken(
   { url }: Dashboard,
-  { name, role, adminToken }: { name: string; role: string; adminToken?: string },
+  {
+    name,
+    role,
+    clusterIds,
+    adminToken,
+  }: { name: string; role: string; clusterIds?: string[]; adminToken?: string },
 ): Promise<string> {
   const expiresAt = new Date(Date.now() + 3_600_000).toISOString();
-  const query = `mutation { createToken(input: { name: "${name}", role: ${role}, expiresAt: "${expiresAt}" }) { token } }`;
+  const query = `mutation { createToken(input: { name: "${name}", role: ${role}, clusterIds: ${JSON.stringify(clusterIds ?? null)}, expiresAt: "${expiresAt}" }) { token } }`;
   const headers = {
     'content-type': 'application/json',
     ...(adminToken && { authorization: `Bearer ${adminToken}` }),

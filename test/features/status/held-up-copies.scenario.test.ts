@@ -41,6 +41,12 @@ async function readWarnings({ hub }: NamesakeSite) {
   return problems.filter(({ severity }) => severity !== 'INFO');
 }
 
+async function listTransferBlockers({ hub }: NamesakeSite) {
+  const schema = z.array(z.object({ code: z.string(), blocksTransfer: z.boolean() }));
+  const problems = await hub.query('{ result: problems { code blocksTransfer } }', {}, schema);
+  return problems.filter(({ blocksTransfer }) => blocksTransfer).map(({ code }) => code);
+}
+
 function readHeadline({ hub }: NamesakeSite) {
   return hub.query(
     '{ result: headline { state text } }',
@@ -104,6 +110,7 @@ test('a container on shared storage that is resized while a target is full', asy
   await fill(site, 'pve2');
   await site.simulator.control({ do: 'resize-disk', vmid: 300, disk: 'rootfs', size: '128M' });
   await site.settle(2);
+  expect(await listTransferBlockers(site)).toEqual([]);
   await expectCauseAndRetry(site, 'STORAGE_LOW', () => free(site));
   expect(await site.lookUp()).toEqual(['one', 'one', 'one']);
 });
@@ -127,6 +134,7 @@ test('a transfer into a full storage', async () => {
   await fill(site, 'edge1', 'edge');
   await site.make(300, 'one');
   await site.settle(2);
+  expect(await listTransferBlockers(site)).toEqual(['STORAGE_LOW']);
   await expectCauseAndRetry(site, 'STORAGE_LOW', () => free(site, 'edge'));
   expect(await site.lookUp('web', 'edge')).toEqual(['one']);
 });

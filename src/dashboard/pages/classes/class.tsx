@@ -12,14 +12,16 @@ import { RunProgress } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { useQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
+import { canActAs, isTeacher } from '../../live/session.ts';
 import { pluralize } from '../../texts/format.ts';
 import { runKindLabels } from '../../texts/states.ts';
+import { isClassProblem } from '../problems/problem-selection.ts';
+import { PageProblems } from '../problems/problems.tsx';
 import { RunTable } from '../runs/runs.tsx';
 import { ClassSheet, type ClassAction } from './class-sheet.tsx';
 import { classDocument, type ClassView } from './documents.ts';
 import { EditClassSheet, EditStudentSheet } from './edit-sheets.tsx';
-import { classStateLabels, isUndeployed, wasCreated } from './labels.ts';
+import { classStateLabels, hasOnlyBaseCopies, isUndeployed, wasCreated } from './labels.ts';
 import './classes.css';
 import { Students, type ClassDialog } from './students.tsx';
 
@@ -45,7 +47,7 @@ export function ClassPage() {
 }
 
 function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: () => Promise<void> }) {
-  const { name, description, state, runs } = classView;
+  const { databaseId, name, description, state, runs, baseTemplates } = classView;
   const [query, change] = useSearchParams();
   const [opened, open] = useState<ClassDialog>();
   const canManage = canActAs('TEACHER') && classView.canManage && state !== 'DELETED';
@@ -61,7 +63,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
       <PageHeader
         title={name}
         breadcrumbs={[{ name: 'Classes', href: '/classes' }]}
-        badges={<ClassTag state={state} />}
+        badges={hasOnlyBaseCopies(classView) ? <span class="tag">No base</span> : <ClassTag state={state} />}
         description={description}
         actions={canManage && <ClassActions classView={classView} open={open} />}
       />
@@ -70,6 +72,9 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
       )}
       {canManage && nextStep && <p class="notice">{nextStep}</p>}
       <Failures failures={classView.failures} />
+      {!isTeacher.value && (
+        <PageProblems filter={(problem) => isClassProblem(problem, databaseId, baseTemplates)} />
+      )}
       {runs
         .filter(({ outcome }) => outcome === null)
         .map((run) => (
@@ -114,6 +119,8 @@ function isPortalClass({ state, students }: ClassView): boolean {
 
 function describeNextStep(classView: ClassView): string | undefined {
   const { state } = classView;
+  if (hasOnlyBaseCopies(classView))
+    return 'This class has no base template left, only copies of an earlier one.';
   if (state === 'BASES_ONLY')
     return 'This class has registered base templates. VMs that a portal clones from them are not listed here.';
   if (state === 'DRAFT')

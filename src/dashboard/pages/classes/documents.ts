@@ -56,6 +56,7 @@ export const classDocument = graphql(
         }
         baseTemplates {
           id
+          clusterId
           vmid
           name
           node

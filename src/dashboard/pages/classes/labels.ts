@@ -22,6 +22,10 @@ export const classStateLabels: Readonly<
 /** Returns whether Template Hub has created no VM for a class. */
 export const isUndeployed = ({ state }: ClassView) => state === 'DRAFT' || state === 'BASES_ONLY';
 
+/** Returns whether a class without VMs has lost its bases. The copies that remain keep it in the state `BASES_ONLY`. */
+export const hasOnlyBaseCopies = ({ state, baseTemplates }: ClassView) =>
+  state === 'BASES_ONLY' && baseTemplates.every(({ isBaseCopy }) => isBaseCopy);
+
 /** Returns whether a VM exists in Proxmox, or did until it went missing. */
 export const wasCreated = ({ state }: Machine) => state !== 'PLANNED';
 

@@ -17,6 +17,8 @@ import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { formatBytes } from '../../texts/format.ts';
 import { formatBandwidth, outdatedLabels } from '../policy/policy-form.ts';
+import { isLinkProblem } from '../problems/problem-selection.ts';
+import { PageProblems } from '../problems/problems.tsx';
 
 const linksDocument = graphql(`
   query Links {
@@ -57,7 +59,8 @@ const linksDocument = graphql(`
         days
       }
       copies {
-        id
+        clusterId
+        vmid
       }
       transfers {
         id
@@ -78,9 +81,11 @@ const useLinks = () => useQuery(linksDocument, {}, { kinds: ['clusters', 'runs',
 /** Lists all links. */
 export function LinksPage() {
   const result = useLinks();
+  const copies = result.data?.links.flatMap((link) => link.copies) ?? [];
   return (
     <>
       <PageHeader title="Links" description="A link copies templates from one cluster to another." />
+      <PageProblems filter={(problem) => isLinkProblem(problem, copies)} />
       <QueryResult result={result}>
         {({ links }) =>
           links.length > 0 ? (

@@ -4,11 +4,11 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { graphql } from '../../live/graphql.ts';
 import { useLiveQuery, useQuery, type QueryState } from '../../live/queries.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
+import { Headline, headlineFields } from '../problems/headline.tsx';
+import { problemFields, problemKinds, ProblemsCard } from '../problems/problems.tsx';
 import { originalsQuery, type Originals } from '../templates/originals.ts';
 import { TemplateMatrix } from '../templates/template-matrix.tsx';
 import { recentChangeFields } from './change-groups.ts';
-import { Headline, headlineFields } from './headline.tsx';
-import { problemFields, ProblemsCard } from './problems.tsx';
 import { RecentChanges } from './recent-changes.tsx';
 import { StorageCard } from './storage.tsx';
 import './overview.css';
@@ -45,11 +45,7 @@ export function OverviewPage() {
 }
 
 function Overview({ originals }: { originals: QueryState<Originals> & { refetch(): Promise<void> } }) {
-  const result = useQuery(
-    overviewDocument,
-    {},
-    { kinds: ['clusters', 'templates', 'changes', 'runs', 'families'] },
-  );
+  const result = useQuery(overviewDocument, {}, { kinds: problemKinds });
   const { data } = result;
   if (data?.clusters.length === 0) return <FirstSteps />;
   return (

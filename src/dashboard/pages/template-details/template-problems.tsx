@@ -2,7 +2,7 @@ import { selectTemplateProblems } from '../../../domain/template-problems.ts';
 import { QueryResult } from '../../components/query-result.tsx';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { problemFields, ProblemsCard } from '../overview/problems.tsx';
+import { problemFields, problemKinds, ProblemsCard } from '../problems/problems.tsx';
 
 const problemsDocument = graphql(
   `
@@ -30,18 +30,12 @@ const problemsDocument = graphql(
 
 /** Shows the overview's cards for the problems of a template and of its copies. */
 export function TemplateProblems({ clusterId, vmid }: { clusterId: string; vmid: number }) {
-  const result = useQuery(
-    problemsDocument,
-    { clusterId, vmid },
-    { kinds: ['clusters', 'templates', 'changes', 'runs', 'families'] },
-  );
+  const result = useQuery(problemsDocument, { clusterId, vmid }, { kinds: problemKinds });
   return (
-    <div class="template-problems">
-      <QueryResult result={result}>
-        {({ template, problems }) =>
-          template && <ProblemsCard problems={selectTemplateProblems(problems, template)} />
-        }
-      </QueryResult>
-    </div>
+    <QueryResult result={result}>
+      {({ template, problems }) =>
+        template && <ProblemsCard problems={selectTemplateProblems(problems, template)} />
+      }
+    </QueryResult>
   );
 }

@@ -141,6 +141,10 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
         '`vmid`, and the VMIDs of other templates that have the same problem or that it keeps from being copied within the cluster.',
       resolve: listAffectedVmids,
     }),
+    blocksTransfer: t.boolean({
+      description: "Whether it is reported in place of a link's blocked transfer, as a full storage can be.",
+      resolve: ({ blocksTransfer = false }) => blocksTransfer,
+    }),
     templateName: t.exposeString('templateName', {
       nullable: true,
       description:

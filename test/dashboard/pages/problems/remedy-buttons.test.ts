@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findButton } from '../../../../src/dashboard/pages/overview/remedy-buttons.ts';
+import { findButton } from '../../../../src/dashboard/pages/problems/remedy-buttons.ts';
 
 test.each(['scanCluster', 'resumeReplication', 'resumeLink', 'replicate', 'retryReplicationRun'])(
   '%s needs a confirmation only if it deletes something',

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useLocation } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { getDiscriminator, needsAction } from '../../../domain/problem.ts';
@@ -5,12 +6,15 @@ import { ActionButton } from '../../actions/action.tsx';
 import { TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { useClusterLabel } from '../../components/change-line.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
 import { Details, HostCommands } from '../../components/snippet.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
 import { formatDateTime, formatNumber, pluralize } from '../../texts/format.ts';
 import { appearances } from './headline.tsx';
+import { splitProblems } from './problem-selection.ts';
 import { Caution, execute, hasButton, remedyFields, RemedyItem } from './remedies.tsx';
 
 export const problemFields = graphql(
@@ -40,6 +44,9 @@ export const problemFields = graphql(
 
 export type Problem = ResultOf<typeof problemFields>;
 
+/** The changes that can start or end a problem. */
+export const problemKinds = ['clusters', 'templates', 'changes', 'runs', 'families'] as const;
+
 interface ProblemsCardProps {
   readonly problems: readonly Problem[];
   /** Whether the page's headline names the first problem. */
@@ -49,14 +56,11 @@ interface ProblemsCardProps {
 /** More problems would push the matrix out of sight. */
 const firstProblems = 3;
 
-/** Lists the problems that need action now or soon, and folds away those that are acknowledged. Pending work is left out. */
+/** Lists the problems that need action now or soon, and folds away the other notes and what is acknowledged. */
 export function ProblemsCard({ problems, isBelowHeadline = false }: ProblemsCardProps) {
   const labelCluster = useClusterLabel();
   const [limit, setLimit] = useState(firstProblems);
-  const urgent = problems.filter(needsAction);
-  const waiting = problems.filter(({ warnsAt, acknowledged }) => warnsAt !== null && !acknowledged);
-  const open = [...urgent, ...waiting];
-  const known = problems.filter(({ acknowledged }) => acknowledged);
+  const { open, notes, acknowledged } = splitProblems(problems);
   const renderList = (list: readonly Problem[]) => (
     <ul class="problems">
       {list.map((problem) => (
@@ -64,7 +68,7 @@ export function ProblemsCard({ problems, isBelowHeadline = false }: ProblemsCard
           key={problem.key}
           problem={problem}
           cluster={labelCluster(problem.clusterId)}
-          isHeadline={isBelowHeadline && problem === urgent[0]}
+          isHeadline={isBelowHeadline && problem === open[0] && needsAction(problem)}
         />
       ))}
     </ul>
@@ -72,7 +76,7 @@ export function ProblemsCard({ problems, isBelowHeadline = false }: ProblemsCard
   return (
     <>
       {open.length > 0 && (
-        <section class="card" aria-label="Problems">
+        <section class="card open-problems" aria-label="Problems">
           {renderList(open.slice(0, limit))}
           {open.length > limit && (
             <button type="button" onClick={() => setLimit(limit * 10)}>
@@ -81,13 +85,47 @@ export function ProblemsCard({ problems, isBelowHeadline = false }: ProblemsCard
           )}
         </section>
       )}
-      {known.length > 0 && (
-        <details class="acknowledged">
-          <summary>{pluralize(known.length, 'acknowledged problem')}</summary>
-          {renderList(known)}
-        </details>
+      {notes.length > 0 && <Fold label={pluralize(notes.length, 'note')}>{renderList(notes)}</Fold>}
+      {acknowledged.length > 0 && (
+        <Fold label={pluralize(acknowledged.length, 'acknowledged problem')}>{renderList(acknowledged)}</Fold>
       )}
     </>
+  );
+}
+
+/** Renders its content only while it is open, because each pending copy can have a note. */
+function Fold({ label, children }: { label: string; children: ComponentChildren }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details class="folded-problems" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{label}</summary>
+      {isOpen && children}
+    </details>
+  );
+}
+
+const problemsDocument = graphql(
+  `
+    query PageProblems {
+      problems {
+        ...ProblemRow
+        vmids
+        blocksTransfer
+      }
+    }
+  `,
+  [problemFields],
+);
+
+type PageProblem = ResultOf<typeof problemsDocument>['problems'][number];
+
+/** Shows the problems that belong to a page. Teachers may not ask for problems. */
+export function PageProblems({ filter }: { filter: (problem: PageProblem) => boolean }) {
+  const result = useQuery(problemsDocument, {}, { kinds: problemKinds });
+  return (
+    <QueryResult result={result}>
+      {({ problems }) => <ProblemsCard problems={problems.filter(filter)} />}
+    </QueryResult>
   );
 }
 
@@ -157,7 +195,7 @@ function ProblemItem({ problem, cluster, isHeadline }: ProblemItemProps) {
         {canAct && acknowledged && (
           <ActionButton action={() => execute('unacknowledgeProblem', { key })}>Reopen</ActionButton>
         )}
-        {canAct && !acknowledged && (
+        {canAct && !acknowledged && (severity !== 'INFO' || warnsAt !== null) && (
           <button type="button" onClick={() => setAcknowledging(true)}>
             Acknowledge
           </button>
