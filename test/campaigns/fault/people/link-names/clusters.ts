@@ -142,7 +142,9 @@ export class LinkedClusters {
   async delete(made: Made): Promise<void> {
     const guest = this.findGuest(made);
     if (guest) await this.deleteGuest(guest);
-    made.state = 'deleted';
+    // A template that never had its name is owed no replica, so people may have deleted the only copy themselves.
+    const hasCopy = this.listTemplates(made.side).some(({ image }) => image === made.image);
+    made.state = made.side === target && !made.ownsName && !hasCopy ? 'abandoned' : 'deleted';
   }
 
   /** Deletes all that a cluster has left of an image. */
