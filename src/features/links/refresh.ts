@@ -45,7 +45,7 @@ async function refreshLink(context: LinkContext, link: Link, { observation, sign
   if (plan.blocker && isOutage(plan.blocker)) return;
   await unlessScanSuperseded(store, source, ({ transaction }) =>
     transaction((database) =>
-      savePlanBlockers(database, from, listLinkFindings(plan, false), ({ linkTo }) => linkTo === to),
+      savePlanBlockers(database, from, listLinkFindings(plan, link, false), ({ linkTo }) => linkTo === to),
     ),
   );
 }

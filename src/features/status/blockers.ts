@@ -94,5 +94,7 @@ function listLinkRemedies(clusterId: string, linkTo: string, blocker: BlockerFac
     const steps = [cliStep('link', 'check', ...link), ...(retry?.steps ?? [])];
     return [createRemedy('Check the link, and apply the fixes that the check prints', ...steps), plan];
   }
+  if (retry && (code === 'OPTION_REJECTED' || code === 'HOOK_SCRIPT'))
+    return [suggestFix(blocker, clusterId), retry, plan];
   return retry ? [requireFix(retry, blocker, clusterId), plan] : [plan];
 }

@@ -70,6 +70,10 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
   TASK_FAILED: ['a Proxmox task ended with an error'],
   MIGRATION_ABORTED: ['Proxmox aborted the migration'],
   INTERRUPTED: ['a Proxmox task was interrupted'],
+  // Links
+  OPTION_REJECTED: ['the target would reject one of its options', 'remove the option that the details name'],
+  HOOK_SCRIPT: ['only root can set its hook script', 'remove the hook script, as the details say'],
+  TRANSFER_SCHEDULED: ['it waits for a later run'],
   // Builds
   MIRROR_UNREACHABLE: ['the mirror does not answer'],
   IMAGE_NOT_FOUND: ['the mirror has no matching image', "correct the family's source"],
@@ -88,6 +92,11 @@ interface Coded {
 }
 
 function findExplanation({ code, cause }: Coded): Explanation | undefined {
+  if (cause?.type === 'raw-lxc-lines')
+    return [
+      'Proxmox would drop its raw lxc.* lines',
+      `remove the lxc.* lines from /etc/pve/lxc/${cause.vmid}.conf on ${cause.node}, or exclude the template from the link`,
+    ];
   if (cause?.type !== 'endpoint') return explanations[parseProblemCode(code ?? '')];
   const clause = `${cause.node} cannot reach ${cause.address}`;
   const fix = `check the firewall and the link's "endpoints"`;

@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest';
+import { z } from 'zod';
 import { labToEdge, openScenario } from '../../support/environment/scenario.ts';
+import { adviceSchema } from '../../support/remedies.ts';
+import { listAdviceDefects } from '../../workflows/support/advice.ts';
 
 const rawLine = 'lxc.cgroup2.devices.allow';
 const tunDevice = { [rawLine]: 'c 10:200 rwm' };
 
-async function openLink() {
-  const link = { ...labToEdge, templates: { include: { names: ['vpn'] } } };
+async function openLink(rules: { schedule?: string } = {}) {
+  const link = { ...labToEdge, ...rules, templates: { include: { names: ['vpn'] } } };
   const scenario = await openScenario('link', { links: [link] });
   const addContainer = (vmid: number, config: Record<string, string> = {}) =>
     scenario.apply({
@@ -39,6 +42,45 @@ test('a container with raw lines is transferred only after they are removed', as
   await scenario.set(9100, { [rawLine]: null });
   await scenario.run();
   await expectLine(9100, { state: 'PRESENT' });
+});
+
+test.each([
+  ['raw lines', tunDevice, /raw lxc\.\* lines/, /^Remove .*lxc\/9100\.conf on pve1/],
+  [
+    'raw lines and keyctl',
+    { ...tunDevice, features: 'keyctl=1' },
+    /raw lxc\.\* lines/,
+    /^Remove .*9100\.conf/,
+  ],
+  ['keyctl', { features: 'keyctl=1' }, /option/, /^Remove the option/],
+  ['a hook script', { hookscript: 'local:snippets/hook.sh' }, /hook script/, /^Remove the hook script/],
+])('status names %s, and advises the removal before a retry', async (_, config, cause, fix) => {
+  const { scenario, addContainer } = await openLink();
+  await addContainer(9100, config);
+  await scenario.run();
+  const problems = adviceSchema.array().parse(await scenario.hubJson('status'));
+  expect(problems).toMatchObject([{ summary: expect.stringMatching(cause), commands: [] }]);
+  expect(problems[0]?.remedies.slice(0, 2)).toMatchObject([
+    { label: expect.stringMatching(fix) },
+    { label: 'Retry' },
+  ]);
+  expect(problems.flatMap((problem) => listAdviceDefects(problem))).toEqual([]);
+});
+
+test.each([
+  [{}, false],
+  [{ schedule: '0 3 * * *' }, true],
+])('whether a pending transfer over a link with %j mentions a schedule: %s', async (rules, expected) => {
+  const { scenario, addContainer } = await openLink(rules);
+  await addContainer(9100, tunDevice);
+  await scenario.run();
+  await scenario.set(9100, { [rawLine]: null });
+  await scenario.hub('scan');
+  const problems = z
+    .array(z.object({ code: z.string(), message: z.string() }))
+    .parse(await scenario.hubJson('status'));
+  const pending = problems.filter(({ code }) => code === 'TRANSFER_SCHEDULED');
+  expect(pending.map(({ message }) => message.includes('schedule'))).toEqual([expected]);
 });
 
 test('the existing copies of a container with raw lines stay, and still follow its settings', async () => {

@@ -130,7 +130,7 @@ async function planStepsForLink(
     const findings =
       plan.blocker && isOutage(plan.blocker)
         ? await readStoredBlockers(context, link)
-        : listLinkFindings(plan, canStart);
+        : listLinkFindings(plan, link, canStart);
     const unread = plan.lines.find(({ reason }) => isUnavailable(reason))?.reason;
     const failure = isDue && unread ? toLinkFailure(link, unread) : undefined;
     if (!canStart) return { steps: conversions, findings, failure };

@@ -2,6 +2,7 @@ import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import type { FoundBlocker } from '../../placements/index.ts';
 import { listWarningsToStore } from '../../replication/index.ts';
+import type { Link } from '../link.ts';
 import type { LinkPlan } from './types.ts';
 
 /**
@@ -39,6 +40,7 @@ function isRecorded(reason: Reason): boolean {
  */
 export function listLinkFindings(
   { to: linkTo, blocker, lines }: LinkPlan,
+  { schedule }: Pick<Link, 'schedule'>,
   isStarting: boolean,
 ): FoundBlocker[] {
   if (blocker) return isRecorded(blocker) ? [] : [toLinkFinding(linkTo, blocker)];
@@ -60,7 +62,7 @@ export function listLinkFindings(
       findings.push(
         report('PENDING', {
           code: 'TRANSFER_SCHEDULED',
-          message: "The transfer will start in the next run that the link's schedule allows",
+          message: `The transfer will start in ${schedule ? "the next run that the link's schedule allows" : 'a later run'}`,
         }),
       );
     return findings;

@@ -40,8 +40,8 @@ export function findOptionBlocker(template: Template, target: OptionTarget): Rea
   const keys = Object.keys(template.details.settings).filter((key) => !removed.includes(key));
   const missing = findMissingPrivileges(listOptionPrivileges(template, version), permissions);
   const reasons = [
-    ...keys.flatMap((key) => checkOption(key, template, version) ?? []),
     ...checkRawLines(template),
+    ...keys.flatMap((key) => checkOption(key, template, version) ?? []),
     ...missing.map(({ key, path, privilege }): Reason => ({
       code: 'PRIVILEGE_MISSING',
       message: `The link's token needs ${privilege} on ${path} to set ${key}; grant the privilege or change the template`,
@@ -49,7 +49,7 @@ export function findOptionBlocker(template: Template, target: OptionTarget): Rea
   ];
   const details = reasons.map(({ message }) => message).join('. ');
   const message = `Cluster ${clusterId} cannot receive template ${template.vmid} as it is. ${details}`;
-  return reasons[0] && { code: reasons[0].code, message };
+  return reasons[0] && { ...reasons[0], message };
 }
 
 function checkOption(key: string, template: Template, version: string | undefined): Reason | undefined {
@@ -70,7 +70,7 @@ function checkOption(key: string, template: Template, version: string | undefine
 function checkRawLines({ vmid, node, details: { rawLxcKeys = [] } }: Template): Reason[] {
   if (rawLxcKeys.length === 0) return [];
   const message = `Proxmox would drop its raw lines (${rawLxcKeys.join(', ')}); remove them from /etc/pve/lxc/${vmid}.conf on ${node}, or exclude the template from the link`;
-  return [{ code: 'OPTION_REJECTED', message }];
+  return [{ code: 'OPTION_REJECTED', message, cause: { type: 'raw-lxc-lines', vmid, node } }];
 }
 
 /** Describes the container features that need root: all except `nesting=1` on an unprivileged container. */

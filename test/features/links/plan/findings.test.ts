@@ -26,7 +26,7 @@ test.each([
     steps: [],
     updates: [],
   };
-  expect(listLinkFindings(plan, true).map(({ kind }) => kind)).toEqual(kinds);
+  expect(listLinkFindings(plan, {}, true).map(({ kind }) => kind)).toEqual(kinds);
 });
 
 test.each([
@@ -46,5 +46,5 @@ test.each([
     steps: [],
     updates: [],
   };
-  expect(listLinkFindings(plan, true).map((finding) => finding.code)).toEqual(isStored ? [code] : []);
+  expect(listLinkFindings(plan, {}, true).map((finding) => finding.code)).toEqual(isStored ? [code] : []);
 });
