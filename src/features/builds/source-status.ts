@@ -36,7 +36,9 @@ export interface SourceStatus {
   readonly image: string;
   /** The most recent run that checked the source. It may be unfinished. */
   readonly lastRunId: number | null;
-  /** When the image of the version that `latest` points to was published. Null if there is no such version. */
+  /** The version that `latest` points to, whether it was built or made by hand. */
+  readonly latestVersion: string | undefined;
+  /** When the image of that version was published. Null if there is no such version. */
   readonly publishedAt: Date | null;
   /** When that image becomes, or became, stale. */
   readonly staleAt: Date | null;
@@ -73,6 +75,7 @@ export async function readSourceStatuses(
       image: source.image ?? source.url ?? source.checksums ?? '',
       lastRunId:
         runs.find((run) => run.family === family && run.clusterId === source.cluster)?._max.id ?? null,
+      latestVersion: latest.get(family),
       ...(current ? dateImage(source, current, builds) : { publishedAt: null, staleAt: null }),
     };
   });

@@ -16,7 +16,7 @@ import { readSpecsWithSource } from '../families/index.ts';
 import { expandAlias, type ClusterEvaluation } from '../placements/index.ts';
 import { markDestructive } from './causes.ts';
 import { addCause, requireFix, suggestFix } from './explanations.ts';
-import { advise, formatGuest, type ProblemSource, type Topic } from './problem.ts';
+import { addSentence, advise, formatGuest, type ProblemSource, type Topic } from './problem.ts';
 import { locateFailure } from './proxmox-errors.ts';
 
 export interface SourceHealth {
@@ -26,7 +26,9 @@ export interface SourceHealth {
   readonly failedRuns: readonly RunRow[];
   /** The newest version, if builds are on hold until the definition is confirmed. */
   readonly unconfirmedVersion: string | undefined;
-  /** The image of the version that `latest` points to. Undefined if there is no such version. */
+  /** The version that `latest` points to. */
+  readonly latestVersion: string | undefined;
+  /** The image of that version. Undefined if there is no such version. */
   readonly image: { readonly ageMs: number; readonly isStale: boolean } | undefined;
 }
 
@@ -47,9 +49,10 @@ export async function readSourceHealth(
   const unconfirmed = await readUnconfirmedVersions(store, specs);
   return statuses
     .filter(({ clusterId }) => clusterIds.includes(clusterId))
-    .map(({ family, clusterId, publishedAt, staleAt }) => ({
+    .map(({ family, clusterId, latestVersion, publishedAt, staleAt }) => ({
       family,
       clusterId,
+      latestVersion,
       failedRuns: failures.get(`${clusterId} ${family}`) ?? [],
       unconfirmedVersion: unconfirmed.get(family),
       image:
@@ -117,7 +120,7 @@ export function isBuildFailing({ failedRuns, image }: SourceHealth): boolean {
 }
 
 function describeFailure(source: SourceHealth): Problem[] {
-  const { family, clusterId, failedRuns } = source;
+  const { family, clusterId, failedRuns, latestVersion } = source;
   const failedRun = failedRuns.at(-1);
   if (failedRun === undefined || isCode(failedRun.errorCode, 'DEFINITION_UNCONFIRMED')) return [];
   const { id, stepsTotal, errorCode, errorMessage } = failedRun;
@@ -125,6 +128,9 @@ function describeFailure(source: SourceHealth): Problem[] {
   const isFailing = isBuildFailing(source);
   const outcome = isCode(errorCode, 'IMAGE_REVOKED') ? 'built nothing' : 'failed';
   const statement = `Build run ${id} of family ${family} ${outcome}`;
+  const effect = latestVersion
+    ? `Version ${latestVersion} stays in use`
+    : 'The family has no current version';
   const { where, proxmoxError } = locateFailure({ message: errorMessage ?? '' });
   const why = {
     proxmoxError,
@@ -139,7 +145,7 @@ function describeFailure(source: SourceHealth): Problem[] {
       code: 'BUILD_FAILED',
       subject: `family ${family}`,
       title: isFailing ? 'Build failed' : 'Build will be retried',
-      summary: addCause(statement + where, why),
+      summary: addSentence(addCause(statement + where, why), effect),
       proxmoxError,
       message: errorMessage === null ? statement : `${statement}: ${errorMessage}`,
       remedies: [

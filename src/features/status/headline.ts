@@ -65,7 +65,8 @@ function describeWorstProblem({ problems, clusters }: HeadlineFacts): Headline |
   if (!worst) return undefined;
   const { severity, code, title, templateName, failedNode, nodes, clusterId } = worst;
   const subject = templateName ?? failedNode ?? (!isClusterCause(code) && formatNodes(nodes));
-  const location = [subject, clusters.length > 1 && clusterId].filter(Boolean).join(' in ');
+  const family = /^family (.+)/.exec(worst.subject)?.[1];
+  const location = [subject || family, clusters.length > 1 && clusterId].filter(Boolean).join(' in ');
   return {
     state: severity === 'ERROR' ? 'ERROR' : 'WARNING',
     text: location === '' ? title : `${title} (${location})`,

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { isDestructive } from '../../../src/domain/remedy.ts';
+import { computeHeadline } from '../../../src/features/status/headline.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { createStatusCounter } from '../../../src/server/metrics/store-statistics.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
@@ -83,6 +84,24 @@ test('a failed check is reported until a later run of the same family succeeds',
   expect(problems[0]?.message).toMatch(/debian.*Wrong key/);
   await addRun({ outcome: 'SUCCEEDED' });
   expect(await listProblems(store, clock)).toEqual([]);
+});
+
+test('the headline of a failed build names the family', async () => {
+  await addFailedBuild(null);
+  const problems = await listProblems(store, clock);
+  expect(computeHeadline({ problems, clusters: [], runs: [], now }).text).toBe('Build failed (debian)');
+});
+
+test('a failed build says whether a version stays in use', async () => {
+  await addFailedBuild(null);
+  const readSummary = async () =>
+    (await listProblems(store, clock)).find(({ title }) => title === 'Build failed')?.summary;
+  expect(await readSummary()).toContain('20260101.1 stays in use');
+  // A version that was made by hand has no build.
+  await store.prisma.imageBuild.deleteMany();
+  expect(await readSummary()).toContain('20260101.1 stays in use');
+  await store.prisma.familyChannel.deleteMany();
+  expect(await readSummary()).toContain('no current version');
 });
 
 test('a failed build keeps its key when the next check declines to repeat it', async () => {
