@@ -1,5 +1,6 @@
 import type { Database } from '../../store/database.ts';
 import type { GateFamily } from '../removals/index.ts';
+import { readPendingOriginals } from './handlers/original-removal.ts';
 import { parseVersionBuilds } from './plan/claims.ts';
 import { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 import { compareVersions } from './plan/versions.ts';
@@ -29,4 +30,22 @@ export async function readGateFamilies(database: Database): Promise<GateFamily[]
       })),
     };
   });
+}
+
+/** Reads when the grace period ends for each template of a cluster that has one, by VMID. An original has its own. */
+export async function readGracePeriodEnds(
+  database: Database,
+  clusterId: string,
+): Promise<Map<number, Date | null>> {
+  const versions = (await readGateFamilies(database)).flatMap((family) => family.versions);
+  const ends = new Map<number | null, Date | null>(versions.map(({ id, graceEndsAt }) => [id, graceEndsAt]));
+  const rows = await database.template.findMany({
+    where: { clusterId },
+    select: { vmid: true, versionId: true },
+  });
+  const originals = await readPendingOriginals(database, clusterId);
+  return new Map([
+    ...rows.map(({ vmid, versionId }) => [vmid, ends.get(versionId) ?? null] as const),
+    ...originals.map(({ vmid, removeAfter }) => [vmid, removeAfter] as const),
+  ]);
 }

@@ -27,7 +27,7 @@ export {
   authorizeOriginalRemoval,
   listOriginalRemovals,
 } from './handlers/original-removal.ts';
-export { readGateFamilies } from './gate-facts.ts';
+export { readGateFamilies, readGracePeriodEnds } from './gate-facts.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
 export { familyChannels } from './channel-source.ts';
 export { latestChannel } from './plan/channels.ts';

@@ -8,7 +8,7 @@ import { nameRefusal } from '../../domain/state-names.ts';
 import { whereRole } from '../../domain/template-role.ts';
 import { createLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { parseFamilyWarnings } from '../families/index.ts';
+import { parseFamilyWarnings, readGracePeriodEnds } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { readPendingApprovals } from './approvals.ts';
 import { createRunRemedy, createScanRemedy, identifyCause, markDestructive } from './causes.ts';
@@ -175,10 +175,14 @@ const routineBlockers: ReadonlySet<ProblemCode> = new Set([
 ]);
 
 /** Reports the automatic removals that the last plan deferred. */
-const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
-  const removals = await prisma.pendingRemoval.findMany({
+const readPendingRemovals: ProblemSource = async (store, clusterIds) => {
+  const removals = await store.prisma.pendingRemoval.findMany({
     where: { clusterId: { in: clusterIds }, needsApproval: false },
   });
+  const graceEnds = new Map<string, Map<number, Date | null>>();
+  for (const { clusterId, reasonCode } of removals)
+    if (isCode(reasonCode, 'IN_GRACE_PERIOD') && !graceEnds.has(clusterId))
+      graceEnds.set(clusterId, await readGracePeriodEnds((store.unscoped ?? store).prisma, clusterId));
   return removals.flatMap(({ reasonCode, reason, ...guest }) => {
     if (reasonCode === null) return [];
     const code = parseProblemCode(reasonCode);
@@ -187,7 +191,13 @@ const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
     if (isInUse(code)) return describeInUse(guest);
     const statement = `${formatGuest(guest)} has not been removed yet`;
     const message = `${statement}: ${reason ?? code}`;
-    const common = { code, subject: 'removals', summary: addCause(statement, { code }), message };
+    const end = code === 'IN_GRACE_PERIOD' && graceEnds.get(guest.clusterId)?.get(guest.vmid);
+    // A copy may stay longer, as the previous image.
+    const fate = guest.cause === 'RETIRED_ORIGINAL' ? 'will be deleted on' : 'is kept at least until';
+    const summary = end
+      ? `${formatGuest(guest)} ${fate} ${end.toISOString().slice(0, 10)}, when its grace period ends`
+      : addCause(statement, { code });
+    const common = { code, subject: 'removals', summary, message };
     return routineBlockers.has(code)
       ? createProblem(guest, { ...common, kind: 'PENDING', title: 'Removal pending' })
       : createProblem(guest, {
