@@ -16,7 +16,7 @@ import {
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { createDeleteRemedy } from './template-remedies.ts';
 
-/** Returns whether `readRevokedOriginals` reports an original. One of doubtful origin has a problem of its own. */
+/** Returns whether an original is revoked and belongs to no version. One of doubtful origin has a problem of its own. */
 export function isRevokedWithoutVersion(original: EvaluatedOriginal | EvaluatedBase): boolean {
   const isOriginal = getTemplateRole(original) === 'original' && !findIntegrityExclusion(original);
   return isOriginal && original.isRevoked && original.versionId === null;
@@ -26,7 +26,10 @@ export const readRevokedOriginals: ProblemSource = async (store, clusterIds, clo
   const { clusters } = await readEvaluation({ store, clock });
   const ids = clusters
     .filter(({ id }) => clusterIds.includes(id))
-    .flatMap(({ originals }) => originals.filter(isRevokedWithoutVersion).map(({ id }) => id));
+    // A run deletes the originals that were discarded with their family.
+    .flatMap(({ originals, abandoned }) => originals.filter(({ vmid }) => !abandoned.get(vmid)?.isDiscarded))
+    .filter(isRevokedWithoutVersion)
+    .map(({ id }) => id);
   if (ids.length === 0) return [];
   const rows = await store.prisma.template.findMany({ where: { id: { in: ids } }, orderBy: { vmid: 'asc' } });
   return rows.map(describeRevokedOriginal);

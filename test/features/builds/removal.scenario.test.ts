@@ -46,3 +46,22 @@ test("removing a family deletes what it built, but no protected or user's templa
   expect(lab.state().guests).toHaveLength(2);
   expect(await listProblems(store, clock)).toEqual([]);
 });
+
+test.each([
+  [true, []],
+  [false, ['VERSION_REVOKED']],
+])(
+  'what is reported about a revoked original if deleteTemplates is %s: %j',
+  async (deleteTemplates, codes) => {
+    const lab = await openBuildLab({ source });
+    const { store, clock } = lab.environment;
+    await lab.settle();
+    await lab
+      .families()
+      .revoke({ family: 'linux', version: await lab.newestVersion(), reason: 'unsafe', actor: 'alice' });
+    await lab.families().remove({ name: 'linux', deleteTemplates });
+    expect((await listProblems(store, clock)).map(({ code }) => code)).toEqual(codes);
+    await lab.replicate();
+    expect(lab.state().guests.length === 0).toBe(deleteTemplates);
+  },
+);
