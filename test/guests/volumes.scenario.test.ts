@@ -12,6 +12,7 @@ import {
   readCloneState,
   readLeftoverVolumes,
 } from '../../src/guests/index.ts';
+import { stopTask } from '../../src/proxmox/endpoints/tasks.ts';
 import type { ControlStepInput } from '../../src/simulator/control/schema.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
 import { createTestEnvironment } from '../support/environment/environment.ts';
@@ -81,6 +82,15 @@ async function openMigration(type: 'qemu' | 'lxc' = 'qemu', content = ['images',
       };
     },
     cancel: () => drive(jobs.cancel(step.runId).then(() => jobs.settled())),
+    /** Stops the running migration, as a person would in Proxmox, and waits until a retry has created a volume. */
+    interrupt: async () => {
+      const count = volumes().length;
+      const { upid } = await store.prisma.replicationStep.findFirstOrThrow();
+      await drive(stopTask(job.client, upid ?? ''));
+      await drive(jobs.settled(), () => volumes().length > count);
+      await drive(lab.clock.sleep(500));
+    },
+    finish: () => drive(jobs.settled()),
     reported: () => readLeftoverVolumes(store.prisma, [clusterId]),
     inspect: async () => {
       const found = await drive(inspectVmid(job.client, vmid));
@@ -213,6 +223,42 @@ describe('a rollback', () => {
     lab.when('held', { do: 'start-backup', node: 'pve2', msPerGuest: 60_000 });
     await lab.cancel();
     expect(lab.volumes()).toEqual([]);
+  });
+});
+
+describe('a migration that is retried', () => {
+  test.each(['qemu', 'lxc'] as const)(
+    'reports the volumes of its earlier %s tasks as left behind',
+    async (type) => {
+      const lab = await openMigration(type);
+      await lab.control(lab.addVolume({ name: 'vm-100-disk-7' }));
+      await lab.interrupt();
+      await lab.finish();
+      expect(lab.guest()).toMatchObject({ node: 'pve2', template: true });
+      const problems = await listProblems(lab.store, lab.clock);
+      expect(problems).toMatchObject([
+        { title: 'Volume left behind', summary: expect.stringContaining(partialId) },
+        { title: 'Volume of unknown origin', summary: expect.stringContaining('disk-7') },
+      ]);
+      expect(lab.volumes()).toHaveLength(3);
+    },
+  );
+
+  test('deletes the volumes of all its tasks in a rollback, and no other', async () => {
+    const lab = await openMigration();
+    await lab.control(lab.addVolume({ name: 'vm-100-disk-7' }));
+    await lab.interrupt();
+    await lab.cancel();
+    expect(lab.volumes()).toMatchObject([{ image: 'by hand' }]);
+  });
+
+  test('does not claim a volume that has replaced its own', async () => {
+    const lab = await openMigration();
+    await lab.interrupt();
+    await lab.control({ do: 'remove-volume', ...partial });
+    await lab.control(lab.addVolume({ createdAt: 2_000_000_000 }));
+    await lab.finish();
+    expect(await lab.reported()).toMatchObject([{ volume: partialId, isProven: false }]);
   });
 });
 

@@ -7,7 +7,8 @@ import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
 import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
 import { listTargetStorages, PoolWatch } from '../thin-pools.ts';
-import { findUnreferencedVolumes, addLeftoverVolumes } from '../volumes.ts';
+import { findUnreferencedVolumes, addLeftoverVolumes, markProven } from '../volumes.ts';
+import { recordPartialVolumes } from './volume-holder.ts';
 
 /**
  * Handles the MIGRATING phase: moves the guest to its target node. Success is determined by the guest's
@@ -26,8 +27,10 @@ export async function migratePhase(context: StepContext, step: StepRow): Promise
     return finishMigration(context, await watch.confirm(step, guest), result);
   }
   // Proxmox rolled the migration back, or it had no effect.
-  if (result !== undefined)
+  if (result !== undefined) {
+    await recordPartialVolumes(context, step);
     failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is still on ${guest.address.node}` });
+  }
   const { client, journal, signal } = context;
   const { kind, node, vmid } = guest.address;
   // An earlier process may have started a migration that has not locked the guest yet. Wait for that task.
@@ -70,7 +73,8 @@ async function finishMigration(
   }
   const state = readCloneState(step);
   const unreferenced = state.recipe.cloneTarget ? [] : await findUnreferencedVolumes(context, step);
-  const parameters = formatCloneState(addLeftoverVolumes(state, unreferenced));
+  const left = markProven(unreferenced, state.partial?.volumes);
+  const parameters = formatCloneState(addLeftoverVolumes(state, left));
   const phase = nextPhase('MIGRATING', state.recipe);
   const change = { phase, upid: null, attempts: 0, bytesDone: step.bytesTotal };
   return context.journal.writeStep(step, { ...change, parameters });

@@ -31,17 +31,18 @@ import {
 } from '../volumes.ts';
 
 /**
- * Records the partial volumes that the step's task provably created. Call this before deleting the step's guest: the
- * proof needs the task's log, and the deletion overwrites the task's UPID in the step. If the volumes or the log cannot
- * be read, records the error instead. The rollback then keeps the volumes, and reports them together with that error.
+ * Adds the partial volumes that the step's task provably created to those of its earlier tasks. Call this before a retry
+ * or a deletion overwrites the task's UPID in the step, because the proof needs the task's log. If the volumes or the log
+ * cannot be read, records the error instead. A rollback then keeps the volumes, and reports them with that error.
  */
 export async function recordPartialVolumes(context: StepContext, step: StepRow): Promise<StepRow> {
   const record = (change: Partial<CloneState>) =>
     context.journal.writeStep(step, { parameters: formatCloneState({ ...readCloneState(step), ...change }) });
   try {
     const found = await findPartialVolumes(context, step);
-    const volumes = found.map(({ node, volume, ctime }) => ({ node, volume, ctime }));
-    return volumes.length === 0 ? step : await record({ partial: { volumes, isRequested: false } });
+    const earlier = readCloneState(step).partial?.volumes ?? [];
+    const volumes = [...earlier, ...found.map(({ node, volume, ctime }) => ({ node, volume, ctime }))];
+    return found.length === 0 ? step : await record({ partial: { volumes, isRequested: false } });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     return record({ proofError: error.message });
