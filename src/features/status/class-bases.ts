@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { Class } from '../../../prisma/generated/sqlite/client.ts';
 import { isClassDeleted } from '../../domain/class-deletion.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import { cliStep, createRemedy, type Remedy } from '../../domain/remedy.ts';
+import { cliStep, createRemedy, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
 import { getBaseImageKey, isIntactCopy } from '../../inventory/images.ts';
 import { readLostName } from '../../inventory/lineage/adoption.ts';
 import { isPublished } from '../../inventory/lineage/publication.ts';
@@ -83,7 +83,12 @@ function describeMissingBase(owner: Class, rows: readonly TemplateRow[], facts: 
   const cluster = facts.clusters.find(({ id }) => id === base?.clusterId);
   if (!base || !cluster || (lostBase && isWaitingSince(lostBase.at, facts.now))) return undefined;
   const again = lostBase && !revoked ? suggestRegistering(owner, lostBase, rows, cluster) : undefined;
-  const remedy = again ?? createRemedy('Register another base for the class');
+  const remedy =
+    again ??
+    createRemedy(
+      'Register another base for the class. The command needs its VMID, and the original that it was cloned from',
+      createRegistration(owner, '<vmid>', base, cluster),
+    );
   const cause = revoked ? 'is revoked' : 'was deleted, reopened or is no longer recognized';
   const finding = `has no base left, because ${base.name} (${base.vmid}) ${cause}`;
   const problem = createProblem(base, {
@@ -108,24 +113,41 @@ function findDeletedBase(registered: readonly TemplateRow[]): LostBase | undefin
 
 /** Returns undefined unless the template that has a lost base's VMID is the same machine, or has the same name. */
 function suggestRegistering(
-  { id, sourceName }: Class,
-  { vmid, name, sourceVmid, replicate, at }: LostBase,
+  owner: Class,
+  base: LostBase,
   rows: readonly TemplateRow[],
-  { id: clusterId, originals }: ClusterEvaluation,
+  cluster: ClusterEvaluation,
 ): Remedy | undefined {
-  const candidates = originals.filter(({ isClassTemplate }) => !isClassTemplate);
+  const { vmid, name, at } = base;
+  const candidates = cluster.originals.filter(({ isClassTemplate }) => !isClassTemplate);
   const returned =
     rows.find((row) => row.vmid === vmid && row.state !== 'MISSING' && !row.isBaseCopy) ??
     candidates.find((row) => row.vmid === vmid && (row.name === name || row.profile.discoveredAt < at));
   if (!returned) return undefined;
   const label = `If ${formatGuest(returned)} has the class's content, register it again`;
-  const others = candidates.filter((row) => row.vmid !== vmid);
-  const source =
-    others.find((row) => row.vmid === sourceVmid) ?? others.find((row) => row.name === sourceName);
-  if (!source) return createRemedy(label);
   const adoption = returned.integrity === 'UNVERIFIED' ? adoptAsOriginal(returned).steps : [];
-  const options = ['--cluster', clusterId, '--source', source.vmid, ...(replicate ? ['--replicate'] : [])];
-  return createRemedy(label, ...adoption, cliStep('class', 'register-template', id, vmid, ...options));
+  return createRemedy(label, ...adoption, createRegistration(owner, vmid, base, cluster));
+}
+
+/** Returns the command that registers `vmid` in place of `former`. It has a placeholder if the original is unknown. */
+function createRegistration(
+  { id, sourceName }: Class,
+  vmid: number | '<vmid>',
+  former: Pick<LostBase, 'sourceVmid' | 'replicate'>,
+  { id: clusterId, originals }: ClusterEvaluation,
+): RemedyStep {
+  const others = originals.filter((row) => !row.isClassTemplate && !row.isRevoked && row.vmid !== vmid);
+  const source =
+    others.find((row) => row.vmid === former.sourceVmid) ?? others.find((row) => row.name === sourceName);
+  const options = ['--cluster', clusterId, '--source', source?.vmid ?? '<original>'];
+  return cliStep(
+    'class',
+    'register-template',
+    id,
+    vmid,
+    ...options,
+    ...(former.replicate ? ['--replicate'] : []),
+  );
 }
 
 /** Notes the bases that a deleted class has left behind. They are harmless, but take up space. */

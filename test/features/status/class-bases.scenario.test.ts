@@ -67,7 +67,7 @@ test('an unrelated template with the VMID neither ends the warning nor is offere
   await lab.delete(base);
   expect(await lab.readAfter(3)).toHaveLength(1);
   await lab.add(base, 'windows');
-  expect(await lab.readAfter(0)).toMatchObject([{ commands: [] }]);
+  expect(await lab.readAfter(0)).toMatchObject([{ commands: [expect.not.stringContaining(`${base}`)] }]);
   expect(await lab.hubJson('status')).toContainEqual(expect.objectContaining({ templateName: 'net' }));
 });
 
@@ -92,6 +92,26 @@ test.each([
   for (const command of problem?.commands ?? []) await lab.succeed(command);
   expect(await lab.readAfter(3)).toEqual([]);
   expect(await lab.resolve('net', 'pve2')).not.toBeOneOf([null, base]);
+});
+
+test.each([
+  ['exists', '9000'],
+  ['is gone too', "'<original>'"],
+])('the printed command registers another base if the original %s', async (_, source) => {
+  const lab = await openWithBase();
+  await lab.delete(base);
+  if (source !== '9000') await lab.delete(9000);
+  const [problem] = await lab.readAfter(3);
+  const [command = ''] = problem?.commands ?? [];
+  expect(command).toContain(`register-template 1 '<vmid>' --cluster lab --source ${source}`);
+  const unchanged = await lab.hub(...command.replaceAll("'", '').split(' ').slice(1));
+  expect(unchanged.code).toBe(2);
+
+  await lab.add(9050, 'rocky');
+  await lab.add(9101, 'net-2');
+  await lab.succeed(command.replace("'<vmid>'", '9101').replace("'<original>'", '9050'));
+  expect(await lab.readAfter(3)).toEqual([]);
+  expect(await lab.resolve('net-2', 'pve2')).not.toBeOneOf([null, 9101]);
 });
 
 test('the warning lasts if a base with a marker is reopened again', async () => {
