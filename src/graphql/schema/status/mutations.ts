@@ -19,7 +19,7 @@ defineMutation('acknowledgeProblem', {
   type: definePayload<Problem>('AcknowledgeProblemPayload', { fields }),
   args: inputArgument(AcknowledgeInput, 'The problem to acknowledge.'),
   description:
-    'Acknowledges a problem. It stays listed, but does not affect the overall state and is not announced until it becomes more severe or affects another node. Without `until`, the acknowledgement also ends two hours after the problem clears, or at once if the problem was an outage or a pause.',
+    'Acknowledges a problem. It stays listed, but does not affect the overall state and is not announced until it becomes more severe or affects another node. Without `until`, the acknowledgement also ends two hours after the problem clears, or at once if a cluster or node was unavailable, or a cluster was paused.',
   run: async ({ input }, context) => {
     if (input.until && input.until.getTime() <= context.clock.now())
       throw new MutationError('INVALID_INPUT', 'The expiry time must be in the future.', ['input', 'until']);
