@@ -149,7 +149,7 @@ function describeCandidate(
     build,
     fingerprint,
     version: version && describeVersion(version, successors, facts),
-    isVerified: isUnedited(row),
+    integrity: row.integrity,
     alias: facts.aliases.get(vmid),
     isReplacedBySameBuild: replacement?.buildId === build,
     hasLostReplacement: cause === 'REPLACED' && !isReplacedBy(row, source),
@@ -167,10 +167,6 @@ function describeCandidate(
   };
 }
 
-function isUnedited({ integrity }: TemplateRow): boolean {
-  return !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(integrity);
-}
-
 /** The copy of a class base has its original's build ID, but none of that build's versions or channels. */
 function describeBaseCopy(
   { vmid, node, cause }: SelectedTemplate,
@@ -185,7 +181,7 @@ function describeBaseCopy(
     build: getBaseImageKey(row),
     fingerprint: fingerprintRemoval({ cause, row, version: undefined }, facts),
     version: undefined,
-    isVerified: isUnedited(row),
+    integrity: row.integrity,
     isReplacedBySameBuild: false,
     hasLostReplacement: standIn === undefined,
     isLastCopy: false,

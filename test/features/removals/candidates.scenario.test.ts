@@ -212,7 +212,7 @@ test.each<[string, string, ...Change[]]>([
   ['UNVERIFIED', 'an unrecorded template', template(100, { state: 'MISSING' })],
   ['UNVERIFIED', 'an unverified template', template(100, { integrity: 'UNVERIFIED' })],
   ['UNVERIFIED', 'an untrusted template', template(100, { integrity: 'UNTRUSTED' })],
-  ['UNVERIFIED', 'an edited template', template(100, { integrity: 'MODIFIED' })],
+  ['COPY_MODIFIED', 'an edited template', template(100, { integrity: 'MODIFIED' })],
   [
     'STILL_WANTED',
     'the holder of an alias',

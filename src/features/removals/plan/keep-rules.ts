@@ -6,6 +6,7 @@
  * keeps. For example, the orphans of three builds need approval, but if a rule keeps those of one build, the others are
  * removed without approval.
  */
+import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import type { GateBlockerCode, PlannedRemoval } from '../../replication/index.ts';
 
 /** The family version that a removal candidate belongs to. */
@@ -31,7 +32,7 @@ export interface CandidateVersion {
 export interface RemovalCandidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause'> {
   readonly build: string;
   readonly version: CandidateVersion | undefined;
-  readonly isVerified: boolean;
+  readonly integrity: TemplateRow['integrity'];
   /** The alias that the template holds on its node, if no successor has taken it over. */
   readonly alias?: string;
   /** Whether a new copy of the same build takes the template's place. */
@@ -121,9 +122,10 @@ function isRetirement(candidate: RemovalCandidate): boolean {
   return isPruning(candidate) && candidate.cause !== 'ORPHANED';
 }
 
-function keepUnverified({ isVerified }: RemovalCandidate): KeepReason | undefined {
-  if (isVerified) return undefined;
-  return { code: 'UNVERIFIED', because: 'it is unverified, untrusted or was edited manually' };
+function keepUnverified({ integrity }: RemovalCandidate): KeepReason | undefined {
+  if (integrity === 'MODIFIED') return { code: 'COPY_MODIFIED', because: 'it was edited by hand' };
+  if (integrity !== 'UNVERIFIED' && integrity !== 'UNTRUSTED') return undefined;
+  return { code: 'UNVERIFIED', because: 'it is unverified or untrusted' };
 }
 
 function keepAliasHolder({ alias, node }: RemovalCandidate): KeepReason | undefined {

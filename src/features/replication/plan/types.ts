@@ -161,6 +161,7 @@ export type GateBlockerCode =
   | DependentCode
   | 'IN_GRACE_PERIOD'
   | 'UNVERIFIED'
+  | 'COPY_MODIFIED'
   | 'STILL_WANTED'
   | 'UNKNOWN_CHANNEL_TAG'
   | 'SUCCESSOR_NOT_READY'

@@ -27,7 +27,7 @@ function buildCandidate({ version, ...change }: Change = {}): RemovalCandidate {
     cause: 'RETIRED',
     build: 'a',
     version: version === null ? undefined : { ...routine, ...version },
-    isVerified: true,
+    integrity: 'VERIFIED',
     isReplacedBySameBuild: false,
     isLastCopy: false,
     channels: [],
@@ -57,7 +57,17 @@ const blockers: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Ch
   },
   UNVERIFIED: {
     needsApproval: false,
-    cases: [{ isVerified: false }, { isVerified: false, cause: 'REPLACED', isReplacedBySameBuild: true }],
+    cases: [
+      { integrity: 'UNVERIFIED' },
+      { integrity: 'UNVERIFIED', cause: 'REPLACED', isReplacedBySameBuild: true },
+    ],
+  },
+  COPY_MODIFIED: {
+    needsApproval: false,
+    cases: [
+      { integrity: 'MODIFIED' },
+      { integrity: 'MODIFIED', cause: 'REPLACED', isReplacedBySameBuild: true },
+    ],
   },
   STILL_WANTED: {
     needsApproval: false,
@@ -148,7 +158,7 @@ test.each<[string, Change, number[]]>([
   ['a build of another family', { version: { family: 'ubuntu' } }, []],
   ['a replaced replica', { cause: 'REPLACED' }, []],
   ['a build that passed the gate earlier', { previousDecision: 'ALLOWED' }, []],
-  ['a build that is kept anyway', { isVerified: false }, []],
+  ['a build that is kept anyway', { integrity: 'UNVERIFIED' }, []],
   ['a build that needs approval anyway', { predatesDatabaseLoss: true }, []],
 ])('MANY_BUILDS for two builds and %s', (_name, third, vmids) => {
   const changes = [{}, { vmid: 101, build: 'b' }, { vmid: 102, build: 'c', ...third }];
@@ -174,7 +184,7 @@ test('a new copy of a build that passed the gate earlier does not count towards 
 
 test.each([
   [{ isLastCopy: true, unknownTags: ['channel-stable'] }, undefined],
-  [{ isVerified: false }, 'UNVERIFIED'],
+  [{ integrity: 'UNVERIFIED' as const }, 'UNVERIFIED'],
   [{ channels: ['other@stable'] }, 'STILL_WANTED'],
   [{ predatesDatabaseLoss: true }, 'DATABASE_RECOVERED'],
 ])('a build that was discarded with its family and has %o is held as %s', (change, code) => {
