@@ -88,6 +88,12 @@ function listGuestCauses(guest: Guest, { model, offlineNodes }: HealthView): Bui
       codes: ['STALE_LOCK', 'LEFTOVER_GUEST', 'SOURCE_LOCKED'],
       affects: onItsNode,
     }),
+    // An interrupted clone is on the node of its source, but holds up a copy to another node.
+    ...when(lock === 'clone' && !guest.template, {
+      codes: ['STALE_LOCK'],
+      mentions: [String(guest.vmid)],
+      affects: ({ clusterId, build }) => clusterId === guest.clusterId && isCopyOf(build),
+    }),
     // Its replicas on other nodes cannot follow a rename, which the outage does not tell.
     ...when(offlineNodes.includes(guest.node) && readMarker(guest)?.kind === 'link-copy', {
       codes: ['TAGS_NOT_APPLIED'],

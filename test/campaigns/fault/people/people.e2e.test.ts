@@ -19,6 +19,7 @@ test.each([
   ['a rollback to a retired version reports missing replicas', 'promote:1 run revoke:1 run-remedies'],
   ['a removal is no longer reported when its version is back', 'operator-revoke:2 run unrevoke scan'],
   ['a link copy is no longer reported after its repair', 'edit-original:2 run'],
+  ['a stale lock on one node explains the missing copy on another', 'disrupt-source:52'],
   ['replication continues after root removes a reported stale lock', 'disrupt-source:28'],
   [
     'a template that is renamed or tagged into the policy is pending after a scan',
