@@ -21,7 +21,7 @@ jobs:
           persist-credentials: false
       - name: Compare the tag with the version
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
-      - run: apt-get update && apt-get install --yes --no-install-recommends libc6 debootstrap lintian umoci
+      - run: apt-get update && apt-get install --yes --no-install-recommends libc6 libatomic1 debootstrap lintian umoci
       - run: npm ci
       - run: npm run package
       - run: npm run package:check -- release

@@ -1,4 +1,4 @@
-/** Builds the container image: the shared tree and the C library, without a shell or a package manager. */
+/** Builds the container image: the shared tree and the system libraries that Node loads, without a shell or a package manager. */
 import {
   chmodSync,
   cpSync,
@@ -8,7 +8,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { z } from 'zod';
 import manifest from '../../package.json' with { type: 'json' };
 import { run } from './programs.ts';
@@ -48,8 +48,7 @@ export function completeImageRoot(root: string): void {
     (path) => !path.startsWith(root),
   );
   for (const path of libraries) copy(path);
-  const hasSystemGcc = libraries.some((path) => path.includes('libstdc++'));
-  for (const name of hasSystemGcc ? ['libc6', 'libgcc-s1', 'libstdc++6'] : ['libc6']) {
+  for (const name of new Set(libraries.map(findDebianPackage))) {
     copy(`/usr/share/doc/${name}/copyright`);
     // Vulnerability scanners read this directory in images that have no dpkg.
     writeFileSync(
@@ -70,6 +69,13 @@ export function completeImageRoot(root: string): void {
   writeFileSync(program, readFileSync(program, 'utf8').replace(/^#!.*/, `#!${runtimePath}/bin/node`));
   chmodSync(program, 0o755);
   symlinkSync(`${applicationPath}/bin/template-hub.js`, join(root, 'usr/bin/template-hub'));
+}
+
+/** Returns the name of the Debian package that provides a system library. */
+function findDebianPackage(library: string): string {
+  // dpkg knows a library under either /lib or /usr/lib, whichever path the loader reports.
+  const owner = run('dpkg-query', ['--search', `*/lib/x86_64-linux-gnu/${basename(library)}`]);
+  return owner.slice(0, owner.indexOf(':'));
 }
 
 /** Writes the root file system in `root` to `file` as an OCI archive. Needs no privileges. */

@@ -2,12 +2,19 @@ import { createHash } from 'node:crypto';
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { requirePrograms, run } from '../../scripts/package/programs.ts';
-import { addOfficialBuild, officialBuild } from '../../scripts/package/runtime.ts';
+import {
+  addOfficialBuild,
+  addRuntime,
+  condaPins,
+  listLibraries,
+  officialBuild,
+} from '../../scripts/package/runtime.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'hub-runtime-'));
 afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.unstubAllEnvs());
 
 /** An archive with the layout of those on nodejs.org. Each file contains its path. */
 function createArchive() {
@@ -21,10 +28,19 @@ function createArchive() {
   return { folder: 'node-v1', url: `data:;base64,${content.toString('base64')}`, sha256 };
 }
 
-it('pins the same Node version for conda-forge and nodejs.org', () => {
-  const lock = readFileSync(new URL('../../scripts/package/node.lock', import.meta.url), 'utf8');
-  expect(officialBuild.url).toContain(`/${officialBuild.folder}.`);
-  expect(officialBuild.folder).toBe(`node-v${/\/nodejs-([\d.]+)-/.exec(lock)?.[1]}-linux-x64`);
+/** Puts a shell script with the program's name first on the PATH. */
+function stubProgram(name: string, script: string): void {
+  const tools = mkdtempSync(join(folder, 'tools-'));
+  writeFileSync(join(tools, name), `#!/bin/sh\n${script}`, { mode: 0o755 });
+  vi.stubEnv('PATH', `${tools}:${process.env['PATH']}`);
+}
+
+it('pins the same Node version for a checkout, conda-forge and nodejs.org', () => {
+  const version = condaPins.find(({ name }) => name === 'nodejs')?.version;
+  const provider = readFileSync(new URL('../../scripts/provide-node.js', import.meta.url), 'utf8');
+  expect(provider).toContain(`const condaVersion = '${version}';`);
+  expect(officialBuild.url).toContain(`/v${version}/${officialBuild.folder}.`);
+  expect(officialBuild.folder).toBe(`node-v${version}-linux-x64`);
 });
 
 it('takes only the binary and its license from an official build', async () => {
@@ -42,6 +58,31 @@ it('unpacks nothing from a download with another checksum', async () => {
   const { sha256 } = officialBuild;
   await expect(addOfficialBuild(cwd, { ...createArchive(), sha256 })).rejects.toThrow(sha256);
   expect(globSync('altered', { cwd: folder })).toEqual([]);
+});
+
+it('takes nothing from conda-forge if one package has another checksum', async () => {
+  const scratch = join(folder, 'scratch');
+  const records = join(scratch, 'conda', 'conda-meta');
+  const altered = '0'.repeat(64);
+  mkdirSync(records, { recursive: true });
+  for (const pin of condaPins) {
+    const id = `${pin.name}-${pin.version}-${pin.build}`;
+    const sha256 = pin.name === 'openssl' ? altered : pin.sha256;
+    const record = { ...pin, sha256, fn: `${id}.conda`, license: 'MIT', link: { source: '' }, files: [] };
+    writeFileSync(join(records, `${id}.json`), JSON.stringify(record));
+  }
+  stubProgram('micromamba', '');
+  stubProgram('strip', '');
+  await expect(addRuntime(join(folder, 'altered-conda'), scratch)).rejects.toThrow(altered);
+  expect(globSync('altered-conda', { cwd: folder })).toEqual([]);
+});
+
+it('fails if ldd cannot find a library', () => {
+  stubProgram(
+    'ldd',
+    String.raw`printf '\tlibatomic.so.1 => not found\n\tlibc.so.6 => /lib/libc.so.6 (0x7f)\n'`,
+  );
+  expect(() => listLibraries('node')).toThrow('libatomic.so.1');
 });
 
 it('names the Debian packages of the missing programs only', () => {

@@ -6,10 +6,10 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { fakeNodeVersion } from '../support/fake-node-version.ts';
 
 const root = join(import.meta.dirname, '..', '..');
-/** Shell commands that set `bin` to the folder where each package manager installs Node. */
+/** Shell commands that set `bin` to the folder where each package manager installs Node, and `version` to the requested one. */
 const installs = {
-  micromamba: 'bin=.node/bin',
-  npm: 'for arg; do case $arg in node-*) bin=.node/node_modules/${arg%@*}/bin;; esac; done',
+  micromamba: 'bin=.node/bin; for arg; do case $arg in nodejs==*) version=${arg#*==};; esac; done',
+  npm: 'for arg; do case $arg in node-*) bin=.node/node_modules/${arg%@*}/bin version=${arg#*@};; esac; done',
 };
 let folder: string;
 
@@ -27,7 +27,7 @@ function stub(name: keyof typeof installs, exitCode = 0): void {
     PATH=/usr/bin:/bin
     echo ${name} >> calls
     ${installs[name]}
-    mkdir -p $bin && ln -s '${process.execPath}' $bin/node
+    mkdir -p $bin && printf '#!/bin/sh\\necho v%s\\n' $version > $bin/node && chmod +x $bin/node
     exit ${exitCode}`;
   writeFileSync(join(folder, 'tools', name), script, { mode: 0o755 });
 }
@@ -53,6 +53,16 @@ test.each(['micromamba', 'npm'] as const)(
     stub(name);
     expect(provide()).toEqual({ status: 0, calls: [name], linked: true });
     rmSync(join(folder, 'node_modules'), { recursive: true });
+    expect(provide()).toEqual({ status: 0, calls: [name], linked: true });
+  },
+);
+
+test.each(['micromamba', 'npm'] as const)(
+  'provide-node.js replaces an earlier pin with the current one from %s',
+  (name) => {
+    stub(name);
+    mkdirSync(join(folder, '.node/bin'), { recursive: true });
+    writeFileSync(join(folder, '.node/bin/node'), '#!/bin/sh\necho v24.16.0', { mode: 0o755 });
     expect(provide()).toEqual({ status: 0, calls: [name], linked: true });
   },
 );

@@ -123,7 +123,10 @@ function createRoot(): void {
   ];
   const [mirror] = /^https?:\S+/m.exec(run('apt-get', query)) ?? [];
   assert.ok(mirror, `apt has no HTTP mirror for "${suite}". Add one to /etc/apt/sources.list.`);
-  run('unshare', ['--mount', 'debootstrap', '--variant=minbase', suite, root, mirror]);
+  // dpkg does not fetch dependencies, so add those that the package declares, and no others.
+  const dependencies = run('dpkg-deb', ['--field', debian, 'Depends']).replaceAll(/\(.*?\)|\s/g, '');
+  const selection = ['--variant=minbase', `--include=${dependencies}`];
+  run('unshare', ['--mount', 'debootstrap', ...selection, suite, root, mirror]);
   assert.equal(asRoot('sh', '-c', 'command -v node nodejs || true'), '');
 }
 
