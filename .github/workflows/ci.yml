@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [22, 24]
+        node: [22, 24, 26]
         # nightly.yml runs the files that these stages leave out.
         job:
           - { stage: checks }

@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [22, 24]
+        node: [22, 24, 26]
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v5
