@@ -11,6 +11,7 @@ import { checkout } from './package/application.ts';
 import { buildDebianPackage } from './package/debian.ts';
 import { buildImage, completeImageRoot } from './package/image.ts';
 import { requirePrograms, run } from './package/programs.ts';
+import { printStage } from './package/stage.ts';
 import { writeTree } from './package/tree.ts';
 
 process.umask(0o022);
@@ -34,11 +35,13 @@ async function writePackages(folder: string, isRootOnly: boolean): Promise<void>
       'The packages can be built only on Debian or Ubuntu for x86-64. Run from the checkout instead.',
     );
   requirePrograms({ 'dpkg-deb': 'dpkg', ...(!isRootOnly && { umoci: 'umoci' }) });
+  printStage('Generating the database clients and building the dashboard');
   run(process.execPath, ['scripts/setup.ts', '--force'], { cwd: checkout });
 
   const debianRoot = join(scratch, 'debian');
   const imageRoot = isRootOnly ? folder : join(scratch, 'image');
   await writeTree(debianRoot, scratch);
+  printStage("Adding this machine's libraries to the image");
   cpSync(debianRoot, imageRoot, { recursive: true, verbatimSymlinks: true });
   completeImageRoot(imageRoot);
   if (isRootOnly) return;
@@ -46,7 +49,9 @@ async function writePackages(folder: string, isRootOnly: boolean): Promise<void>
   const debian = `template-hub_${manifest.version}_amd64.deb`;
   const image = `template-hub_${manifest.version}_amd64.oci.tar`;
   mkdirSync(folder, { recursive: true });
+  printStage('Compressing the Debian package, which takes longest');
   buildDebianPackage(debianRoot, join(folder, debian));
+  printStage('Writing the container image and the checksums');
   buildImage(imageRoot, join(folder, image), scratch);
   writeFileSync(join(folder, 'SHA256SUMS'), run('sha256sum', [debian, image], { cwd: folder }));
   for (const path of [join(folder, debian), join(folder, image)])
