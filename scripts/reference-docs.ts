@@ -61,7 +61,7 @@ const settings: Record<keyof Settings, string> = {
   GRAPHIQL: 'Serve GraphiQL at `/graphiql`.',
   INTROSPECTION: 'Allow schema introspection.',
   LOG_LEVEL: `One of ${logLevels.map(code).join(', ')}.`,
-  LOG_FORMAT: '`json`, `pretty`, or `auto` (pretty on a terminal, otherwise JSON).',
+  LOG_FORMAT: '`json`, `pretty`, or `auto` (text on a terminal or in the journal, else JSON).',
 };
 
 const clusterKeys: Record<keyof ClusterEntry, string> = {

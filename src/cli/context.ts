@@ -1,10 +1,14 @@
 import { constants } from 'node:os';
-import type { Readable, Writable } from 'node:stream';
+import { Writable, type Readable } from 'node:stream';
+import { inspect } from 'node:util';
 import type { TemplateHubOptions } from '../app/main.ts';
 import type { Environment } from '../config/environment.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { workAsOwnerOf } from '../lib/data-owner.ts';
-import { InterruptedError } from './errors.ts';
+import { describeError } from '../lib/hub-error.ts';
+import { formatForJournal, isJournal } from '../telemetry/journal.ts';
+import { toPrintableStack, toSingleLine } from '../telemetry/printable.ts';
+import { exitCodes, InterruptedError } from './errors.ts';
 import type { ServerOptions } from './server-flags.ts';
 
 /** An output stream that may be a terminal. */
@@ -42,6 +46,10 @@ export interface CliContext extends Pick<TemplateHubOptions, 'createClient' | 'c
 
 /** Creates the context for the current process and installs signal handlers. */
 export function createProcessContext(): CliContext {
+  const failures = selectFailureOutput({ stderr: process.stderr, environment: process.env }, process.argv);
+  // Node's own report would have no priority in the journal.
+  if (failures !== process.stderr)
+    process.on('uncaughtException', (error) => exitWith(exitCodes.failed, describeCrash(error), failures));
   return {
     environment: process.env,
     folder: process.cwd(),
@@ -51,8 +59,28 @@ export function createProcessContext(): CliContext {
     clock: systemClock,
     random: Math.random,
     workAsOwnerOf,
-    ...listenToSignals(),
+    ...listenToSignals(failures),
   };
+}
+
+/** Returns the stream for failures. It is stderr, with the priority of an error in the journal unless JSON is wanted. */
+export function selectFailureOutput(
+  { stderr, environment }: Pick<CliContext, 'stderr' | 'environment'>,
+  args: readonly string[],
+): TextOutput {
+  const wantsJson = args.includes('--json') || environment['LOG_FORMAT']?.trim().toLowerCase() === 'json';
+  if (wantsJson || !isJournal(stderr, environment)) return stderr;
+  return new Writable({
+    write(chunk: Buffer, _encoding, done) {
+      stderr.write(formatForJournal(chunk.toString(), 'error'));
+      done();
+    },
+  });
+}
+
+/** Returns the stack trace and causes of an error. Lines of its message cannot pass for stack frames. */
+function describeCrash(error: unknown): string {
+  return toPrintableStack(inspect(error).replace(describeError(error), toSingleLine));
 }
 
 export function waitForAbort(signal: AbortSignal): Promise<void> {
@@ -64,6 +92,7 @@ const shutdownSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** Time limit for a graceful shutdown. Unfinished Proxmox operations resume on the next start. */
 const shutdownTimeoutMs = 9_500;
+const shutdownTimedOut = `Shutdown timed out after ${shutdownTimeoutMs / 1000} s; exiting now. Unfinished work resumes on the next start.`;
 /** npm forwards the Ctrl-C that the terminal has already sent to this process, so one key press arrives twice. */
 const duplicateInterruptMs = 1000;
 
@@ -72,7 +101,7 @@ const duplicateInterruptMs = 1000;
  * immediately. SIGUSR1 is ignored because it would open Node's inspector, exposing secrets to every local
  * user.
  */
-function listenToSignals(): Pick<CliContext, 'signal' | 'onHangUp'> {
+function listenToSignals(failures: TextOutput): Pick<CliContext, 'signal' | 'onHangUp'> {
   const controller = new AbortController();
   let hangUp: (() => void) | undefined;
   let ignoresInterrupt = false;
@@ -87,7 +116,7 @@ function listenToSignals(): Pick<CliContext, 'signal' | 'onHangUp'> {
     controller.abort(new InterruptedError(name));
     ignoresInterrupt = name === 'SIGINT';
     setTimeout(() => (ignoresInterrupt = false), duplicateInterruptMs).unref();
-    setTimeout(() => forceExit(code), shutdownTimeoutMs).unref();
+    setTimeout(() => exitWith(code, shutdownTimedOut, failures), shutdownTimeoutMs).unref();
   };
   for (const name of shutdownSignals) process.on(name, end);
   process.on('SIGUSR1', () => {});
@@ -99,9 +128,7 @@ function listenToSignals(): Pick<CliContext, 'signal' | 'onHangUp'> {
   };
 }
 
-function forceExit(code: number): never {
-  process.stderr.write(
-    `Shutdown timed out after ${shutdownTimeoutMs / 1000} s; exiting now. Unfinished work resumes on the next start.\n`,
-  );
+function exitWith(code: number, message: string, output: TextOutput): never {
+  output.write(`${message}\n`);
   process.exit(code);
 }

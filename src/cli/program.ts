@@ -1,7 +1,7 @@
 import { Command, CommanderError, Help } from 'commander';
 import manifest from '../../package.json' with { type: 'json' };
 import { commandGroups } from './commands/index.ts';
-import type { CliContext } from './context.ts';
+import { selectFailureOutput, type CliContext } from './context.ts';
 import { exitCodes } from './errors.ts';
 import { groupItems, listVisibleCommands } from './help.ts';
 import { defaultWidth, flush } from './output/streams.ts';
@@ -30,7 +30,8 @@ export async function runCli(args: readonly string[], baseContext: CliContext): 
       return error.exitCode === 0 ? exitCodes.done : exitCodes.usage;
     }
     const { reportFailure } = await import('./failure.ts');
-    return reportFailure(error, { asJson: args.includes('--json'), subcommand, couldUseServer }, context);
+    const invocation = { asJson: args.includes('--json'), subcommand, couldUseServer };
+    return reportFailure(error, invocation, { ...context, stderr: selectFailureOutput(context, args) });
   } finally {
     await flush(context.stdout);
     await flush(context.stderr);
@@ -78,7 +79,7 @@ export async function createProgram(context: CliContext, args?: readonly string[
     .version(manifest.version)
     .configureOutput({
       writeOut: (text) => context.stdout.write(text),
-      writeErr: (text) => context.stderr.write(text),
+      writeErr: (text) => selectFailureOutput(context, args ?? []).write(text),
       outputError: (text, write) => write(new Help().boxWrap(text, context.stderr.columns || Infinity)),
       getOutHelpWidth: () => Math.min(defaultWidth, context.stdout.columns ?? defaultWidth),
       getErrHelpWidth: () => Math.min(defaultWidth, context.stderr.columns ?? defaultWidth),

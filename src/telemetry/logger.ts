@@ -9,14 +9,15 @@ import {
 } from 'pino';
 import pretty from 'pino-pretty';
 import type { HubError } from '../lib/hub-error.ts';
-import { toPrintable, toSingleLine } from './printable.ts';
+import { formatForJournal, isJournal } from './journal.ts';
+import { toPrintable, toPrintableStack, toSingleLine } from './printable.ts';
 import { describeEntry, wrapEntry } from './readable-log.ts';
 
 export type { Logger } from 'pino';
 
 export interface LoggerOptions {
   readonly level: LevelWithSilent;
-  /** The log format. `auto` selects `pretty` on a terminal and `json` otherwise. */
+  /** The log format. `auto` selects `pretty` on a terminal, plain text in systemd's journal, and `json` otherwise. */
   readonly format: 'auto' | 'json' | 'pretty';
   /** The stream to write logs to. Defaults to stdout. */
   readonly output?: LogOutput;
@@ -60,14 +61,20 @@ export function createLogger(options: LoggerOptions): Logger {
     formatters: { level: (label: string) => ({ level: label }) },
     serializers: { err: createSerializer(options.explain) },
   };
-  return pino(settings, isPretty ? prettify(output) : writeTo(output));
+  if (options.format === 'auto' && isJournal(output, process.env))
+    return pino(settings, writeTo(output, toJournalEntry));
+  return pino(settings, isPretty ? prettify(output) : writeTo(output, sanitizeLine));
 }
 
 function createSerializer(explain: LoggerOptions['explain']) {
   return (error: unknown) => {
     const explained = explain?.(error);
     if (explained) return { code: explained.code, message: explained.message };
-    return error instanceof Error ? stdSerializers.err(error) : error;
+    if (!(error instanceof Error)) return error;
+    const serialized = stdSerializers.err(error);
+    // Lines of the message could pass for stack frames.
+    if (serialized.message.includes('\n    at ')) serialized.stack = toSingleLine(serialized.stack);
+    return serialized;
   };
 }
 
@@ -87,9 +94,14 @@ function prettify(output: LogOutput): DestinationStream {
   return { write: (line) => void stream.write(sanitizeLine(line)) };
 }
 
-function writeTo(output: LogOutput): DestinationStream {
+function writeTo(output: LogOutput, format: (line: string) => string): DestinationStream {
   ignoreWriteErrors(output);
-  return { write: (line) => void output.write(sanitizeLine(line)) };
+  return { write: (line) => void output.write(format(line)) };
+}
+
+function toJournalEntry(line: string): string {
+  const entry: Record<string, unknown> = JSON.parse(line, sanitizeValue);
+  return formatForJournal(describeEntry(entry), String(entry['level']));
 }
 
 /** Fits entries to the terminal. Ignores write errors, because pino-pretty stops after the first one. */
@@ -123,9 +135,5 @@ function sanitizeLine(line: string): string {
 
 function sanitizeValue(key: string, value: unknown): unknown {
   if (typeof value !== 'string') return value;
-  if (key !== 'stack') return toPrintable(value);
-  return value
-    .split(/\n {4}(?=at )/)
-    .map(toSingleLine)
-    .join('\n    ');
+  return key === 'stack' ? toPrintableStack(value) : toPrintable(value);
 }

@@ -22,3 +22,11 @@ const blanks = /[\s\u115F\u1160\u2800\u3164\uFFA0]+/g;
 export function toSingleLine(text: string): string {
   return toPrintable(text).replaceAll(blanks, ' ').trim();
 }
+
+/** Works like `toSingleLine`, but keeps one line for each frame of a stack trace. */
+export function toPrintableStack(stack: string): string {
+  return stack
+    .split(/\n {4}(?=at )/)
+    .map(toSingleLine)
+    .join('\n    ');
+}
