@@ -1,7 +1,6 @@
-import { ConfigError } from '../config/errors.ts';
-import { describeDataOwner } from '../lib/data-owner.ts';
-import { describeError, HubError, isAccessDenied } from '../lib/hub-error.ts';
+import { describeError, HubError } from '../lib/hub-error.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
+import { adviseOnAccess } from './access.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError } from './errors.ts';
 import { findRefusalHint } from './flag-hints.ts';
@@ -76,12 +75,7 @@ function printError(error: HubError, invocation: Invocation, context: CliContext
   const { code, message: reason, command, commands: fix = [] } = error;
   const { stderr, environment } = context;
   const cause = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
-  const isDenied =
-    error instanceof ConfigError ? error.issues.some((issue) => issue.isDenied) : isAccessDenied(error);
-  const needsRoot = isDenied && environment['SERVICE_ENVIRONMENT_FILE'] && process.getuid?.();
-  const advice = needsRoot ? ['Run the command as root or with sudo.'] : [];
-  const owner = isDenied ? describeDataOwner() : undefined;
-  if (owner) advice.push(owner);
+  const advice = adviseOnAccess(error, environment);
   const hint = error instanceof CommandFailed && findRefusalHint(subcommand, error);
   if (hint) advice.push(hint);
   if (couldUseServer && (code === 'DATABASE_MISSING' || code === 'NO_CLUSTERS'))

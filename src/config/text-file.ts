@@ -1,6 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs';
 import { withAccessTo } from '../lib/data-owner.ts';
-import { describeError, HubError } from '../lib/hub-error.ts';
+import { describeError, HubError, isAccessDenied } from '../lib/hub-error.ts';
 
 const defaultMaxBytes = 10_000_000;
 
@@ -38,15 +38,15 @@ export function checkFile(stats: Stats, { file, limit }: { file: string; limit: 
   );
 }
 
-/** Describes a file system error without the path, which could be a misplaced password. */
+/** Describes a file system error. The path could be a misplaced password, so it is omitted unless access was denied. */
 export function describeFileError(error: unknown): string {
   // The messages of `checkFile` start with "<path> is".
   if (error instanceof HubError) return error.message.replace(/^.* is /s, 'the file is ');
-  if (!(error instanceof Error && 'code' in error)) return describeError(error);
+  if (isAccessDenied(error) || !(error instanceof Error && 'code' in error)) return describeError(error);
   const code = String(error.code);
   if (code === 'ENOENT')
     return `${code}: no such file (relative paths are resolved from the clusters file's directory)`;
-  return `${code}: the file cannot be read; give the user that runs the server access to it`;
+  return `${code}: the file cannot be read`;
 }
 
 /** Reads at most `limit` bytes, even if the file grows during the read. */
