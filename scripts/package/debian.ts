@@ -31,6 +31,7 @@ export function buildDebianPackage(root: string, file: string): void {
   write(`${docs}/changelog.gz`, gzipSync(readFileSync(join(checkout, 'CHANGELOG.md')), { level: 9 }));
   write('usr/bin/template-hub', read('launcher'), 0o755);
   write('usr/lib/template-hub/daily-backup', read('daily-backup'), 0o755);
+  write('usr/lib/template-hub/reload', read('reload'), 0o755);
   for (const unit of units) write(`usr/lib/systemd/system/${unit}`, read(unit));
   write('usr/share/lintian/overrides/template-hub', read('lintian-overrides'));
 

@@ -1,4 +1,6 @@
 import { unwatchFile, watchFile } from 'node:fs';
+import { open as openFile, writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import type { TemplateHub } from '../../app/main.ts';
 import type { Config, ServerTlsConfig } from '../../config/config.ts';
@@ -11,6 +13,7 @@ import { isShutdown } from '../../lib/shutdown.ts';
 import type { StartupServer } from '../../server/startup-server.ts';
 import { explainStoreError } from '../../store/errors.ts';
 import { createLogger, type Logger } from '../../telemetry/logger.ts';
+import { adviseOnAccess } from '../access.ts';
 import { waitForAbort, type CliContext } from '../context.ts';
 import { noClustersError } from '../errors.ts';
 import { formatExamples } from '../help.ts';
@@ -52,9 +55,13 @@ async function serve(options: SettingOptions, context: CliContext): Promise<void
     const { url } = await hub.start();
     if (options.json) writeJson(context.stdout, { url });
     logger.info({ url, graphql: `${url}/graphql`, offline: config.offline }, 'Template Hub is listening');
-    context.onHangUp?.(() => void reload(hub, { logger, load: () => loadSettings(context, options) }));
-    if (config.certificate)
-      signal.addEventListener('abort', watchCertificate(hub, config.certificate, logger));
+    const running = { hub, logger, context };
+    context.onHangUp?.(() => void reloadAndAnswer(running, options));
+    // Until now, SIGHUP would have stopped the server, so the package's `reload` script waits for this file.
+    const runtime =
+      context.environment['SERVICE_ENVIRONMENT_FILE'] && context.environment['RUNTIME_DIRECTORY'];
+    if (runtime) await writeFile(resolve(runtime, 'ready'), '');
+    if (config.certificate) signal.addEventListener('abort', watchCertificate(running, config.certificate));
     await waitForAbort(signal);
     logger.info('Template Hub is shutting down');
   } finally {
@@ -62,11 +69,21 @@ async function serve(options: SettingOptions, context: CliContext): Promise<void
   }
 }
 
+interface RunningServer {
+  readonly hub: TemplateHub;
+  readonly logger: Logger;
+  readonly context: CliContext;
+}
+
+function describeFailure(error: unknown, { environment }: CliContext): string {
+  return [describeError(error), ...adviseOnAccess(error, environment)].join('\n');
+}
+
 /** Interval between checks for changes to the server's TLS certificate files. */
 const filePollIntervalMs = 5000;
 
 /** Loads a renewed certificate, but not the clusters file, whose edits may be unfinished. Returns a function that stops. */
-function watchCertificate(hub: TemplateHub, certificate: ServerTlsConfig, logger: Logger): () => void {
+function watchCertificate({ hub, logger, context }: RunningServer, certificate: ServerTlsConfig): () => void {
   const { files } = certificate;
   const changed = () => {
     try {
@@ -74,7 +91,7 @@ function watchCertificate(hub: TemplateHub, certificate: ServerTlsConfig, logger
         logger.info({ change }, 'Configuration changed');
     } catch (error) {
       logger.warn(
-        { reason: describeError(error) },
+        { reason: describeFailure(error, context) },
         'Failed to reload the certificate; keeping the previous one',
       );
     }
@@ -85,26 +102,37 @@ function watchCertificate(hub: TemplateHub, certificate: ServerTlsConfig, logger
   };
 }
 
-/** Reloads the clusters file and certificates. If either is invalid, keeps the current configuration. */
-async function reload(
-  hub: TemplateHub,
-  { logger, load }: { logger: Logger; load: () => Config },
-): Promise<void> {
+/** Reloads, and writes the result to the file in which the package's `reload` script waits for it, if there is one. */
+async function reloadAndAnswer(server: RunningServer, options: SettingOptions): Promise<void> {
+  const { folder, environment } = server.context;
+  const path = resolve(folder, environment['RUNTIME_DIRECTORY'] ?? '.', 'template-hub.reload');
+  // Opened first, because a later request must not get this result.
+  const file = await openFile(path, 'r+').catch(() => undefined);
+  const result = (await reload(server, options)) ? 'reloaded' : 'failed';
+  const warn = (err: unknown) => server.logger.warn({ err }, 'Failed to report the result of the reload');
+  await file?.writeFile(result).catch(warn);
+  await file?.close().catch(warn);
+}
+
+/** Reloads the clusters file and certificates. If either is invalid, keeps the current ones and returns false. */
+async function reload({ hub, logger, context }: RunningServer, options: SettingOptions): Promise<boolean> {
   try {
     const changes = await hub.reload(() => {
-      const config = load();
+      const config = loadSettings(context, options);
       if (config.clusters.length === 0 && !config.offline) throw noClustersError();
       for (const warning of config.warnings) logger.warn(warning);
       return config;
     });
     for (const change of changes) logger.info({ change }, 'Configuration changed');
     logger.info({ changes: changes.length }, 'Configuration reloaded');
+    return true;
   } catch (error) {
-    if (isShutdown(error)) return;
+    if (isShutdown(error)) return false;
     logger.warn(
-      { reason: describeError(error) },
+      { reason: describeFailure(error, context) },
       'Failed to reload the configuration; keeping the previous one',
     );
+    return false;
   }
 }
 

@@ -266,6 +266,43 @@ describe('signal handling', () => {
     expect(await started.ended).toEqual([0, null]);
   });
 
+  it("the package's reload succeeds only if the server accepts the configuration", async () => {
+    const entry = { id: 'lab', host: '127.0.0.1:1' };
+    const write = (content: unknown) =>
+      writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(content));
+    write([entry]);
+    const shared = {
+      RUNTIME_DIRECTORY: temp.folder,
+      SERVICE_ENVIRONMENT_FILE: join(temp.folder, 'environment'),
+    };
+    // Like a systemd credential, this token is known only to the server.
+    const own = { OFFLINE: 'false', SCAN_INTERVAL: '0', PVE_TOKEN_LAB: 'root@pam!hub=secret' };
+    const started = start(process.execPath, [join(root, 'src/cli/main.ts'), 'serve'], { ...shared, ...own });
+    const script = [join(root, 'scripts/package/debian/reload'), String(started.child.pid)];
+    const reload = async () => (await start('sh', script, shared).ended)[0];
+    // The server is still starting.
+    expect(await reload()).toBe(0);
+    const url = await started.waitFor(listening);
+    for (const rejected of [[], 'text', [entry, { id: 'tokenless', host: '127.0.0.1:2' }]]) {
+      write(rejected);
+      expect(await reload()).toBe(1);
+      expect(await (await fetch(`${url}/health`)).json()).toHaveProperty('reason');
+      expect(await queryClusters(url)).toEqual(['lab']);
+      write([entry]);
+      expect(await reload()).toBe(0);
+    }
+    // `config check` rejects a family that cannot be built, but the server loads it.
+    const image = { image: 'debian-13', cluster: 'lab', mirror: 'http://127.0.0.1:3' };
+    const source = { ...image, cloudConfig: { runcmd: ['reboot'] } };
+    write({ clusters: [entry], families: [{ name: 'debian', source }] });
+    const check = start(process.execPath, [join(root, 'src/cli/main.ts'), 'config', 'check'], own);
+    expect(await check.ended).toEqual([1, null]);
+    expect(await reload()).toBe(0);
+    started.child.kill('SIGKILL');
+    await started.ended;
+    expect(await reload()).toBe(1);
+  });
+
   it('SIGHUP invalidates responses that were cached under the old configuration', async () => {
     const entry = { user: 'root@pam', password: 'secret' };
     const clusters = ['lab', 'other'].map((id, at) => ({ ...entry, id, host: `127.0.0.1:${at + 1}` }));
