@@ -83,9 +83,10 @@ interface StepLocation {
 
 /** Returns where the command of a step must be run. */
 export function locateStep(step: RemedyStep): StepLocation {
+  if ('isLocal' in step && step.isLocal) return { host: 'SERVER', node: null, clusterId: null };
   if (step.kind === 'SHELL') return { host: 'PROXMOX', node: step.node, clusterId: step.clusterId ?? null };
   if (step.kind === 'DESTROY') return { host: 'PROXMOX', node: step.guest.node, clusterId: null };
-  return { host: step.kind === 'CLI' && step.isLocal ? 'SERVER' : 'CLIENT', node: null, clusterId: null };
+  return { host: 'CLIENT', node: null, clusterId: null };
 }
 
 /**

@@ -64,10 +64,12 @@ interface DestroyStep {
   readonly unprotect?: boolean;
 }
 
-/** Any other command for root on a Proxmox node. */
+/** Any other command for root, by default on a Proxmox node. */
 interface ShellStep {
   readonly kind: 'SHELL';
   readonly command: string;
+  /** Whether it runs on Template Hub's host instead. */
+  readonly isLocal?: boolean;
   /** Makes the command run only if this guest's configuration is unchanged since the scan. */
   readonly guard?: ScannedGuest;
   /** Null if any node of the cluster will do. */

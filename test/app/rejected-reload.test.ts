@@ -1,9 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import { ConfigError } from '../../src/config/errors.ts';
+import { listCommands, locateStep } from '../../src/domain/remedy-commands.ts';
 import { listProblems } from '../../src/features/status/index.ts';
 import { createSilentLogger } from '../../src/telemetry/logger.ts';
 import { createTestConfig } from '../support/config.ts';
@@ -47,6 +48,18 @@ test('a rejected reload is a problem that quotes nothing, until a reload succeed
   expect(JSON.stringify([await list(hub), await hub.store.prisma.server.findMany()])).not.toContain('5ecret');
   await hub.reload(config);
   expect(await list(hub)).toEqual([]);
+});
+
+test.each([
+  ['', 'template-hub config check'],
+  ['/etc/template-hub/environment', 'systemctl reload template-hub'],
+])('with SERVICE_ENVIRONMENT_FILE=%s, the command on the server is %s', async (file, command) => {
+  vi.stubEnv('SERVICE_ENVIRONMENT_FILE', file);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { hub, list } = await openAfterRejection();
+  const problems = await list(hub);
+  expect(problems.flatMap(listCommands)).toEqual([command]);
+  expect(problems[0]?.remedies[0]?.steps.map(locateStep)).toMatchObject([{ host: 'SERVER' }]);
 });
 
 test('the last of concurrent reloads decides', async () => {

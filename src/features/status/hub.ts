@@ -2,7 +2,7 @@
 import prettyMs from 'pretty-ms';
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import { cliStep, localStep } from '../../domain/remedy.ts';
+import { cliStep, localStep, shellStep } from '../../domain/remedy.ts';
 import { hasRejectedReload, readExpectedServers, readServers } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
 import { goneStatus } from '../../webhooks/delivery.ts';
@@ -233,10 +233,21 @@ const rejectedReload = createProblem(
   },
 );
 
+/** The package has one way to reload, which also reports an invalid file. */
+const rejectedServiceReload: Problem = {
+  ...rejectedReload,
+  ...advise(
+    'The configuration has changed, but the service still uses the previous one',
+    'Reload the service. If that fails, correct the error in its journal, or it cannot start again',
+    { ...shellStep(null, 'systemctl reload template-hub'), isLocal: true },
+  ),
+};
+
 const readRejectedReload: ProblemSource = async (store, _clusterIds, clock) => {
   // Servers are a global resource, but a configuration affects every caller's clusters.
   const { prisma } = store.unscoped ?? store;
-  return (await hasRejectedReload(prisma, clock.now())) ? [rejectedReload] : [];
+  if (!(await hasRejectedReload(prisma, clock.now()))) return [];
+  return [process.env['SERVICE_ENVIRONMENT_FILE'] ? rejectedServiceReload : rejectedReload];
 };
 
 const sources = [
