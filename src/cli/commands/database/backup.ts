@@ -59,7 +59,7 @@ async function restore(file: string, options: SettingOptions, context: CliContex
   const { templates, bytes, pending, kept } = restored;
   const summary = `${pluralize(templates, 'template')} including replicas, ${formatBytes(bytes)}`;
   const start = context.environment['SERVICE_ENVIRONMENT_FILE']
-    ? 'systemctl start template-hub'
+    ? 'systemctl enable --now template-hub'
     : 'template-hub serve';
   const lines = [
     `Restored ${database} from ${file}: ${summary}.`,
@@ -68,7 +68,8 @@ async function restore(file: string, options: SettingOptions, context: CliContex
     'Promotions made after the backup are lost. Grace periods restart, and the',
     'removal of existing templates needs approval. See: template-hub removal list',
     'Tokens and webhooks were restored from the backup. The next scan will detect',
-    `any changes on the clusters. Start the server with: ${start}`,
+    'any changes on the clusters.',
+    `Start the server with: ${start}`,
   ];
   for (const line of lines) writeLine(context.stdout, line);
 }

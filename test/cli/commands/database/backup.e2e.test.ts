@@ -196,6 +196,14 @@ describe('template-hub restore', () => {
     expect(statSync(tempPath('other/place.db')).mode & 0o777).toBe(0o600);
   });
 
+  it('says to enable the packaged service', async () => {
+    await hub('import', findSample('lab_portal'));
+    await hub('backup', 'backup.db');
+    const environment = { DATABASE_URL: 'file:./new.db', SERVICE_ENVIRONMENT_FILE: tempPath('environment') };
+    const { stdout } = await runHubInProcess(['restore', 'backup.db'], { ...temp, environment });
+    expect(stdout).toMatch(/: systemctl enable --now template-hub$/m);
+  });
+
   it('keeps the previous database and prints its new path', async () => {
     await hub('import', findSample('s0_before_tracking'));
     await hub('backup', 'backup.db');
