@@ -1,5 +1,5 @@
 /**
- * `npm run -s package:check [-- <folder>]`: installs the Debian package into a fresh Debian root, runs, backs up,
+ * `npm run -s package:check [-- <folder>]`: installs the Debian package into a fresh Debian root, runs, reloads, backs up,
  * upgrades and removes it, and starts the OCI image. Without a folder, it first builds both with fast compression.
  * Prints `PACKAGE ok` on success. It needs root and takes minutes, so it is part of `.ci/run` but not of `npm test`.
  */
@@ -18,7 +18,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { z } from 'zod';
 import manifest from '../../../package.json' with { type: 'json' };
@@ -35,6 +35,8 @@ const environmentFile = '/etc/template-hub/environment';
 const databaseFile = '/var/lib/template-hub/template-hub.db';
 const backupFolder = '/var/lib/template-hub/daily-backups';
 const timerLink = '/etc/systemd/system/timers.target.wants/template-hub-backup.timer';
+const serviceLink = '/etc/systemd/system/multi-user.target.wants/template-hub.service';
+const enableAdvice = /systemctl enable --now template-hub$/m;
 const statsSchema = z.object({ originalTemplates: z.int().positive(), replicaTemplates: z.int().positive() });
 const bundleSchema = z.object({
   process: z.object({
@@ -77,6 +79,7 @@ try {
     () => assert.match(read(clustersFile), /token/),
     async () => {
       await step('service', checkService);
+      await step('reload', checkReload);
       await step('compile cache', checkCompileCache);
       await step('backup and restore', checkBackup);
       await step('upgrade', checkUpgrade);
@@ -130,14 +133,14 @@ function createRoot(): void {
   assert.equal(asRoot('sh', '-c', 'command -v node nodejs || true'), '');
 }
 
-function install(file: string): void {
+function install(file: string): string {
   cpSync(file, join(root, 'tmp', 'package.deb'));
-  asRoot('dpkg', '--install', '/tmp/package.deb');
+  return asRoot('dpkg', '--install', '/tmp/package.deb');
 }
 
 function checkInstallation(): void {
   writeFileSync(join(root, 'usr/bin/hub'), 'GitHub client');
-  install(debian);
+  assert.doesNotMatch(install(debian), enableAdvice);
   assert.equal(asRoot('dpkg', '--verify', 'template-hub'), '');
   assert.ok(asRoot('template-hub', '--version').includes(manifest.version));
   assert.equal(
@@ -173,12 +176,12 @@ function checkCompileCache(): void {
   assert.equal(find('-writable', '-o', '!', '-readable', '-o', '!', '-user', 'root'), '');
 }
 
-/** The command of an installed unit, with its user and working directory. */
-function readUnit(name = 'template-hub'): Command {
+/** A command of an installed unit, with its user and working directory. */
+function readUnit(name = 'template-hub', command = 'ExecStart'): Command {
   const unit = read(`/usr/lib/systemd/system/${name}.service`);
   const get = (key: string) => z.string().parse(new RegExp(`^${key}=(.*)$`, 'm').exec(unit)?.[1]);
   const user = { uid: Number(asRoot('id', '-u', get('User'))), gid: Number(asRoot('id', '-g', get('User'))) };
-  return { root, user, args: get('ExecStart').split(' '), cwd: get('WorkingDirectory') };
+  return { root, user, args: get(command).split(' '), cwd: get('WorkingDirectory') };
 }
 
 async function request(path: string, body?: object): Promise<Response> {
@@ -218,6 +221,41 @@ async function checkService(): Promise<void> {
   assert.throws(() => runInRoot(asNobody), /with sudo/);
 }
 
+/** Runs the unit's `ExecReload` as systemd would. */
+function reload(pid: number | undefined): void {
+  const { args, ...unit } = readUnit('template-hub', 'ExecReload');
+  runInRoot({ ...unit, args: ['timeout', '90', ...args.map((arg) => arg.replace('$MAINPID', String(pid)))] });
+}
+
+async function checkReload(): Promise<void> {
+  const file = join(root, clustersFile);
+  const valid = read(clustersFile);
+  const readStatus = () => asRoot('sh', '-c', 'template-hub status || true');
+  const damages = [
+    () => writeFileSync(file, '[{'),
+    () => writeFileSync(file, '[]'),
+    () => chmodSync(file, 0o600),
+  ];
+  await withServer(readUnit(), expectReplicas, async ({ pid, getOutput }) => {
+    for (const damage of damages) {
+      damage();
+      assert.throws(() => reload(pid));
+      await expectReplicas();
+      writeFileSync(file, valid);
+      chmodSync(file, 0o640);
+      assert.match(readStatus(), /^ +systemctl reload template-hub$/m);
+      reload(pid);
+      assert.doesNotMatch(readStatus(), /systemctl reload/);
+    }
+    await expectReplicas();
+    assert.match(getOutput(), /EACCES.*clusters\.yaml.*the user template-hub/s);
+    assert.doesNotMatch(getOutput(), /sudo/);
+  });
+  chmodSync(file, 0o600);
+  assert.throws(() => runInRoot(readUnit()), /^(?!.*sudo).*clusters\.yaml.*the user template-hub/s);
+  chmodSync(file, 0o640);
+}
+
 async function checkBackup(): Promise<void> {
   const offline = { ...readUnit(), environment: { OFFLINE: 'true' } };
   // All are dated after today, as if the clock had been set back.
@@ -242,7 +280,7 @@ async function checkBackup(): Promise<void> {
   const stats = readStats();
   asRoot('sh', '-c', `rm -f ${databaseFile}-* && echo damaged >${databaseFile}`);
   assert.throws(() => backUp(), /DATABASE_/);
-  asRoot('template-hub', 'restore', backup);
+  assert.match(asRoot('template-hub', 'restore', backup), enableAdvice);
   assert.deepEqual(readStats(), stats);
   await withServer(offline, expectReplicas, checkPages);
 }
@@ -261,11 +299,15 @@ async function checkUpgrade(): Promise<void> {
   const before = describeData();
   // What `systemctl disable` does.
   asRoot('rm', timerLink);
-  install(`${unpacked}.deb`);
+  assert.match(install(`${unpacked}.deb`), enableAdvice);
   assert.ok(!isTimerEnabled());
+  assert.equal(asRoot('find', '/etc', '-path', serviceLink), '');
+  // What `systemctl enable` does.
+  asRoot('mkdir', '-p', dirname(serviceLink));
+  asRoot('ln', '-s', '/usr/lib/systemd/system/template-hub.service', serviceLink);
   // Version 0.4.0 had no timer, so the system has no record of one.
   asRoot('find', '/var/lib/systemd', '-name', 'template-hub-backup.*', '-delete');
-  install(`${unpacked}.deb`);
+  assert.doesNotMatch(install(`${unpacked}.deb`), enableAdvice);
   assert.ok(isTimerEnabled());
   assert.match(asRoot('dpkg-query', '--show', 'template-hub'), /\+next$/m);
   assert.equal(describeData(), before);
@@ -303,7 +345,7 @@ function checkRemoval(): void {
     assert.equal(describeData(), before);
   }
   assert.ok(!isTimerEnabled());
-  install(debian);
+  assert.match(install(debian), enableAdvice);
   assert.ok(isTimerEnabled());
   assert.deepEqual(readStats(), stats);
   assert.equal(read('/usr/bin/hub'), 'GitHub client');

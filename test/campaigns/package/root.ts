@@ -30,11 +30,11 @@ export function runInRoot(command: Command): string {
   return run('unshare', flags, { env });
 }
 
-/** Starts a server, waits until `check` passes, and requires a clean exit after SIGTERM. Returns the result of `use`. */
+/** Starts a server, waits until `check` passes, and requires a clean exit after SIGTERM. `use` gets its PID and output. */
 export async function withServer<T>(
   command: Command,
   check: () => unknown,
-  use: () => T,
+  use: (server: { pid: number | undefined; getOutput: () => string }) => T,
 ): Promise<Awaited<T>> {
   const { flags, env } = toUnshare(command);
   const child = spawn('unshare', flags, { env, stdio: ['ignore', 'pipe', 'pipe'] });
@@ -44,7 +44,7 @@ export async function withServer<T>(
     stream.on('data', (text: Buffer) => (output += text.toString()));
   try {
     await retry(check, () => child.exitCode === null && child.signalCode === null);
-    const result = await use();
+    const result = await use({ pid: child.pid, getOutput: () => output });
     child.kill('SIGTERM');
     assert.deepEqual(await closed, [0, null]);
     return result;
