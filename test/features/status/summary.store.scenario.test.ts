@@ -359,6 +359,7 @@ test.each<[string, object, ProblemCode, Cause | undefined, boolean]>([
   const problems = await listProblems(store, clock);
   const merged = alone.map((finding) => ({
     ...finding,
+    blocksTransfer: true,
     message: `${finding.message} Meanwhile, debian (9000) is not copied.`,
     summary: `${finding.summary} Users cannot clone debian (9000) in cluster edge.`,
     remedies: [...finding.remedies, expect.objectContaining({ label: 'Retry' })],
