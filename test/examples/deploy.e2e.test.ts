@@ -162,7 +162,8 @@ describe.each(['template-hub.service', 'template-hub-backup.service'])('%s', (na
       lines.filter((line) => !/^(?:\[(?:Unit|Service|Install)\]|[A-Z][A-Za-z]+=.*)$/.test(line)),
     ).toEqual([]);
     const unit = join(folder, name);
-    writeFileSync(unit, text.replace(/^ExecStart=\S+/m, 'ExecStart=/bin/true'));
+    // The programs are not installed here. `package:check` runs them.
+    writeFileSync(unit, text.replaceAll(/^(ExecStart|ExecReload)=\S+/gm, '$1=/bin/true'));
     const { error, status, stdout, stderr } = spawnSync('systemd-analyze', ['verify', '--man=no', unit], {
       encoding: 'utf8',
     });
