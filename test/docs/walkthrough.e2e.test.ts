@@ -216,7 +216,10 @@ test('the manual setup connects a new cluster and replicates its templates', asy
     .replace(/template-hub@[^"]+/, token);
   writeFileSync(join(terminal.folder, 'clusters.json'), clusters, { mode: 0o600 });
 
-  await terminal.follow(blocks.filter(({ language }) => language === 'sh'));
+  // The guide starts the server in one way for the package, and in another for a checkout such as this.
+  await terminal.follow(
+    blocks.filter(({ language, code }) => language === 'sh' && !code.startsWith('systemctl')),
+  );
 
   await expect.poll(() => terminal.readStats('lab'), { interval: 500 }).toMatchObject(replicated);
 });
