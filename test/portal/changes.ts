@@ -35,7 +35,13 @@ export async function changeBase(portal: Portal): Promise<void> {
   await portal.deleteStudents(vmid);
   await course.change('a migration', () => cluster.migrate(vmid, 'pve2'));
   const larger = { ...firstDisk, size: '40M' };
-  await course.change('a resize', () => cluster.resize(vmid, 40), { disks: [larger] });
+  // On ZFS, a resize does not reach linked clones on the base's own node. The documents advise a new disk or a rebuild.
+  if (cluster.isZfs(portal.storage)) {
+    await portal.deleteStudents(vmid);
+    const replace = () =>
+      cluster.replaceDisk(vmid, { storage: portal.storage, mib: 40, image: larger.content });
+    await course.change('a larger disk', replace, { disks: [larger] });
+  } else await course.change('a resize', () => cluster.resize(vmid, 40), { disks: [larger] });
   const addDisk = async () => {
     await cluster.edit(vmid, { scsi1: `${portal.storage}:${8 / 1024}` });
     await cluster.control({ do: 'write-data', vmid, disk: 'scsi1', image: 'exercises' });

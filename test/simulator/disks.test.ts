@@ -164,6 +164,19 @@ describe('the simulator', () => {
     },
   );
 
+  test.each([
+    ['zfspool', 'linked', '1G'],
+    ['zfspool', 'full', '3G'],
+    ['nfs', 'linked', '3G'],
+  ] as const)('on %s storage, a %s clone of a template that grew to 3G has %s', async (type, mode, size) => {
+    const lab = createLab(type);
+    await resize(lab);
+    await resize(lab);
+    const body = { newid: '150', full: mode === 'full' ? '1' : '0' };
+    await lab.run('POST', '/nodes/pve1/qemu/9000/clone', { body });
+    expect(lab.guest(150)?.config['scsi0']).toContain(`size=${size}`);
+  });
+
   test('creates a base volume when a disk is added to a template', async () => {
     const lab = createLab();
     const { log } = await lab.run('POST', '/nodes/pve1/qemu/9000/config', { body: { scsi1: 'local:1' } });

@@ -7,7 +7,7 @@ import { listStorageContent } from '../../src/proxmox/endpoints/storages.ts';
 import type { GuestAddress } from '../../src/proxmox/guests/address.ts';
 import type { Administrator } from './support/administrator.ts';
 import { createClass, lookUp, registerBase } from './support/classes.ts';
-import { clusterId, type Lab } from './support/lab.ts';
+import { clusterId, usesZfs, type Lab } from './support/lab.ts';
 import { mutate } from './support/mutations.ts';
 import type { Template } from './support/observer.ts';
 import type { Workflow } from './support/workflow.ts';
@@ -42,6 +42,22 @@ async function makeBase(
   await admin.convert(base);
   await registerBase(admin, { classId, vmid, sourceVmid: replica.vmid });
   return base;
+}
+
+/** Makes a base again with a disk of 64 MiB and 768 MiB of memory, and registers it under the same VMID and name. */
+async function rebuildLarger(
+  admin: Administrator,
+  base: GuestAddress,
+  { classId, label }: { classId: number; label: string },
+): Promise<void> {
+  const source = await admin.resolve(originalName, base.node);
+  await admin.delete(base);
+  await admin.makeFullClone(source, baseName, base.vmid);
+  await admin.edit(base, { memory: '768' });
+  await admin.resize(base, 64);
+  await admin.lab.writeLabel(base, label);
+  await admin.convert(base);
+  await registerBase(admin, { classId, vmid: base.vmid, sourceVmid: source.vmid });
 }
 
 function lookUpBase(lab: Lab, { vmid }: GuestAddress, node: string): Promise<number | undefined> {
@@ -145,12 +161,12 @@ function waitForCopies(
 }
 
 /**
- * A term in which the base is changed, and the portal never repeats its call. The students take turns with one VMID,
- * which leaves the class enough for an old and a new copy on each node.
+ * A term in which the base is changed, and the portal repeats its call only after a rebuild. The students take turns
+ * with one VMID, which leaves the class enough for an old and a new copy on each node.
  */
 async function teachWithChanges(admin: Administrator, { original, baseVmid }: Course): Promise<void> {
   const { lab } = admin;
-  const label = `${lab.namePrefix}summer`;
+  let label = `${lab.namePrefix}summer`;
   const studentVmid = baseVmid + 1;
   const { databaseId } = await createClass(admin, {
     name: className,
@@ -177,10 +193,17 @@ async function teachWithChanges(admin: Administrator, { original, baseVmid }: Co
   const base = await admin.migrate(made, lab.nodes[0]);
   await admin.edit(base, { memory: '768' });
   await expectStudents('768, 32M', { oldCopies: 0 });
-  await admin.resize(base, 64);
-  await expectStudents('768, 64M', { oldCopies: 1 });
+  // On ZFS, a resize does not reach linked clones on the base's own node, so the documents advise a rebuild.
+  const isRebuilt = await usesZfs(lab);
+  if (isRebuilt) {
+    label = `${lab.namePrefix}rebuilt`;
+    await rebuildLarger(admin, base, { classId: databaseId, label });
+  } else await admin.resize(base, 64);
+  // A rebuild replaces all copies, while a resize leaves one.
+  const oldCopies = isRebuilt ? 0 : 1;
+  await expectStudents('768, 64M', { oldCopies });
   await admin.delete(await findOffered(lab.nodes[1]));
-  await expectStudents('768, 64M', { oldCopies: 1 });
+  await expectStudents('768, 64M', { oldCopies });
 
   await mutate(admin, `deleteClass(input: { classId: ${databaseId}, confirm: "${className}" })`, '', {});
   await admin.delete(base);

@@ -14,6 +14,7 @@ import { beginMove, moveTaskTypes } from '../guests/disk-move.ts';
 import { setRunning } from '../guests/power.ts';
 import { recordSnapshot } from '../guests/snapshot.ts';
 import { chooseSuffix } from '../storage/volume-names.ts';
+import { setVolumeSize } from '../storage/volumes.ts';
 import { addGuest, addTask, expandCluster, setPool, setToken } from '../world/builder.ts';
 import { formatSize } from '../world/schema.ts';
 import type { ControlReport, ControlStep } from './schema.ts';
@@ -335,7 +336,7 @@ function snapshotGuest(cluster: Cluster, { vmid, name }: StepByAction<'snapshot-
 
 function resizeDisk(cluster: Cluster, step: StepByAction<'resize-disk'>): void {
   const { guest, volume } = findDisk(cluster, step);
-  volume.size = step.size;
+  setVolumeSize(cluster.requireStorage(volume.storage), volume, step.size);
   const drive = parseDrive(step.disk, guest.config.get(step.disk) ?? '');
   const line = formatDrive(changeDrive(drive, drive.volume, { size: formatSize(step.size) }));
   cluster.guests.change(guest, ({ config }) => config.set(step.disk, line));

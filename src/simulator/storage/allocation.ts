@@ -48,7 +48,8 @@ export async function linkVolume(call: StorageCall, base: Volume, vmid: number):
     const kind = findKind(storage.type);
     const format = kind.links === 'overlay' ? 'qcow2' : base.format;
     const parent = kind.links === 'plain' ? undefined : readOwnName(base);
-    const spec = { storage: storage.id, vmid, size: base.size, format, parent, node };
+    const size = base.snapshotSize ?? base.size;
+    const spec = { storage: storage.id, vmid, size, format, parent, node };
     const volume = {
       ...createVolume(cluster, storage, spec),
       image: base.image,

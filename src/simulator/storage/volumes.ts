@@ -77,9 +77,19 @@ export function growVolume({ cluster, worker }: StorageCall, { volume, size, run
     }
     worker.log('Image resized.');
   }
-  volume.size = roundSize(storage.type, size);
+  setVolumeSize(storage, volume, roundSize(storage.type, size));
   if (storage.type === 'lvm' || storage.type === 'lvmthin')
     logExtents({ worker }, { storage, volume, before });
+}
+
+/**
+ * Sets a volume's size in bytes. On ZFS, the snapshot of a VM's base volume keeps its size. A container's size is a
+ * quota, which a linked clone takes from the volume itself (`clone_image` in pve-storage's `ZFSPoolPlugin.pm`).
+ */
+export function setVolumeSize({ type }: Storage, volume: Volume, size: number): void {
+  if (type === 'zfspool' && volume.format === 'raw' && parseVolumeName(type, volume.name)?.isBase)
+    volume.snapshotSize ??= volume.size;
+  volume.size = size;
 }
 
 /**

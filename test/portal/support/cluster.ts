@@ -73,6 +73,12 @@ export class Cluster implements RequestHandler {
     return this.simulator.snapshot().clusters[0]?.pools?.find(({ guests }) => guests?.includes(vmid))?.id;
   }
 
+  isZfs(storage: string): boolean {
+    return (
+      this.simulator.snapshot().clusters[0]?.storages?.find(({ id }) => id === storage)?.type === 'zfspool'
+    );
+  }
+
   locate(vmid: number): GuestAddress {
     const { type: kind, node } = this.getGuest(vmid);
     return { kind, node, vmid };
@@ -100,6 +106,15 @@ export class Cluster implements RequestHandler {
     const guest = this.locate(vmid);
     const key = guest.kind === 'lxc' ? 'rootfs' : 'scsi0';
     return this.runTask((client) => resizeDisk(client, guest, { drive: key, gib: mib / 1024 }));
+  }
+
+  /** Destroys a VM's system disk, and adds one of `mib` MiB that holds `image`. */
+  async replaceDisk(vmid: number, { storage, mib, image }: { storage: string; mib: number; image: string }) {
+    await this.edit(vmid, {}, ['scsi0']);
+    await this.edit(vmid, {}, ['unused0']);
+    await this.edit(vmid, { scsi0: `${storage}:${mib / 1024}` });
+    await this.control({ do: 'write-data', vmid, image });
+    await this.edit(vmid, { boot: 'order=scsi0' });
   }
 
   migrate(vmid: number, target: string): Promise<void> {

@@ -1,6 +1,7 @@
 /** What a workflow may use: Proxmox's API, Template Hub's API, and a label on a disk. */
 import type { z } from 'zod';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
+import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
 import type { GuestAddress } from '../../../src/proxmox/guests/address.ts';
 import type { Simulator } from '../../../src/simulator/simulator.ts';
@@ -137,6 +138,12 @@ export function listClusters(lab: Lab): Cluster[] {
 export async function listOnlineNodes({ client, nodes }: Cluster): Promise<string[]> {
   const { members } = await getClusterStatus(client);
   return nodes.filter((node) => members.some(({ name, online }) => name === node && online));
+}
+
+/** Returns whether the lab's storage or its second one is ZFS, for which the documents have other advice. */
+export async function usesZfs({ client, storage, secondStorage }: Lab): Promise<boolean> {
+  const { storages } = await listClusterResources(client);
+  return storages.some((row) => row.type === 'zfspool' && [storage, secondStorage].includes(row.storage));
 }
 
 /** How many guests the people in a workflow may create. */
