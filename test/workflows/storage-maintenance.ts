@@ -9,7 +9,7 @@ import { buildPath } from '../../src/proxmox/http/call.ts';
 import type { Administrator } from './support/administrator.ts';
 import { createClass, lookUp, registerBase } from './support/classes.ts';
 import { listOwnGuests } from './support/diagnosis.ts';
-import { clusterId, type Lab } from './support/lab.ts';
+import { clusterId, usesZfs, type Lab } from './support/lab.ts';
 import type { Template } from './support/observer.ts';
 import { paste } from './support/printed-commands.ts';
 import { build, chooseCopy, deleteBadBuild, runScript } from './support/recovery.ts';
@@ -140,9 +140,23 @@ async function moveWhatStays(admin: Administrator, codes: readonly string[]): Pr
   await paste(admin, 'template-hub scan');
 }
 
-async function removeReplicas(admin: Administrator, original: Template): Promise<void> {
+async function listReplicas(lab: Lab, original: Template): Promise<GuestAddress[]> {
+  return (await listOffers(lab, original)).filter(({ vmid }) => vmid !== original.vmid);
+}
+
+/** Waits until an original and its replicas, which have its name, are all on a storage. */
+function waitForStorage(admin: Administrator, original: Template, storage: string): Promise<void> {
+  return admin.waitUntil(async (guests) => {
+    for (const guest of guests.filter(({ name }) => name === original.name))
+      if (!(await isOnStorage(admin.lab, guest, storage).catch(() => false)))
+        return `${guest.name} on ${guest.node} is not on ${storage}`;
+    return undefined;
+  });
+}
+
+/** Removes the replicas on the old storage, which must be exactly these, and has them made again. */
+async function removeReplicas(admin: Administrator, replicas: readonly GuestAddress[]): Promise<void> {
   const { lab } = admin;
-  const replicas = (await listOffers(lab, original)).filter(({ vmid }) => vmid !== original.vmid);
   const listVmids = (guests: readonly { vmid: number }[]) => new Set(guests.map(({ vmid }) => vmid));
   deepEqual(listVmids((await previewRemoval(lab)).remove), listVmids(replicas));
   await admin.takeAway(replicas, () => paste(admin, formatRemoval(lab)));
@@ -184,15 +198,15 @@ const retiringStorage: Workflow = {
 
     await setStorage(target);
     await moveWhatStays(admin, ['ORIGINAL', 'CLASS']);
-    await admin.waitUntil(async (guests) => {
-      for (const guest of guests.filter(({ name }) => name === stock.current.name))
-        if (!(await isOnStorage(lab, guest, target).catch(() => false)))
-          return `${guest.name} on ${guest.node} is not on ${target}`;
-      return undefined;
-    });
+    // A move to or from ZFS may leave the original's replicas as they are. The guide's step 4 then removes them too.
+    if (!(await usesZfs(lab))) await waitForStorage(admin, stock.current, target);
     await admin.expectServed(outcome);
-    await removeReplicas(admin, elsewhere);
+    const remaining = await listReplicas(lab, elsewhere);
+    for (const replica of await listReplicas(lab, stock.current))
+      if (await isOnStorage(lab, replica, lab.storage)) remaining.push(replica);
+    await removeReplicas(admin, remaining);
     await admin.expectServed(outcome);
+    await waitForStorage(admin, stock.current, target);
     await moveWhatStays(admin, ['PREVIOUS_IMAGE']);
     await expectEmptyStorage(admin);
     // A real cluster still needs its storage.
