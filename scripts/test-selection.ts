@@ -76,6 +76,7 @@ export const coveredTests: Readonly<Record<string, string>> = {
   'features/status/headline.scenario.': 'workflows/rebuilding.',
   'inventory/proof/history.scenario.': 'workflows/accidents-older-backups.',
   'workflows/real/main.e2e.': 'workflows/core.',
+  'workflows/real/storage-suite.scenario.': 'workflows/storage-maintenance.',
 };
 
 /** Both parts run these files, with the variants that `test/workflows/gate.ts` chooses for each. */

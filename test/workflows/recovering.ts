@@ -20,7 +20,7 @@ function undoRebuild(defect?: Changes): Workflow['run'] {
 }
 
 /** Nothing but its label sets this rebuild apart from a good one. */
-const doesNotBoot: Workflow = {
+export const doesNotBoot: Workflow = {
   ...suffixed,
   title: 'recover from a rebuild that does not boot',
   run: undoRebuild(),

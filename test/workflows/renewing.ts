@@ -12,7 +12,7 @@ const minute = 60_000;
 const name = 'noble';
 const twice = [1, 2];
 
-const sameVmid: Workflow = {
+export const sameVmid: Workflow = {
   title: 'rebuild under the same VMID and name',
   hasContainer: true,
   async run(admin) {

@@ -34,8 +34,9 @@ try {
   if (options.cleanup) await revokeToken(client, settings.range);
   const cluster = await inspectCluster(client, settings);
   const run = new TestRun({ settings, cluster, clock: systemClock, signal: interruption.signal, print });
+  const selection = { only: options.only, isStorageSuite: options['storage-suite'] };
   if (options.cleanup) await run.cleanUp();
-  else process.exitCode = (await run.run(options.only)) ? 0 : 1;
+  else process.exitCode = (await run.run(selection)) ? 0 : 1;
 } catch (error) {
   print(describeError(error), process.stderr);
   process.exitCode = 1;
@@ -46,7 +47,12 @@ try {
 function readInput() {
   try {
     const { values } = parseArgs({
-      options: { only: { type: 'string' }, cleanup: { type: 'boolean' }, help: { type: 'boolean' } },
+      options: {
+        'storage-suite': { type: 'boolean' },
+        only: { type: 'string' },
+        cleanup: { type: 'boolean' },
+        help: { type: 'boolean' },
+      },
     });
     if (!values.help) return { options: values, settings: readSettings(process.env) };
     print(usage);

@@ -12,7 +12,7 @@ import { confineClient } from './confinement.ts';
 import { Fixtures, listUsedRanges, revokeToken, testName } from './fixtures.ts';
 import { chooseLabelMethod } from './labels.ts';
 import { openRealLab, type LabPlace, type Site } from './real-lab.ts';
-import { selectCases } from './selection.ts';
+import { selectCases, type Selection } from './selection.ts';
 import type { Settings } from './settings.ts';
 import { unlockGuest } from './unlock.ts';
 import { formatRange, overlaps, splitRange, type VmidRange } from './vmids.ts';
@@ -55,14 +55,13 @@ export class TestRun {
    * Returns whether every workflow has passed and nothing is left. The result line counts a workflow that was
    * interrupted or never started as `not_run`, and a failed cleanup as `failed`.
    *
-   * @param only - Text that a workflow's title must contain.
    * @throws {HubError} Before anything is created: `RANGE_IN_USE`, `NO_WORKFLOW`, `SHELL_FAILED` or a `ProxmoxError`.
    */
-  async run(only?: string): Promise<boolean> {
+  async run(selection: Selection): Promise<boolean> {
     const { settings, cluster, clock, signal, print } = this.#options;
     const containerArchive = this.#fixtures.archive;
     const { cases, omissions } = selectCases({
-      only,
+      ...selection,
       hasContainers: containerArchive !== undefined,
       hasSecondStorage: cluster.secondStorage !== undefined,
       hasBackups: cluster.backupStorage !== undefined,
@@ -70,7 +69,10 @@ export class TestRun {
     if (cases.length === 0)
       throw new HubError(
         'NO_WORKFLOW',
-        ['No workflow that can run here matches --only.', ...omissions].join('\n'),
+        [
+          `No workflow ${selection.isStorageSuite ? 'of --storage-suite ' : ''}that can run here matches --only.`,
+          ...omissions,
+        ].join('\n'),
       );
     await this.#requireEmptyRange();
     const labels = await chooseLabelMethod(cluster, settings);

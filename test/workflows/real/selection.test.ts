@@ -47,3 +47,34 @@ test.each(['retire a storage', 'to another storage'])(
     });
   },
 );
+
+const fullCluster = { hasContainers: true, hasBackups: true, hasSecondStorage: true };
+
+test('the storage suite has these 17 cases', () => {
+  const { cases, omissions } = selectCases({ ...fullCluster, isStorageSuite: true });
+  expect(cases.map(({ title }) => title)).toEqual([
+    'replicate at startup (qemu, <name>-replica)',
+    'replicate at startup (lxc, <name>-replica)',
+    'request copies with replicate (qemu, <name>-replica)',
+    'register a class template (qemu, <name>-replica)',
+    'read the four REST routes (qemu, <name>-replica)',
+    'kill the server during a copy (qemu, <name>-replica)',
+    'make a linked clone on each node (qemu, <name>-replica)',
+    'retire a storage as the guide says (qemu, <name>)',
+    'retire a storage as the guide says (lxc, <name>)',
+    'move every replica, base and previous image to another storage (qemu, <name>-replica)',
+    'move every replica, base and previous image to another storage (lxc, <name>-replica)',
+    'recover from a rebuild that does not boot (qemu, <name>-replica)',
+    'recover from a rebuild that does not boot (lxc, <name>-replica)',
+    'rebuild under the same VMID and name (qemu, <name>-replica)',
+    'rebuild under the same VMID and name (lxc, <name>-replica)',
+    'find the clones of a template after a rebuild (qemu, <name>-replica)',
+    'find the clones of a template after a rebuild (lxc, <name>-replica)',
+  ]);
+  expect(omissions).toEqual([]);
+});
+
+test('a text narrows the storage suite', () => {
+  const { cases } = selectCases({ ...fullCluster, isStorageSuite: true, only: 'at startup (lxc' });
+  expect(cases.map(({ title }) => title)).toEqual(['replicate at startup (lxc, <name>-replica)']);
+});

@@ -1,23 +1,40 @@
 /** Decides which variants of the workflows run on a real cluster. */
 import { allWorkflows } from '../all.ts';
-import { listCases, type TestCase } from '../support/workflow.ts';
+import { core } from '../core.ts';
+import { findingClones } from '../finding-clones.ts';
+import { doesNotBoot } from '../recovering.ts';
+import { sameVmid } from '../renewing.ts';
+import { storageMaintenance } from '../storage-maintenance.ts';
+import { listCases, type TestCase, type Workflow } from '../support/workflow.ts';
 
-/**
- * @param options.only - Text that a title must contain.
- * @returns The cases to run, and a line for each thing that cannot be tested here.
- */
+/** The workflows that prove a type of storage, each with one name pattern, in the order of a complete run. */
+export const storageSuite: readonly Workflow[] = allWorkflows
+  .filter((workflow) =>
+    [...core, ...storageMaintenance, doesNotBoot, sameVmid, ...findingClones].includes(workflow),
+  )
+  .map((workflow) => ({ ...workflow, namePattern: workflow.namePattern ?? '<name>-replica' }));
+
+/** What the command line selects. By default, that is every case. */
+export interface Selection {
+  /** Text that a title must contain. */
+  readonly only?: string;
+  readonly isStorageSuite?: boolean;
+}
+
+/** Returns the cases to run, and a line for each thing that cannot be tested here. */
 export function selectCases({
   only = '',
+  isStorageSuite = false,
   hasContainers,
   hasBackups,
   hasSecondStorage = false,
-}: {
-  only?: string;
+}: Selection & {
   hasContainers: boolean;
   hasBackups: boolean;
   hasSecondStorage?: boolean;
 }) {
-  const matching = listCases(allWorkflows).filter(({ title }) => title.includes(only));
+  const workflows = isStorageSuite ? storageSuite : allWorkflows;
+  const matching = listCases(workflows).filter(({ title }) => title.includes(only));
   const explainOmission = ({ workflow, variant }: TestCase) => {
     if (workflow.needsSimulatorFor) return `${workflow.title}: needs ${workflow.needsSimulatorFor}`;
     if (workflow.hasSecondStorage && !hasSecondStorage)

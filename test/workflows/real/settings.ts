@@ -20,12 +20,14 @@ export interface Settings {
 
 export const defaultShell = 'ssh -o BatchMode=yes -o ConnectTimeout=10 root@{address}';
 
-export const usage = `Usage: npm run test:proxmox -- [--only <text>] [--cleanup]
+export const usage = `Usage: npm run test:proxmox -- [--storage-suite] [--only <text>] [--cleanup]
 
 Tests Template Hub on a Proxmox VE test cluster with three or more nodes.
 
-  --only <text>  run only the workflows whose line in the result has this text
-  --cleanup      remove what an interrupted run has left in the VMID range
+  --storage-suite  run only the workflows that prove a type of storage; some of
+                   them need PROXMOX_TEST_SECOND_STORAGE
+  --only <text>    run only the workflows whose line in the result has this text
+  --cleanup        remove what an interrupted run has left in the VMID range
 
 Set these environment variables:
 

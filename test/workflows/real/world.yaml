@@ -10,6 +10,7 @@ clusters:
     storages:
       - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup] }
       - { id: local-lvm, type: lvmthin, options: { vgname: pve, thinpool: data } }
+      - { id: local-zfs, type: zfspool, options: { pool: rpool/data, sparse: '1' } }
       - { id: files, type: dir, path: /mnt/files, content: [images] }
       - { id: spare, type: dir, path: /mnt/spare, content: [images, rootdir] }
     users:

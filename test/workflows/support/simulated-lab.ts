@@ -44,6 +44,8 @@ const server = { user: 'template-hub@pve', id: 'hub', secret: '00000000-0000-400
 export interface SimulatedLabSettings extends LabSettings, Pick<SimulatorOptions, 'onRequest'> {
   /** The type of the lab's storage. It takes precedence over `hasZfs`. */
   readonly storage?: StorageKind;
+  /** The type of the second storage, if the workflow asks for one. Defaults to that of the first. */
+  readonly secondKind?: StorageKind;
 }
 
 export interface SimulatedLab extends Lab {
@@ -54,7 +56,7 @@ export interface SimulatedLab extends Lab {
 function buildWorld(
   moreNodes: readonly string[],
   storage: StorageKind,
-  { hasCloudImage, hasLink, hasSecondStorage }: LabSettings,
+  { hasCloudImage, hasLink, hasSecondStorage, secondKind = storage }: SimulatedLabSettings,
 ): WorldInput {
   const { nodes, users = [], tokens = [], acl = [], ...cluster } = buildCluster('lab', storage);
   const privileges = [...roles.TemplateHub, ...(hasCloudImage ? roles.TemplateHubBuilds : [])];
@@ -65,7 +67,7 @@ function buildWorld(
     ...cluster,
     storages: [
       ...(cluster.storages ?? []),
-      ...(hasSecondStorage ? [{ id: secondStorage, ...storages[storage] }] : []),
+      ...(hasSecondStorage ? [{ id: secondStorage, ...storages[secondKind] }] : []),
     ],
     nodes: [...nodes, ...moreNodes.map((name) => ({ name }))],
     volumes: ['pve1', 'pve2', ...moreNodes].map((node) => ({ ...archive, node })),
@@ -96,6 +98,7 @@ export async function openSimulatedLab({
   hasSecondStorage = false,
   hasZfs = false,
   storage = hasZfs ? 'zfs' : 'lvmthin',
+  secondKind,
   onRequest,
 }: SimulatedLabSettings): Promise<SimulatedLab> {
   const clock = new ManualClock();
@@ -104,7 +107,7 @@ export async function openSimulatedLab({
   const images = mirror ? [await publishCloudImage(mirror, clock.now())] : [];
   const moreNodes = hasTwoNodes ? [] : ['pve3'];
   const simulator = createSimulator({
-    world: buildWorld(moreNodes, storage, { hasCloudImage, hasLink, hasSecondStorage }),
+    world: buildWorld(moreNodes, storage, { hasCloudImage, hasLink, hasSecondStorage, secondKind }),
     onRequest,
     clock,
     random,
