@@ -29,7 +29,12 @@ import { readFamilies } from './families.ts';
 import { readLinks } from './links.ts';
 import { locateWithin } from './locations.ts';
 import { buildOidcConfig } from './oidc.ts';
-import { addClusterSecrets, findUnusedSecrets, listSecretSettings, withSecrets } from './secret-sources.ts';
+import {
+  addClusterSecrets,
+  findUnusedSecrets,
+  listSecretSettings,
+  requireSecrets,
+} from './secret-sources.ts';
 import { readServerTls } from './server-tls.ts';
 import { reportUnknownKeys } from './unknown-keys.ts';
 import { validate, type IssueContext } from './validation.ts';
@@ -57,13 +62,13 @@ interface LoadContext extends LoadOptions {
 /**
  * Loads and validates the configuration from the environment and the clusters file.
  *
- * @throws {ConfigError} Listing every validation issue.
+ * @throws {ConfigError} Listing the secrets that cannot be read, or else every validation issue.
  */
 export function loadConfig(options: LoadOptions): Config {
   const { folder = process.cwd() } = options;
   const issues: ConfigIssue[] = [];
   const openFiles: string[] = [];
-  const environment = withSecrets({ environment: options.environment, folder, issues, openFiles });
+  const environment = requireSecrets({ environment: options.environment, folder }, openFiles);
   const others = ['TEMPLATE_HUB_URL', ...singleClusterVariables, ...listSecretSettings(options.environment)];
   const warnings = findUnknownSettings(options.environment, others);
   const context: LoadContext = { ...options, environment, folder, issues, openFiles, warnings };
@@ -182,7 +187,7 @@ const namedClusterSchema = clusterEntrySchema.pick({ id: true, name: true, host:
  */
 export function loadStoreConfig(options: { environment: Environment; folder: string }) {
   const issues: ConfigIssue[] = [];
-  const environment = withSecrets({ ...options, issues, openFiles: [] });
+  const environment = requireSecrets(options);
   const variables = {
     DATABASE_URL: environment['DATABASE_URL'],
     OFFLINE: environment['OFFLINE'],
@@ -213,7 +218,7 @@ export function loadStoreConfig(options: { environment: Environment; folder: str
 /** Loads the database URL without validating other settings. @throws {ConfigError} */
 export function loadDatabaseUrl(options: { environment: Environment; folder: string }): string {
   const issues: ConfigIssue[] = [];
-  const environment = withSecrets({ ...options, issues, openFiles: [] });
+  const environment = requireSecrets(options);
   const settings = readSettings({ DATABASE_URL: environment['DATABASE_URL'] }, issues);
   if (!settings || issues.length > 0) throw new ConfigError(issues);
   return settings.DATABASE_URL;

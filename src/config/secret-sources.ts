@@ -25,12 +25,11 @@ const linkSecretPattern = /^PVE_LINK_TOKEN_[A-Z0-9_]+$/;
 
 const maxSecretBytes = 10_000;
 
-export interface SecretsContext {
+interface SecretsContext {
   readonly environment: Environment;
   /** Base directory for relative paths. */
   readonly folder: string;
   readonly issues: ConfigIssue[];
-  /** Output list that receives the paths of world-readable secret files. */
   readonly openFiles: string[];
 }
 
@@ -38,30 +37,26 @@ export interface SecretsContext {
  * Returns the environment with secrets loaded from files. A secret such as `API_TOKEN` is read from that
  * variable, then from the file in `API_TOKEN_FILE`, then from the systemd credential `api_token`. Trailing
  * newlines are removed.
+ *
+ * @param openFiles - Receives the paths of world-readable secret files.
+ * @throws {ConfigError} If a secret cannot be read. Validating the rest without it would report it as missing.
  */
-export function withSecrets(context: SecretsContext): Environment {
+export function requireSecrets(
+  { environment, folder }: Pick<SecretsContext, 'environment' | 'folder'>,
+  openFiles: string[] = [],
+): Environment {
+  const context: SecretsContext = { environment, folder, issues: [], openFiles };
   const credentials = listCredentials(context);
   const named = [clusterSecretPattern, linkSecretPattern].flatMap((kind) =>
-    listNames(context.environment, kind, credentials),
+    listNames(environment, kind, credentials),
   );
   const names = [...new Set([...secretNames, ...named])];
   const found = names.flatMap((name) => {
     const value = findSecret(name, context, credentials);
     return value === undefined ? [] : [[name, value] as const];
   });
-  return { ...context.environment, ...Object.fromEntries(found) };
-}
-
-/**
- * Resolves secrets for commands that need no other configuration.
- *
- * @throws {ConfigError} If a secret file cannot be read.
- */
-export function requireSecrets(options: Pick<SecretsContext, 'environment' | 'folder'>): Environment {
-  const issues: ConfigIssue[] = [];
-  const environment = withSecrets({ ...options, issues, openFiles: [] });
-  if (issues.length > 0) throw new ConfigError(issues);
-  return environment;
+  if (context.issues.length > 0) throw new ConfigError(context.issues);
+  return { ...environment, ...Object.fromEntries(found) };
 }
 
 /** Returns the names of the variables that hold a cluster's secrets, such as `PVE_TOKEN_LAB_1`. */

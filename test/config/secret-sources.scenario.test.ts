@@ -125,6 +125,19 @@ it.each([
   },
 );
 
+it.each(['PVE_TOKEN_LAB_FILE', 'PVE_LINK_TOKEN_LAB_EDGE_FILE'])(
+  'an unreadable %s is the only issue, and its secret is not also reported as missing',
+  (name) => {
+    const clusters = ['lab', 'edge'].map((id) => ({ id, host: `${id}.invalid` }));
+    write('clusters.json', JSON.stringify({ clusters, links: [{ from: 'lab', to: 'edge' }] }));
+    const file = write('token', 'hub@pve!main=1-2-3');
+    const files = { PVE_TOKEN_LAB_FILE: file, PVE_TOKEN_EDGE_FILE: file, PVE_LINK_TOKEN_LAB_EDGE_FILE: file };
+    expect(() => load({ ...files, [name]: 'nowhere' })).toThrow(
+      expect.objectContaining({ issues: [expect.objectContaining({ where: name })] }),
+    );
+  },
+);
+
 it('the secret loader warns about a world-readable secret file', () => {
   mkdirSync(join(folder, 'open'));
   chmodSync(folder, 0o755);
