@@ -247,6 +247,7 @@ const readRejectedReload: ProblemSource = async (store, _clusterIds, clock) => {
   // Servers are a global resource, but a configuration affects every caller's clusters.
   const { prisma } = store.unscoped ?? store;
   if (!(await hasRejectedReload(prisma, clock.now()))) return [];
+  // The package's launcher sets this for the whole process, whichever configuration that loads.
   return [process.env['SERVICE_ENVIRONMENT_FILE'] ? rejectedServiceReload : rejectedReload];
 };
 
