@@ -14,7 +14,8 @@ function openStream(file = import.meta.filename) {
   onTestFinished(() => closeSync(fd));
   const { dev, ino } = fstatSync(fd, { bigint: true });
   const output = Object.assign(new PassThrough({ highWaterMark: 2 ** 20 }), { fd });
-  const readLines = () => String(output.read()).split('\n').slice(0, -1);
+  // Without a size, Node.js 26 returns only the first chunk.
+  const readLines = () => String(output.read(output.readableLength)).split('\n').slice(0, -1);
   return { output, readLines, identity: `${dev}:${ino}` };
 }
 
