@@ -155,17 +155,15 @@ async function traceRun(context: RunContext, run: RunRow): Promise<void> {
 async function watchRequests(engine: Engine, signal: AbortSignal): Promise<void> {
   const { clock, intervals, clusters } = engine;
   let previous: SettingsVersions | undefined;
-  let previousLinkWrites: number | undefined;
   for (;;) {
     await clock.sleep(intervals.databasePollMs, signal).catch(() => undefined);
     if (signal.aborted) return;
     try {
       const [waiting, versions] = [await findWaiting(engine), await readSettingsVersions(engine)];
       const changed = [...clusters.keys()].filter((id) => previous && previous.get(id) !== versions.get(id));
-      // The write counter also reveals a pause that began and ended between two polls.
-      const linkWrites = engine.store.revision.current().get('link_states');
-      if (changed.length > 0 || linkWrites !== previousLinkWrites) engine.events.emit('settings');
-      [previous, previousLinkWrites] = [versions, linkWrites];
+      // The first poll cannot tell whether a setting has changed since the start.
+      if (!previous || changed.length > 0) engine.events.emit('settings');
+      previous = versions;
       for (const id of new Set([...waiting, ...changed])) clusters.get(id)?.wakeSignal.notify();
     } catch {
       // Each worker will hit the same error and log it.
@@ -185,15 +183,18 @@ async function findWaiting({ store, clusters }: Engine): Promise<string[]> {
   return runs.map(({ clusterId }) => clusterId);
 }
 
-/** For each cluster ID, a string that changes when the cluster's policy or paused state changes. */
+/** For each cluster ID, a string that changes with the cluster's policy, its pause, or the pause of one of its links. */
 type SettingsVersions = ReadonlyMap<string, string>;
 
 async function readSettingsVersions({ store }: Engine): Promise<SettingsVersions> {
-  const [paused, policies] = await Promise.all([
+  const [paused, pausedLinks, policies] = await Promise.all([
     store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } }),
+    store.prisma.linkState.findMany({ where: { pausedAt: { not: null } }, orderBy: { toId: 'asc' } }),
     store.prisma.replicationPolicy.findMany({ select: { clusterId: true, updatedAt: true } }),
   ]);
   const versions = new Map(policies.map((row) => [row.clusterId, row.updatedAt.toISOString()]));
   for (const { id } of paused) versions.set(id, `${versions.get(id) ?? ''} paused`);
+  for (const { fromId, toId } of pausedLinks)
+    versions.set(fromId, `${versions.get(fromId) ?? ''} to:${toId}`);
   return versions;
 }
