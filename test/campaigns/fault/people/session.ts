@@ -266,7 +266,9 @@ export class Session {
   async run(): Promise<void> {
     await this.mutate('replicate', {});
     for (let runs = 1; this.model.policy.isScheduled && runs < maxScheduledRuns; runs += 1) {
-      if (!(await this.oracle.listProblems()).some(isWaiting)) break;
+      // An outdated copy waits for the next run too. It gets a warning, because it is out of service until then.
+      const problems = await this.oracle.listProblems();
+      if (!problems.some((problem) => isWaiting(problem) || problem.code === 'OUTDATED')) break;
       await this.mutate('replicate', {});
     }
     this.#hasUnscannedChanges = false;
