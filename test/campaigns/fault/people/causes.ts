@@ -118,6 +118,7 @@ function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCaus
   const affects: BuildCause['affects'] = (intent) => intent.build === build;
   const isAmbiguous =
     build.names.length > 1 || build.vmids.length > 1 || listNamesakes(model, build).length > 0;
+  const isMovedAfterPromotion = build.hasMovedDisks && model.stableHistory.includes(build.image);
   const original = guests.find(({ id }) => id === build.originalId);
   const namesake = guests.find(
     ({ id, name }) =>
@@ -137,6 +138,9 @@ function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCaus
     ...when(isAmbiguous, { codes: ['RULES_CHANGED'] }),
     // The replicas of a template that was restored under a retired version are not renewed.
     ...when(isAmbiguous, { codes: ['VERSION_RETIRED'], mentions: [String(original?.vmid)] }),
+    // A promoted original whose disks were moved looks like a rebuild. Its old copies stay until a forced promotion.
+    ...when(isMovedAfterPromotion, { codes: ['FAMILY_WARNING'], mentions: [String(original?.vmid)] }),
+    ...when(isMovedAfterPromotion && model.stable === build.image, { codes: ['STILL_WANTED'] }),
     // A revoked original whose disks were moved looks like another build of its version.
     ...when(mayBeRevoked(model, build.image), {
       codes: ['FAMILY_WARNING'],

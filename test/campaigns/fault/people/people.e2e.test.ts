@@ -59,6 +59,7 @@ test.each([
     'the printed command deletes a revoked original whose disks were moved',
     'zfs operator-revoke:6 move-original-disks:24',
   ],
+  ['a channel stays usable when the disks of its original are moved', 'move-original-disks:9'],
   ['a link follows a rename', 'source-build:ubuntu source-build:web source-rename:web:ubuntu'],
   ['a link reports a template that was copied by hand', 'source-build-and-copy:ubuntu source-build:ubuntu'],
   [
