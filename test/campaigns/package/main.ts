@@ -186,7 +186,13 @@ function readUnit(name = 'template-hub', command = 'ExecStart'): Command {
 
 async function request(path: string, body?: object): Promise<Response> {
   const response = await fetch(`http://127.0.0.1:${port}${path}`, {
-    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json', accept: '*/*' },
+    headers: {
+      authorization: `Bearer ${token}`,
+      'content-type': 'application/json',
+      accept: '*/*',
+      // Commands block this process, so it would not notice that the server has closed an idle connection.
+      connection: 'close',
+    },
     ...(body && { method: 'POST', body: JSON.stringify(body) }),
   });
   assert.equal(response.status, 200, path);
