@@ -1,6 +1,6 @@
 /** Tests the placements that GraphQL reports after real runs. */
 import { execute, parse } from 'graphql';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, inject, test, vi } from 'vitest';
 import { z } from 'zod';
 import { localAdmin } from '../../../src/access/caller.ts';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
@@ -68,8 +68,15 @@ async function readPlacements(vmid: number): Promise<string[]> {
   return found?.placements.map(({ status, reasonCode }) => [status, reasonCode ?? []].flat().join(' ')) ?? [];
 }
 
-/** Returns the revision of the table of blockers. */
-const countWrites = () => environment.store.revision.current().get('plan_blockers');
+/** Returns the write counter of the table of blockers, which on PostgreSQL is unknown until all notifications have arrived. */
+function countWrites(): Promise<number | undefined> {
+  const { revision } = environment.store;
+  return vi.waitFor(() => {
+    const versions = revision.current();
+    expect(revision.current()).toBe(versions);
+    return versions.get('plan_blockers');
+  }, inject('waitLimitMs'));
+}
 
 test('a run stores nothing about excluded and shared placements', async () => {
   await boot({ nodes: { exclude: ['pve4'] }, sharedStorage: 'skip' });
@@ -83,10 +90,10 @@ test('a run stores nothing about excluded and shared placements', async () => {
       { clusterId, status: 'SHARED', count: 2 },
     ],
   });
-  const before = countWrites();
+  const before = await countWrites();
   const [run] = (await environment.drive(server.replicator.request({ trigger: 'TIMER' }))) ?? [];
   await environment.drive(server.jobs.finished(run?.id ?? 0));
-  expect(countWrites()).toBe(before);
+  expect(await countWrites()).toBe(before);
   expect(await environment.store.prisma.planBlocker.count()).toBe(0);
 });
 
