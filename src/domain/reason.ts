@@ -27,6 +27,8 @@ export const causeSchema = z.discriminatedUnion('type', [
   }),
   /** A guest with a lock that no task holds. */
   z.object({ type: z.literal('lock'), clusterId, vmid: z.number() }),
+  /** A task in Proxmox that holds the lock of a copy's source, and is expected to release it. */
+  z.object({ type: z.literal('task'), clusterId }),
   /** A link's endpoint (`host:port`) that a node of the source cluster cannot reach. */
   z.object({ type: z.literal('endpoint'), clusterId, node: z.string(), address: z.string() }),
   /** A container with raw `lxc.*` lines, which only an edit of its configuration file removes. */

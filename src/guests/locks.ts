@@ -2,8 +2,10 @@
 import type { Reason } from '../domain/reason.ts';
 import type { StepContext } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
-import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
+import { listNodeTasks } from '../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
+import { backupLocks, mayHoldLock } from '../proxmox/tasks/locks.ts';
+import { cloneTypes } from '../proxmox/tasks/task-types.ts';
 import {
   findGuestConfig,
   inspectVmid,
@@ -11,26 +13,6 @@ import {
   type GuestLookup,
   type PresentGuest,
 } from './inspection.ts';
-import { cloneTypes } from './tasks.ts';
-
-/**
- * The locks that a backup can hold. They include the snapshot locks, because the backup of a running container takes
- * a snapshot (`snapshot` in pve-container's `VZDump/LXC.pm`).
- */
-const backupLocks: ReadonlySet<string | undefined> = new Set(['backup', 'snapshot', 'snapshot-delete']);
-
-/** Returns whether a running task on the guest's node may hold its lock. `source` is the VMID it was cloned from. */
-export function mayHoldLock(
-  { type, id }: Pick<TaskStatus, 'type' | 'id'>,
-  { vmid, lock, source }: { vmid: number; lock: string; source?: number },
-): boolean {
-  // The task of a backup job that covers several guests has no VMID, and locks each guest in turn (`vzdump` in
-  // pve-manager's `API2/VZDump.pm`).
-  if (id === undefined) return type === 'vzdump' && backupLocks.has(lock);
-  // An open console is a task, too, but takes no lock (`vncproxy` and `termproxy` in qemu-server).
-  if (Number(id) === vmid) return !type.endsWith('proxy');
-  return Number(id) === source && cloneTypes.includes(type) && (lock === 'clone' || lock === 'create');
-}
 
 /**
  * Returns whether a guest has a lock that no running task will release.

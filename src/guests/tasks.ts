@@ -21,6 +21,7 @@ import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { truncate } from '../proxmox/http/response.ts';
 import { findFailureReason } from '../proxmox/tasks/failure-reason.ts';
 import { waitForTask, type TaskProgress, type TaskResult } from '../proxmox/tasks/polling.ts';
+import { cloneTypes } from '../proxmox/tasks/task-types.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import { withSpan } from '../telemetry/tracing.ts';
 import { computeBytesDone, createByteCounter, createRateMeter } from './copy-progress.ts';
@@ -290,8 +291,6 @@ export async function readTaskHistory(
     stops,
   };
 }
-
-export const cloneTypes: readonly string[] = ['qmclone', 'vzclone'];
 
 /** Tolerated clock difference between this server and the nodes. */
 const clockSkewSeconds = 300;

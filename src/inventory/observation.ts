@@ -157,6 +157,8 @@ export interface ObservedTemplate {
   tags: string[];
   pool?: string;
   lock?: string;
+  /** Whether its lock will end, or has just ended, without anyone's help. Set by `checkLocks`. */
+  isLockTemporary?: boolean;
   /** Whether this scan verified the template: its node is online, its configuration is current, and no move is pending. */
   isRead: boolean;
   /** Details from the template's configuration; undefined if the read failed (see `failure`). */

@@ -5,7 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { PlanBlocker, Template } from '../../../prisma/generated/sqlite/client.ts';
-import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
+import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { formatCause, parseCause, type Reason } from '../../domain/reason.ts';
 import { digest } from '../../lib/digest.ts';
 import { parseJson } from '../../lib/json.ts';
@@ -26,6 +26,14 @@ export interface FoundBlocker extends Reason {
 
 export interface Blocker extends FoundBlocker {
   readonly templateId: number | null;
+}
+
+/**
+ * Returns whether a copy or transfer only waits for the task that locks its source. No run can start it yet, but it
+ * needs nobody's help, so it counts as planned unless something else is known to be in its way.
+ */
+export function waitsForTask({ cause }: Pick<Reason, 'cause'>): boolean {
+  return cause?.type === 'task';
 }
 
 export const blockerInputColumns = {
@@ -100,7 +108,9 @@ export async function savePlanBlockers(
     where: { clusterId },
     include: { template: { select: { vmid: true } } },
   });
-  const rows = new Map((await toRows(database, clusterId, found)).map((row) => [formatBlockerKey(row), row]));
+  const known = stored.map(({ id: _id, template: _template, ...row }) => row);
+  const current = (await toRows(database, clusterId, found)).map((row) => chooseBlocker(row, known));
+  const rows = new Map(current.map((row) => [formatBlockerKey(row), row]));
   const obsolete = stored.filter(({ template, ...row }) => {
     const next = rows.get(formatBlockerKey(row));
     if (isDeepStrictEqual({ ...next, id: row.id }, row)) return !rows.delete(formatBlockerKey(row));
@@ -115,7 +125,30 @@ export async function savePlanBlockers(
   for (const data of chunk([...rows.values()])) await database.planBlocker.createMany({ data });
 }
 
-function formatBlockerKey({ subject, templateId, node, linkTo, code }: Omit<PlanBlocker, 'id'>): string {
+type BlockerRow = Omit<PlanBlocker, 'id'>;
+
+/** The blockers that a plan has ruled out by the time that it looks at the lock of a copy's source. */
+const checkedBeforeLock: readonly ProblemCode[] = [
+  'NODE_IN_MAINTENANCE',
+  'NODE_NOT_LISTED',
+  'SOURCE_UNAVAILABLE',
+  'SOURCE_NOT_VERIFIED',
+];
+
+/**
+ * Returns the blocker to store for some work. A plan looks no further than a lock, so it cannot tell whether what has
+ * blocked the work so far, such as missing space or a stale lock, is gone. That blocker stays until the task has ended.
+ */
+export function chooseBlocker(found: BlockerRow, known: readonly BlockerRow[]): BlockerRow {
+  const isTask = ({ cause }: BlockerRow) => waitsForTask({ cause: parseCause(cause) });
+  if (!isTask(found)) return found;
+  const identify = (row: BlockerRow) => `${formatBlockerKey({ ...row, code: '' })} ${row.basis}`;
+  const mayRemain = (row: BlockerRow) =>
+    row.kind === 'BLOCKED' && !isTask(row) && !checkedBeforeLock.includes(parseProblemCode(row.code));
+  return known.find((row) => identify(row) === identify(found) && mayRemain(row)) ?? found;
+}
+
+function formatBlockerKey({ subject, templateId, node, linkTo, code }: BlockerRow): string {
   return [subject, templateId, node, linkTo, subject === 'replicas' ? '' : code].join(' ');
 }
 
@@ -123,7 +156,7 @@ async function toRows(
   database: Pick<Database, 'cluster' | 'template'>,
   clusterId: string,
   found: readonly FoundBlocker[],
-): Promise<Omit<PlanBlocker, 'id'>[]> {
+): Promise<BlockerRow[]> {
   if (found.length === 0) return [];
   const { templates, ...cluster } = await database.cluster.findUniqueOrThrow({
     where: { id: clusterId },

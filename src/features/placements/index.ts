@@ -58,7 +58,7 @@ export {
   type AliasDemand,
   type AliasPlacement,
 } from './aliases/alias.ts';
-export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
+export { savePlanBlockers, waitsForTask, type Blocker, type FoundBlocker } from './blockers.ts';
 export { abandonEvaluations, createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
 export {
   formatWorkKey,

@@ -12,6 +12,7 @@
  *
  * Two adjustments follow. If the node has a replica that must not be cloned, rules 4 to 7 keep their reason, but the
  * status is OUTDATED. If the server is going to start the copy or update by itself, it is WAITING (see `findDueWork`).
+ * A task that locks the original only delays the copy, so rule 6 does not count it (see `waitsForTask`).
  *
  * The exported functions at the end interpret a placement for readiness, problems and automatic runs.
  */
@@ -26,7 +27,7 @@ import {
   type CloneBlocker,
   type TemplateLocation,
 } from '../../inventory/cloneable.ts';
-import type { Blocker } from './blockers.ts';
+import { waitsForTask, type Blocker } from './blockers.ts';
 import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { isUpToDate } from './replica-classes.ts';
@@ -158,7 +159,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const lacksReplica = !hasTemplate || (!exclusion && upToDate.length < requirement.replicas);
   const missingReplica = lacksReplica ? describeMissingReplica(facts, unusable) : undefined;
   const due = missingReplica && findDueWork(missingReplica, facts);
-  const absence = due ? describePlanned(due) : missingReplica;
+  const absence = due ? describePlanned(due, facts) : missingReplica;
   const { status, reasonCode, reason } = absence && !hasTemplate ? absence : describePresence(node, guest);
 
   const canUseOriginal = hasOriginal || (exclusion?.code === 'SHARED_STORAGE' && facts.isShared);
@@ -258,12 +259,13 @@ function explainMissingCopy(
 
 /** Returns what prevents a copy: a modified replica, the plan's blocker, or a policy that keeps outdated replicas. */
 function findCopyBlocker(
-  { blocker, outdated }: PlacementFacts,
+  { blocker, outdated, requirement }: PlacementFacts,
   unusable: PlacementGuest | undefined,
 ): Reason | undefined {
   if (unusable?.state === 'PRESENT' && unusable.integrity === 'MODIFIED')
     return describeModifiedCopy(unusable);
-  if (blocker) return blocker;
+  // No run repeats a request in ON_DEMAND mode, so even a task's lock must be reported.
+  if (blocker && (requirement.exclusion || !waitsForTask(blocker))) return blocker;
   return unusable?.state === 'OUTDATED' && outdated === 'keep' ? outdatedKept : undefined;
 }
 
@@ -289,13 +291,14 @@ function findDueWork(
 ): DueWork | undefined {
   const isPossible =
     node.state === 'ONLINE' &&
-    blocker?.kind !== 'BLOCKED' &&
+    (blocker?.kind !== 'BLOCKED' || waitsForTask(blocker)) &&
     awaitsRun(missingReplica, requirement.exclusion);
   const due = isPossible ? findDue?.() : undefined;
   return missingReplica.status === 'OUTDATED' && due?.isDeferred ? undefined : due;
 }
 
-function describePlanned({ startsAt }: DueWork): StatusWithReason {
+function describePlanned({ startsAt }: DueWork, { blocker }: PlacementFacts): StatusWithReason {
+  if (blocker && waitsForTask(blocker)) return explain('WAITING', blocker);
   const when = startsAt === undefined ? 'soon' : `at about ${formatTime(startsAt)}`;
   return explain('WAITING', {
     code: 'PLANNED',

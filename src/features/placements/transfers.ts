@@ -1,4 +1,5 @@
 /** Derives which transfers, updates and renames over links are planned or running, from the evaluations of both clusters. */
+import { waitsForTask } from './blockers.ts';
 import { createDueFinder, type DueWork } from './due-work.ts';
 import type { Evaluation } from './evaluate.ts';
 import { planLinkRenames } from './link-names.ts';
@@ -15,7 +16,8 @@ export function addTransfers(evaluation: Evaluation, now: number): SnapshotLink[
     const running = cluster.originals.flatMap(({ vmid, transfersTo }) =>
       transfersTo.includes(link.toId) ? { vmid } : [],
     );
-    const planned = listTransfers({ ...evaluation, cluster, now }, link, evaluation)
+    const blockers = cluster.blockers.filter((blocker) => !waitsForTask(blocker));
+    const planned = listTransfers({ ...evaluation, cluster: { ...cluster, blockers }, now }, link, evaluation)
       .filter(({ isPossible }) => isPossible)
       .flatMap(
         ({ target, retryAt }): DueWork | [] => findDue(target, retryAt === undefined ? [] : [target]) ?? [],

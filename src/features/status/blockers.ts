@@ -4,6 +4,7 @@ import { cliStep, createRemedy, type Remedy } from '../../domain/remedy.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import {
   isDerivable,
+  waitsForTask,
   type Blocker,
   type EvaluatedOriginal,
   type FailedAttempt,
@@ -39,9 +40,10 @@ const blockerStates = {
 /** Describes a blocker of a removal or, if `linkTo` is set, of a transfer. */
 export function describeBlocker(
   clusterId: string,
-  { linkTo, failure, ...blocker }: Omit<LinkBlocker, 'subject' | 'templateId'>,
+  { linkTo, failure, ...found }: Omit<LinkBlocker, 'subject' | 'templateId'>,
   source?: EvaluatedOriginal,
 ): Problem {
+  const blocker = waitsForTask(found) ? { ...found, kind: 'PENDING' as const } : found;
   const subject = linkTo === undefined ? 'plan' : 'link';
   const ownTitle = blockerTitles[subject][blocker.kind];
   const { where, failedNode: node = blocker.node, proxmoxError } = locateFailure(failure);

@@ -18,6 +18,7 @@ import {
   listBaseGaps,
   listLinkGaps,
   needsRepair,
+  waitsForTask,
   type Blocker,
   type ClusterEvaluation,
   type EvaluatedBase,
@@ -391,7 +392,7 @@ function listLinkFailures(
     const own = original.failures.filter((failure) => failure.linkTo === linkTo);
     if (own.length === 0 || link.paused || original.withdrawal) return [];
     const stored = blockers.filter((item) => item.linkTo === linkTo && item.templateId === templateId);
-    if (stored.some(({ kind }) => kind === 'BLOCKED')) return [];
+    if (stored.some((item) => item.kind === 'BLOCKED' && !waitsForTask(item))) return [];
     const copy = copies.find((row) => row.sourceClusterId === id && row.buildId === original.buildId);
     const gaps = listLinkGaps({ ...evaluation, links: [link] }, (row) => row === original);
     const isOutstanding = ({ kind }: FailedAttempt) =>

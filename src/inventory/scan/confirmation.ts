@@ -10,6 +10,7 @@ import {
 } from '../observation.ts';
 import { fingerprintRow, type TemplateCache } from './cache.ts';
 import { findFreeVmids, readGuest } from './guests.ts';
+import { checkLocks } from './locks.ts';
 import { listConflicts, repeatUntilStable, type Pass } from './repetition.ts';
 import { isUnfinished } from './unfinished.ts';
 import { checkTemplateVolumes } from './volumes.ts';
@@ -32,7 +33,8 @@ export interface ConfirmOptions {
  */
 export async function confirmObservation(options: ConfirmOptions): Promise<ClusterObservation> {
   const { result: withNodes } = await repeatUntilStable(() => confirmNodes(options), options.cache.conflicts);
-  const confirmed = await checkTemplateVolumes(await rereadSources(withNodes, options), options);
+  const withVolumes = await checkTemplateVolumes(await rereadSources(withNodes, options), options);
+  const confirmed = await checkLocks(withVolumes, options);
   options.cache.guests.pack();
   return confirmed;
 }

@@ -18,6 +18,7 @@ import type { TemplateRow } from '../template-rows.ts';
 import { expirePoolChanges, type TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
+import { checkLocks } from './locks.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 import { checkStoragePlugins } from './plugins.ts';
 import { listConflicts, repeatUntilStable, type Pass } from './repetition.ts';
@@ -81,7 +82,8 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
       if (!('guestReads' in result)) return reportUnreachable(result.failure);
       const observation = await checkTemplateVolumes(assembleObservation(result), options);
       cache.lastScan = summarizeScan(result.resources, observation);
-      return { ...(await checkStoragePlugins(observation, options)), trust: options.trust };
+      const withLocks = await checkLocks(observation, options);
+      return { ...(await checkStoragePlugins(withLocks, options)), trust: options.trust };
     } finally {
       cache.guests.pack();
     }

@@ -1,8 +1,9 @@
 /** Classifies the types of a guest's tasks by their effect on its disks. */
 
+export const cloneTypes: readonly string[] = ['qmclone', 'vzclone'];
 const moveTypes = new Set(['qmmove', 'move_volume']);
 const migrationTypes = new Set(['qmigrate', 'vzmigrate', 'hamigrate']);
-const readOnlyTypes = new Set(['qmclone', 'vzclone', 'vzdump']);
+const readOnlyTypes = new Set([...cloneTypes, 'vzdump']);
 
 /** Returns whether tasks of this type move one disk to another storage. */
 export function isDiskMove(type: string): boolean {

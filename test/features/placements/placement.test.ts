@@ -53,9 +53,11 @@ const excluded = { code: 'EXCLUDED_NODE', message: 'excluded' } as const;
 const onDemand = { code: 'ON_DEMAND', message: 'on demand' } as const;
 const shared = { code: 'SHARED_STORAGE', message: 'shared' } as const;
 const noSpace = { kind: 'BLOCKED', code: 'NO_SPACE', message: 'no space' } as const;
+const locked = { kind: 'BLOCKED', code: 'SOURCE_LOCKED', message: 'locked' } as const;
+const lockedByTask = { ...locked, cause: { type: 'task' } } as const;
 const rejected = { kind: 'FAILED', code: 'PREVIOUSLY_REJECTED', message: 'refused' } as const;
 
-interface Records extends Partial<Pick<PlacementFacts, 'step' | 'blocker' | 'outdated'>> {
+interface Records extends Partial<Pick<PlacementFacts, 'step' | 'blocker' | 'outdated' | 'findDue'>> {
   readonly guest?: PlacementFacts['replicas'][number];
   readonly exclusion?: PlacementFacts['requirement']['exclusion'];
 }
@@ -248,6 +250,20 @@ test.each<[string, Records, boolean]>([
   ['a failed copy on demand', { exclusion: onDemand, step: failed }, true],
 ])('whether a replica is needed is correct for %s', (_name, records, expected) => {
   expect(needsReplica(place(online, records))).toBe(expected);
+});
+
+const findDue = () => ({ vmid: 111 });
+
+test.each<[string, Records, string, boolean]>([
+  ['a task', { blocker: lockedByTask, findDue }, 'WAITING', true],
+  ['a task, for an outdated replica', { blocker: lockedByTask, guest: outdated, findDue }, 'WAITING', true],
+  ['a task, without automatic runs', { blocker: lockedByTask }, 'MISSING', false],
+  ['a task, after a failure', { blocker: lockedByTask, step: failed, findDue }, 'FAILED', false],
+  ['a task, on demand', { blocker: lockedByTask, exclusion: onDemand, findDue }, 'BLOCKED', false],
+  // Earlier releases stored every lock like this.
+  ['no task', { blocker: locked, findDue }, 'BLOCKED', false],
+])('a copy whose original is locked by %s', (_name, records, status, isImminent) => {
+  expect(place(online, records)).toMatchObject({ status, isImminent });
 });
 
 function place(node: SnapshotNode, { guest, exclusion, ...others }: Records) {

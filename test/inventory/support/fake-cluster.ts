@@ -33,6 +33,8 @@ export class FakeCluster {
   nodes: FakeNode[] = [{ name: 'pve1' }, { name: 'pve2' }, { name: 'pve3' }];
   guests: FakeGuest[] = [];
   storages: Record<string, unknown>[] = [];
+  /** The rows of the nodes' task lists. */
+  tasks: { node: string; upid: string }[] = [];
   quorate = 1;
   /** Epoch milliseconds. */
   certificateEnd: number | undefined;
@@ -88,6 +90,7 @@ export class FakeCluster {
       return String(vmid);
     }
     const [, , node, kind, vmid] = path.split('/');
+    if (kind === 'tasks') return this.tasks.filter((task) => task.node === node);
     const guests = this.guests.filter((guest) => guest.node === node && (guest.kind ?? 'qemu') === kind);
     if (vmid === undefined) return guests.filter(({ hidden }) => !hidden).map(describeLive);
     const guest = guests.find((candidate) => String(candidate.vmid) === vmid);

@@ -281,6 +281,10 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
   }
   const lock = source.observed.lock ?? source.observed.details.lock;
   if (lock === undefined) return undefined;
+  if (source.observed.isLockTemporary) {
+    const message = `Template ${source.vmid} is locked by a task (${lock}). It can be copied when that task has ended`;
+    return { code: 'SOURCE_LOCKED', message, cause: { type: 'task' } };
+  }
   // The unlock command appears only in the message, with its condition. It is not offered as a ready-made remedy,
   // because it must not be run during a backup.
   const unlock = `${source.observed.kind === 'qemu' ? 'qm' : 'pct'} unlock ${source.vmid}`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mayHoldLock } from '../../src/guests/locks.ts';
+import { mayHoldLock } from '../../../src/proxmox/tasks/locks.ts';
 
 test.each([
   ['vzdump', undefined, 'backup', true],
