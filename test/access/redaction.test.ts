@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { redactInput } from '../../src/access/redaction.ts';
 
@@ -13,8 +13,8 @@ it.each([
   [undefined, 'null'],
 ])('redactInput serializes the input %o as %s', (input, written) => expect(redactInput(input)).toBe(written));
 
-it('redactInput produces valid JSON of bounded length for input of any size', () => {
-  fc.assert(
+it('redactInput produces valid JSON of bounded length for input of any size', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.dictionary(fc.string(), fc.string({ maxLength: 2000 }))), (input) => {
       const written = redactInput(input);
       JSON.parse(written);
@@ -30,9 +30,9 @@ it('redactInput truncates the input only if it exceeds 4,000 characters', () => 
   expect(redactInput([...lines(7), 'y'.repeat(497)])).toMatch(/…"$/);
 });
 
-it('redactInput redacts the values of secret fields at any nesting depth', () => {
+it('redactInput redacts the values of secret fields at any nesting depth', async () => {
   const key = fc.constantFrom('secret', 'newSecret', 'password', 'token', 'PASSPHRASE');
-  fc.assert(
+  await fc.assert(
     fc.property(key, fc.array(fc.constantFrom('a', 'b'), { maxLength: 4 }), (name, path) => {
       const input = path.reduce<unknown>((inner, segment) => ({ [segment]: [inner] }), { [name]: 'hunter2' });
       expect(redactInput(input)).not.toContain('hunter2');
@@ -40,13 +40,13 @@ it('redactInput redacts the values of secret fields at any nesting depth', () =>
   );
 });
 
-it('redactInput redacts the password even in a malformed URL', () => {
+it('redactInput redacts the password even in a malformed URL', async () => {
   const special = fc.string({
     unit: fc.constantFrom('@', '/', '?', '#', ':', '\\', ' ', 'x'),
     maxLength: 600,
   });
   const scheme = fc.constantFrom('https://', ' https://', 'https:', 'https:/', 'HTTPS://', '<https://', '');
-  fc.assert(
+  await fc.assert(
     fc.property(scheme, special, special, (beginning, before, after) => {
       const url = `${beginning}hook:${before}hunter2${after}@portal.example.org/hook`;
       expect(redactInput({ input: { url } })).not.toContain('hunter2');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import {
   localAdmin,
@@ -21,8 +21,8 @@ import {
 import { getTableScope } from '../../src/store/access-scope.ts';
 
 describe('the token codec', () => {
-  it('parses a formatted token back into its ID and secret', () => {
-    fc.assert(
+  it('parses a formatted token back into its ID and secret', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 999_999_999 }), (id) => {
         const secret = generateTokenSecret();
         expect(parseToken(formatToken({ id, secret }))).toEqual({ id, secret });
@@ -95,13 +95,13 @@ describe('roles', () => {
     expect(isHubAdmin({ role: 'OPERATOR', clusters: null })).toBe(false);
   });
 
-  it('accessScopeKey returns the same key for two callers only if they have the same role and clusters, and are not different teachers', () => {
+  it('accessScopeKey returns the same key for two callers only if they have the same role and clusters, and are not different teachers', async () => {
     const scope = fc.record({
       role: fc.constantFrom(...roles),
       tokenId: fc.constantFrom(1, 2),
       clusters: fc.option(fc.uniqueArray(fc.constantFrom('a', 'b', 'a,b', '"', 'c'))),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(scope, scope, (first, second) => {
         const isSame =
           first.role === second.role &&

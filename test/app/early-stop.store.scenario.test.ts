@@ -2,7 +2,7 @@
  * Applies the same changes to two installations, of which only one may stop its scans early. Every change occurs once.
  * `TEST_SEED` determines their order, their targets, who writes to the database, and which cluster is scanned first.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { TestEnvironment } from '../support/environment/environment.ts';
 import { clusterIds, copyInstallation, createOrigin } from './support/installation.ts';
@@ -28,7 +28,8 @@ const allSteps = shuffled(Object.entries(changes)).chain((entries) =>
     ),
   ),
 );
-const sequences = Map.groupBy(fc.sample(fc.noBias(allSteps), 1).flat(), (_, index) => index % sequenceCount);
+const samples = await fc.sample(fc.noBias(allSteps), { numRuns: 1 });
+const sequences = Map.groupBy(samples.flat(), (_, index) => index % sequenceCount);
 
 let origin: TestEnvironment;
 beforeAll(async () => {

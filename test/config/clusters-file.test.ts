@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ConfigError } from '../../src/config/errors.ts';
 import { loadConfig, loadStoreConfig } from '../../src/config/loader.ts';
@@ -93,8 +93,8 @@ const typo = fc.record({
   ),
 });
 
-it('the configuration loader never leaks a secret from a randomly corrupted clusters file', () => {
-  fc.assert(
+it('the configuration loader never leaks a secret from a randomly corrupted clusters file', async () => {
+  await fc.assert(
     fc.property(
       secret,
       fc.boolean(),

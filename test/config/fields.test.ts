@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseDuration } from '../../src/config/fields.ts';
 import { redactUrl } from '../../src/lib/url-redaction.ts';
@@ -21,9 +21,9 @@ it.each(['', '-5', '5 m', 'm', '5x', '1.5h', '5m '])('parseDuration rejects the 
   expect(parseDuration(text)).toBeUndefined();
 });
 
-it('parseDuration parses any combination of hours, minutes and seconds', () => {
+it('parseDuration parses any combination of hours, minutes and seconds', async () => {
   const part = fc.nat({ max: 1000 });
-  fc.assert(
+  await fc.assert(
     fc.property(part, part, part, (hours, minutes, seconds) => {
       expect(parseDuration(`${hours}h${minutes}m${seconds}s`)).toBe(
         (hours * 3600 + minutes * 60 + seconds) * 1000,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   formatToken,
@@ -55,8 +55,8 @@ describe('Proxmox API token parsing', () => {
     },
   );
 
-  it('round-trips a token with any valid user name', () => {
-    fc.assert(
+  it('round-trips a token with any valid user name', async () => {
+    await fc.assert(
       fc.property(user, word, fc.uuid(), (user, id, secret) => {
         const token = { user, id, secret };
         expect(parseToken(formatToken(token))).toEqual(token);

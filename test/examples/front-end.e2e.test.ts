@@ -97,7 +97,7 @@ test('without the proxy, the example front end works only from a listed origin a
   await expect.poll(readStatus).toContain('CORS_ORIGINS');
   expect(await page.getByRole('listitem').count()).toBe(0);
 
-  const call = (path: string, init: RequestInit = {}) =>
+  const call = (path: string, init: Omit<RequestInit, 'body'> & { body?: string } = {}) =>
     page.evaluate(
       ([url, options]) =>
         fetch(url, { credentials: 'include', ...options }).then(

@@ -6,6 +6,8 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+// `@peculiar/x509` needs this polyfill, and does not load it itself.
+import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createClient } from 'graphql-sse';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
@@ -38,7 +38,7 @@ test('filters match the same rows on SQLite and PostgreSQL', async () => {
     templates(where: $where) { totalCount nodes { databaseId lastVerifiedAt source { vmid } replicas { name } } }
   }`;
   await fc.assert(
-    fc.asyncProperty(filters(2), async (where) => {
+    fc.property(filters(2), async (where) => {
       const variables = { where };
       const expected = await sqlite.query(document, variables);
       const actual = await postgresql.query(document, variables);

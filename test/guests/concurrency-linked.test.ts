@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { selectLinkedClones, toSchedulable } from '../../src/guests/concurrency.ts';
 import { buildStep } from '../features/replication/support/rows.ts';
@@ -7,10 +7,10 @@ function step(id: number, storages: string[], guestKind: 'QEMU' | 'LXC' = 'QEMU'
   return toSchedulable(buildStep({ id, guestKind }, { full: false, storages }));
 }
 
-test('the scheduler allows at most four concurrent linked clone operations per storage', () => {
+test('the scheduler allows at most four concurrent linked clone operations per storage', async () => {
   const storage = fc.constantFrom('nas', 'pve1/data', 'pve2/data');
   const list = fc.array(fc.array(storage, { minLength: 1, maxLength: 2 }), { maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(list, list, (waiting, working) => {
       const ready = waiting.map((storages, id) => step(id, storages));
       const running = selectLinkedClones({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { selectFullClones, type Schedulable } from '../../src/guests/concurrency.ts';
 import { propertyRuns } from '../support/property-runs.ts';
@@ -103,8 +103,8 @@ describe('selectFullClones', () => {
     expect(chosen).toHaveLength(isSelected ? 1 : 0);
   });
 
-  it('counts running steps toward every concurrency limit', () => {
-    fc.assert(
+  it('counts running steps toward every concurrency limit', async () => {
+    await fc.assert(
       fc.property(fc.array(anyCopy, { maxLength: 20 }), someLimits, (ready, some) => {
         const running = selectFullClones({ ready: ready.slice(0, 5), running: [], limits: some });
         const chosen = selectFullClones({ ready: ready.slice(5), running, limits: some });
@@ -124,8 +124,8 @@ describe('selectFullClones', () => {
     );
   });
 
-  it('eventually selects every step', () => {
-    fc.assert(
+  it('eventually selects every step', async () => {
+    await fc.assert(
       fc.property(fc.array(anyCopy, { maxLength: 20 }), someLimits, (steps, some) => {
         let ready = steps;
         while (ready.length > 0) {
@@ -137,7 +137,7 @@ describe('selectFullClones', () => {
     );
   });
 
-  it('does not depend on the order of its input', () => {
+  it('does not depend on the order of its input', async () => {
     // As in a plan, each (source, node) pair is unique.
     const selector = ({ sourceVmid, targetNode }: Schedulable) => `${sourceVmid}/${targetNode}`;
     const shuffled = fc
@@ -148,7 +148,7 @@ describe('selectFullClones', () => {
           fc.shuffledSubarray(steps, { minLength: steps.length, maxLength: steps.length }),
         ),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([steps, others]) => {
         const choose = (ready: readonly Schedulable[]) => selectFullClones({ ready, running: [], limits });
         expect(choose(others)).toEqual(choose(steps));

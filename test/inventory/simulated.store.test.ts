@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { markDescription } from '../../src/inventory/lineage/marker.ts';
 import { recordObservation } from '../../src/inventory/record/recorder.ts';
@@ -165,7 +165,7 @@ describe('scanning with corrupted responses', () => {
   it('never marks an existing template as missing', async () => {
     const faults = fc.array(fc.nat(9), { minLength: 1, maxLength: 12 });
     await fc.assert(
-      fc.asyncProperty(faults, async (numbers) => {
+      fc.property(faults, async (numbers) => {
         await scan();
         const before = await rows();
         const broken = {

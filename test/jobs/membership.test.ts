@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assignClusters, type EligibleServer } from '../../src/jobs/membership.ts';
 
@@ -9,8 +9,8 @@ function countShares(shared: ReadonlyMap<string, string>, owners: readonly strin
   return owners.map((owner) => [...shared.values()].filter((holder) => holder === owner).length);
 }
 
-test('assignClusters distributes clusters evenly, assigning each cluster to exactly one server', () => {
-  fc.assert(
+test('assignClusters distributes clusters evenly, assigning each cluster to exactly one server', async () => {
+  await fc.assert(
     fc.property(several(40), several(8), (clusters, servers) => {
       const [clusterIds, owners] = [names('c', clusters), names('s', servers)];
       const shared = assignClusters(owners.map((owner) => ({ owner, clusterIds })));
@@ -21,12 +21,12 @@ test('assignClusters distributes clusters evenly, assigning each cluster to exac
   );
 });
 
-test('assignClusters assigns a cluster only to a server that is configured for it', () => {
+test('assignClusters assigns a cluster only to a server that is configured for it', async () => {
   const ids = names('c', 12);
   const candidates = fc
     .array(fc.subarray(ids), { maxLength: 6 })
     .map((lists) => lists.map((clusterIds, index): EligibleServer => ({ owner: `s${index}`, clusterIds })));
-  fc.assert(
+  await fc.assert(
     fc.property(candidates, (servers) => {
       const shared = assignClusters(servers);
       for (const id of ids) {

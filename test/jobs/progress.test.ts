@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   computeBytesAfterClone,
@@ -59,10 +59,10 @@ test('a step that copies no data reports 0% until it is done', () => {
   expect(measureStep(buildStep({ phase: 'DONE' }))).toBe(100);
 });
 
-test('the progress percentage of a step matches the ratio of bytesDone to bytesTotal in every phase', () => {
+test('the progress percentage of a step matches the ratio of bytesDone to bytesTotal in every phase', async () => {
   const phase = fc.constantFrom('CLONING', 'MIGRATING', 'CONVERTING', 'FAILED', 'DONE' as const);
   const bytes = fc.bigInt({ min: 1n, max: 2n ** 50n });
-  fc.assert(
+  await fc.assert(
     fc.property(phase, bytes, fc.double({ min: 0, max: 1, noNaN: true }), (at, bytesTotal, share) => {
       const bytesDone = BigInt(Math.floor(Number(bytesTotal) * share));
       const percent = measureStep(buildStep({ phase: at, bytesTotal, bytesDone }));
@@ -83,9 +83,9 @@ test('cloning accounts for half of the progress of a step that also migrates the
   expect(computeBytesAfterClone(handed)).toBe(8n);
 });
 
-test('bytesDone never decreases or exceeds the guest size', () => {
+test('bytesDone never decreases or exceeds the guest size', async () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 10_000 }), { minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, fc.integer({ min: 0, max: 20_000 }), fc.boolean(), (disks, total, moves) => {
       const step = buildStep({ bytesTotal: BigInt(total), targetNode: moves ? 'pve2' : 'pve1' });
       let last = 0n;

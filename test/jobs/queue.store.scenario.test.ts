@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { toNewStep } from '../../src/guests/index.ts';
 import { isRunnable } from '../../src/jobs/queue.ts';
@@ -110,13 +110,13 @@ test('two runs with pending retries do not block each other indefinitely', async
   ]);
 });
 
-test('isRunnable returns false for a deferred run', () => {
+test('isRunnable returns false for a deferred run', async () => {
   const facts = fc.record({
     isYielding: fc.boolean(),
     hasActiveSteps: fc.boolean(),
     isDeferred: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(facts, (state) => {
       const { isYielding, hasActiveSteps, isDeferred } = state;
       const queued = { kind: 'REPLICATION', cancelRequestedAt: null } as const;

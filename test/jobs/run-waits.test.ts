@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replicationPolicySchema } from '../../src/features/placements/policy/policy.ts';
 import {
@@ -125,13 +125,13 @@ test('a run that is waiting for a retry reports the next retry time and the last
   });
 });
 
-test('the computed start and end of quiet hours match the configured window exactly', () => {
+test('the computed start and end of quiet hours match the configured window exactly', async () => {
   const time = fc
     .tuple(fc.nat(23), fc.nat(59))
     .map((parts) => parts.map((part) => String(part).padStart(2, '0')).join(':'));
   const hours = fc.record({ from: time, to: time }).filter(({ from, to }) => from !== to);
   const moment = fc.integer({ min: 0, max: 7 * 24 * 60 }).map((minutes) => now + minutes * minute);
-  fc.assert(
+  await fc.assert(
     fc.property(hours, moment, (span, at) => {
       const policy = replicationPolicySchema.parse({ quietHours: [span], timezone: 'Europe/Vienna' });
       const [start, end] = [findQuietStart(policy, at), findQuietEnd(policy, at)];

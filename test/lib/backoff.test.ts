@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { computeBackoff } from '../../src/lib/backoff.ts';
 
 const backOff = { firstMs: 2_000, maxMs: 300_000 };
 
-test('computeBackoff doubles the delay up to the maximum', () => {
-  fc.assert(
+test('computeBackoff doubles the delay up to the maximum', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 2_000 }),
       fc.double({ min: 0, max: 0.999, noNaN: true }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatEndpoint, parseEndpoint, parseEndpoints } from '../../src/lib/endpoint.ts';
 
@@ -41,8 +41,8 @@ describe('parseEndpoint', () => {
   const host = fc.oneof(fc.ipV4(), fc.ipV6(), fc.domain());
   const port = fc.option(fc.integer({ min: 1, max: 65_535 }), { nil: undefined });
 
-  it('parses a formatted endpoint back to the original value', () => {
-    fc.assert(
+  it('parses a formatted endpoint back to the original value', async () => {
+    await fc.assert(
       fc.property(host, port, (host, port) => {
         const written = formatEndpoint({ host, port });
         expect(parseEndpoint(written)).toEqual(port === undefined ? { host } : { host, port });
@@ -51,8 +51,8 @@ describe('parseEndpoint', () => {
     );
   });
 
-  it('returns only endpoints that are valid in a URL', () => {
-    fc.assert(
+  it('returns only endpoints that are valid in a URL', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         const endpoint = parseEndpoint(text);
         if (endpoint) expect(URL.canParse(`https://${formatEndpoint(endpoint)}`)).toBe(true);

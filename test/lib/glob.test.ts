@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { matchesAnyGlob, matchesGlob } from '../../src/lib/glob.ts';
 
@@ -14,9 +14,9 @@ describe('matchesGlob', () => {
     expect(matchesGlob(pattern, text)).toBe(expected);
   });
 
-  it('agrees with the equivalent regular expression', () => {
+  it('agrees with the equivalent regular expression', async () => {
     const strings = fc.string({ unit: fc.constantFrom('a', 'b', '*', '?'), maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(strings, strings, (pattern, text) => {
         const source = pattern.replaceAll('*', '.*').replaceAll('?', '.');
         expect(matchesGlob(pattern, text)).toBe(new RegExp(`^${source}$`).test(text));
@@ -29,9 +29,9 @@ describe('matchesGlob', () => {
     expect(matchesGlob(`${'*a'.repeat(30)}b`, 'a'.repeat(200))).toBe(false);
   });
 
-  it('matches a pattern without wildcards literally', () => {
+  it('matches a pattern without wildcards literally', async () => {
     const plain = fc.string({ unit: 'binary' }).filter((text) => !/[*?]/.test(text));
-    fc.assert(
+    await fc.assert(
       fc.property(plain, plain, (pattern, text) => {
         expect(matchesGlob(pattern, pattern)).toBe(true);
         expect(matchesGlob(pattern, text)).toBe(pattern === text);

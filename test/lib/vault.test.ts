@@ -1,16 +1,16 @@
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createVault, openKeyFile } from '../../src/lib/vault.ts';
 
 const first = { read: () => ['the first key'] };
 const second = { read: () => ['the second key', 'the first key'] };
 
-it('the vault produces a different ciphertext each time it encrypts a secret', () => {
+it('the vault produces a different ciphertext each time it encrypts a secret', async () => {
   const vault = createVault(first);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (secret) => {
       const encrypted = vault.encrypt(secret);
       expect(vault.decrypt(encrypted)).toBe(Buffer.from(secret).toString('utf8'));
@@ -19,10 +19,10 @@ it('the vault produces a different ciphertext each time it encrypts a secret', (
   );
 });
 
-it('the vault rejects a ciphertext that was modified at any position', () => {
+it('the vault rejects a ciphertext that was modified at any position', async () => {
   const vault = createVault(first);
   const encrypted = vault.encrypt('a secret of the tests');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 'sealed:v1:'.length, max: encrypted.length - 2 }), (at) => {
       const changed = encrypted.slice(0, at) + (encrypted[at] === 'A' ? 'B' : 'A') + encrypted.slice(at + 1);
       expect(() => vault.decrypt(changed)).toThrow(/different key|tampered with/);

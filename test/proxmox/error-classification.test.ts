@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { proxmoxErrorCodes } from '../../src/domain/problem-codes.ts';
 import {
@@ -153,7 +153,7 @@ describe('classifyTransportError', () => {
     });
   });
 
-  test('marks a write request as retryable only if the request definitely did not reach the server', () => {
+  test('marks a write request as retryable only if the request definitely did not reach the server', async () => {
     const codes = fc.constantFrom(
       'ECONNREFUSED',
       'ECONNRESET',
@@ -162,7 +162,7 @@ describe('classifyTransportError', () => {
       'TIMEOUT',
       'EHOSTUNREACH',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom('POST', 'PUT', 'DELETE'), codes, (method, code) => {
         expect(classifyTransportError(method, { phase: 'connect', code }).retryable).toBe('safe');
         expect(classifyTransportError(method, { phase: 'exchange', code }).retryable).toBe('unknown-outcome');
@@ -173,9 +173,9 @@ describe('classifyTransportError', () => {
   });
 });
 
-test('classifyFailure never classifies a failed read request as OUTCOME_UNKNOWN', () => {
+test('classifyFailure never classifies a failed read request as OUTCOME_UNKNOWN', async () => {
   const status = fc.integer({ min: 400, max: 620 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       status,
       fc.string(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import {
@@ -12,14 +12,14 @@ import {
   text,
 } from '../../src/proxmox/lenient-schemas.ts';
 
-test('the number and integer schemas accept both numbers and numeric strings', () => {
-  fc.assert(
+test('the number and integer schemas accept both numbers and numeric strings', async () => {
+  await fc.assert(
     fc.property(fc.maxSafeInteger(), (value) => {
       expect(integer.parse(value)).toBe(value);
       expect(integer.parse(String(value))).toBe(value);
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
       expect(number.parse(String(value))).toBe(Number(String(value)));
     }),

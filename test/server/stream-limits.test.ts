@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { createStreamLimiter } from '../../src/server/limits.ts';
 import { FakeEngine } from '../graphql/fake-engine.ts';
@@ -25,9 +25,9 @@ describe('createStreamLimiter', () => {
     expect(limiter.take({ name: 'grafana', tokenId: 2 }, '10.0.0.1')).toBeDefined();
   });
 
-  it('enforces the limits when streams open and close in any order', () => {
+  it('enforces the limits when streams open and close in any order', async () => {
     const step = fc.record({ client: fc.integer({ min: 0, max: 3 }), opens: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const limiter = createStreamLimiter({ each: 2, all: 5 });
         const open = new Map<number, (() => void)[]>();

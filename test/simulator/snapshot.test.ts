@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createSimulator } from '../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
@@ -59,8 +59,8 @@ const world = fc
   }));
 
 describe('a simulator snapshot', () => {
-  test('is unchanged after it is saved as JSON and loaded into a new simulator', () => {
-    fc.assert(
+  test('is unchanged after it is saved as JSON and loaded into a new simulator', async () => {
+    await fc.assert(
       fc.property(world, (input) => {
         const written = JSON.parse(JSON.stringify(start(input).snapshot()));
         const again = JSON.parse(JSON.stringify(start(written).snapshot()));

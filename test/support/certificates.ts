@@ -1,5 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:tls';
+// `@peculiar/x509` needs this polyfill, and does not load it itself.
+import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 import { exportPrivateKey, issueCertificate } from '../../src/simulator/http/certificates.ts';
 

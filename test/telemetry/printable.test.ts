@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { toPrintable, toSingleLine } from '../../src/telemetry/printable.ts';
 
@@ -15,7 +15,7 @@ it.each([
   expect(toPrintable(text)).toBe(shown);
 });
 
-it('toPrintable removes all control characters and is idempotent', () => {
+it('toPrintable removes all control characters and is idempotent', async () => {
   const unit = fc.constantFrom(
     '\u001B',
     '[',
@@ -30,7 +30,7 @@ it('toPrintable removes all control characters and is idempotent', () => {
     ';',
     '\u2066',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit }), (text) => {
       const shown = toPrintable(text);
       expect(shown).not.toMatch(/[\p{Cc}\u202A-\u202E\u2066-\u2069]/u);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Webhook } from 'standardwebhooks';
 import { expect, test } from 'vitest';
 import { createWebhookSchema } from '../../src/webhooks/input.ts';
@@ -27,7 +27,7 @@ test.each([
 test('a webhook signature becomes invalid if the secret, the body or the delivery ID changes', async () => {
   const text = fc.string({ unit: 'grapheme', minLength: 1 });
   await fc.assert(
-    fc.asyncProperty(text, text, fc.integer({ min: 0, max: 4e12 }), async (body, secret, now) => {
+    fc.property(text, text, fc.integer({ min: 0, max: 4e12 }), async (body, secret, now) => {
       const headers = await captureHeaders({ id: '1', event: 'TEST', body }, secret, now);
       expect(isSigned({ headers, body }, secret)).toBe(true);
       expect(isSigned({ headers, body }, `${secret}?`)).toBe(false);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ChangeKind, HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
 import { serializeKinds, matchesFilter } from '../../src/webhooks/fan-out.ts';
@@ -6,8 +6,8 @@ import { serializeKinds, matchesFilter } from '../../src/webhooks/fan-out.ts';
 const kind = fc.constantFrom(...Object.values(ChangeKind));
 const eventKind = fc.constantFrom(...Object.values(HubEventKind));
 
-test('a webhook filter matches template changes by kind and cluster', () => {
-  fc.assert(
+test('a webhook filter matches template changes by kind and cluster', async () => {
+  await fc.assert(
     fc.property(
       fc.array(kind),
       kind,
@@ -26,8 +26,8 @@ test('a webhook filter matches template changes by kind and cluster', () => {
   );
 });
 
-test('a webhook with a filter receives only the selected kinds of notification', () => {
-  fc.assert(
+test('a webhook with a filter receives only the selected kinds of notification', async () => {
+  await fc.assert(
     fc.property(fc.array(kind), fc.array(eventKind), kind, eventKind, (kinds, events, change, event) => {
       const webhook = { kinds: serializeKinds(kinds), events: serializeKinds(events), clusterId: null };
       const isOpen = kinds.length === 0 && events.length === 0;

@@ -1,4 +1,6 @@
 import { KeyObject, X509Certificate } from 'node:crypto';
+// `@peculiar/x509` needs this polyfill, and does not load it itself.
+import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 import type { Cluster } from '../engine/cluster.ts';
 
@@ -56,7 +58,7 @@ export async function createNodeCertificate(
 
 /** Returns the private key of a key pair in PEM format. */
 export function exportPrivateKey({ privateKey }: CryptoKeyPair): string {
-  return KeyObject.from(privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
+  return KeyObject.from(privateKey).export({ type: 'pkcs8', format: 'pem' });
 }
 
 /** Generates a key pair and its certificate, which is self-signed if there is no authority. */

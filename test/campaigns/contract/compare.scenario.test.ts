@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { compareBodies } from './compare-body.ts';
@@ -111,12 +111,12 @@ describe('compareBodies', () => {
     .jsonValue({ maxDepth: 4 })
     .map((value) => z.json().parse(JSON.parse(JSON.stringify(value))));
 
-  it('reports no differences between identical bodies', () => {
-    fc.assert(fc.property(anyJson, (body) => compareBodies(body, body, { values: true }).length === 0));
+  it('reports no differences between identical bodies', async () => {
+    await fc.assert(fc.property(anyJson, (body) => compareBodies(body, body, { values: true }).length === 0));
   });
 
-  it('reports an added top-level key', () => {
-    fc.assert(
+  it('reports an added top-level key', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), anyJson), anyJson, (body, value) => {
         const { added: _, ...rest } = body;
         const found = compareBodies(rest, { ...rest, added: value });
@@ -125,8 +125,8 @@ describe('compareBodies', () => {
     );
   });
 
-  it('reports a value whose type changed', () => {
-    fc.assert(
+  it('reports a value whose type changed', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), anyJson), fc.boolean(), (body, value) => {
         const found = compareBodies({ ...body, changed: 1 }, { ...body, changed: value });
         expect(found).toMatchObject([{ kind: 'type', where: 'changed' }]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { maskLog, maskText } from './masks.ts';
 
@@ -28,16 +28,16 @@ describe('maskText', () => {
     );
   });
 
-  it('returns the same text for messages that differ only in a number', () => {
-    fc.assert(
+  it('returns the same text for messages that differ only in a number', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(), (item, other) => {
         expect(maskText(`VM ${item} is locked`)).toBe(maskText(`VM ${other} is locked`));
       }),
     );
   });
 
-  it('is idempotent', () => {
-    fc.assert(
+  it('is idempotent', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         expect(maskText(maskText(text))).toBe(maskText(text));
       }),

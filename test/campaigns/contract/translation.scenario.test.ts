@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordedRequest } from './line-formats.ts';
 import { Translation } from './translation.ts';
@@ -64,10 +64,10 @@ describe('Translation', () => {
     expect(translation.readName('vmid', 9000)).toBe(9000);
   });
 
-  it('leaves unmapped values unchanged', () => {
+  it('leaves unmapped values unchanged', async () => {
     const translation = new Translation();
     translation.put(upid(1), upid(2));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), fc.string(), (path, body) => {
         fc.pre(!path.includes('UPID') && !body.includes('UPID'));
         expect(translation.translate(request({ path, body }))).toEqual(request({ path, body }));

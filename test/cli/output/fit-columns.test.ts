@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fitColumns, columnGap } from '../../../src/cli/output/table.ts';
 
@@ -29,8 +29,8 @@ it('fitColumns shrinks the widest column first', () => {
   expect(fitColumns(needs, 43)).toEqual([15, 15, 9]);
 });
 
-it('fitColumns returns a layout if and only if the minimum column widths fit', () => {
-  fc.assert(
+it('fitColumns returns a layout if and only if the minimum column widths fit', async () => {
+  await fc.assert(
     fc.property(
       fc.array(need, { minLength: 1, maxLength: 9 }),
       fc.integer({ min: 1, max: 200 }),

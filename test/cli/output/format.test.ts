@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatBytes, formatSeconds, formatTransfer } from '../../../src/cli/output/format.ts';
 
@@ -34,8 +34,8 @@ it('formatTransfer shows the progress, transfer rate and remaining time when kno
   expect(formatTransfer({ done: 0n, total: 0n })).toBe('');
 });
 
-it('formatBytes never returns more than 12 characters', () => {
-  fc.assert(
+it('formatBytes never returns more than 12 characters', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 1024n ** 6n - 1n }), (bytes) => {
       expect(formatBytes(bytes)).toMatch(/^[\d.]{1,6} ([KMGTPE]i)?B$/);
     }),

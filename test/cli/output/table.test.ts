@@ -1,5 +1,5 @@
 import { PassThrough } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
 import { createTable, renderTable, type Cell } from '../../../src/cli/output/table.ts';
@@ -93,9 +93,9 @@ describe('renderTable', () => {
     }
   });
 
-  it('never exceeds the terminal width or drops characters', () => {
+  it('never exceeds the terminal width or drops characters', async () => {
     const text = fc.stringMatching(/^[a-z0-9中文./ -]{1,70}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(text, text, fc.integer({ min: 0, max: 99_999 })), { minLength: 1, maxLength: 5 }),
         fc.integer({ min: 36, max: 120 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import {
   decideUntrackedGuestAction,
@@ -119,7 +119,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
 });
 
 describe('decideUntrackedGuestAction', () => {
-  it('adopts only complete VMs of active classes', () => {
+  it('adopts only complete VMs of active classes', async () => {
     const guest: fc.Arbitrary<UntrackedGuest> = fc.record({
       marker: fc.constant({ kind: 'student', vmid: 10_001, source: 10_000, generation: '0', token: 't' }),
       step: fc.option(
@@ -143,7 +143,7 @@ describe('decideUntrackedGuestAction', () => {
         { nil: undefined },
       ),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(guest, (inputs) => {
         const decision = decideUntrackedGuestAction(inputs);
         if (inputs.step === undefined || inputs.found === undefined) expect(decision).toBe('REPORT');

@@ -1,5 +1,5 @@
 /** Runs the commands suggested by `template-hub doctor` against the simulator. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { Secret } from '../../../src/config/secret.ts';
@@ -333,7 +333,7 @@ describe('running the commands that doctor suggests', () => {
       who: fc.constantFrom('user', 'token', 'group', 'john'),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(entry, { maxLength: 6 }), async (entries) => {
+      fc.property(fc.array(entry, { maxLength: 6 }), async (entries) => {
         const acl = entries.map(({ who: identity, ...rest }): Acl => {
           if (identity === 'token') return { ...rest, id: tokenId, type: 'token' };
           if (identity === 'group') return { ...rest, id: 'admins', type: 'group' };

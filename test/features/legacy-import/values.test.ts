@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   readDate,
@@ -28,9 +28,9 @@ describe('readDate', () => {
     },
   );
 
-  it('reads any date in the SQLAlchemy format', () => {
+  it('reads any date in the SQLAlchemy format', async () => {
     const range = { min: new Date('1970-01-01'), max: new Date('2100-01-01'), noInvalidDate: true };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.date(range), (date) => {
         expect(readDate(`${date.toISOString().replace('T', ' ').replace('Z', '')}789`)).toEqual(date);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
@@ -244,7 +244,7 @@ test.each(roles)(
       ]),
     ];
     const servedWithoutEvaluation = new Set<string>();
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(images, { minLength: 1, maxLength: 3 }),
       fc.constantFrom(...nodes, undefined),
       async (inventory, node) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nodeNames, original, replica, versionIds, type World } from './world.ts';
 
 /** Returns `usual` most of the time, so that a world has a few faults and not only faults. */

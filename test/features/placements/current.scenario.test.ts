@@ -1,5 +1,5 @@
 /** Tests the evaluation of a database against its other readers, and against the evaluation of the same state in memory. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { familySchema, formatFamily } from '../../../src/features/families/spec.ts';
@@ -193,7 +193,7 @@ async function readViews(world: World) {
 
 test('the lookup, the names, the matrix and status agree', async () => {
   await fc.assert(
-    fc.asyncProperty(worlds.map(settleNames), async (world) => {
+    fc.property(worlds.map(settleNames), async (world) => {
       await save(world);
       const { views, problems, originals, isWithheld } = await readViews(world);
       for (const { found, placement, holder, codes } of views) {
@@ -221,7 +221,7 @@ test('the lookup, the names, the matrix and status agree', async () => {
 
 test('the evaluation is current after each event, and does not depend on their order', async () => {
   await fc.assert(
-    fc.asyncProperty(worlds, shuffles, async (world, shuffle) => {
+    fc.property(worlds, shuffles, async (world, shuffle) => {
       for (const apply of shuffle(listEvents(world))) {
         await apply();
         const { catalog } = await readCatalog(store.prisma, clock.now(), databaseId);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { evaluateCluster } from '../../../src/features/placements/evaluate.ts';
 import type { SnapshotTemplate } from '../../../src/features/placements/index.ts';
@@ -14,8 +14,8 @@ function isSafe({ integrity, buildId }: SnapshotTemplate, { revoked = [] }: Worl
   return ['VERIFIED', 'OUTDATED'].includes(integrity) && !revoked.some((id) => buildId === `build-${id}`);
 }
 
-test('a node with a safe holder has its alias after every rename', () => {
-  fc.assert(
+test('a node with a safe holder has its alias after every rename', async () => {
+  await fc.assert(
     fc.property(worlds, shuffles, (world, shuffle) => {
       const holders = world.templates.filter((row) => row.assignedName !== null && isSafe(row, world));
       // With shared storage, a holder on any node serves an alias that is the same on all of them.
@@ -39,8 +39,8 @@ test('a node with a safe holder has its alias after every rename', () => {
   );
 });
 
-test("only a sound copy of the channel's version is given an alias, and each node ends with at most one holder", () => {
-  fc.assert(
+test("only a sound copy of the channel's version is given an alias, and each node ends with at most one holder", async () => {
+  await fc.assert(
     fc.property(worlds, shuffles, (world, shuffle) => {
       const states = traceRenames(world, shuffle);
       const given = states
@@ -62,8 +62,8 @@ test("only a sound copy of the channel's version is given an alias, and each nod
   );
 });
 
-test('the evaluation does not depend on the order of rows', () => {
-  fc.assert(
+test('the evaluation does not depend on the order of rows', async () => {
+  await fc.assert(
     fc.property(worlds, shuffles, (world, shuffle) => {
       const { cluster, catalog } = buildSnapshot(world);
       const shuffled = {

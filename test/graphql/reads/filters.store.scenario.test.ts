@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
@@ -20,7 +20,7 @@ afterAll(() => hub.close());
 
 test('random filters match the same rows as an in-memory reference implementation', async () => {
   await fc.assert(
-    fc.asyncProperty(filters(2), async (filter) => {
+    fc.property(filters(2), async (filter) => {
       const document = `query ($where: TemplateWhere) {
         templates(where: $where, first: 100) { totalCount nodes { databaseId } }
       }`;

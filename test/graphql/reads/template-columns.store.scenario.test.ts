@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assertObjectType, execute, getNamedType, isObjectType, parse } from 'graphql';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { getAccessScope, localAdmin, type Caller } from '../../../src/access/caller.ts';
@@ -118,7 +118,7 @@ describe.each([localAdmin, limited])('for the caller $name', (caller) => {
 
   test('random selections give the same answers as from whole rows', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...forms), selections, async (form, selection) => {
+      fc.property(fc.constantFrom(...forms), selections, async (form, selection) => {
         expect(await run(form(selection), caller)).toEqual(
           await run(form(`${selection} ${wholeRows}`), caller),
         );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planReplication } from '../../../src/features/replication/plan/planner.ts';
 import { listSpaceUses } from '../../../src/guests/preconditions/source-disks.ts';
@@ -218,12 +218,12 @@ describe('the storage space ledger', () => {
     bytes: fc.nat(400),
   });
 
-  it('never reserves more space than a storage allows', () => {
+  it('never reserves more space than a storage allows', async () => {
     const storages = [
       storage('pve1/thin', { type: 'lvmthin', total: 300, available: 200 }),
       storage('pve1/thick', { type: 'lvm', total: 300, available: 200 }),
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(use, { maxLength: 12 }), fc.constantFrom(1, 1.5, 4), (uses, overcommit) => {
         const ledger = createSpaceLedger(storages, { ...noReserve, overcommit });
         const taken = new Map<string, number>();
@@ -238,14 +238,14 @@ describe('the storage space ledger', () => {
     );
   });
 
-  it('by default accepts only reservations whose worst-case disk usage fits in the free space', () => {
+  it('by default accepts only reservations whose worst-case disk usage fits in the free space', async () => {
     const storages = [
       storage('pve1/thin', { type: 'lvmthin', total: 300, available: 200 }),
       storage('pve2/thin', { type: 'lvmthin', total: 900, available: 850 }),
       storage('pve3/thin', { type: 'lvmthin', total: 900, available: 750 }),
     ];
     const written = { 'pve2/thin': 50, 'pve3/thin': 150 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(use, { maxLength: 12 }), (uses) => {
         const ledger = createSpaceLedger(storages, noReserve);
         const taken = { 'pve2/thin': 0, 'pve3/thin': 0 };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findDeletionBlocker, type RemovalFacts } from '../../../src/guests/removal/blockers.ts';
 
@@ -43,7 +43,7 @@ describe('findDeletionBlocker', () => {
     expect(blocker?.message).toMatch(pattern);
   });
 
-  it('always blocks the deletion of a guest that has a permanent blocker', () => {
+  it('always blocks the deletion of a guest that has a permanent blocker', async () => {
     const facts = fc.record({
       isProtected: fc.boolean(),
       haManaged: fc.boolean(),
@@ -52,7 +52,7 @@ describe('findDeletionBlocker', () => {
       running: fc.boolean(),
       stop: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(facts, (change) => {
         const { isProtected, haManaged, jobs, clones } = change;
         const isHeld = isProtected || haManaged || jobs.length + clones.length > 0;

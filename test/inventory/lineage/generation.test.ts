@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fingerprintGeneration } from '../../../src/inventory/lineage/generation.ts';
 import { parseDisks } from '../../../src/proxmox/guests/disks.ts';
@@ -92,8 +92,8 @@ describe('fingerprintGeneration', () => {
     expect(fingerprint({ ...container, net0: 'name=eth0,hwaddr=AA:BB:CC:00:00:02' }, 'lxc')).not.toBe(first);
   });
 
-  it('does not depend on the order of keys', () => {
-    fc.assert(
+  it('does not depend on the order of keys', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray(Object.keys(base), { minLength: Object.keys(base).length }), (keys) => {
         const options = Object.fromEntries(keys.map((key) => [key, base[key] ?? '']));
         expect(fingerprintGeneration('qemu', { options, disks: parseDisks(options) })).toBe(fingerprint());

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sanitizeLegacyName, findLegacyReplicas } from '../../../src/inventory/lineage/legacy.ts';
 
@@ -47,11 +47,11 @@ describe('findLegacyReplicas', () => {
     expect(findLegacyReplicas(templates, nodes).get(400)).toBe(200);
   });
 
-  it('recognizes every replica name that the legacy application generates', () => {
+  it('recognizes every replica name that the legacy application generates', async () => {
     const name = fc
       .stringMatching(/^[a-zA-Z][a-zA-Z0-9 _.]{0,20}[a-z0-9]$/)
       .filter((value) => !/replica/i.test(value));
-    fc.assert(
+    await fc.assert(
       fc.property(
         name,
         fc.array(fc.constantFrom(...nodes), { minLength: 1, maxLength: 2 }),

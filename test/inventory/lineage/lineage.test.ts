@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { resolveLineage, type LineageRow } from '../../../src/inventory/lineage/lineage.ts';
 
@@ -77,14 +77,14 @@ describe('resolveLineage', () => {
     expect([...lineages.values()].map(({ role }) => role)).toEqual(['original', ...Array(4).fill('replica')]);
   });
 
-  it('never loops forever on randomly generated template rows', () => {
+  it('never loops forever on randomly generated template rows', async () => {
     const any = fc.record({
       vmid: fc.integer({ min: 100, max: 106 }),
       isReplica: fc.boolean(),
       sourceVmid: fc.option(fc.integer({ min: 100, max: 106 })),
       isClassTemplate: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(any), (rows) => {
         const lineages = resolve(...rows.map(({ vmid, ...more }) => row(vmid, more)));
         expect(lineages.size).toBe(new Set(rows.map(({ vmid }) => vmid)).size);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   findMarkers,
@@ -47,8 +47,8 @@ describe('the lineage marker', () => {
     expect(findMarkers(formatMarker(keyed))).toEqual([keyed]);
   });
 
-  it('can be written into any guest description and parsed back', () => {
-    fc.assert(
+  it('can be written into any guest description and parsed back', async () => {
+    await fc.assert(
       fc.property(text, marker, (description, value) => {
         const marked = markDescription(description, value);
         expect(parseMarker(marked, value.vmid)).toEqual(value);
@@ -57,8 +57,8 @@ describe('the lineage marker', () => {
     );
   });
 
-  it('is ignored on a clone that inherited the marker from its source', () => {
-    fc.assert(
+  it('is ignored on a clone that inherited the marker from its source', async () => {
+    await fc.assert(
       fc.property(marker, vmid, (value, other) => {
         fc.pre(other !== value.vmid);
         expect(parseMarker(formatMarker(value), other)).toBeUndefined();
@@ -67,8 +67,8 @@ describe('the lineage marker', () => {
     );
   });
 
-  it('replaces the marker that a clone inherited from its source', () => {
-    fc.assert(
+  it('replaces the marker that a clone inherited from its source', async () => {
+    await fc.assert(
       fc.property(text, marker, marker, (description, first, second) => {
         const marked = markDescription(markDescription(description, first), second);
         expect(findMarkers(marked)).toEqual([second]);
@@ -77,8 +77,8 @@ describe('the lineage marker', () => {
     );
   });
 
-  it('is rejected if any character is changed or removed', () => {
-    fc.assert(
+  it('is rejected if any character is changed or removed', async () => {
+    await fc.assert(
       fc.property(marker, fc.nat(), fc.constantFrom('', 'x', '0', ' '), (value, at, put) => {
         const line = formatMarker(value);
         const index = at % line.length;
@@ -89,8 +89,8 @@ describe('the lineage marker', () => {
     );
   });
 
-  it('stays intact when the description is truncated to the length limit', () => {
-    fc.assert(
+  it('stays intact when the description is truncated to the length limit', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 8000, max: 9000 }), marker, (length, value) => {
         const marked = markDescription('ü'.repeat(length), value);
         expect(marked.length).toBeLessThanOrEqual(maxDescriptionLength);

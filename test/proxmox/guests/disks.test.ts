@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   hasOwnBase,
@@ -96,7 +96,7 @@ test('parseDisks sorts drives as Proxmox does and ignores other options', () => 
   expect(parseDisks(config).map(({ drive }) => drive)).toEqual(['efidisk0', 'scsi10', 'scsi2']);
 });
 
-test('parseDisk extracts the storage, volume and size from randomly generated drive options', () => {
+test('parseDisk extracts the storage, volume and size from randomly generated drive options', async () => {
   const name = fc.stringMatching(/^[a-z][a-z0-9-]{0,9}$/);
   const disk = fc.record({
     storage: name,
@@ -104,7 +104,7 @@ test('parseDisk extracts the storage, volume and size from randomly generated dr
     gib: fc.nat(9999),
     base: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(disk, ({ storage, vmid, gib, base }) => {
       const volume = `${storage}:${vmid}/${base ? 'base' : 'vm'}-${vmid}-disk-0.qcow2`;
       const found = parseDisk('scsi0', `${volume},discard=on,size=${gib}G`);
@@ -126,8 +126,8 @@ test.each([
   expect(hasOwnBase(parseDisks(config), 200)).toBe(expected);
 });
 
-test('parseDisk never throws on arbitrary input', () => {
-  fc.assert(fc.property(fc.string(), (value) => void parseDisk('scsi0', value)));
+test('parseDisk never throws on arbitrary input', async () => {
+  await fc.assert(fc.property(fc.string(), (value) => void parseDisk('scsi0', value)));
 });
 
 test('parseSize converts a size such as 4M to bytes', () => {

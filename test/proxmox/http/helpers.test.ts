@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createLimiter } from '../../../src/lib/concurrency.ts';
 import { ProxmoxError } from '../../../src/proxmox/errors.ts';
@@ -8,9 +8,9 @@ import { parseEnvelope, parseErrorBody } from '../../../src/proxmox/http/respons
 import { computeRetryDelay } from '../../../src/proxmox/http/retry.ts';
 
 describe('encodeForm', () => {
-  test('round-trips arbitrary strings', () => {
+  test('round-trips arbitrary strings', async () => {
     const values = fc.dictionary(fc.stringMatching(/^[a-z][a-z0-9-]*$/), fc.string({ unit: 'grapheme' }));
-    fc.assert(
+    await fc.assert(
       fc.property(values, (parameters) => {
         expect(Object.fromEntries(new URLSearchParams(encodeForm(parameters)))).toEqual({ ...parameters });
       }),
@@ -88,9 +88,11 @@ describe('parseErrorBody', () => {
     expect(parseErrorBody(response).message).toBe(expected);
   });
 
-  test('never throws on an arbitrary body', () => {
-    fc.assert(fc.property(fc.string(), fc.string(), (reason, body) => void parseErrorBody({ reason, body })));
-    fc.assert(fc.property(fc.json(), (body) => void parseErrorBody({ reason: 'R', body })));
+  test('never throws on an arbitrary body', async () => {
+    await fc.assert(
+      fc.property(fc.string(), fc.string(), (reason, body) => void parseErrorBody({ reason, body })),
+    );
+    await fc.assert(fc.property(fc.json(), (body) => void parseErrorBody({ reason: 'R', body })));
   });
 });
 
@@ -99,9 +101,9 @@ test('parseEnvelope accepts null data but rejects a missing data field', () => {
   expect(['', '[]', '1', '{}', 'null'].map(parseEnvelope)).toEqual(Array(5).fill(undefined));
 });
 
-test('redact() masks secrets in both plain and percent-encoded form', () => {
+test('redact() masks secrets in both plain and percent-encoded form', async () => {
   const secret = fc.string({ minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       secret.filter((text) => !'[secret]'.includes(text)),
       fc.string(),
@@ -113,11 +115,11 @@ test('redact() masks secrets in both plain and percent-encoded form', () => {
   );
 });
 
-test('the retry delay doubles up to a maximum of 10 seconds', () => {
+test('the retry delay doubles up to a maximum of 10 seconds', async () => {
   expect([1, 2, 3, 4, 5, 6, 50].map((tried) => computeRetryDelay(tried, () => 0.5))).toEqual([
     500, 1_000, 2_000, 4_000, 8_000, 10_000, 10_000,
   ]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 99 }),
       fc.double({ min: 0, max: 0.999, noNaN: true }),
@@ -134,7 +136,7 @@ test('the retry delay doubles up to a maximum of 10 seconds', () => {
 test('the concurrency limiter runs every task without exceeding its limit, even if some tasks fail', async () => {
   const plan = fc.array(fc.boolean(), { maxLength: 40 });
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 6 }), plan, async (limit, fails) => {
+    fc.property(fc.integer({ min: 1, max: 6 }), plan, async (limit, fails) => {
       const limiter = createLimiter(limit);
       let most = 0;
       const task = async (fail: boolean) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { classifyExitStatus } from '../../../src/proxmox/error-classification.ts';
@@ -287,10 +287,10 @@ const noise = fc.constantFrom(
   'trying to acquire lock...',
 );
 
-test('findFailureReason ignores progress and warning lines anywhere in the log', () => {
+test('findFailureReason ignores progress and warning lines anywhere in the log', async () => {
   const known = fc.constantFrom(...Object.values(cases));
   const added = fc.array(fc.tuple(fc.nat(20), noise), { maxLength: 10 });
-  fc.assert(
+  await fc.assert(
     fc.property(known, added, ([exitStatus, log, reason], lines) => {
       const more = lines.reduce(
         (list, [at, line]) => list.toSpliced(at % (list.length + 1), 0, line),
@@ -301,13 +301,13 @@ test('findFailureReason ignores progress and warning lines anywhere in the log',
   );
 });
 
-test('findFailureReason always returns a single non-empty line from the exit status or log', () => {
+test('findFailureReason always returns a single non-empty line from the exit status or log', async () => {
   const line = fc.oneof(
     noise,
     fc.string(),
     fc.string().map((text) => `${stamp} ERROR: ${text}`),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('migration aborted', copyFailed), fc.array(line), (exitStatus, log) => {
       const reason = findFailureReason(exitStatus, log);
       const normal = (text: string) => text.replaceAll(/[\s\p{Cc}]+/gu, '');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { createProgressReader } from '../../../src/proxmox/tasks/progress.ts';
@@ -49,13 +49,13 @@ test('the progress of a ZFS migration is computed from the logged size estimate'
   ]);
 });
 
-test('the progress reader ignores log lines that contain no progress output', () => {
-  fc.assert(fc.property(fc.string(), (line) => createProgressReader().read(line) === undefined));
+test('the progress reader ignores log lines that contain no progress output', async () => {
+  await fc.assert(fc.property(fc.string(), (line) => createProgressReader().read(line) === undefined));
 });
 
-test('the progress reader always reports a percentage between 0 and 100', () => {
+test('the progress reader always reports a percentage between 0 and 100', async () => {
   const figure = fc.nat(4 * GiB);
-  fc.assert(
+  await fc.assert(
     fc.property(figure, figure, fc.boolean(), (size, copied, ended) => {
       const log = [
         `Formatting 'x', fmt=raw size=${size}`,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isUpid, parseUpid, type Upid } from '../../../src/proxmox/tasks/upid.ts';
 import { recorded } from '../support/recorded.ts';
@@ -22,8 +22,8 @@ const upid = fc.record({
   user: word('abc@!-_.', 1),
 });
 
-test('parseUpid recovers every field of a randomly generated UPID', () => {
-  fc.assert(
+test('parseUpid recovers every field of a randomly generated UPID', async () => {
+  await fc.assert(
     fc.property(upid, (task) => {
       const text = formatUpid(task);
       expect(isUpid(text)).toBe(true);
@@ -38,8 +38,8 @@ test('every UPID recorded from Proxmox is unchanged after parsing and formatting
   for (const text of found) expect(formatUpid(parseUpid(text))).toBe(text);
 });
 
-test('parseUpid rejects malformed UPIDs', () => {
-  fc.assert(
+test('parseUpid rejects malformed UPIDs', async () => {
+  await fc.assert(
     fc.property(fc.string(), (text) => {
       expect(isUpid(text)).toBe(false);
       expect(() => parseUpid(text)).toThrow(/not a valid Proxmox task ID/);

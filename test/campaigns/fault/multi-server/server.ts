@@ -3,7 +3,6 @@
  * starts on the first IPC message, and requests replication on each later one. SIGTERM shuts it down
  * gracefully.
  */
-import { once } from 'node:events';
 import { z } from 'zod';
 import { createJobServices } from '../../../../src/app/job-services.ts';
 import { optionalFeatures } from '../../../../src/app/optional-features.ts';
@@ -66,7 +65,7 @@ process.once('SIGTERM', () => void end());
 // Exit with the parent process.
 process.once('disconnect', () => process.exit());
 process.send?.('ready');
-await once(process, 'message');
+await new Promise((resolve) => process.once('message', resolve));
 await jobs.start({ shares: true });
 // Ignore database outages, because the parent repeats the request.
 process.on('message', () => void replicator.request({ trigger: 'MUTATION' }).catch(() => undefined));

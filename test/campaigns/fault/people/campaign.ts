@@ -23,7 +23,7 @@ export async function runPeopleCampaign({
   log,
 }: CampaignOptions): Promise<boolean> {
   const reports = new Map<Sequence, SequenceReport>();
-  await executeInPool<Sequence, SequenceReport>(generateSequences({ runs, seed }), {
+  await executeInPool<Sequence, SequenceReport>(await generateSequences({ runs, seed }), {
     program: new URL('pool-worker.ts', import.meta.url),
     workers,
     fail: (error) => ({ violations: [], converged: false, error }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import { listOfferedCommands } from '../../../support/remedies.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
@@ -59,19 +59,16 @@ const maxRounds = 4;
 const maxCleanUpRounds = 6;
 const maxShrinkMs = 120_000;
 
-export function generateSequences({ runs, seed }: { runs: number; seed: number }): Sequence[] {
+export async function generateSequences({ runs, seed }: { runs: number; seed: number }): Promise<Sequence[]> {
   const names = [...actionsByName.keys()].map((name) => ({
     arbitrary: fc.constant(name),
     weight: weights[name] ?? 1,
   }));
   const action = fc.tuple(fc.oneof(...names), fc.nat(59)).map((parts) => parts.join(':'));
-  const linkSteps = generateLinkSteps({ runs, seed });
-  return fc
-    .sample(fc.array(action, { minLength: 6, maxLength: 12 }), {
-      numRuns: runs,
-      seed,
-      unbiased: true,
-    })
+  const linkSteps = await generateLinkSteps({ runs, seed });
+  const actions = fc.array(action, { minLength: 6, maxLength: 12 });
+  const samples = await fc.sample(fc.noBias(actions), { numRuns: runs, seed });
+  return samples
     .map((sequence, index) => [...sequence, ...(linkSteps[index] ?? [])])
     .map((sequence, index) => (index % 2 === 0 ? sequence : ['zfs', ...sequence]));
 }
@@ -82,17 +79,27 @@ export async function shrinkSequence(
   fails: (candidate: Sequence) => Promise<boolean>,
 ): Promise<Sequence> {
   const results = new Map([[sequence.join(), true]]);
-  const property = fc.asyncProperty(fc.subarray(sequence), async (candidate) => {
+  const deadline = AbortSignal.timeout(maxShrinkMs);
+  const property = fc.property(fc.subarray(sequence), async (candidate) => {
+    fc.pre(!deadline.aborted);
     const key = candidate.join();
     if (!results.has(key)) results.set(key, await fails(candidate));
     return !results.get(key);
   });
-  const { counterexample } = await fc.check(property, {
+  let shortest = sequence;
+  const keepCounterexample: fc.Plugin<[string[]]> = () => ({
+    onAllRunsComplete: ({ counterexample }) => {
+      shortest = counterexample?.[0] ?? sequence;
+    },
+  });
+  await fc.assert<[string[]]>(property, {
     examples: [[sequence]],
     numRuns: 1,
-    skipAllAfterTimeLimit: maxShrinkMs,
+    // The default reporter would throw, because the property is known to fail.
+    noDefaultPlugins: true,
+    plugins: [keepCounterexample],
   });
-  return counterexample?.[0] ?? sequence;
+  return shortest;
 }
 
 const initialStates: Partial<Record<StockStorage, Promise<Snapshot>>> = {};

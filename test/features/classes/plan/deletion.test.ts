@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planDeletion, type ClassGuest } from '../../../../src/features/classes/plan/deletion.ts';
 
@@ -95,8 +95,8 @@ describe('planDeletion', () => {
     expect([remove, attempt.map(({ vmid }) => vmid)]).toEqual([[], [301]]);
   });
 
-  it('lists every guest exactly once, as removed or kept', () => {
-    fc.assert(
+  it('lists every guest exactly once, as removed or kept', async () => {
+    await fc.assert(
       fc.property(guests, (inputs) => {
         const { remove, keep } = planDeletion({ guestKind: 'qemu', guests: inputs });
         const seen = [...remove, ...keep].map(({ vmid }) => vmid).toSorted((a, b) => a - b);
@@ -105,8 +105,8 @@ describe('planDeletion', () => {
     );
   });
 
-  it('removes only guests that Template Hub created and still manages', () => {
-    fc.assert(
+  it('removes only guests that Template Hub created and still manages', async () => {
+    await fc.assert(
       fc.property(guests, (inputs) => {
         for (const { vmid } of planDeletion({ guestKind: 'qemu', guests: inputs }).remove) {
           expect(inputs.find((guest) => guest.vmid === vmid)).toMatchObject({
@@ -118,8 +118,8 @@ describe('planDeletion', () => {
     );
   });
 
-  it('removes a base template only after removing all its linked clones', () => {
-    fc.assert(
+  it('removes a base template only after removing all its linked clones', async () => {
+    await fc.assert(
       fc.property(guests, (inputs) => {
         const { remove } = planDeletion({ guestKind: 'qemu', guests: inputs });
         const removed = new Set(remove.map(({ vmid }) => vmid));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
 import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
@@ -189,7 +189,7 @@ describe('planDeployment validation', () => {
 });
 
 describe('planDeployment', () => {
-  it("chooses the teacher's node by free memory if the source node is offline", () => {
+  it("chooses the teacher's node by free memory if the source node is offline", async () => {
     const nodes = [
       createNodeFacts('pve1', { state: 'OFFLINE' }),
       createNodeFacts('pve2', { freeMemory: undefined }),
@@ -198,7 +198,7 @@ describe('planDeployment', () => {
       createNodeFacts('pve5', { freeMemory: undefined }),
     ];
     const inAnyOrder = fc.shuffledSubarray(nodes, { minLength: nodes.length });
-    fc.assert(
+    await fc.assert(
       fc.property(inAnyOrder, (shuffled) => {
         const { create } = planDeployment(createClassFacts({ nodes: shuffled }), {
           students: 0,
@@ -219,8 +219,8 @@ describe('planDeployment', () => {
     expect(create).toMatchObject([{ role: 'TEACHER', node: 'pve3' }]);
   });
 
-  it('plans nothing when a completed request is repeated', () => {
-    fc.assert(
+  it('plans nothing when a completed request is repeated', async () => {
+    await fc.assert(
       fc.property(clusters, fc.nat(40), fc.boolean(), (facts, students, teacher) => {
         const after = applyPlan(facts, planDeployment(facts, { students, teacher }));
         expect(planDeployment(after, { students, teacher }).create).toEqual([]);
@@ -228,8 +228,8 @@ describe('planDeployment', () => {
     );
   });
 
-  it('creates each missing student VM exactly once', () => {
-    fc.assert(
+  it('creates each missing student VM exactly once', async () => {
+    await fc.assert(
       fc.property(
         clusters,
         fc.uniqueArray(fc.integer({ min: 1, max: 20 })),
@@ -249,8 +249,8 @@ describe('planDeployment', () => {
     );
   });
 
-  it('clones each student VM from a base template that its node can access', () => {
-    fc.assert(
+  it('clones each student VM from a base template that its node can access', async () => {
+    await fc.assert(
       fc.property(clusters, fc.nat(40), (facts, students) => {
         const { create } = planDeployment(facts, { students, teacher: true });
         const bases = create.filter(({ role }) => role === 'BASE');
@@ -265,8 +265,8 @@ describe('planDeployment', () => {
     );
   });
 
-  it('distributes student VMs evenly across the nodes', () => {
-    fc.assert(
+  it('distributes student VMs evenly across the nodes', async () => {
+    await fc.assert(
       fc.property(clusters, fc.integer({ min: 6, max: 60 }), (facts, students) => {
         const counts = countByNode(planDeployment(facts, { students, teacher: false }));
         expect(counts).toHaveLength(facts.nodes.length);

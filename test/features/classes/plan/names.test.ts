@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   validateNamePattern,
@@ -40,8 +40,8 @@ describe('formatStudentName', () => {
     expect(name).toBe(`${'x'.repeat(maxNameLength - 2)}-1`);
   });
 
-  it('always returns a valid Proxmox name', () => {
-    fc.assert(
+  it('always returns a valid Proxmox name', async () => {
+    await fc.assert(
       fc.property(
         patterns,
         fc.string({ unit: 'grapheme' }),
@@ -57,8 +57,8 @@ describe('formatStudentName', () => {
     );
   });
 
-  it('returns distinct names for distinct students, even with a long class name', () => {
-    fc.assert(
+  it('returns distinct names for distinct students, even with a long class name', async () => {
+    await fc.assert(
       fc.property(
         patterns,
         fc.string({ maxLength: 200 }),
@@ -82,8 +82,8 @@ describe('formatTeacherName and formatBaseName', () => {
     expect(formatBaseName('Linux 101', 'pve1')).toBe('Linux-101-base-pve1');
   });
 
-  it('always return a valid Proxmox name', () => {
-    fc.assert(
+  it('always return a valid Proxmox name', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: 'grapheme', maxLength: 200 }),
         fc.string({ maxLength: 80 }),

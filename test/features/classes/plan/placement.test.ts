@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { placeStudents, type NodeCapacity } from '../../../../src/features/classes/plan/placement.ts';
 
@@ -50,8 +50,8 @@ describe('placeStudents', () => {
     expect(placeStudents({ nodes: [], count: 3, memory: gib }).nodes).toEqual([]);
   });
 
-  it('places every student VM on one of the given nodes', () => {
-    fc.assert(
+  it('places every student VM on one of the given nodes', async () => {
+    await fc.assert(
       fc.property(capacities, fc.nat(60), fc.nat(8), (nodes, wanted, size) => {
         const { nodes: placed } = placeStudents({ nodes, count: wanted, memory: size * gib });
         expect(placed).toHaveLength(wanted);
@@ -60,8 +60,8 @@ describe('placeStudents', () => {
     );
   });
 
-  it('distributes students evenly if the nodes have enough memory', () => {
-    fc.assert(
+  it('distributes students evenly if the nodes have enough memory', async () => {
+    await fc.assert(
       fc.property(capacities, fc.nat(60), fc.nat(8), (inputs, wanted, size) => {
         const memory = size * gib;
         const nodes = inputs.map((capacity) => ({
@@ -75,8 +75,8 @@ describe('placeStudents', () => {
     );
   });
 
-  it('never increases an existing imbalance in the number of students per node', () => {
-    fc.assert(
+  it('never increases an existing imbalance in the number of students per node', async () => {
+    await fc.assert(
       fc.property(capacities, fc.nat(60), (inputs, wanted) => {
         const nodes = inputs.map((capacity) => ({ ...capacity, freeMemory: undefined }));
         const before = nodes.map(({ students }) => students);
@@ -87,8 +87,8 @@ describe('placeStudents', () => {
     );
   });
 
-  it('does not overcommit a node while another has free memory', () => {
-    fc.assert(
+  it('does not overcommit a node while another has free memory', async () => {
+    await fc.assert(
       fc.property(capacities, fc.nat(60), fc.integer({ min: 1, max: 8 }), (nodes, wanted, size) => {
         const memory = size * gib;
         const { nodes: placed, overcommitted } = placeStudents({ nodes, count: wanted, memory });

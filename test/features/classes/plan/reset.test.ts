@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
 import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
@@ -104,8 +104,8 @@ describe('planReset', () => {
     );
   });
 
-  it('resets only the VMs of the selected students', () => {
-    fc.assert(
+  it('resets only the VMs of the selected students', async () => {
+    await fc.assert(
       fc.property(
         fc.subarray([1, 2, 3, 4, 5, 6, 7], { minLength: 1 }),
         fc.boolean(),

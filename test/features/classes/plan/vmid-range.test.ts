@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseRange, countFree, overlaps } from '../../../../src/features/classes/plan/vmid-range.ts';
 
@@ -34,8 +34,8 @@ describe('chooseRange', () => {
     expect(choose({ ...others, last: others.last + 1 })).toBeUndefined();
   });
 
-  it('always returns a free range of at least the requested size', () => {
-    fc.assert(
+  it('always returns a free range of at least the requested size', async () => {
+    await fc.assert(
       fc.property(vmids, ranges, fc.integer({ min: 1, max: 500 }), (taken, others, size) => {
         const range = chooseRange({ size, taken: new Set(taken), ranges: others });
         expect(range).toBeDefined();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Original } from '../../../../src/features/families/plan/membership.ts';
 import type { VersionFacts } from '../../../../src/features/families/plan/versions.ts';
 import { familySchema, type FamilySpec } from '../../../../src/features/families/spec.ts';

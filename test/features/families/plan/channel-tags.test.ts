@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { computeChannelTags } from '../../../../src/features/families/plan/channel-tags.ts';
 
@@ -17,8 +17,8 @@ const family = fc.record({
   ),
 });
 
-test('a version has one tag for each channel that points to it', () => {
-  fc.assert(
+test('a version has one tag for each channel that points to it', async () => {
+  await fc.assert(
     fc.property(family, ({ versions, channels }) => {
       const { own, byVersion } = computeChannelTags({ versions, channels }, now);
       expect(own).toEqual(channels.map(({ name }) => `channel-${name.toLowerCase()}`));

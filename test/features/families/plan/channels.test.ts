@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findLatest, validateChannelMove } from '../../../../src/features/families/plan/channels.ts';
 import { findLatestAfterRevocation } from '../../../../src/features/families/plan/revocation.ts';
@@ -22,8 +22,8 @@ const ready: VersionFacts = {
 };
 
 describe('findLatest', () => {
-  it('does not select an older version unless the current latest version is revoked or missing', () => {
-    fc.assert(
+  it('does not select an older version unless the current latest version is revoked or missing', async () => {
+    await fc.assert(
       fc.property(order, fc.array(versions, { maxLength: 6 }), (by, moments) => {
         const ordered = { ...family, version: { ...family.version, order: by } };
         let current: string | undefined;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { matchesSelector } from '../../../../src/domain/template-selector.ts';
 import { assignOriginals, type Original } from '../../../../src/features/families/plan/membership.ts';
@@ -22,8 +22,8 @@ function assign(specs: readonly FamilyInput[], ...inputs: readonly Partial<Origi
 }
 
 describe('assignOriginals', () => {
-  it('assigns each original to the first matching family and lists the other matches', () => {
-    fc.assert(
+  it('assigns each original to the first matching family and lists the other matches', async () => {
+    await fc.assert(
       fc.property(families, originals, (specs, inputs) => {
         const found = assignOriginals(specs, inputs);
         const claimed = inputs.flatMap((original) => {

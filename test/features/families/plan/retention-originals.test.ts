@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assignOriginals } from '../../../../src/features/families/plan/membership.ts';
 import {
@@ -8,6 +8,7 @@ import {
   type RemovalNotice,
 } from '../../../../src/features/families/plan/retention.ts';
 import { familySchema } from '../../../../src/features/families/spec.ts';
+import { nextValue } from '../../../support/next-value.ts';
 import { families, originals, today } from './arbitraries.ts';
 
 const day = 24 * 60 * 60 * 1000;
@@ -15,45 +16,50 @@ const since = new Date(today - 40 * day);
 const original = { id: 1, name: 'x-1', generation: 'a' };
 
 describe('findOriginalsToRemove', () => {
-  it('selects a retired version only if its family enables removeOriginals', () => {
+  it('selects a retired version only if its family enables removeOriginals', async () => {
     const setting = fc.record({ removeOriginals: fc.boolean(), isPointedTo: fc.boolean(), keep: fc.nat(3) });
-    fc.assert(
-      fc.property(families, originals, fc.infiniteStream(setting), (specs, inputs, settings) => {
-        const configured = specs.map((spec) => {
-          const { removeOriginals, keep } = settings.next().value;
-          return { ...spec, removeOriginals, keep: keep === 0 ? {} : { versions: keep } };
-        });
-        const members = inputs.map((item, id) => ({ ...item, id, generation: 'a' }));
-        const assigned = assignOriginals(configured, members);
-        const gone = new Set<number>();
-        for (const family of configured) {
-          const own = assigned.filter((item) => item.family === family.name);
-          const names = [...new Set(own.flatMap(({ version }) => version ?? []))];
-          const pointedTo = new Set(names.filter(() => settings.next().value.isPointedTo));
-          const at = { firstSeenAt: since, readySince: since, retiredAt: null, revokedFrom: null };
-          const versions = names.map((name) => ({ ...at, name, hasOriginal: true }));
-          const retired = findRetired({ family, versions, pointedTo, now: today });
-          const found = findOriginalsToRemove({
-            family,
-            members: own,
-            retired,
-            notices: new Map(),
-            now: today,
+    await fc.assert(
+      fc.property(
+        families,
+        originals,
+        fc.iterator(setting, { minLength: Infinity }),
+        (specs, inputs, settings) => {
+          const configured = specs.map((spec) => {
+            const { removeOriginals, keep } = nextValue(settings);
+            return { ...spec, removeOriginals, keep: keep === 0 ? {} : { versions: keep } };
           });
-          for (const id of found.keys()) {
-            const version = own.find((item) => item.original.id === id)?.version ?? '';
-            expect([family.removeOriginals, names.includes(version), pointedTo.has(version)]).toEqual([
-              true,
-              true,
-              false,
-            ]);
-            expect(family.keep).not.toEqual({});
-            // An original belongs to one family, so no other family can select it.
-            expect(gone.has(id)).toBe(false);
-            gone.add(id);
+          const members = inputs.map((item, id) => ({ ...item, id, generation: 'a' }));
+          const assigned = assignOriginals(configured, members);
+          const gone = new Set<number>();
+          for (const family of configured) {
+            const own = assigned.filter((item) => item.family === family.name);
+            const names = [...new Set(own.flatMap(({ version }) => version ?? []))];
+            const pointedTo = new Set(names.filter(() => nextValue(settings).isPointedTo));
+            const at = { firstSeenAt: since, readySince: since, retiredAt: null, revokedFrom: null };
+            const versions = names.map((name) => ({ ...at, name, hasOriginal: true }));
+            const retired = findRetired({ family, versions, pointedTo, now: today });
+            const found = findOriginalsToRemove({
+              family,
+              members: own,
+              retired,
+              notices: new Map(),
+              now: today,
+            });
+            for (const id of found.keys()) {
+              const version = own.find((item) => item.original.id === id)?.version ?? '';
+              expect([family.removeOriginals, names.includes(version), pointedTo.has(version)]).toEqual([
+                true,
+                true,
+                false,
+              ]);
+              expect(family.keep).not.toEqual({});
+              // An original belongs to one family, so no other family can select it.
+              expect(gone.has(id)).toBe(false);
+              gone.add(id);
+            }
           }
-        }
-      }),
+        },
+      ),
     );
   });
 

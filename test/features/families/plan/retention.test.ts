@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findKeptForRollback, findRetired } from '../../../../src/features/families/plan/retention.ts';
 import { compareVersions, type VersionFacts } from '../../../../src/features/families/plan/versions.ts';
@@ -78,25 +78,31 @@ describe.each(['deleted', 'damaged'])('after the build node has lost its origina
 });
 
 describe('retention', () => {
-  it('never retires a version that a channel points to', () => {
-    fc.assert(
-      fc.property(order, keep, versions, fc.infiniteStream(fc.boolean()), (by, limits, facts, coins) => {
-        const pointedTo = new Set(facts.flatMap(({ name }) => (coins.next().value ? [name] : [])));
-        const spec = { version: { ...family.version, order: by }, keep: limits };
-        const retired = findRetired({ family: spec, versions: facts, pointedTo, now: today });
-        for (const name of retired) {
-          const item = facts.find((other) => other.name === name);
-          expect(pointedTo.has(name)).toBe(false);
-          const age = today - (item?.firstSeenAt.getTime() ?? today);
-          if (limits.days !== undefined) expect(age).toBeGreaterThan(limits.days * day);
-          const isRevoked = (item?.revokedFrom?.getTime() ?? Infinity) <= today;
-          const newer = facts.filter(
-            (other) => other.hasOriginal && compareVersions(by, other.name, name) > 0,
-          );
-          if (!isRevoked) expect(newer.length).toBeGreaterThanOrEqual(limits.versions ?? 0);
-        }
-        if (limits.versions === undefined && limits.days === undefined) expect(retired.size).toBe(0);
-      }),
+  it('never retires a version that a channel points to', async () => {
+    await fc.assert(
+      fc.property(
+        order,
+        keep,
+        versions,
+        fc.iterator(fc.boolean(), { minLength: Infinity }),
+        (by, limits, facts, coins) => {
+          const pointedTo = new Set(facts.flatMap(({ name }) => (coins.next().value ? [name] : [])));
+          const spec = { version: { ...family.version, order: by }, keep: limits };
+          const retired = findRetired({ family: spec, versions: facts, pointedTo, now: today });
+          for (const name of retired) {
+            const item = facts.find((other) => other.name === name);
+            expect(pointedTo.has(name)).toBe(false);
+            const age = today - (item?.firstSeenAt.getTime() ?? today);
+            if (limits.days !== undefined) expect(age).toBeGreaterThan(limits.days * day);
+            const isRevoked = (item?.revokedFrom?.getTime() ?? Infinity) <= today;
+            const newer = facts.filter(
+              (other) => other.hasOriginal && compareVersions(by, other.name, name) > 0,
+            );
+            if (!isRevoked) expect(newer.length).toBeGreaterThanOrEqual(limits.versions ?? 0);
+          }
+          if (limits.versions === undefined && limits.days === undefined) expect(retired.size).toBe(0);
+        },
+      ),
     );
   });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareVersions, type VersionOrder } from '../../../../src/features/families/plan/versions.ts';
 import { order, versionName } from './arbitraries.ts';
@@ -8,8 +8,8 @@ function sort(by: VersionOrder, ...names: string[]): string[] {
 }
 
 describe('compareVersions', () => {
-  it('defines a total order', () => {
-    fc.assert(
+  it('defines a total order', async () => {
+    await fc.assert(
       fc.property(order, versionName, versionName, versionName, (by, a, b, c) => {
         const ab = Math.sign(compareVersions(by, a, b));
         expect(Math.sign(compareVersions(by, b, a))).toBe(0 - ab);

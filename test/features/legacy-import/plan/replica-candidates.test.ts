@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   findReplicaCandidates,
@@ -20,8 +20,8 @@ describe('formatLegacyReplicaName', () => {
     expect(formatLegacyReplicaName(name, node)).toBe(copy);
   });
 
-  it('returns a valid name for any input', () => {
-    fc.assert(
+  it('returns a valid name for any input', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.string(), (name, node) => {
         expect(formatLegacyReplicaName(name, node)).toMatch(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/);
       }),
@@ -74,11 +74,11 @@ describe('findReplicaCandidates', () => {
     ).toEqual([]);
   });
 
-  it('does not loop forever if templates have the same name', () => {
+  it('does not loop forever if templates have the same name', async () => {
     const names = fc.array(
       fc.constantFrom('x', 'x-replica-a', 'x-replica-a-replica-b', 'x-replica-b', '-replica-a'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(names, (list) => {
         const found = findReplicaCandidates(
           list.map((name, index) => template(index + 100, name, { node: index % 2 ? 'a' : 'b' })),

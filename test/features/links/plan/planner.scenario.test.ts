@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planLink } from '../../../../src/features/links/plan/planner.ts';
 import type { LinkPlanInput } from '../../../../src/features/links/plan/types.ts';
@@ -79,8 +79,8 @@ function findReason(result: ReturnType<typeof plan>) {
 }
 
 describe('the transfer planner', () => {
-  it('plans exactly one transfer for each original that has no current copy on the target cluster', () => {
-    fc.assert(
+  it('plans exactly one transfer for each original that has no current copy on the target cluster', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.integer({ min: 100, max: 140 }), { maxLength: 12 }),
         fc.array(fc.constantFrom('NONE', 'CURRENT', 'OLD', 'RUNNING'), { minLength: 12, maxLength: 12 }),

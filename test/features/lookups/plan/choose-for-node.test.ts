@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   chooseForNode,
@@ -58,12 +58,12 @@ test.each(['pve1', undefined])('an offline template is blocked for the node %s',
   expect(chooseForNode({ instances: [offline] }, node, availability)?.blocker?.code).toBe('NODE_OFFLINE');
 });
 
-test('the policy changes the choice only if a node needs shared storage', () => {
+test('the policy changes the choice only if a node needs shared storage', async () => {
   const blocked = template(4, { storageNames: 'idle' });
   const idle = { node: 'pve1', name: 'idle', shared: false, active: false, enabled: true };
   const facts = { ...availability, storages: [...availability.storages, idle] };
   const templates = fc.shuffledSubarray([local, shared, offline, blocked, template(5, { node: 'pve2' })]);
-  fc.assert(
+  await fc.assert(
     fc.property(templates, fc.subarray([2, 3, 5]), (instances, sharedIds) => {
       fc.pre(!needsSharedStorage(instances, 'pve1', facts));
       const expected = chooseForNode({ instances, sharedIds }, 'pve1', facts);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isSameTags, mergeTags } from '../../../../src/features/names/plan/tags.ts';
 
@@ -32,8 +32,8 @@ const rows = fc.uniqueArray(fc.record({ name: fc.stringMatching(/^[a-z][a-z0-9]{
 });
 
 describe('mergeTags', () => {
-  it('decides separately for each tag whether to add, keep or remove it, ignoring case', () => {
-    fc.assert(
+  it('decides separately for each tag whether to add, keep or remove it, ignoring case', async () => {
+    await fc.assert(
       fc.property(rows, fc.boolean(), (tags, isUpperCase) => {
         const pick = (column: 0 | 1 | 2 | 3 | 4) =>
           tags.filter(({ row }) => table[row]?.[column] === 1).map(({ name }) => name);

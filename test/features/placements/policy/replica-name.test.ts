@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   formatReplicaName,
@@ -26,9 +26,9 @@ describe('formatReplicaName', () => {
     expect(formatReplicaName(namePattern, { ...parts, ...overrides })).toBe(expected);
   });
 
-  it('returns a valid DNS name of at most 63 characters and preserves the suffix', () => {
+  it('returns a valid DNS name of at most 63 characters and preserves the suffix', async () => {
     const name = fc.string({ unit: 'grapheme', maxLength: 120 });
-    fc.assert(
+    await fc.assert(
       fc.property(name, fc.constantFrom('pve1', 'node-with-a-long-name-12'), (text, node) => {
         const plain = formatReplicaName(pattern, { ...parts, name: text, node });
         expect(plain).toMatch(dnsName);
@@ -41,8 +41,8 @@ describe('formatReplicaName', () => {
     );
   });
 
-  it('leaves valid names unchanged', () => {
-    fc.assert(
+  it('leaves valid names unchanged', async () => {
+    await fc.assert(
       fc.property(
         fc.stringMatching(/^[a-z][a-z0-9]{0,10}(-{1,3}[a-z0-9]{1,5})?(\.[a-z0-9]{1,8})?$/),
         (name) => {

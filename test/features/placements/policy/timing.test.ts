@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   replicationPolicySchema,
@@ -98,9 +98,9 @@ describe('the quiet hours calculation', () => {
     expect(inQuietHours(hours, at(time))).toBe(quiet);
   });
 
-  it('returns the exact time at which the current quiet hours end', () => {
+  it('returns the exact time at which the current quiet hours end', async () => {
     const moment = fc.integer({ min: at('2026-01-01T00:00:00Z'), max: at('2026-12-31T00:00:00Z') });
-    fc.assert(
+    await fc.assert(
       fc.property(moment, fc.constantFrom(office, night), (now, hours) => {
         const end = findQuietEnd(hours, now);
         expect(end === undefined ? true : inQuietHours(hours, end)).toBe(false);

@@ -1,5 +1,5 @@
 /** Tests that every planned field reaches the step row and the Proxmox request. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toReplicaStepSpec } from '../../../../src/features/replication/handlers/replica-step.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
@@ -29,9 +29,9 @@ function toRow(planned: PlannedStep): StepRow {
   return Object.assign(row, { ...columns, vmid });
 }
 
-function check(test: (planned: PlannedStep, row: StepRow) => void): void {
+async function check(test: (planned: PlannedStep, row: StepRow) => void): Promise<void> {
   const withLimit = fc.tuple(planInput, fc.option(fc.integer({ min: 1, max: 9 }), { nil: undefined }));
-  fc.assert(
+  await fc.assert(
     fc.property(withLimit, ([input, bandwidthLimit]) => {
       const policy = { ...input.policy, bandwidthLimit };
       for (const planned of planReplication({ ...input, policy }).steps) test(planned, toRow(planned));
@@ -41,8 +41,8 @@ function check(test: (planned: PlannedStep, row: StepRow) => void): void {
 }
 
 describe('a replica step', () => {
-  it('sends the planned parameters in its clone request', () => {
-    check((planned, row) => {
+  it('sends the planned parameters in its clone request', async () => {
+    await check((planned, row) => {
       const { cloneSourceNode, cloneSourceVmid, guestKind, clone, name, bandwidthLimit, sourceGeneration } =
         planned;
       const address = { kind: guestKind, node: cloneSourceNode, vmid: cloneSourceVmid };
@@ -63,8 +63,8 @@ describe('a replica step', () => {
     });
   });
 
-  it('sends the planned parameters in its migration request', () => {
-    check((planned, row) => {
+  it('sends the planned parameters in its migration request', async () => {
+    await check((planned, row) => {
       const { migrate, bandwidthLimit, targetNode } = planned;
       const { target = targetNode, targetStorage } = migrate ?? {};
       expect(describeMigration(row)).toEqual({ target, targetStorage, bwlimit: bandwidthLimit });
@@ -72,8 +72,8 @@ describe('a replica step', () => {
     });
   });
 
-  it('ejects CD media and removes guest options as specified in the plan', () => {
-    check(({ prepare }, row) => {
+  it('ejects CD media and removes guest options as specified in the plan', async () => {
+    await check(({ prepare }, row) => {
       const drives = Object.fromEntries(
         prepare.detach.map((drive) => [drive, 'local:iso/x.iso,media=cdrom']),
       );
@@ -85,8 +85,8 @@ describe('a replica step', () => {
     });
   });
 
-  it('stores the planned values in its database row', () => {
-    check((planned, row) => {
+  it('stores the planned values in its database row', async () => {
+    await check((planned, row) => {
       const { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode } =
         planned;
       const { targetStorage, method, name, classId, replacesVmid, storages } = planned;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { listSkippedNodes } from '../../../../src/features/classes/plan/base-payload.ts';
 import type { BaseOrder } from '../../../../src/features/placements/base-orders.ts';
@@ -106,7 +106,7 @@ test('an imported copy with old settings is neither overwritten nor removed, and
   });
 });
 
-test('originals get the same plan with and without a base that has the name and the storage of one', () => {
+test('originals get the same plan with and without a base that has the name and the storage of one', async () => {
   const isOther = ({ sourceVmid }: { sourceVmid: number }) => sourceVmid !== vmid;
   let copies = 0;
   const property = fc.property(planInput, (given) => {
@@ -118,6 +118,6 @@ test('originals get the same plan with and without a base that has the name and 
     const others = { placements: plan.placements.filter(isOther), steps: plan.steps.filter(isOther) };
     expect({ ...plan, ...others, storageUse: [] }).toEqual({ ...without, storageUse: [] });
   });
-  fc.assert(property, { numRuns: propertyRuns(200) });
+  await fc.assert(property, { numRuns: propertyRuns(200) });
   expect(copies).toBeGreaterThan(0);
 });

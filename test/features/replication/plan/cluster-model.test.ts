@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { buildClusterModel } from '../../../../src/features/replication/plan/cluster-model.ts';
 import { cluster, input, row, template } from './support/observed.ts';
@@ -10,9 +10,9 @@ describe('multiple rows with the same VMID', () => {
     row(201, { name: 'late' }),
   ];
 
-  it('are merged into one template regardless of their order', () => {
+  it('are merged into one template regardless of their order', async () => {
     const shuffled = fc.shuffledSubarray(rows, { minLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, (some) => {
         const model = buildClusterModel(
           input(cluster(template({ vmid: 100, node: 'pve1' })), { rows: some }),

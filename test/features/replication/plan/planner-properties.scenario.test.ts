@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   findNodeExclusion,
@@ -9,12 +9,13 @@ import type { PlanInput, PlannedStep } from '../../../../src/features/replicatio
 import { isThinStorage } from '../../../../src/guests/preconditions/storage.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import { failedAttempt } from '../../../support/failed-attempt.ts';
+import { nextValue } from '../../../support/next-value.ts';
 import { propertyRuns } from '../../../support/property-runs.ts';
 import { applyPlan } from './support/apply-plan.ts';
 import { names, planInput } from './support/plan-input.ts';
 
-function check(test: (planned: PlanInput) => void): void {
-  fc.assert(fc.property(planInput, test), { numRuns: propertyRuns(400) });
+async function check(test: (planned: PlanInput) => void): Promise<void> {
+  await fc.assert(fc.property(planInput, test), { numRuns: propertyRuns(400) });
 }
 
 const pairOf = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid}/${targetNode}`;
@@ -22,8 +23,8 @@ const pairOf = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid}/${tar
 const toPair = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid} ${targetNode}`;
 
 describe('planReplication', () => {
-  it('replicates only originals and class base templates', () => {
-    check((planned) => {
+  it('replicates only originals and class base templates', async () => {
+    await check((planned) => {
       const replicas = new Set([
         ...planned.observation.templates
           .filter(({ details }) => details?.marker?.kind === 'replica')
@@ -34,8 +35,8 @@ describe('planReplication', () => {
     });
   });
 
-  it('plans at most one step per placement', () => {
-    check((planned) => {
+  it('plans at most one step per placement', async () => {
+    await check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.steps.map(pairOf);
       expect(new Set(pairs).size).toBe(pairs.length);
@@ -46,8 +47,8 @@ describe('planReplication', () => {
     });
   });
 
-  it('returns exactly one placement for each template on each node', () => {
-    check((planned) => {
+  it('returns exactly one placement for each template on each node', async () => {
+    await check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.placements.map(({ sourceVmid, node }) => `${sourceVmid}/${node}`);
       expect(new Set(pairs).size).toBe(pairs.length);
@@ -61,8 +62,8 @@ describe('planReplication', () => {
     });
   });
 
-  it('respects the policy and the request scope', () => {
-    check((planned) => {
+  it('respects the policy and the request scope', async () => {
+    await check((planned) => {
       const { policy, request, observation } = planned;
       for (const step of planReplication(planned).steps) {
         const source = observation.templates.find(({ vmid }) => vmid === step.sourceVmid);
@@ -77,8 +78,8 @@ describe('planReplication', () => {
     });
   });
 
-  it('uses only nodes that are online and templates that the scan found', () => {
-    check((planned) => {
+  it('uses only nodes that are online and templates that the scan found', async () => {
+    await check((planned) => {
       const plan = planReplication(planned);
       const { nodes, templates } = planned.observation;
       const online = nodes
@@ -96,17 +97,17 @@ describe('planReplication', () => {
     });
   });
 
-  it('never removes an original that still has copies', () => {
+  it('never removes an original that still has copies', async () => {
     const removalState = fc.record({
       isBlocked: fc.boolean(),
       isRenamed: fc.boolean(),
       isPending: fc.boolean(),
     });
-    fc.assert(
-      fc.property(planInput, fc.infiniteStream(removalState), (planned, coins) => {
+    await fc.assert(
+      fc.property(planInput, fc.iterator(removalState, { minLength: Infinity }), (planned, coins) => {
         const { templates } = planned.observation;
         const pendingRemovals = templates.flatMap(({ vmid, name }) => {
-          const { isBlocked, isRenamed, isPending } = coins.next().value;
+          const { isBlocked, isRenamed, isPending } = nextValue(coins);
           const about = { generation: 'a', family: 'x', version: '1', tags: '', removeAfter: new Date(0) };
           const original = { ...about, vmid, name: isRenamed ? 'another' : name };
           return isPending
@@ -134,8 +135,8 @@ describe('planReplication', () => {
     );
   });
 
-  it('plans only copies that fit on the target storage', () => {
-    check((planned) => {
+  it('plans only copies that fit on the target storage', async () => {
+    await check((planned) => {
       const { storages } = planned.observation;
       const { overcommit = Number.POSITIVE_INFINITY } = planned.policy;
       const written = new Map<string, number>();
@@ -158,8 +159,8 @@ describe('planReplication', () => {
     });
   });
 
-  it('blocks a copy only if the available information shows that Proxmox would reject it', () => {
-    check((planned) => {
+  it('blocks a copy only if the available information shows that Proxmox would reject it', async () => {
+    await check((planned) => {
       const { facts = unknownFacts, observation } = planned;
       for (const step of planReplication(planned).steps) {
         const copy = observation.templates.find(({ vmid }) => vmid === step.cloneSourceVmid);
@@ -183,8 +184,8 @@ describe('planReplication', () => {
     });
   });
 
-  it('reports placement warnings only if a copy is planned', () => {
-    check((planned) => {
+  it('reports placement warnings only if a copy is planned', async () => {
+    await check((planned) => {
       for (const { method, warnings, status } of planReplication(planned).placements) {
         if (warnings) expect(method).toBeDefined();
         if (method) expect(['WAITING', 'OUTDATED']).toContain(status);
@@ -192,8 +193,8 @@ describe('planReplication', () => {
     });
   });
 
-  it('does not plan a failed copy again at once unless conditions have changed or a retry was requested', () => {
-    check((planned) => {
+  it('does not plan a failed copy again at once unless conditions have changed or a retry was requested', async () => {
+    await check((planned) => {
       const { steps } = planReplication(planned);
       const failures = steps.map(({ sourceVmid, targetNode: node, inputs }) =>
         failedAttempt({ sourceVmid, node, inputs, failedAt: planned.observation.at }),
@@ -210,7 +211,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('does not depend on the order of its input', () => {
+  it('does not depend on the order of its input', async () => {
     const shuffled = planInput.chain((planned) => {
       const { observation, rows, running } = planned;
       const shuffle = <Value>(values: readonly Value[]) =>
@@ -233,7 +234,7 @@ describe('planReplication', () => {
           },
         ]);
     });
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([item, other]) => {
         if (item && other) expect(planReplication(other)).toEqual(planReplication(item));
       }),
@@ -241,8 +242,8 @@ describe('planReplication', () => {
     );
   });
 
-  it('converges to an empty plan over repeated runs without creating duplicate replicas', () => {
-    check((planned) => {
+  it('converges to an empty plan over repeated runs without creating duplicate replicas', async () => {
+    await check((planned) => {
       const created: string[] = [];
       let observation = planned.observation;
       // A replica can enable a route that the original lacks, so allow one run per node.
@@ -257,8 +258,8 @@ describe('planReplication', () => {
     });
   });
 
-  it('creates no duplicates after the database is lost', () => {
-    check((planned) => {
+  it('creates no duplicates after the database is lost', async () => {
+    await check((planned) => {
       const marked = { ...planned, rows: [], running: [] };
       const before = planReplication(marked).steps.map(pairOf);
       const settled = applyPlan(planned.observation, planReplication(marked));

@@ -1,5 +1,5 @@
 /** Tests that every way of asking about templates gives the same answer, and that Proxmox accepts it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { createClassService } from '../../../../src/features/classes/service.ts';
@@ -189,7 +189,7 @@ async function cloneTo({ environment, server }: Site, source: z.output<typeof lo
 test.each([1, 2, 3, 4, 5])(
   'lists, counts and lookups agree in GraphQL, REST and the CLI (%i of 5)',
   async () => {
-    const property = fc.asyncProperty(inventories, (inventory) =>
+    const property = fc.property(inventories, (inventory) =>
       withSite(inventory, async (site) => {
         await checkLists(site);
         for (const [index, { name }] of inventory.originals.entries())

@@ -1,5 +1,5 @@
 /** What people do to templates on both sides of a link. A step that finds no template does nothing. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { source, target, type LinkedClusters, type Side } from './clusters.ts';
 
 type LinkAction = (clusters: LinkedClusters, name: string, otherName: string) => Promise<void>;
@@ -120,7 +120,7 @@ export function isLinkStep(step: string): boolean {
 }
 
 /** Generates the steps of each run. The first three give the others something to act on. */
-export function generateLinkSteps({ runs, seed }: { runs: number; seed: number }): string[][] {
+export async function generateLinkSteps({ runs, seed }: { runs: number; seed: number }): Promise<string[][]> {
   const pair = fc.shuffledSubarray(names, { minLength: 2, maxLength: 2 });
   const verbs = [...linkActions.keys()].map((verb) => ({
     arbitrary: fc.constant(verb),
@@ -133,14 +133,13 @@ export function generateLinkSteps({ runs, seed }: { runs: number; seed: number }
       [verb, name, ...(/-(?:rename|swap)$/.test(verb) ? [otherName] : [])].join(':'),
     ]);
   const steps = fc.tuple(fc.constantFrom(...names), fc.array(step, { minLength: 8, maxLength: 12 }));
-  return fc
-    .sample(steps, { numRuns: runs, seed, unbiased: true })
-    .map(([ownName, rest], index) => [
-      ...(index % 3 === 2 ? [containers] : []),
-      `target-build:${ownName}`,
-      hurry,
-      'source-build:ubuntu',
-      'source-build:db',
-      ...rest.flat(),
-    ]);
+  const samples = await fc.sample(fc.noBias(steps), { numRuns: runs, seed });
+  return samples.map(([ownName, rest], index) => [
+    ...(index % 3 === 2 ? [containers] : []),
+    `target-build:${ownName}`,
+    hurry,
+    'source-build:ubuntu',
+    'source-build:db',
+    ...rest.flat(),
+  ]);
 }

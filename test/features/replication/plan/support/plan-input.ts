@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { replicationPolicySchema } from '../../../../../src/features/placements/policy/policy.ts';
 import { withoutFamilies, type PlanInput } from '../../../../../src/features/replication/plan/types.ts';
 import type { ClusterFacts } from '../../../../../src/inventory/cluster-facts.ts';
