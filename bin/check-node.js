@@ -1,8 +1,9 @@
-// Importing this module throws NODE_UNSUPPORTED on an old Node, where the SQLite driver would crash without a message.
+// Importing this module throws NODE_UNSUPPORTED on a Node older than `engines` in package.json allows. Without this
+// check, the SQLite driver can crash there without a message.
 // The files in this folder are JavaScript so that an old Node can load them.
-const [major, minor] = process.version.slice(1).split('.').map(Number);
+const [major] = process.version.slice(1).split('.').map(Number);
 
-if (major < 22 || (major === 22 && minor < 18)) {
-  const message = `Template Hub requires Node.js 22.18 or newer, but this is ${process.version}. Install a newer version from https://nodejs.org.`;
+if (major < 26) {
+  const message = `Template Hub requires Node.js 26 or newer, but this is ${process.version}. Install a newer version from https://nodejs.org.`;
   throw Object.assign(new Error(message), { code: 'NODE_UNSUPPORTED' });
 }

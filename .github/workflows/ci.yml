@@ -14,12 +14,11 @@ jobs:
     timeout-minutes: 30
     # .ci/run installs Debian packages, and the package check needs root and mount namespaces.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     strategy:
       fail-fast: false
       matrix:
-        node: [22, 24, 26]
         # nightly.yml runs the files that these stages leave out.
         job:
           - { stage: checks }
@@ -53,7 +52,7 @@ jobs:
       fail-fast: false
       matrix:
         # On Node 20, `npm ci` provides the runtime.
-        node: [20, 24]
+        node: [20, 26]
     steps:
       - uses: actions/checkout@v5
         with:

@@ -14,12 +14,11 @@ jobs:
     timeout-minutes: 30
     # .ci/run installs Debian packages.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     strategy:
       fail-fast: false
       matrix:
-        node: [22, 24, 26]
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v5

@@ -13,7 +13,7 @@ jobs:
     timeout-minutes: 30
     # The image takes its C library from this Debian. The package check needs mount namespaces.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged
     steps:
       - uses: actions/checkout@v5

@@ -1,6 +1,6 @@
 # Builds the same files as the image of "npm run package". In a checkout:
 #   docker build --platform linux/amd64 -t template-hub -f examples/deploy/Dockerfile .
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 # The bundled Node.js loads this library, which the image takes from this stage.
 RUN apt-get update && apt-get install --yes --no-install-recommends libatomic1
 WORKDIR /build

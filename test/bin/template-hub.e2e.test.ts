@@ -68,7 +68,7 @@ test('the CLI in a source checkout runs the source files instead of a stale buil
   expect(JSON.parse(node(['hub']).stdout)).toMatchObject({ file: 'src/cli/main.ts' });
 });
 
-test.each(['20.20.2', '22.17.1'])(
+test.each(['20.20.2', '24.18.1', '25.9.0'])(
   'the CLI refuses to run on Node %s and prints the required version',
   (version) => {
     const { status, stderr } = node([fakeNodeVersion(version), 'hub', 'serve']);
@@ -78,7 +78,7 @@ test.each(['20.20.2', '22.17.1'])(
   },
 );
 
-test.each(['22.18.0', '24.0.0'])('the CLI accepts Node %s', (version) => {
+test.each(['26.0.0', '27.0.0'])('the CLI accepts Node %s', (version) => {
   expect(node([fakeNodeVersion(version), 'hub']).status).toBe(7);
 });
 

@@ -43,7 +43,7 @@ function provide(version = '20.20.2') {
 
 test('provide-node.js installs nothing if the current Node version is supported', () => {
   stub('npm');
-  expect(provide('22.18.0')).toEqual({ status: 0, calls: [], linked: false });
+  expect(provide('26.0.0')).toEqual({ status: 0, calls: [], linked: false });
 });
 
 test.each(['micromamba', 'npm'] as const)(
