@@ -38,7 +38,7 @@ function stubProgram(name: string, script: string): void {
 it('pins the same Node version for a checkout, conda-forge and nodejs.org', () => {
   const version = condaPins.find(({ name }) => name === 'nodejs')?.version;
   const provider = readFileSync(new URL('../../scripts/provide-node.js', import.meta.url), 'utf8');
-  expect(provider).toContain(`const condaVersion = '${version}';`);
+  expect(provider).toContain(`const version = '${version}';`);
   expect(officialBuild.url).toContain(`/v${version}/${officialBuild.folder}.`);
   expect(officialBuild.folder).toBe(`node-v${version}-linux-x64`);
 });
