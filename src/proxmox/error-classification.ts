@@ -124,7 +124,7 @@ const brokenStream = /cannot receive.*(?:failed to read from|incomplete) stream/
 
 const parameterRules: readonly (readonly [RegExp, ProxmoxErrorCode, Retryable])[] = [
   [/no such task/, 'TASK_NOT_FOUND', 'unknown-outcome'],
-  [/already exists/, 'VMID_TAKEN', 'never'],
+  [/already exists|is already in use/, 'VMID_TAKEN', 'never'],
   [/target is local node/, 'TARGET_IS_LOCAL', 'never'],
   [/does not support vm images/, 'STORAGE_UNAVAILABLE', 'never'],
 ];

@@ -13,6 +13,7 @@ import { type ProxmoxErrorCode, type Retryable } from '../../src/proxmox/errors.
 /** Write errors that the recordings do not cover: status, message, code and retry policy. */
 const errorCases: readonly (readonly [number, string, ProxmoxErrorCode, Retryable])[] = [
   [400, 'Parameter verification failed. vmid: VM 218 already exists', 'VMID_TAKEN', 'never'],
+  [400, 'Parameter verification failed. vmid: guest ID 218 is already in use', 'VMID_TAKEN', 'never'],
   [
     400,
     "Parameter verification failed. storage: storage 'iso' does not support vm images",
