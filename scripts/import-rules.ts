@@ -19,7 +19,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   app: ['server', 'graphql', 'config', ...services],
   server: ['rest', 'graphql', 'features/status', 'features/placements', 'access', 'config', 'store', ...base],
   rest: ['graphql', ...base],
-  graphql: services,
+  graphql: ['../prisma/generated/pothos', ...services],
   'features/builds': ['features/doctor', 'features/families', 'features/replication', ...placed],
   'features/classes': ['features/doctor', 'features/lookups', 'features/replication', ...placed],
   'features/families': [
@@ -54,7 +54,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   access: ['store', ...base],
   webhooks: ['store', ...base],
   config: ['domain', 'lib'],
-  store: ['domain', 'lib'],
+  store: ['../prisma/generated', 'domain', 'lib'],
   proxmox: base,
   telemetry: ['lib'],
   domain: ['lib'],
@@ -87,7 +87,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Paths outside `src/` that every module except the dashboard may import. */
-const sharedPaths = ['../prisma/generated', '../package.json', '../bin'];
+const sharedPaths = ['../prisma/types.ts', '../package.json', '../bin'];
 
 export interface ImportViolation {
   readonly code: 'UNKNOWN_MODULE' | 'NOT_ALLOWED' | 'PRIVATE_FILE' | 'IMPURE_PLAN' | 'CYCLE' | 'WRONG_TIER';

@@ -1,7 +1,7 @@
 /** Library entry point for querying the database or embedding the server. See docs/reference/library.md. */
 import '../bin/check-node.js';
 
-export type { Template, Class, Cluster } from '../prisma/generated/sqlite/client.ts';
+export type { Template, Class, Cluster } from '../prisma/types.ts';
 export type { ClusterConfig, Config } from './config/config.ts';
 export type { TlsTrust } from './lib/endpoint.ts';
 export { ConfigError, type ConfigIssue } from './config/errors.ts';

@@ -1,4 +1,4 @@
-import { AccessRole } from '../../prisma/generated/sqlite/enums.ts';
+import { AccessRole } from '../../prisma/types.ts';
 import type { AccessScope } from '../store/access-scope.ts';
 
 /** Roles in order of precedence. Each includes the preceding ones, except that TEACHER does not include VIEWER. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { ApiToken } from '../../prisma/generated/sqlite/client.ts';
+import type { ApiToken } from '../../prisma/types.ts';
 import type { Clock } from '../lib/clock.ts';
 import { maxLength, parseInput } from '../lib/validation.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';

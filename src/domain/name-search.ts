@@ -1,5 +1,5 @@
 /** How the dashboard and the CLI search for templates by name. */
-import type { Integrity } from '../../prisma/generated/sqlite/client.ts';
+import type { Integrity } from '../../prisma/types.ts';
 
 const integrities: Integrity[] = [
   'DISK_MISSING',

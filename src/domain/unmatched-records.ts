@@ -2,7 +2,7 @@
  * An imported record is unmatched if it has no cluster, or one that is neither configured nor was ever scanned. No scan
  * keeps such a record true.
  */
-import type { Cluster, Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Cluster, Template } from '../../prisma/types.ts';
 import { compareStrings } from '../lib/compare.ts';
 import { quoteShell } from '../lib/shell.ts';
 

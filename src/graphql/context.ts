@@ -1,4 +1,4 @@
-import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../prisma/types.ts';
 import type { AuditLog } from '../access/audit-log.ts';
 import type { Caller } from '../access/caller.ts';
 import type { ManualTrigger } from '../jobs/index.ts';

@@ -16,7 +16,7 @@ import type {
   Template,
   TemplateChange,
   VersionClone,
-} from '../../prisma/generated/sqlite/client.ts';
+} from '../../prisma/types.ts';
 import { describeUnknownCluster } from '../domain/unknown-cluster.ts';
 import {
   listBuilds,

@@ -1,4 +1,4 @@
-import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../prisma/types.ts';
 import { getAccountUser } from '../domain/account.ts';
 import { stripNameNotes } from '../inventory/assigned-name.ts';
 import { isBaseCopyToken } from '../inventory/lineage/base-copies.ts';

@@ -7,7 +7,7 @@
  * a manual rename. Any guest owner can write such a line, so `proveObservation` discards it unless the guest's origin
  * is proven.
  */
-import type { Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../prisma/types.ts';
 import type { Database } from '../store/database.ts';
 import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 

@@ -7,7 +7,7 @@
  *   example because a node is offline. Blockers may be temporary, so they affect only what lookups return and what is
  *   reported, and never what is copied, renamed or removed.
  */
-import type { Node, Storage, Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Node, Storage, Template } from '../../prisma/types.ts';
 import type { Reason } from '../domain/reason.ts';
 import type { Database } from '../store/database.ts';
 import { getBuildKey, type Build } from './revocations.ts';

@@ -3,7 +3,7 @@
  * matched its original. If a differing copy still matches its baseline, the original has changed (OUTDATED).
  * Otherwise the copy was edited (MODIFIED). The copy's notes repeat the baseline in case the database is lost.
  */
-import type { Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../prisma/types.ts';
 import { isCopiedDisk, isDataDisk, listStorageNames } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import { legacyToken } from './lineage/marker.ts';

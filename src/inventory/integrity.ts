@@ -1,4 +1,4 @@
-import type { Integrity, IntegrityCode } from '../../prisma/generated/sqlite/enums.ts';
+import type { Integrity, IntegrityCode } from '../../prisma/types.ts';
 import { isTrusted } from '../domain/trust.ts';
 import { checkDrift, followsSource, type DriftRow } from './drift.ts';
 import { isDataDisk } from './lineage/generation.ts';

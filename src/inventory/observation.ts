@@ -1,4 +1,4 @@
-import type { Template, TemplateHistory } from '../../prisma/generated/sqlite/client.ts';
+import type { Template, TemplateHistory } from '../../prisma/types.ts';
 import { parseProblemCode } from '../domain/problem-codes.ts';
 import type { Reason } from '../domain/reason.ts';
 import type { TrustRule } from '../domain/trust.ts';

@@ -3,7 +3,7 @@
  * Users revoke a version, which revokes its builds. A scan also records the revocations that it finds evidence for in
  * the cluster (see `findUnrecordedRevocation`).
  */
-import type { RevokedBuild, Template } from '../../prisma/generated/sqlite/client.ts';
+import type { RevokedBuild, Template } from '../../prisma/types.ts';
 import { splitNames } from '../proxmox/lenient-schemas.ts';
 import type { Database } from '../store/database.ts';
 

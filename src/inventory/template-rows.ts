@@ -1,5 +1,4 @@
-import type { Template } from '../../prisma/generated/sqlite/client.ts';
-import type { GuestKind as RowKind } from '../../prisma/generated/sqlite/enums.ts';
+import type { GuestKind as RowKind, Template } from '../../prisma/types.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Database } from '../store/database.ts';
 

@@ -1,5 +1,5 @@
 /** Reads and deletes the imported records that match no cluster (`domain/unmatched-records.ts`). Never contacts Proxmox. */
-import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../prisma/types.ts';
 import {
   countByAddress,
   isUnmatchedCluster,

@@ -1,4 +1,4 @@
-import type { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
+import type { HubEventKind } from '../../prisma/types.ts';
 import { isCode } from '../domain/problem-codes.ts';
 import type { Reason } from '../domain/reason.ts';
 import { computeBackoff } from '../lib/backoff.ts';

@@ -1,4 +1,4 @@
-import type { Lease } from '../../prisma/generated/sqlite/client.ts';
+import type { Lease } from '../../prisma/types.ts';
 import type { Clock } from '../lib/clock.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import type { Store } from '../store/store.ts';

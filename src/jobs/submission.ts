@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../prisma/types.ts';
 import { chunk } from '../store/chunk.ts';
 import type { Database } from '../store/database.ts';
 import { validateIdempotencyKey, findIdempotentResult, saveIdempotentResult } from '../store/idempotency.ts';

@@ -1,4 +1,4 @@
-import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../prisma/types.ts';
 import { whereActsAsOriginal } from '../domain/template-role.ts';
 import type { Table } from './tables.ts';
 

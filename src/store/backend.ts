@@ -1,5 +1,5 @@
 import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
-import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../prisma/types.ts';
 import type { ChangeFeed } from './change-feed.ts';
 import type { Revision } from './revision.ts';
 

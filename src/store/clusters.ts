@@ -1,5 +1,5 @@
 import { sqltag as sql, type Sql } from '@prisma/client/runtime/client';
-import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Template } from '../../prisma/types.ts';
 import { trustRuleSchema, type TrustRule } from '../domain/trust.ts';
 import { describeUnknownCluster } from '../domain/unknown-cluster.ts';
 import { listEndpointAliases, type ClusterEndpoints } from '../lib/endpoint.ts';

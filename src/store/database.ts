@@ -1,4 +1,4 @@
-import type { Prisma, PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma, PrismaClient } from '../../prisma/types.ts';
 
 /** The query interface shared by the Prisma client and its interactive transactions. */
 export type Database = Pick<

@@ -1,6 +1,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { raw, sqltag as sql } from '@prisma/client/runtime/client';
-import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../prisma/types.ts';
 import { sleepUnlessAborted, type Clock } from '../lib/clock.ts';
 import { chunk } from './chunk.ts';
 import type { Database } from './database.ts';

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../prisma/types.ts';
 import { HubError } from '../lib/hub-error.ts';
 import { locatePackageFile } from '../lib/package-files.ts';
 import type { DatabaseLocation } from './database-url.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../prisma/types.ts';
 import { getTableScope, getRowCondition, type TableScope, type AccessScope } from './access-scope.ts';
 import type { Store } from './store.ts';
 import type { Relation, Tables } from './tables.ts';

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../prisma/types.ts';
 import { createVault, openKeyFile, type KeySource, type Vault } from '../lib/vault.ts';
 import type { AccessScope } from './access-scope.ts';
 import { noNotifications, type CreatePrisma, type Notifications, type StoreBackend } from './backend.ts';

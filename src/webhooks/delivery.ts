@@ -1,5 +1,5 @@
 import { Webhook } from 'standardwebhooks';
-import type { WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
+import type { WebhookFormat } from '../../prisma/types.ts';
 import { computeBackoff, type Backoff } from '../lib/backoff.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { describeError } from '../lib/hub-error.ts';

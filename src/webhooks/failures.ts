@@ -1,5 +1,5 @@
 /** Rules for when a webhook counts as failing, and for which failed deliveries are sent again. */
-import type { WebhookDelivery } from '../../prisma/generated/sqlite/client.ts';
+import type { WebhookDelivery } from '../../prisma/types.ts';
 import { chunk } from '../store/chunk.ts';
 import type { Store } from '../store/store.ts';
 import { goneStatus } from './delivery.ts';

@@ -1,4 +1,4 @@
-import type { ChangeKind, HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
+import type { ChangeKind, HubEventKind } from '../../prisma/types.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';

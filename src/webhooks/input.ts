@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
+import { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/types.ts';
 import { detectWebhookFormat } from '../domain/webhook-format.ts';
 import { maxLength, parseInput } from '../lib/validation.ts';
 import { WebhookError } from './errors.ts';

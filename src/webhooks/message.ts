@@ -1,4 +1,4 @@
-import type { HubEvent, TemplateChange, WebhookFormat } from '../../prisma/generated/sqlite/client.ts';
+import type { HubEvent, TemplateChange, WebhookFormat } from '../../prisma/types.ts';
 import {
   describeChange,
   describeEvent,

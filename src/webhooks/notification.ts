@@ -1,6 +1,11 @@
 import { z } from 'zod';
-import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
-import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
+import type {
+  ChangeKind,
+  HubEvent,
+  HubEventKind,
+  TemplateChange,
+  WebhookFormat,
+} from '../../prisma/types.ts';
 import { groupByHost } from '../domain/host-commands.ts';
 import { introduceCommands } from '../domain/remedy-commands.ts';
 import { toSingleLine } from '../telemetry/printable.ts';

@@ -1,4 +1,4 @@
-import type { Prisma, Webhook, WebhookDelivery } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Webhook, WebhookDelivery } from '../../prisma/types.ts';
 import { isWaitingUntil } from '../lib/clock.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';

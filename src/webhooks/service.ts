@@ -1,4 +1,4 @@
-import type { Webhook } from '../../prisma/generated/sqlite/client.ts';
+import type { Webhook } from '../../prisma/types.ts';
 import { detectWebhookFormat } from '../domain/webhook-format.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';

@@ -11,7 +11,7 @@ test.each([
   ['jobs/a.ts', './lease.ts'],
   ['features/links/a.ts', '../replication/index.ts'],
   ['cli/commands/demo/a.ts', '../../../simulator/simulator.ts'],
-  ['store/a.ts', '../../prisma/generated/sqlite/client.ts'],
+  ['store/a.ts', '../../prisma/types.ts'],
   ['lib/a.ts', 'zod'],
 ])('the file %s may import %s', (file, target) => {
   expect(check({ [file]: `import { a } from '${target}';` })).toEqual([]);
@@ -25,7 +25,8 @@ test.each([
   ['features/classes/a.ts', '../../dashboard/main.tsx', 'NOT_ALLOWED'],
   ['dashboard/a.tsx', '../lib/clock.ts', 'NOT_ALLOWED'],
   ['lib/a.ts', '../domain/problem.ts', 'NOT_ALLOWED'],
-  ['dashboard/a.tsx', '../../prisma/generated/sqlite/client.ts', 'NOT_ALLOWED'],
+  ['dashboard/a.tsx', '../../prisma/types.ts', 'NOT_ALLOWED'],
+  ['jobs/a.ts', '../../prisma/generated/sqlite/client.ts', 'NOT_ALLOWED'],
   ['simulator/a.ts', '../proxmox/client.ts', 'NOT_ALLOWED'],
   ['cli/a.ts', '../simulator/simulator.ts', 'NOT_ALLOWED'],
   ['app/a.ts', '../../test/support/config.ts', 'NOT_ALLOWED'],

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../prisma/types.ts';
 import { createTemplateHub } from '../../src/app/main.ts';
 import { createHistoryPruner, pruneHistory } from '../../src/store/history-pruner.ts';
 import type { Store } from '../../src/store/store.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../prisma/types.ts';
 import { createScopedStore } from '../../src/store/scoped-store.ts';
 import { openTemporaryStore } from '../inventory/support/temporary-store.ts';
 

@@ -4,7 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import type { SqlDriverAdapter, SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
-import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../prisma/types.ts';
 import { createSqliteClient } from '../../src/store/sqlite/backend.ts';
 
 /** A client that sends its statements to whichever connection is current. */

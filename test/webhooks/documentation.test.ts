@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
+import { HubEventKind } from '../../prisma/types.ts';
 import { createEventMessage, createChangeMessage } from '../../src/webhooks/message.ts';
 import { captureHeaders } from './support/capture-headers.ts';
 

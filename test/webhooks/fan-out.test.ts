@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ChangeKind, HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
+import { ChangeKind, HubEventKind } from '../../prisma/types.ts';
 import { serializeKinds, matchesFilter } from '../../src/webhooks/fan-out.ts';
 
 const kind = fc.constantFrom(...Object.values(ChangeKind));

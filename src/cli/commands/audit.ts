@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { AuditOutcome } from '../../../prisma/generated/sqlite/enums.ts';
+import { AuditOutcome } from '../../../prisma/types.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import { createEnumParser, parsePositiveInt, parseDurationArgument } from '../arguments.ts';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
+import type { ClusterStatus } from '../../../prisma/types.ts';
 import type { ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';

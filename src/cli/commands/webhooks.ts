@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import { ChangeKind, HubEventKind, WebhookFormat } from '../../../prisma/generated/sqlite/enums.ts';
+import { ChangeKind, HubEventKind, WebhookFormat } from '../../../prisma/types.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
 import { readTextFile } from '../../config/text-file.ts';
 import { mutate, type ApiClient } from '../api/client.ts';

@@ -1,5 +1,5 @@
 /** Reads builds and the state of a family's source, within the store's access scope. */
-import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
+import type { ImageBuild } from '../../../prisma/types.ts';
 import type { Store } from '../../store/store.ts';
 import {
   latestChannel,

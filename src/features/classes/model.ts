@@ -6,8 +6,8 @@ export type {
   Class as ClassRow,
   ClassMachine as MachineRow,
   Template as TemplateRow,
-} from '../../../prisma/generated/sqlite/client.ts';
-export type { ClassState } from '../../../prisma/generated/sqlite/enums.ts';
+} from '../../../prisma/types.ts';
+export type { ClassState } from '../../../prisma/types.ts';
 
 /** The contents of the JSON column `settings`. */
 const classSettingsSchema = z.object({

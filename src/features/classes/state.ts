@@ -1,4 +1,4 @@
-import type { Node } from '../../../prisma/generated/sqlite/client.ts';
+import type { Node } from '../../../prisma/types.ts';
 import { isClassDeleted } from '../../domain/class-deletion.ts';
 import { isInUse } from '../../domain/in-use.ts';
 import { readPendingRemovals } from '../../guests/index.ts';

@@ -1,5 +1,5 @@
 /** Traces students back to the base that they were cloned from, directly or through one of its copies. */
-import type { TemplateChange } from '../../../prisma/generated/sqlite/client.ts';
+import type { TemplateChange } from '../../../prisma/types.ts';
 import { readCloneState } from '../../guests/index.ts';
 import { isBaseCopyToken } from '../../inventory/lineage/base-copies.ts';
 import { isRegisteredBase, lostBaseSettingsSchema } from '../../inventory/lost-bases.ts';

@@ -6,13 +6,7 @@
  */
 
 import { z } from 'zod';
-import type {
-  Family,
-  FamilyChannel,
-  FamilyVersion,
-  Integrity,
-  Prisma,
-} from '../../../prisma/generated/sqlite/client.ts';
+import type { Family, FamilyChannel, FamilyVersion, Integrity, Prisma } from '../../../prisma/types.ts';
 import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import { didYouMean } from '../../lib/suggestions.ts';

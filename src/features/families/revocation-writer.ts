@@ -1,4 +1,4 @@
-import type { FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
+import type { FamilyVersion } from '../../../prisma/types.ts';
 import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
 import { changeRevocation, getBuildKey, readRevokedBuilds } from '../../inventory/revocations.ts';
 import type { Database } from '../../store/database.ts';

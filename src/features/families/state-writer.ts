@@ -1,4 +1,4 @@
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import { findChannelVersion, latestChannel } from './plan/channels.ts';

@@ -1,6 +1,6 @@
 /** Reads class bases for the first step of a lookup. The rules are in `plan/bases.ts`. */
 
-import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Template } from '../../../prisma/types.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import type { Database } from '../../store/database.ts';
 import { describeBases, isCurrent, type ClassBase } from './plan/bases.ts';

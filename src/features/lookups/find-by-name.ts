@@ -1,5 +1,5 @@
 /** The first step of a lookup by template name. */
-import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Template } from '../../../prisma/types.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { actsAsOriginal, roleColumns, whereActsAsOriginal } from '../../domain/template-role.ts';
 import { hasYieldedName } from '../../inventory/assigned-name.ts';

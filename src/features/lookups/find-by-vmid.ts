@@ -1,5 +1,5 @@
 /** The first step of a lookup by VMID. */
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import { isSameCluster } from '../../inventory/lineage/relatives.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { whereListed } from '../../store/clusters.ts';

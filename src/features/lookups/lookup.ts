@@ -1,5 +1,5 @@
 /** Runs the two steps of a lookup (see `index.ts`), and explains a failure. */
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import type { Availability } from '../../inventory/cloneable.ts';
 import { compareStrings } from '../../lib/compare.ts';

@@ -2,7 +2,7 @@
  * Finds out cheaply whether several originals may share a name, so that other lookups need no evaluation. The caller's
  * scope is ignored, because a hidden original can take a name from a visible one.
  */
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts';
 import { waitingPeriodMs } from '../../inventory/waiting-period.ts';
 import type { LookupContext } from './context.ts';

@@ -1,6 +1,6 @@
 /** Reads the templates that a lookup may return, which are those that are safe to clone. */
 
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { findUnusableReason } from '../../inventory/cloneable.ts';

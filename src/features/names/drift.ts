@@ -1,4 +1,4 @@
-import type { AppliedTags, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { AppliedTags, Template } from '../../../prisma/types.ts';
 import { isCode } from '../../domain/problem-codes.ts';
 import { actsAsOriginal, getTemplateRole, roleColumns } from '../../domain/template-role.ts';
 import { hasUnknownOrigin, hasYieldedName } from '../../inventory/assigned-name.ts';

@@ -1,4 +1,4 @@
-import type { AppliedTags } from '../../../prisma/generated/sqlite/client.ts';
+import type { AppliedTags } from '../../../prisma/types.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { findGuestConfig, isBeingCloned } from '../../guests/index.ts';

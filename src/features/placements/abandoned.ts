@@ -3,7 +3,7 @@
  * only if an administrator chose that when removing the family.
  */
 import { z } from 'zod';
-import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
+import type { ImageBuild } from '../../../prisma/types.ts';
 
 export interface AbandonedBuild extends Pick<ImageBuild, 'family' | 'version'> {
   /** Whether the build's templates must be deleted. */

@@ -1,6 +1,6 @@
 /** Reads the standing orders of class bases. `bases.ts` has their rules. */
 import { z } from 'zod';
-import type { Class, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Class, Template } from '../../../prisma/types.ts';
 import type { VmidRange } from '../../domain/vmid.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';

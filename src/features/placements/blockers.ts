@@ -4,7 +4,7 @@
  * request.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { PlanBlocker, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { PlanBlocker, Template } from '../../../prisma/types.ts';
 import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { formatCause, parseCause, type Reason } from '../../domain/reason.ts';
 import { digest } from '../../lib/digest.ts';

@@ -1,5 +1,5 @@
 /** Resolves a template name to its original, for commands that accept a name in place of a VMID. */
-import type { Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../prisma/types.ts';
 import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { loadClusterPreference, whereListed } from '../../store/clusters.ts';

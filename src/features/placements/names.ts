@@ -12,7 +12,7 @@
  *
  * The examples are about VMID 900, a replica that Template Hub made with the regular name `deb-1`.
  */
-import type { Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../prisma/types.ts';
 import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { findUnusableReason } from '../../inventory/cloneable.ts';

@@ -16,7 +16,7 @@
  *
  * The exported functions at the end interpret a placement for readiness, problems and automatic runs.
  */
-import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import type { Integrity } from '../../../prisma/types.ts';
 import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { parseCause, type Cause, type Reason } from '../../domain/reason.ts';
 import { nameState } from '../../domain/state-names.ts';

@@ -1,5 +1,5 @@
 /** Decides whether a node needs replicas of an original. Plans, lookups and removals all follow this rule. */
-import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import type { Integrity } from '../../../prisma/types.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { areShared } from '../../inventory/shared-storage.ts';

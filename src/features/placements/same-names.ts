@@ -1,6 +1,6 @@
 /** Decides which existing originals count as one template under `sameName: merge`. Everything here is pure. */
 
-import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import type { Integrity } from '../../../prisma/types.ts';
 import type { SelectableTemplate } from '../../domain/template-selector.ts';
 import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { findStandInBlocker, type StandInCandidate } from '../../inventory/lineage/successors.ts';

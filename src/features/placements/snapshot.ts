@@ -12,7 +12,7 @@ import type {
   PlanBlocker,
   RecoveryState,
   Template,
-} from '../../../prisma/generated/sqlite/client.ts';
+} from '../../../prisma/types.ts';
 import { listHomeClusters } from '../../domain/alias-scope.ts';
 import { roleColumns, whereRole } from '../../domain/template-role.ts';
 import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';

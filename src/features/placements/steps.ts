@@ -3,7 +3,7 @@
  * steps, which `retries.ts` uses to decide on an early retry.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { Prisma, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, ReplicationStep } from '../../../prisma/types.ts';
 import { parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { parseCause } from '../../domain/reason.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';

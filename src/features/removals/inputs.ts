@@ -1,4 +1,4 @@
-import type { FamilyChannel, FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
+import type { FamilyChannel, FamilyVersion } from '../../../prisma/types.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { Database } from '../../store/database.ts';
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import type { PendingRemoval } from '../../../prisma/types.ts';
 import type { Reason } from '../../domain/reason.ts';
 import {
   findConfirmationError,

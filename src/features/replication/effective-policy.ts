@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ReplicationPolicy as StoredPolicy } from '../../../prisma/generated/sqlite/client.ts';
+import type { ReplicationPolicy as StoredPolicy } from '../../../prisma/types.ts';
 import {
   inQuietHours,
   replicationPolicySchema,

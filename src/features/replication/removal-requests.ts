@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../prisma/types.ts';
 import { actsAsOriginal, getTemplateRole, whereRole } from '../../domain/template-role.ts';
 import {
   findConfirmationError,

@@ -1,5 +1,5 @@
 /** Derives a run's title, such as `windows-11 to 7 nodes`, from its steps. */
-import type { Prisma, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, ReplicationStep } from '../../../prisma/types.ts';
 import type { Store } from '../../store/store.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
+import type { Cluster } from '../../../prisma/types.ts';
 import { clusterLeaseName, LeaseLostError, type EngineCluster } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
 import { findNextScanTime, findQuietEnd } from '../placements/index.ts';

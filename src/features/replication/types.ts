@@ -1,4 +1,4 @@
-import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import type { PendingRemoval } from '../../../prisma/types.ts';
 import type { Reason } from '../../domain/reason.ts';
 import type { OriginalBlockerCode, StepSpec } from '../../guests/index.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';

@@ -1,5 +1,5 @@
 /** Reports the removals that wait for an administrator. Each remedy approves only those of its own problem. */
-import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import type { PendingRemoval } from '../../../prisma/types.ts';
 import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Remedy } from '../../domain/remedy.ts';

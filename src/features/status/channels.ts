@@ -1,5 +1,5 @@
 /** Detects the channels whose lookup fails on a node that should be able to clone them. */
-import type { ChannelMove } from '../../../prisma/generated/sqlite/client.ts';
+import type { ChannelMove } from '../../../prisma/types.ts';
 import { findPreviousVersion } from '../../domain/channel-history.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { cliStep, createRemedy, mutationStep } from '../../domain/remedy.ts';

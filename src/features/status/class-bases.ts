@@ -3,7 +3,7 @@
  * does need is reported like a replica, by `placements.ts` and `templates.ts`.
  */
 import { z } from 'zod';
-import type { Class } from '../../../prisma/generated/sqlite/client.ts';
+import type { Class } from '../../../prisma/types.ts';
 import { isClassDeleted } from '../../domain/class-deletion.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { cliStep, createRemedy, type Remedy, type RemedyStep } from '../../domain/remedy.ts';

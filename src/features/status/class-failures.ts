@@ -1,4 +1,4 @@
-import type { ReplicationRun, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
+import type { ReplicationRun, ReplicationStep } from '../../../prisma/types.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Database } from '../../store/database.ts';
 import { listBaseGaps, type EvaluatedBase } from '../placements/index.ts';

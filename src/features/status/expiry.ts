@@ -1,4 +1,4 @@
-import type { ApiToken, Cluster } from '../../../prisma/generated/sqlite/client.ts';
+import type { ApiToken, Cluster } from '../../../prisma/types.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { reloadHint } from '../../domain/reload.ts';
 import { cliStep, createRemedy } from '../../domain/remedy.ts';

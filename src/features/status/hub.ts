@@ -1,6 +1,6 @@
 /** Problems of Template Hub itself. The health routes report them too. */
 import prettyMs from 'pretty-ms';
-import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
+import type { Cluster } from '../../../prisma/types.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { cliStep, localStep, shellStep } from '../../domain/remedy.ts';
 import { hasRejectedReload, readExpectedServers, readServers } from '../../jobs/index.ts';

@@ -1,5 +1,5 @@
 /** Problems that scans, runs and reconcilers have recorded. */
-import type { Cluster, Node } from '../../../prisma/generated/sqlite/client.ts';
+import type { Cluster, Node } from '../../../prisma/types.ts';
 import { isInUse } from '../../domain/in-use.ts';
 import { isCode, parseProblemCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';

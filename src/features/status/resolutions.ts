@@ -1,5 +1,5 @@
 /** Says what is true once an announced problem has ended. A problem can also end without a recovery. */
-import type { Storage } from '../../../prisma/generated/sqlite/client.ts';
+import type { Storage } from '../../../prisma/types.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import { getDiscriminator, type Problem } from '../../domain/problem.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';

@@ -1,4 +1,4 @@
-import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
+import type { ProblemRecord } from '../../../prisma/types.ts';
 import { needsAction, type Problem } from '../../domain/problem.ts';
 import { endSentence } from '../../domain/sentence.ts';
 import type { Clock } from '../../lib/clock.ts';

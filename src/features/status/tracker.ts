@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
+import type { ProblemRecord } from '../../../prisma/types.ts';
 import { parseProblemCode } from '../../domain/problem-codes.ts';
 import type { Problem } from '../../domain/problem.ts';
 import { isWaitingUntil, type Clock } from '../../lib/clock.ts';

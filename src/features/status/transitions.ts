@@ -1,5 +1,5 @@
 /** Rules for when a problem counts as acknowledged, and when its start and end are announced. */
-import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
+import type { ProblemRecord } from '../../../prisma/types.ts';
 import type { Problem } from '../../domain/problem.ts';
 import { presentFirstRemedy } from '../../domain/remedy-commands.ts';
 import { isWaitingSince } from '../../inventory/waiting-period.ts';

@@ -1,4 +1,4 @@
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import type { Store } from '../../store/store.ts';
 
 /** A Prisma `where` argument whose column names are known only at run time. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import * as enums from '../../../prisma/generated/sqlite/enums.ts';
+import * as enums from '../../../prisma/types.ts';
 import { parseJson } from '../../lib/json.ts';
 import { isStorable } from '../../lib/validation.ts';
 import type { Column } from '../../store/tables.ts';

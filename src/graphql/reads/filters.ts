@@ -1,5 +1,5 @@
 import type { InputRef } from '@pothos/core';
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { isStorable } from '../../lib/validation.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';

@@ -3,7 +3,7 @@
  * A field loads what `columnsByField` lists, or else the column with the field's name, or else the whole row.
  */
 import { Kind, type FieldNode, type GraphQLResolveInfo, type SelectionNode } from 'graphql';
-import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Template } from '../../../prisma/types.ts';
 import { findClusterColumn } from '../../store/access-scope.ts';
 import type { Store } from '../../store/store.ts';
 import { rowPaths } from './pagination.ts';

@@ -1,4 +1,4 @@
-import type * as stored from '../../../prisma/generated/sqlite/enums.ts';
+import type * as stored from '../../../prisma/types.ts';
 import { builder, defineEnum } from './builder.ts';
 
 export const GuestKind = defineEnum<stored.GuestKind>('GuestKind', {

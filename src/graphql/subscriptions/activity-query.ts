@@ -1,4 +1,4 @@
-import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../../prisma/types.ts';
 import { canAccessCluster, getAccessScope, type Caller } from '../../access/caller.ts';
 import { getRowCondition } from '../../store/access-scope.ts';
 import type { FeedEntry, FeedEntryKind } from '../../store/change-feed.ts';

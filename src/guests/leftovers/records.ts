@@ -3,7 +3,7 @@
  * - PENDING_REMOVAL: every run tries to remove the guest.
  * - UNKNOWN: the guest is only reported, and an administrator decides what to do with it.
  */
-import type { LeftoverGuest } from '../../../prisma/generated/sqlite/client.ts';
+import type { LeftoverGuest } from '../../../prisma/types.ts';
 import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Reason } from '../../domain/reason.ts';
 import type { Database } from '../../store/database.ts';

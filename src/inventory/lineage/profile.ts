@@ -3,7 +3,7 @@
  * its VMID is reused, so profiles are also stored, in `Template.sourceProfile` and `Template.previousProfile`.
  */
 import { z } from 'zod';
-import { TemplateHistory, type Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import { TemplateHistory, type Integrity } from '../../../prisma/types.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { fromRowKind, type TemplateRow } from '../template-rows.ts';

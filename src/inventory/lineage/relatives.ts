@@ -1,4 +1,4 @@
-import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Template } from '../../../prisma/types.ts';
 import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import { isPublished, wherePublished } from './publication.ts';
 

@@ -1,5 +1,5 @@
 /** Reads from the task history whether a new original came straight from a backup, which `isNewer` needs to know. */
-import type { TemplateHistory } from '../../../prisma/generated/sqlite/enums.ts';
+import type { TemplateHistory } from '../../../prisma/types.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';

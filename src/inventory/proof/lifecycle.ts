@@ -2,7 +2,7 @@
  * Works out from Proxmox's tasks how a guest came to be a template. A node keeps only about its last thousand tasks,
  * and they stay behind when a guest migrates, so the absence of a restore proves nothing.
  */
-import type { TemplateHistory } from '../../../prisma/generated/sqlite/enums.ts';
+import type { TemplateHistory } from '../../../prisma/types.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { hasSucceeded, listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';

@@ -4,8 +4,7 @@
  * the notes does not become a version.
  */
 import { z } from 'zod';
-import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
-import { BootTestResult, ImageVerification } from '../../../prisma/generated/sqlite/enums.ts';
+import { BootTestResult, type ImageBuild, ImageVerification } from '../../../prisma/types.ts';
 import type { Vault } from '../../lib/vault.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';

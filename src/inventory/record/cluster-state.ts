@@ -1,5 +1,4 @@
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
-import type { ClusterStatus, HubEventKind } from '../../../prisma/generated/sqlite/enums.ts';
+import type { ClusterStatus, HubEventKind, Prisma } from '../../../prisma/types.ts';
 import { isCode } from '../../domain/problem-codes.ts';
 import { isInFuture } from '../../lib/clock.ts';
 import { chunk } from '../../store/chunk.ts';

@@ -1,4 +1,4 @@
-import type { Class } from '../../../prisma/generated/sqlite/client.ts';
+import type { Class } from '../../../prisma/types.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { isDataDisk, listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';

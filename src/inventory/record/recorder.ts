@@ -1,5 +1,5 @@
 import { raw, sqltag as sql } from '@prisma/client/runtime/client';
-import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
+import type { ChangeKind } from '../../../prisma/types.ts';
 import { maxClockSkewMs } from '../../lib/clock.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';

@@ -1,4 +1,4 @@
-import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
+import type { ChangeKind } from '../../../prisma/types.ts';
 import type { TemplateRow } from '../template-rows.ts';
 
 type CopyState = Pick<TemplateRow, 'state' | 'integrity' | 'integrityDetail' | 'editDecision' | 'isBaseCopy'>;

@@ -1,4 +1,4 @@
-import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
+import type { ChangeKind } from '../../../prisma/types.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../assigned-name.ts';
 import { toDriftColumns } from '../drift.ts';

@@ -1,5 +1,5 @@
 import { Gauge, type Registry } from 'prom-client';
-import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
+import type { ClusterStatus } from '../../../prisma/types.ts';
 import { isBuildFailing, readSourceHealth, type SourceHealth } from '../../features/status/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { whereListed } from '../../store/clusters.ts';

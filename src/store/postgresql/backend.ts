@@ -1,7 +1,7 @@
 import { PrismaPg } from '@prisma/adapter-pg';
 import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
 import { PrismaClient as PostgresqlClient } from '../../../prisma/generated/postgresql/client.ts';
-import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../../prisma/types.ts';
 import type { StoreBackend } from '../backend.ts';
 import type { Migration, MigrationOptions } from '../migrations.ts';
 import { retryRead } from '../retry.ts';

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import type pg from 'pg';
 import { z } from 'zod';
-import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
 import { tableNames } from '../../../prisma/generated/table-names.ts';
+import type { PrismaClient } from '../../../prisma/types.ts';
 import {
   buildUpdateCondition,
   feedEntriesSchema,

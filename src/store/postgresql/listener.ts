@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import type pg from 'pg';
-import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../../prisma/types.ts';
 import type { Notifications } from '../backend.ts';
 import type { Revision, TableVersions } from '../revision.ts';
 import { createClientConfig, createPgClient, usesPgBouncer, withPgClient } from './connection.ts';

@@ -1,6 +1,6 @@
 import type Database from 'better-sqlite3';
 import { z } from 'zod';
-import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../../prisma/types.ts';
 import {
   buildUpdateCondition,
   feedEntriesSchema,

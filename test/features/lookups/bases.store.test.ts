@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { z } from 'zod';
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { findImageByVmid } from '../../../src/features/lookups/find-by-vmid.ts';
 import { lookUpTemplate } from '../../../src/features/lookups/index.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { lookUpTemplate } from '../../../src/features/lookups/lookup.ts';
 import { formatProfile, readProfile } from '../../../src/inventory/lineage/profile.ts';

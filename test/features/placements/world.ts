@@ -1,5 +1,5 @@
 /** Builds the snapshot of a cluster with the nodes pve1 to pve3, and a family `deb` with the versions 1 to 3. */
-import type { NodeState, PlanBlocker } from '../../../prisma/generated/sqlite/client.ts';
+import type { NodeState, PlanBlocker } from '../../../prisma/types.ts';
 import { hashBlockerInputs } from '../../../src/features/placements/blockers.ts';
 import {
   evaluateCluster,

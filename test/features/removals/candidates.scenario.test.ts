@@ -1,6 +1,6 @@
 /** Checks that each fact in the database reaches the gate, both in the plan and just before the deletion. */
 import { expect, test } from 'vitest';
-import type { FamilyVersion, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { FamilyVersion, Template } from '../../../prisma/types.ts';
 import { listOperatorBuilds } from '../../../src/features/builds/index.ts';
 import {
   parseStoredFamily,

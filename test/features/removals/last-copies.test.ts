@@ -1,6 +1,6 @@
 /** The last scan may be hours old, so a step asks Proxmox about the template that it relies on. */
 import { describe, expect, test } from 'vitest';
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import { assertBaseCopyDispensable, assertNotLastCopy } from '../../../src/features/removals/last-copies.ts';
 import { fingerprintGeneration } from '../../../src/inventory/lineage/generation.ts';
 import {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../prisma/types.ts';
 import { isDestructive } from '../../../src/domain/remedy.ts';
 import { computeHeadline } from '../../../src/features/status/headline.ts';
 import { listProblems } from '../../../src/features/status/index.ts';

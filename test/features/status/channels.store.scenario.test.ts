@@ -1,6 +1,6 @@
 /** Tests that lookups, placements, counts and problems agree on whether a node can clone. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { Integrity, TemplateState } from '../../../prisma/generated/sqlite/enums.ts';
+import { Integrity, TemplateState } from '../../../prisma/types.ts';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import type { Template } from '../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../prisma/types.ts';
 import type { FilterOperators } from '../../../src/graphql/reads/filters.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 import { propertyRuns } from '../../support/property-runs.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Prisma, Webhook, WebhookDelivery } from '../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Webhook, WebhookDelivery } from '../../../prisma/types.ts';
 import type { Store } from '../../../src/store/store.ts';
 import {
   createWebhookSender,

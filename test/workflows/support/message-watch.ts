@@ -1,6 +1,6 @@
 /** Applies the assertion on advice to each problem that a server announces, and to what webhooks would receive. */
 import { z } from 'zod';
-import type { HubEvent } from '../../../prisma/generated/sqlite/client.ts';
+import type { HubEvent } from '../../../prisma/types.ts';
 import { describeError } from '../../../src/lib/hub-error.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { createEventMessage } from '../../../src/webhooks/message.ts';

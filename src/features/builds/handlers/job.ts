@@ -1,6 +1,6 @@
 /** The stored state of a BUILD step, and the task handling that all of its phases share. */
 import { z } from 'zod';
-import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ImageBuild } from '../../../../prisma/types.ts';
 import {
   awaitTask,
   describeTaskFailure,

@@ -1,5 +1,5 @@
 /** Decides whether a discovered image must be built, and what its version is called. */
-import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ImageBuild } from '../../../../prisma/types.ts';
 import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import { isWaitingUntil } from '../../../lib/clock.ts';
 import { compareVersions, findImageFormat } from '../../families/index.ts';

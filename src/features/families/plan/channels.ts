@@ -1,4 +1,4 @@
-import type { FamilyChannel, FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
+import type { FamilyChannel, FamilyVersion } from '../../../../prisma/types.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import { latestChannel } from '../../placements/index.ts';
 import type { FamilySpec } from '../spec.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
+import type { FamilyVersion } from '../../../../prisma/types.ts';
 import { getBuildKey } from '../../../inventory/revocations.ts';
 import type { FamilySpec } from '../spec.ts';
 import { latestChannel } from './channels.ts';

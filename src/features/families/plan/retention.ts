@@ -1,4 +1,4 @@
-import type { ChannelMove, PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ChannelMove, PendingOriginalRemoval } from '../../../../prisma/types.ts';
 import type { StandInBlocker } from '../../../inventory/lineage/successors.ts';
 import { isRevoked } from '../../../inventory/revocations.ts';
 import { digest } from '../../../lib/digest.ts';

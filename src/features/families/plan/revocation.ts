@@ -1,4 +1,4 @@
-import type { FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
+import type { FamilyVersion } from '../../../../prisma/types.ts';
 import { isRevoked } from '../../../inventory/revocations.ts';
 import type { FamilySpec } from '../spec.ts';
 import { chooseLatest, type LatestSearch } from './channels.ts';

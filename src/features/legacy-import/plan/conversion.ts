@@ -1,4 +1,4 @@
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
 import { defaultProxmoxPort } from '../../../domain/defaults.ts';
 import { isUnmatchedCluster } from '../../../domain/unmatched-records.ts';
 import { isSourceBase } from '../../../inventory/lineage/base-copies.ts';

@@ -1,4 +1,4 @@
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
 import { countByAddress } from '../../../domain/unmatched-records.ts';
 import { isImportedVmidReused } from '../../../inventory/lineage/legacy.ts';
 import type { ImportNotes } from '../report.ts';

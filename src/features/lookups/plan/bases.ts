@@ -1,5 +1,5 @@
 /** Which class bases have the same content, and which of them are current. */
-import type { ReplicationStep, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ReplicationStep, Template } from '../../../../prisma/types.ts';
 import { findMatchingBase, isBaseCopyToken, type BaseRow } from '../../../inventory/lineage/base-copies.ts';
 import { parsePublishedRevision } from '../../../inventory/lineage/publication.ts';
 import { getOriginalVmid } from './namesakes.ts';

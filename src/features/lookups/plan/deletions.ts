@@ -1,5 +1,5 @@
 /** Which templates a lookup skips because they are about to disappear. */
-import type { ReplicationStep } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ReplicationStep } from '../../../../prisma/types.ts';
 import type { ServableTemplate } from './types.ts';
 
 /** Returns whether a step is deleting a template at this moment. */

@@ -1,5 +1,5 @@
 /** Which cluster a VMID means, if several have it. */
-import type { Cluster, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Cluster, Template } from '../../../../prisma/types.ts';
 
 /** A template that has the requested VMID. */
 export interface VmidHolder extends Pick<

@@ -1,5 +1,5 @@
 /** Which image a node gets if several originals have the same name. */
-import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../../prisma/types.ts';
 import { isUnscannedLinkCopy } from '../../../domain/template-role.ts';
 import { readLostName, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { getBuildKey, type Build } from '../../../inventory/revocations.ts';

@@ -1,4 +1,4 @@
-import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../../prisma/types.ts';
 import type { Availability, findUnusableReason } from '../../../inventory/cloneable.ts';
 
 /** A request to find the template to clone for a given name, channel and location. */

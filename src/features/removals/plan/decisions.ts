@@ -1,5 +1,5 @@
 /** The pure rules about the gate's stored decisions: how long they hold, and when they are forgotten. */
-import type { PendingRemoval } from '../../../../prisma/generated/sqlite/client.ts';
+import type { PendingRemoval } from '../../../../prisma/types.ts';
 import { isCode } from '../../../domain/problem-codes.ts';
 import type { RemovalCandidate } from './keep-rules.ts';
 

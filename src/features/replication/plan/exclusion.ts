@@ -1,5 +1,5 @@
 /** "Stop copying" excludes an original by its name, because a rebuild may get another VMID. */
-import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../../prisma/types.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 

@@ -6,7 +6,7 @@ import type {
   LeftoverGuest,
   Node,
   Template,
-} from '../../../../prisma/generated/sqlite/client.ts';
+} from '../../../../prisma/types.ts';
 import { formatDestroyCommand, formatMigrateCommand } from '../../../domain/host-commands.ts';
 import { actsAsOriginal, getTemplateRole } from '../../../domain/template-role.ts';
 import { matchesSelector } from '../../../domain/template-selector.ts';

@@ -1,5 +1,5 @@
 /** Decides what the removal of a storage's replicas warns of, and how to move the guests that stay on it. */
-import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../../prisma/types.ts';
 import { formatDeleteDriveCommand, formatMoveDiskCommand } from '../../../domain/host-commands.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { listDestinations } from '../../../guests/index.ts';

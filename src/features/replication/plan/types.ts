@@ -1,4 +1,4 @@
-import type { ReplicationStep, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ReplicationStep, Template } from '../../../../prisma/types.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import type {
   CopyPreparation,

@@ -1,4 +1,4 @@
-import type { ApiToken } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ApiToken } from '../../../../prisma/types.ts';
 import type { IssuedToken, TokenService } from '../../../access/token-service.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';

@@ -1,5 +1,5 @@
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
-import type * as stored from '../../../../prisma/generated/sqlite/enums.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
+import type * as stored from '../../../../prisma/types.ts';
 import { localAdmin, type Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
 import { validateFilterValues } from '../../reads/filters.ts';

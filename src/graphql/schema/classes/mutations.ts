@@ -1,4 +1,4 @@
-import type { Class, ClassMachine } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Class, ClassMachine } from '../../../../prisma/types.ts';
 import { getCallerId } from '../../../access/caller.ts';
 import type { ClassPlan, ClassResult } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';

@@ -1,4 +1,4 @@
-import type { ClassMachine } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ClassMachine } from '../../../../prisma/types.ts';
 import type { PowerResult } from '../../../features/classes/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { confirmDescription, defineInput, dropNulls, inputArgument } from '../inputs.ts';

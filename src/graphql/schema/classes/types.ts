@@ -1,4 +1,4 @@
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
 import { canManage } from '../../../access/caller.ts';
 import { isClassDeleted } from '../../../domain/class-deletion.ts';
 import { formatRoster, parseClassSettings } from '../../../features/classes/index.ts';

@@ -1,4 +1,4 @@
-import type { Cluster, PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Cluster, PrismaClient } from '../../../../prisma/types.ts';
 import { explainUnknownCluster, loadClusterPreference, whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Cluster } from '../../../../prisma/types.ts';
 import { getActorName } from '../../../access/caller.ts';
 import type { CheckResult } from '../../../features/doctor/index.ts';
 import { builder, defineEnum } from '../builder.ts';

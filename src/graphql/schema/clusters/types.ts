@@ -1,4 +1,4 @@
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
 import { sumTemplateBytes } from '../../../features/status/index.ts';
 import { getReserveBytes } from '../../../guests/index.ts';
 import { findMeasurement, type MeasuredResource } from '../../../inventory/measurements.ts';

@@ -1,4 +1,4 @@
-import type * as stored from '../../../../prisma/generated/sqlite/enums.ts';
+import type * as stored from '../../../../prisma/types.ts';
 import { hasRole } from '../../../access/caller.ts';
 import {
   publishRecipeHash,

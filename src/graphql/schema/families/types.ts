@@ -1,10 +1,4 @@
-import type {
-  ChannelMove,
-  Family,
-  FamilyVersion,
-  Template,
-  VersionClone,
-} from '../../../../prisma/generated/sqlite/client.ts';
+import type { ChannelMove, Family, FamilyVersion, Template, VersionClone } from '../../../../prisma/types.ts';
 import {
   compareVersions,
   computeVersionState,

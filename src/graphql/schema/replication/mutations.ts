@@ -1,4 +1,4 @@
-import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ReplicationRun } from '../../../../prisma/types.ts';
 import type { PlanPreview, RemovalResult } from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';

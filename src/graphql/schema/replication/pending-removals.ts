@@ -1,4 +1,4 @@
-import type { PendingRemoval } from '../../../../prisma/generated/sqlite/client.ts';
+import type { PendingRemoval } from '../../../../prisma/types.ts';
 import { listPendingRemovals } from '../../../features/removals/index.ts';
 import { removalCauseSchema } from '../../../guests/index.ts';
 import { builder } from '../builder.ts';

@@ -1,4 +1,4 @@
-import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ReplicationRun } from '../../../../prisma/types.ts';
 import { parseId } from '../../ids.ts';
 import { locateTemplate } from '../clusters/arguments.ts';
 import { defineInput, inputArgument, type InputFields } from '../inputs.ts';

@@ -1,4 +1,4 @@
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
 import { readRemoveOptions } from '../../../guests/index.ts';
 import { parseId, parseRowId } from '../../ids.ts';
 import { newestFirst, pageComplexity, readFirst, resolvePage } from '../../reads/pagination.ts';

@@ -1,4 +1,4 @@
-import type { Prisma, Template, TemplateChange } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Template, TemplateChange } from '../../../../prisma/types.ts';
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { validateFilterValues } from '../../reads/filters.ts';

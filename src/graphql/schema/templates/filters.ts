@@ -1,5 +1,5 @@
 import type { InputRef } from '@pothos/core';
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
 import { whereRole } from '../../../domain/template-role.ts';
 import { isWithdrawnName, needsReplica, readEvaluation } from '../../../features/placements/index.ts';
 import { listCopyConditions } from '../../../inventory/lineage/relatives.ts';

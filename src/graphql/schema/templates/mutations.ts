@@ -1,4 +1,4 @@
-import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../../prisma/types.ts';
 import { locateTemplate } from '../clusters/arguments.ts';
 import { defineInput, inputArgument, dropNulls } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';

@@ -1,4 +1,4 @@
-import type { PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
+import type { PrismaClient } from '../../../../prisma/types.ts';
 import { whereListed } from '../../../store/clusters.ts';
 import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';

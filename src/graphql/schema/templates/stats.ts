@@ -1,4 +1,4 @@
-import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Template } from '../../../../prisma/types.ts';
 import { getTemplateRole, type TemplateRole } from '../../../domain/template-role.ts';
 import { whereCluster } from '../../../features/lookups/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';

@@ -1,4 +1,4 @@
-import type { Webhook } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Webhook } from '../../../../prisma/types.ts';
 import type { DeliveryOutcome } from '../../../webhooks/delivery.ts';
 import type { WebhookService } from '../../../webhooks/service.ts';
 import type { GraphqlContext } from '../../context.ts';

@@ -1,5 +1,5 @@
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
-import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
+import * as stored from '../../../../prisma/types.ts';
 import { displayWebhookUrl } from '../../../webhooks/input.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder, defineEnum } from '../builder.ts';

@@ -1,6 +1,6 @@
 /** CLI output for unreachable, degraded and unscanned clusters. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import type { NodeState } from '../../../../prisma/generated/sqlite/enums.ts';
+import type { NodeState } from '../../../../prisma/types.ts';
 import { openDefaultStore } from '../../../support/database.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
 

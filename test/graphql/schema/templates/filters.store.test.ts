@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
 
 const clusterId = 'lab';

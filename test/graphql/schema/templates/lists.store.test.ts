@@ -9,7 +9,7 @@ import {
   type GraphQLNamedType,
 } from 'graphql';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../../prisma/types.ts';
 import { whereAnyName } from '../../../../src/domain/name-search.ts';
 import { linkRulesSchema } from '../../../../src/features/links/index.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
