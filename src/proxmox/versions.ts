@@ -1,0 +1,48 @@
+/**
+ * The Proxmox VE versions at which behavior that we depend on changed. A version is that of the package pve-manager,
+ * such as `9.2.11`, because the API reports no other to every account.
+ *
+ * A change in another package is dated by the pve-manager version that was current when it was published, since one
+ * `apt upgrade` installs both. Nodes are upgraded one at a time, so ask about the node that handles the request.
+ */
+import { isOlderVersion } from '../lib/compare.ts';
+
+/** The newest version whose source was compared with ours, and whose daemons we ran. See "Release" in CONTRIBUTING.md. */
+export const newestTestedVersion = '9.3.1';
+
+/** The first version that has each behavior. */
+export const firstVersionWith = {
+  /** The privilege `SDN.Use`. */
+  bridgePrivilege: '8.0',
+  /** Storages download disk images, and VMs import them. */
+  imageImport: '8.4',
+  /** The privilege `VM.GuestAgent.Audit`. */
+  guestAgentPrivileges: '9.0',
+  /** Creating a privileged container needs `Sys.Modify`. */
+  privilegedContainerCheck: '9.0',
+  /** Cloning a VM with a custom CPU model needs `Mapping.Use`. Some installations of 9.1 check it too (qemu-server 9.1.15). */
+  cpuModelCheck: '9.2',
+  /** `VM.Config.Network` covers no cloud-init option except `nameserver` and `searchdomain` (qemu-server 9.2.11). */
+  cloudInitEditCheck: '9.2.21',
+  /** Sending a VM with `cipassword` or `cicustom` to another cluster needs `VM.Config.Cloudinit` (qemu-server 9.2.13). */
+  cloudInitTransferCheck: '9.2.23',
+  /** The datacenter option `next-id` has the flags `enforce` and `unique`. */
+  nextIdFlags: '9.2.30',
+  /**
+   * Guests have a `uid`, which an older node would drop. Proxmox therefore refuses to clone or migrate a guest to an
+   * older node, also in another cluster (`MIN_PVE_MANAGER_VERSION` in pve-guest-common's `GuestIdentity.pm`).
+   */
+  guestIdentity: '9.2.33',
+} as const;
+
+export type Behavior = keyof typeof firstVersionWith;
+
+/** Returns whether a version has a behavior, as in `hasBehavior('9.3.1', 'nextIdFlags')`. */
+export function hasBehavior(version: string, behavior: Behavior): boolean {
+  return !isOlderVersion(version, firstVersionWith[behavior]);
+}
+
+/** Returns whether a version is newer than any that we tested. */
+export function isUntested(version: string): boolean {
+  return isOlderVersion(newestTestedVersion, version);
+}
