@@ -129,8 +129,9 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
     },
     updateStatistics: async () => backend.updateStatistics?.(),
     close: async () => {
-      await prisma.$disconnect();
+      // SQLite's last connection removes the WAL, unless it is read-only like that of `revision`.
       await revision.close();
+      await prisma.$disconnect();
     },
   };
 }

@@ -45,6 +45,9 @@ const rollBack = { sql: 'ROLLBACK', args: [], argTypes: [] };
  */
 const analyzeChangedTables = 'PRAGMA optimize = 0x10002';
 
+/** Copies the WAL into the database file. Closing does that too, but not while another program has the file open. */
+const checkpoint = 'PRAGMA wal_checkpoint(PASSIVE)';
+
 interface SqliteAdapterFactory extends SqlDriverAdapterFactory {
   /** See `Store.updateStatistics`. It uses Prisma's connection, which would not notice another one's update. */
   readonly updateStatistics: () => Promise<void>;
@@ -116,20 +119,29 @@ class SerializedAdapter implements SqlDriverAdapter {
     });
   }
 
-  async updateStatistics(): Promise<void> {
+  updateStatistics(): Promise<void> {
+    return this.#maintain(analyzeChangedTables);
+  }
+
+  async dispose(): Promise<void> {
+    try {
+      await this.#maintain(checkpoint);
+    } finally {
+      await this.#runExclusive(() => this.#driver.dispose());
+    }
+  }
+
+  /** Runs a script that can be left out if the database is busy or unwritable. */
+  async #maintain(script: string): Promise<void> {
     const release = await this.#acquire();
     try {
-      await this.#driver.executeScript(analyzeChangedTables);
+      await this.#driver.executeScript(script);
     } catch (error) {
       const code = readSqliteCode(error);
       if (!code.startsWith('SQLITE_BUSY') && !unwritableSqliteCodes.test(code)) throw error;
     } finally {
       release();
     }
-  }
-
-  dispose(): Promise<void> {
-    return this.#runExclusive(() => this.#driver.dispose());
   }
 
   #wrapTransaction(transaction: Transaction, release: () => void): Transaction {
