@@ -1,14 +1,12 @@
 /** Reads, edits and converts rules in the format of the clusters file: policies and families. */
-import { resolve } from 'node:path';
-import { text } from 'node:stream/consumers';
-import { parse } from 'yaml';
 import { z } from 'zod';
-import { readTextFile } from '../config/text-file.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../features/placements/index.ts';
 import { rereadCloudConfigs } from '../lib/cloud-config.ts';
 import { describeError } from '../lib/hub-error.ts';
-import type { CliContext } from './context.ts';
+import { maxYamlBytes } from '../lib/input-limits.ts';
+import { parseYaml, YamlLimitError } from '../lib/yaml.ts';
 import { CommandFailed, UsageError } from './errors.ts';
+import { readInputBytes, type InputContext } from './input-file.ts';
 
 /**
  * Applies changes such as `limits.perCluster=2`, or replaces the rules with those in a file. Values are YAML,
@@ -19,7 +17,7 @@ import { CommandFailed, UsageError } from './errors.ts';
  */
 export async function editPolicy(
   { current, changes, file }: { current: ReplicationPolicy; changes: readonly string[]; file?: string },
-  context: CliContext,
+  context: InputContext,
 ): Promise<ReplicationPolicy> {
   if ((changes.length === 0) === (file === undefined))
     throw new UsageError('Specify either key=value changes or the complete policy with --file.');
@@ -43,20 +41,24 @@ export async function editPolicy(
 /**
  * Reads a YAML or JSON file, or standard input if `file` is `-`.
  *
- * @throws {CommandFailed} `FILE_UNREADABLE`, or `syntaxCode` if the contents cannot be parsed.
+ * @throws {CommandFailed} `FILE_UNREADABLE`, or `syntaxCode` if the contents cannot be parsed or are empty. An
+ * empty file is usually the result of a failed command, and must not mean "all defaults".
  */
 export async function readRulesFile(
   file: string,
   syntaxCode: string,
-  { folder, stdin = process.stdin }: CliContext,
+  context: InputContext,
 ): Promise<unknown> {
   let contents: string;
   try {
-    contents = file === '-' ? await text(stdin) : readTextFile(resolve(folder, file));
+    contents = new TextDecoder().decode(await readInputBytes(file, context, maxYamlBytes));
   } catch (error) {
     throw new CommandFailed('FILE_UNREADABLE', describeError(error), { cause: error });
   }
-  return parseYaml(contents, file === '-' ? 'The input' : file, syntaxCode) ?? {};
+  const subject = file === '-' ? 'The input' : file;
+  const rules = parseRules(contents, subject, syntaxCode);
+  if (rules !== null) return rules;
+  throw new CommandFailed(syntaxCode, `${subject} is empty or has only comments. Nothing was changed.`);
 }
 
 function applyChange(rules: unknown, change: string): unknown {
@@ -66,7 +68,7 @@ function applyChange(rules: unknown, change: string): unknown {
   const path = key.split('.');
   if (source === '') return setAtPath(rules, path, undefined);
   // YAML would read a pattern or cron expression that starts with "*" as an alias.
-  const value = source.startsWith('*') ? source : parseYaml(source, `The value of ${key}`, 'INVALID_POLICY');
+  const value = source.startsWith('*') ? source : parseRules(source, `The value of ${key}`, 'INVALID_POLICY');
   const changed = setAtPath(rules, path, value);
   const needsList = replicationPolicySchema
     .safeParse(changed)
@@ -87,12 +89,16 @@ function setAtPath(value: unknown, [key = '', ...deeper]: readonly string[], upd
   return object;
 }
 
-function parseYaml(source: string, subject: string, code: string): unknown {
+function parseRules(source: string, subject: string, code: string): unknown {
   try {
-    return rereadCloudConfigs(parse(source), source);
+    const { document, lineOf, toValue } = parseYaml(source);
+    const [error] = document.errors;
+    if (error) throw new SyntaxError(`line ${lineOf(error.pos[0])}: ${error.message}`);
+    return rereadCloudConfigs(toValue(), source);
   } catch (error) {
     const [reason = ''] = describeError(error).split('\n');
-    throw new CommandFailed(code, `${subject} is not valid YAML or JSON: ${reason}`, { cause: error });
+    const problem = error instanceof YamlLimitError ? reason : `is not valid YAML or JSON: ${reason}`;
+    throw new CommandFailed(code, `${subject} ${problem}`, { cause: error });
   }
 }
 

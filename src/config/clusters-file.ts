@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { basename, extname, resolve } from 'node:path';
-import { isNode, LineCounter, parseDocument, visit, type Alias, type Document, type ErrorCode } from 'yaml';
+import { isNode, visit, type Alias, type ErrorCode } from 'yaml';
 import { z } from 'zod';
 import { rereadCloudConfigs } from '../lib/cloud-config.ts';
 import { describeError, isAccessDenied } from '../lib/hub-error.ts';
+import { maxYamlBytes } from '../lib/input-limits.ts';
+import { parseYaml, YamlLimitError, type ParsedYaml } from '../lib/yaml.ts';
 import { clusterEntryKeys } from './cluster-entry.ts';
 import type { Environment } from './environment.ts';
 import type { ConfigIssue } from './errors.ts';
@@ -52,36 +54,31 @@ export function readClustersFile(
   const { file } = options;
   const text = readText(options, issues);
   if (text === undefined) return undefined;
-  const parsed = isYamlFile(file) ? parseYamlText(text) : parseJsonText(text);
+  // JSON is also YAML, so one parser checks the limits and finds the lines of both.
+  const yaml = readYaml(text, file, issues);
+  if (!yaml) return undefined;
+  const parsed = isYamlFile(file) ? readContent(yaml, text) : parseJsonText(text);
   if ('error' in parsed) {
     issues.push({ where: file, message: parsed.error });
     return undefined;
   }
-  issues.push(...findDuplicateKeys(text, file));
-  // JSON is also YAML, so one parser finds the lines of both.
-  const { document, lineOf } = readYaml(text);
+  issues.push(...describeDuplicateKeys(yaml, text, file));
   const mapping = z.record(z.string(), z.unknown()).safeParse(parsed.content).data;
   const where: Locate = (...path) => {
-    const line = lineOf(findOffset(document, mapping ? path : path.slice(1)));
+    const line = yaml.lineOf(findOffset(yaml, mapping ? path : path.slice(1)));
     const isEntry = path[0] === 'clusters' && path.length > 1;
     return `${basename(file)}: line ${line}: ${formatPath(...(isEntry ? path.slice(1) : path))}`;
   };
-  const anchorKeys = Object.keys(mapping ?? {}).filter((key) => isUsedElsewhere(document, key));
+  const anchorKeys = Object.keys(mapping ?? {}).filter((key) => isUsedElsewhere(yaml, key));
   return { path: file, sections: mapping ?? { clusters: parsed.content }, anchorKeys, where };
 }
 
 /** Returns whether an alias outside a top-level key refers to its value, or to a part of it. */
-function isUsedElsewhere(document: Document, key: string): boolean {
+function isUsedElsewhere({ document, targets }: ParsedYaml, key: string): boolean {
   const value = document.get(key, true);
   const parts = new Set<unknown>();
   visit(isNode(value) ? value : null, { Node: (_key, node) => void parts.add(node) });
-  let isUsed = false;
-  visit(document, {
-    Alias: (_key, alias) => {
-      isUsed ||= !parts.has(alias) && parts.has(alias.resolve(document));
-    },
-  });
-  return isUsed;
+  return targets.entries().some(([alias, target]) => !parts.has(alias) && parts.has(target));
 }
 
 const sectionExamples = {
@@ -107,7 +104,7 @@ export function readSection(
 
 function readText(options: { file: string; required: boolean }, issues: ConfigIssue[]): string | undefined {
   try {
-    return readTextFile(options.file);
+    return readTextFile(options.file, maxYamlBytes);
   } catch (error) {
     const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
     if (isMissing && !options.required) return undefined;
@@ -154,24 +151,14 @@ const yamlErrorMessages: Partial<Record<ErrorCode, string>> = {
   UNEXPECTED_TOKEN: 'unexpected character; quote values that contain special characters',
 };
 
-/** Parses YAML. Duplicate keys are accepted here and reported by `findDuplicateKeys`. */
-function parseYamlText(text: string): ParseResult {
-  const { document, errors, lineOf } = readYaml(text, { uniqueKeys: false });
-  const [error] = errors;
-  if (!error) return readContent(document, text, lineOf);
-  return { error: `is not valid YAML: line ${lineOf(error.pos[0])}: ${describeCode(error.code)}` };
-}
-
-/** Parses YAML with logging and source excerpts disabled, so that secrets cannot leak. */
-function readYaml(text: string, options: { uniqueKeys?: boolean } = {}) {
-  const lines = new LineCounter();
-  const document = parseDocument(text, {
-    ...options,
-    prettyErrors: false,
-    logLevel: 'silent',
-    lineCounter: lines,
-  });
-  return { document, errors: document.errors, lineOf: (offset: number) => lines.linePos(offset).line };
+function readYaml(text: string, file: string, issues: ConfigIssue[]): ParsedYaml | undefined {
+  try {
+    return parseYaml(text);
+  } catch (error) {
+    if (!(error instanceof YamlLimitError)) throw error;
+    issues.push({ where: file, message: error.message });
+    return undefined;
+  }
 }
 
 function parseJsonText(text: string): ParseResult {
@@ -185,9 +172,8 @@ function parseJsonText(text: string): ParseResult {
 }
 
 /** Reports duplicate keys in YAML or JSON text, because parsing silently keeps only the last value. */
-function findDuplicateKeys(text: string, file: string): ConfigIssue[] {
-  const { errors, lineOf } = readYaml(text);
-  return errors
+function describeDuplicateKeys({ document, lineOf }: ParsedYaml, text: string, file: string): ConfigIssue[] {
+  return document.errors
     .filter(({ code }) => code === 'DUPLICATE_KEY')
     .map(({ pos: [offset] }) => {
       const key = /^["']?([\w-]+)/.exec(text.slice(offset))?.[1] ?? '';
@@ -197,17 +183,19 @@ function findDuplicateKeys(text: string, file: string): ConfigIssue[] {
     });
 }
 
-/** Converts a YAML document to plain values. Only aliases and merge keys can make that fail. */
-function readContent(document: Document, text: string, lineOf: (offset: number) => number): ParseResult {
+/** Converts a YAML document to plain values. Duplicate keys are accepted here, and reported separately. */
+function readContent({ document, targets, lineOf, toValue }: ParsedYaml, text: string): ParseResult {
+  const error = document.errors.find(({ code }) => code !== 'DUPLICATE_KEY');
+  if (error) return { error: `is not valid YAML: line ${lineOf(error.pos[0])}: ${describeCode(error.code)}` };
   try {
-    return { content: rereadCloudConfigs(document.toJS(), text) };
+    return { content: rereadCloudConfigs(toValue(), text) };
   } catch {
     const aliases: Alias[] = [];
     visit(document, { Alias: (_key, alias) => void aliases.push(alias) });
-    const suspect = aliases.find((alias) => !alias.resolve(document)) ?? aliases[0];
+    const suspect = aliases.find((alias) => !targets.has(alias)) ?? aliases[0];
     const line = lineOf(suspect?.range?.[0] ?? text.indexOf('<<'));
     return {
-      error: `is not valid YAML: line ${line}: an alias ("*") is undefined or used too often, or "<<" does not name a mapping; quote values that start with "*"`,
+      error: `is not valid YAML: line ${line}: an alias ("*") is undefined, or "<<" does not name a mapping; quote values that start with "*"`,
     };
   }
 }

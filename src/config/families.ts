@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { aliasClashAdvice, findAliasClash, type AliasedFamily } from '../domain/alias-scope.ts';
 import { findMissingTrust } from '../domain/trust.ts';
 import { isAccessDenied } from '../lib/hub-error.ts';
+import { maxYamlBytes } from '../lib/input-limits.ts';
 import { didYouMean } from '../lib/suggestions.ts';
 import { readSection, type ClustersFile } from './clusters-file.ts';
 import type { ClusterConfig } from './config.ts';
@@ -37,7 +38,7 @@ const withCloudConfigFile = z.looseObject({
 export function inlineCloudConfig(definition: unknown, folder: string): unknown {
   const family = withCloudConfigFile.safeParse(definition).data;
   if (family === undefined) return definition;
-  const cloudConfig = readTextFile(resolve(folder, family.source.cloudConfig.file));
+  const cloudConfig = readTextFile(resolve(folder, family.source.cloudConfig.file), maxYamlBytes);
   return { ...family, source: { ...family.source, cloudConfig } };
 }
 

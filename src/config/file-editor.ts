@@ -6,7 +6,6 @@ import {
   isMap,
   isScalar,
   isSeq,
-  parseDocument,
   visit,
   type YAMLSeq,
   type Tags,
@@ -14,7 +13,9 @@ import {
 } from 'yaml';
 import { withAccessTo } from '../lib/data-owner.ts';
 import { copyOwnership, privateFileMode } from '../lib/file-permissions.ts';
+import { maxYamlBytes } from '../lib/input-limits.ts';
 import { locatePackageFile } from '../lib/package-files.ts';
+import { parseYaml } from '../lib/yaml.ts';
 import { isYamlFile } from './clusters-file.ts';
 import { ConfigError } from './errors.ts';
 import { readTextFile } from './text-file.ts';
@@ -123,7 +124,7 @@ function editEntry(file: string, clusterId: string, edit: (entry: YAMLMap) => bo
 }
 
 function readDocument(file: string): Document {
-  return parseDocument(readTextFile(file), { customTags: keepNumberSpelling });
+  return parseYaml(readTextFile(file, maxYamlBytes), { customTags: keepNumberSpelling }).document;
 }
 
 /** By default, `0755` would be written as `755`, which is another number in a cloud-config. */

@@ -1,5 +1,6 @@
 /** Says where a setting is, for error messages. */
-import { isAlias, isMap, isNode, isScalar, isSeq, type Document } from 'yaml';
+import { isAlias, isMap, isNode, isScalar, isSeq } from 'yaml';
+import type { ParsedYaml } from '../lib/yaml.ts';
 
 /** A key or a list index. A `hidden` key is not printed, because it could be a misplaced secret. */
 export type PathPart = string | number | { readonly hidden: string };
@@ -22,11 +23,11 @@ export function formatPath(...path: PathPart[]): string {
 }
 
 /** Returns the offset in the text of the key or list item at `path` or, if it is missing, of its nearest parent. */
-export function findOffset(document: Document, path: readonly PathPart[]): number {
+export function findOffset({ document, targets }: ParsedYaml, path: readonly PathPart[]): number {
   let node: unknown = document.contents;
   let offset = document.contents?.range?.[0] ?? 0;
   for (const part of path) {
-    const parent = isAlias(node) ? node.resolve(document) : node;
+    const parent = isAlias(node) ? targets.get(node) : node;
     const child = findChild(parent, typeof part === 'object' ? part.hidden : part);
     if (!child || !isNode(child.key)) break;
     offset = child.key.range?.[0] ?? offset;

@@ -2,7 +2,7 @@ import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 
 import { withAccessTo } from '../lib/data-owner.ts';
 import { describeError, HubError, isAccessDenied } from '../lib/hub-error.ts';
 
-const defaultMaxBytes = 10_000_000;
+export const defaultMaxBytes = 10_000_000;
 
 /** Reads a user-specified UTF-8 file and strips any byte order mark. Throws like `readFileBytes`. */
 export function readTextFile(file: string, limit?: number): string {

@@ -51,9 +51,13 @@ function describeIssue(issue: z.core.$ZodIssue, form: Form): string {
 
 type Form = z.core.JSONSchema.JSONSchema;
 
+/** A conversion takes milliseconds, and a file can have thousands of mistakes. */
+const forms = new WeakMap<z.ZodType, Form>();
+
 /** Returns the JSON Schema of the value at a path. */
 function findForm(schema: z.ZodType, path: readonly (string | number)[]): Form {
-  let form: Form = z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' });
+  let form: Form = forms.get(schema) ?? z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' });
+  forms.set(schema, form);
   for (const key of path) {
     const children = (form.anyOf ?? [form]).map(
       ({ properties, items, additionalProperties }) => properties?.[key] ?? items ?? additionalProperties,

@@ -4,8 +4,9 @@
  *
  * @see https://yaml.org/type/
  */
-import { parseDocument, visit } from 'yaml';
+import { visit } from 'yaml';
 import { z } from 'zod';
+import { parseYaml } from './yaml.ts';
 
 /** JSON has no binary type, so a `!!binary` value is stored as an object with its Base64 text. */
 export const binarySchema = z.strictObject({ '!!binary': z.string() });
@@ -32,7 +33,7 @@ export function parseCloudConfig(text: string): unknown {
  * Replaces each `cloudConfig` in a parsed YAML document with the value that cloud-init would read. The whole text is
  * parsed again, because an alias may refer to any part of it.
  *
- * @throws {Error} If a merge key (`<<`) is invalid or an alias is circular.
+ * @throws {Error} If a merge key (`<<`) is invalid.
  */
 export function rereadCloudConfigs(content: unknown, text: string): unknown {
   return text.includes('cloudConfig') ? replaceConfigs(content, parseUnresolved(text)) : content;
@@ -46,9 +47,9 @@ function replaceConfigs(value: unknown, unresolved: unknown): unknown {
 }
 
 function parseUnresolved(text: string): unknown {
-  const options = { schema: 'failsafe', merge: true, uniqueKeys: false, logLevel: 'silent' } as const;
-  const document = parseDocument(text, { ...options, resolveKnownTags: false, prettyErrors: false });
-  if (document.errors[0]) throw document.errors[0];
+  const { document, toValue } = parseYaml(text, { schema: 'failsafe', merge: true, resolveKnownTags: false });
+  const error = document.errors.find(({ code }) => code !== 'DUPLICATE_KEY');
+  if (error) throw error;
   visit(document, {
     Scalar: (position, node) => {
       const { tag, type, source = '' } = node;
@@ -58,7 +59,7 @@ function parseUnresolved(text: string): unknown {
         node.value = new Unquoted(source);
     },
   });
-  return document.toJS();
+  return toValue();
 }
 
 function resolveValues(value: unknown, path: readonly string[]): unknown {

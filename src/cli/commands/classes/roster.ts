@@ -1,14 +1,12 @@
 /** The roster options of `template-hub class create` and `template-hub class add-students`. */
-import { resolve } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import type { Command } from 'commander';
-import { readFileBytes } from '../../../config/text-file.ts';
 import { decodeText } from '../../../lib/text-decoding.ts';
 import type { ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, type VariablesOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { UsageError } from '../../errors.ts';
+import { readInputBytes } from '../../input-file.ts';
 import { createNote } from '../../output/text.ts';
 import { writeBlocks } from '../../output/writer.ts';
 
@@ -76,9 +74,9 @@ export async function withRoster<Payload>(
   return payload;
 }
 
-async function readRosterFile(file: string, { folder, stdin }: CliContext): Promise<Uint8Array> {
+async function readRosterFile(file: string, context: CliContext): Promise<Uint8Array> {
   try {
-    return file === '-' && stdin ? await buffer(stdin) : readFileBytes(resolve(folder, file));
+    return await readInputBytes(file, context);
   } catch (error) {
     throw new UsageError(
       `Cannot read the roster ${file}: ${error instanceof Error ? error.message : String(error)}`,

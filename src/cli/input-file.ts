@@ -1,0 +1,30 @@
+/** Reads the file that an argument names, or standard input for `-`. Both have the same size limit. */
+import { resolve } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { defaultMaxBytes, readFileBytes } from '../config/text-file.ts';
+import { HubError } from '../lib/hub-error.ts';
+import type { CliContext } from './context.ts';
+
+export type InputContext = Pick<CliContext, 'folder' | 'stdin'>;
+
+/** @throws {HubError} `FILE_TOO_LARGE` as soon as the input exceeds `limit` bytes, or an error of `readFileBytes`. */
+export async function readInputBytes(
+  file: string,
+  { folder, stdin = process.stdin }: InputContext,
+  limit: number = defaultMaxBytes,
+): Promise<Buffer> {
+  return file === '-' ? buffer(stopAt(limit, stdin)) : readFileBytes(resolve(folder, file), limit);
+}
+
+async function* stopAt(
+  limit: number,
+  input: AsyncIterable<Buffer | string>,
+): AsyncGenerator<Buffer | string> {
+  let bytes = 0;
+  for await (const chunk of input) {
+    bytes += Buffer.byteLength(chunk);
+    if (bytes > limit)
+      throw new HubError('FILE_TOO_LARGE', `Standard input exceeds the ${limit / 1_000_000} MB limit.`);
+    yield chunk;
+  }
+}

@@ -1,0 +1,12 @@
+/** Limits that the API, the CLI and the configuration share. Each is far above real use. */
+
+/** Maximum number of entries in a list or mapping, wherever it is in a request or a file. */
+export const maxEntries = 1000;
+
+/** Maximum size of a clusters, policy, family or cloud-config file, in bytes. */
+export const maxYamlBytes = 1_000_000;
+
+/** Formats a limit for a message, such as `1,000`. */
+export function formatLimit(limit: number): string {
+  return limit.toLocaleString('en');
+}
