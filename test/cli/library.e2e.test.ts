@@ -74,5 +74,5 @@ it('the docs never suggest installing the unrelated template-hub package from np
       (name) => readFileSync(join(root, name), 'utf8').match(/npm (?:install|i|add) .*template-hub.*/g) ?? [],
     );
   expect(commands.length).toBeGreaterThan(0);
-  for (const command of commands) expect(command).toMatch(/^npm install \.\.\/template-hub\s/);
+  for (const command of commands) expect(command).toMatch(/^npm install (--global )?\.\.?\/template-hub/);
 });

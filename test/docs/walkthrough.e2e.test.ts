@@ -16,14 +16,13 @@ const documentedSimulator = 'https://127.0.0.1:8006';
 const documentedMirror = 'http://127.0.0.1:8008';
 const serverUrl = /http:\/\/127\.0\.0\.1:\d+/;
 
-/** The test run already depends on the npm commands. `test/docs/documented-role.scenario.test.ts` runs the `pveum` commands. */
-const prerequisites = /^(npm ci|alias template-hub='npm run -s hub --'|pveum .*)$/;
+/** `test/docs/documented-role.scenario.test.ts` runs the `pveum` commands. */
+const prerequisites = /^pveum /;
 
 function splitCommands(script: string): string[] {
   return script
     .replaceAll('\\\n', ' ')
     .replaceAll(/(^| +)#.*$/gm, '')
-    .replaceAll(/(?<=^|&& )npm run (-s hub -- )?/gm, 'template-hub ')
     .split(/\n| && /)
     .filter((command) => command !== '' && !prerequisites.test(command));
 }
@@ -216,7 +215,7 @@ test('the manual setup connects a new cluster and replicates its templates', asy
     .replace(/template-hub@[^"]+/, token);
   writeFileSync(join(terminal.folder, 'clusters.json'), clusters, { mode: 0o600 });
 
-  // The guide starts the server in one way for the package, and in another for a checkout such as this.
+  // The guide starts the server in one way for the Debian package, and in another for npm.
   await terminal.follow(
     blocks.filter(({ language, code }) => language === 'sh' && !code.startsWith('systemctl')),
   );
