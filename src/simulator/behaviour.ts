@@ -50,21 +50,37 @@ export interface Behaviour {
   readonly reportsWatchdogs: boolean;
   /** Whether cloning a VM with a custom CPU model requires Mapping.Use (qemu-server 9.1.15). */
   readonly guardsCpuModels: boolean;
+  /** Whether used VMIDs are recorded, and `next-id` has the flags `enforce` and `unique` (pve-manager 9.2.30). */
+  readonly enforcesVmids: boolean;
+  /** Whether `VM.Config.Network` covers only the DNS settings of cloud-init (qemu-server 9.2.11). */
+  readonly guardsCloudinit: boolean;
+  /** Whether the content types `vm-vol`, `ct-vol` and `vm-state` exist (pve-storage 9.1.17). */
+  readonly hasVolumeTypes: boolean;
+  /** Whether the datacenter option `token-policy` exists (pve-manager 9.2.31). */
+  readonly hasTokenPolicy: boolean;
+  /** Whether guests have a `uid` and an `rtime`, and clusters an ID. */
+  readonly keepsIdentity: boolean;
+  /** The protocol version of a remote migration. A source refuses a target whose version is lower. */
+  readonly tunnelVersion: number;
 }
 
-export type SchemaVersion = '7.4' | '8.4' | '9.1' | '9.2';
+export type SchemaVersion = '7.4' | '8.4' | '9.1' | '9.2' | '9.3';
+
+/** The first version that keeps the identity of a guest. */
+export const identityVersion = '9.2.33';
 
 /** Returns the version-specific behaviour for a Proxmox version such as `7.4-17` or `8.4.21`. */
 export function describeVersion(version: string): Behaviour {
-  const [major = 8, minor = 0, patch = 99] = version.split(/[.-]/).map(Number);
+  const [major, minor, patch] = parseVersion(version);
+  const keepsIdentity = compareVersions(version, identityVersion) >= 0;
   const at = (...minimum: readonly [number, number, number?]): boolean =>
     compare([major, minor, patch], [minimum[0], minimum[1], minimum[2] ?? 0]) >= 0;
   return {
     version,
     release: `${major}.${minor}`,
     major,
-    qemu: at(9, 0) ? '10.1.2' : '9.0.2',
-    schema: chooseSchema(at),
+    qemu: at(9, 3) ? '11.1.3' : at(9, 0) ? '10.1.2' : '9.0.2',
+    schema: keepsIdentity ? '9.3' : chooseSchema(at),
     messageInBody: at(8, 4),
     brokenJson: { status: at(8, 4) ? 500 : 501, line: at(9, 0) ? 934 : at(8, 4) ? 917 : 867 },
     bodyLimit: (at(8, 4) ? 512 : 64) * 1024,
@@ -89,7 +105,24 @@ export function describeVersion(version: string): Behaviour {
     logsProgressInLines: at(9, 2),
     reportsWatchdogs: at(9, 2),
     guardsCpuModels: at(9, 2),
+    enforcesVmids: at(9, 2, 30),
+    guardsCloudinit: at(9, 2, 30),
+    hasVolumeTypes: at(9, 2, 30),
+    hasTokenPolicy: at(9, 2, 31),
+    keepsIdentity,
+    tunnelVersion: keepsIdentity ? 3 : 2,
   };
+}
+
+/** Returns a negative number if `left` is older than `right`, and 0 if they are the same. */
+export function compareVersions(left: string, right: string): number {
+  return compare(parseVersion(left), parseVersion(right));
+}
+
+/** A version without a patch level stands for the last one of its release. */
+function parseVersion(version: string): [major: number, minor: number, patch: number] {
+  const [major = 8, minor = 0, patch = 99] = version.split(/[.-]/).map(Number);
+  return [major, minor, patch];
 }
 
 function chooseSchema(at: (major: number, minor: number) => boolean): SchemaVersion {

@@ -13,13 +13,14 @@ import { createRemoteHandlers } from './api/remote-migration.ts';
 import { Router } from './api/schema.ts';
 import { storageHandlers } from './api/storage.ts';
 import { taskHandlers } from './api/tasks.ts';
+import type { SchemaVersion } from './behaviour.ts';
 import { controlStepSchema } from './control/schema.ts';
 import { runStep, type SimulatorClock } from './control/steps.ts';
 import type { Cluster } from './engine/cluster.ts';
 import { ControlError } from './errors.ts';
 import { withConnectionFaults } from './http/connection-faults.ts';
 import type { SimulatorBackend } from './http/control-routes.ts';
-import { serveRequest, type Server } from './http/dispatch.ts';
+import { serveRequest, type Api, type Server } from './http/dispatch.ts';
 import { listenAll, type ListenOptions, type SimulatorAddress } from './http/listener.ts';
 import type { RawRequest, SimulatorRequest, SimulatorResponse } from './http/message.ts';
 import { Network } from './remote/network.ts';
@@ -114,7 +115,16 @@ function captureBody(request: RawRequest): {
 }
 
 function createServer(cluster: Cluster, network: Network, download: Download): Server {
-  const router = new Router(cluster.behaviour.schema);
+  const apis = new Map<SchemaVersion, Api>();
+  const apiOn = (node: string): Api =>
+    apis.getOrInsertComputed(cluster.behaviourOn(node).schema, (schema) =>
+      createApi(schema, network, download),
+    );
+  return { cluster, apiOn };
+}
+
+function createApi(schema: SchemaVersion, network: Network, download: Download): Api {
+  const router = new Router(schema);
   const options = (id: string) => router.find('PUT', id.split('/'))?.endpoint.parameters ?? {};
   const handlers: Handlers = {
     ...clusterHandlers,
@@ -130,7 +140,7 @@ function createServer(cluster: Cluster, network: Network, download: Download): S
     ...mappingHandlers,
     ...createRemoteHandlers(network),
   };
-  return { cluster, router, handlers };
+  return { router, handlers };
 }
 
 export interface StartOptions extends ListenOptions, Partial<SimulatorOptions> {

@@ -17,6 +17,7 @@ export function describeCluster(cluster: Cluster) {
     id: cluster.id,
     version: cluster.behaviour.version,
     nodes: [...cluster.nodes.keys()].map((name) => ({ name, online: cluster.isUp(name) })),
+    usedVmids: [...cluster.usedVmids],
     guests: cluster.guests.list().map((guest) => ({
       vmid: guest.vmid,
       type: guest.type,

@@ -10,7 +10,7 @@ export class AccessRegistry {
   readonly users = new Map<string, WorldUser>();
   readonly groups = new Map<string, { readonly id: string; readonly comment?: string | undefined }>();
   readonly #tokens = new Map<string, Token>();
-  readonly #builtIn: ReadonlyMap<string, readonly string[]>;
+  #builtIn: ReadonlyMap<string, readonly string[]>;
   readonly #roles = new Map<string, readonly string[]>();
   #acl: readonly WorldAcl[] = [];
   #revision = 0;
@@ -18,6 +18,12 @@ export class AccessRegistry {
   constructor(behaviour: Behaviour) {
     this.#builtIn = listBuiltInRoles(behaviour);
     this.users.set('root@pam', { id: 'root@pam', enabled: true, expire: 0, groups: [] });
+  }
+
+  /** Replaces the built-in roles with those of another version. */
+  upgrade(behaviour: Behaviour): void {
+    this.#builtIn = listBuiltInRoles(behaviour);
+    this.#revision += 1;
   }
 
   get revision(): number {

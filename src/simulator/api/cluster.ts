@@ -1,24 +1,21 @@
+import { hash } from 'node:crypto';
 import { getAccountUser } from '../../domain/account.ts';
-import { serverError, parameterError } from '../errors.ts';
+import { composeUid } from '../engine/guest-identity.ts';
 import { ApiResult } from '../http/envelope.ts';
 import type { ApiCall, Handler, Handlers } from './call.ts';
+import { datacenterHandlers } from './datacenter.ts';
 import { haHandlers } from './ha.ts';
 import { listNodeRows, listResources } from './resources.ts';
 import { describeTask } from './tasks.ts';
 
 export const clusterHandlers: Handlers = {
   'GET /': () => ['version', 'cluster', 'nodes', 'storage', 'access', 'pools'].map((subdir) => ({ subdir })),
-  'GET /version': ({ cluster }) => describeInstallation(cluster),
-  'GET /nodes/{node}/version': ({ cluster }) => describeInstallation(cluster),
+  'GET /version': describeInstallation,
+  'GET /nodes/{node}/version': describeInstallation,
   'GET /cluster/status': getStatus,
   'GET /cluster/resources': listResources,
-  'GET /cluster/nextid': getNextId,
   'GET /cluster/tasks': listClusterTasks,
-  'GET /cluster/options': ({ cluster }) => ({
-    keyboard: 'en-us',
-    'allowed-tags': [],
-    ...Object.fromEntries(cluster.options),
-  }),
+  ...datacenterHandlers,
   ...haHandlers,
   'GET /cluster/backup': ({ cluster }) =>
     (cluster.world.backupJobs ?? []).map((job) => ({ type: 'vzdump', ...job })),
@@ -30,8 +27,8 @@ export const clusterHandlers: Handlers = {
     })),
 };
 
-function describeInstallation(cluster: ApiCall['cluster']): object {
-  const { version, release } = cluster.behaviour;
+function describeInstallation({ cluster, node }: ApiCall): object {
+  const { version, release } = cluster.behaviourOn(node);
   return { version, release, repoid: cluster.world.repoid ?? '14a22df35955d97d' };
 }
 
@@ -46,29 +43,21 @@ function getStatus({ cluster, contacted }: ApiCall): object[] {
     online: cluster.canReach(contacted, node.name) ? 1 : 0,
     level: '',
   }));
-  if (cluster.name === null) return nodes;
+  const digest = hash('sha256', cluster.id, 'buffer');
+  const id = cluster.behaviourOn(contacted).keepsIdentity && {
+    'cluster-id': composeUid((at) => digest.readUInt8(at)),
+  };
+  if (cluster.name === null) return nodes.map((node) => ({ ...node, ...id }));
   const head = {
     type: 'cluster',
     id: 'cluster',
     name: cluster.name,
+    ...id,
     nodes: nodes.length,
     version: cluster.world.configVersion,
     quorate: cluster.isQuorate(contacted) ? 1 : 0,
   };
   return [head, ...cluster.order.shuffle(nodes)];
-}
-
-function getNextId({ cluster, parameters }: ApiCall): string {
-  const requested = parameters.integer('vmid');
-  if (requested !== undefined) {
-    if (cluster.guests.get(requested)) throw parameterError({ vmid: `VM ${requested} already exists` });
-    return String(requested);
-  }
-  const range = cluster.options.get('next-id') ?? '';
-  const lower = Number(/lower=(\d+)/.exec(range)?.[1] ?? 100);
-  const upper = Number(/upper=(\d+)/.exec(range)?.[1] ?? 1_000_000);
-  for (let vmid = lower; vmid < upper; vmid += 1) if (!cluster.guests.get(vmid)) return String(vmid);
-  throw serverError(`unable to get any free VMID in range [${lower}, ${upper}]`);
 }
 
 /** Lists the running and most recently finished tasks of each node. */

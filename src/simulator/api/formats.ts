@@ -44,7 +44,7 @@ const checks: Readonly<Record<string, FormatCheck>> = {
     (value) => `value does not look like a valid realm: ${value}\n`,
   ),
   'pve-storage-content': matching(
-    /^(images|rootdir|vztmpl|iso|backup|snippets|import|none)$/,
+    /^(images|rootdir|vztmpl|iso|backup|snippets|import|none|vm-vol|ct-vol|vm-state)$/,
     (value) => `invalid content type '${value}'\n`,
   ),
   'pve-volume-id': checkVolumeId,

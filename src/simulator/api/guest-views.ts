@@ -1,4 +1,5 @@
 import type { Cluster } from '../engine/cluster.ts';
+import { readIdentity } from '../engine/guest-identity.ts';
 import { digestGuest, isTemplate, type Guest } from '../engine/guests.ts';
 import { describeServiceState, isHaManaged } from '../engine/high-availability.ts';
 import { parseProperties } from '../engine/property-string.ts';
@@ -85,7 +86,11 @@ function describeHa(guest: Guest): object {
 
 /** Builds the response of `GET …/status/current`. */
 export function describeCurrent(cluster: Cluster, guest: Guest): Record<string, unknown> {
-  const row = describeLiveGuest(cluster, guest);
+  const identity = readIdentity(guest.config.get('meta'));
+  const row: Record<string, unknown> = {
+    ...describeLiveGuest(cluster, guest),
+    ...(identity && { uid: identity.uid }),
+  };
   const ha = { ha: describeHa(guest) };
   if (guest.type === 'lxc') return { ...row, ...ha };
   const nics = Object.fromEntries(

@@ -1,13 +1,15 @@
 import { describeError } from '../../lib/hub-error.ts';
 import { parseDrive, parseVolumeId } from '../engine/drives.ts';
-import { createGuest, type Guest } from '../engine/guests.ts';
+import type { Guest } from '../engine/guests.ts';
 import { describeVolume } from '../engine/volumes.ts';
 import { parameterError, permissionError, serverError, WorkerKilled } from '../errors.ts';
 import { removeGuest } from '../guests/destroy.ts';
 import { renewMac } from '../guests/identity.ts';
 import { requireBridges, requirePrivilege } from '../guests/privileges.ts';
+import { explainTaken, reserveVmid } from '../guests/vmids.ts';
 import { requireUsable } from '../storage/access.ts';
 import { allocateVolume } from '../storage/allocation.ts';
+import { holdsDisks } from '../storage/content.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { convertToBase } from '../storage/volumes.ts';
 import { formatSize } from '../world/schema.ts';
@@ -33,11 +35,8 @@ export function createContainer(call: ApiCall): Promise<string> {
   const { cluster, identity, node, parameters } = call;
   const vmid = parameters.requireInteger('vmid');
   cluster.requireQuorum(node);
-  const taken = cluster.guests.get(vmid);
-  if (taken)
-    throw serverError(
-      `${taken.type === 'qemu' ? 'VM' : 'CT'} ${vmid} already exists on node '${taken.node}'`,
-    );
+  const taken = explainTaken(cluster, vmid);
+  if (taken !== undefined) throw serverError(taken);
   if (!cluster.permissions.has(identity, `/vms/${vmid}`, 'VM.Allocate')) throw permissionError();
   const options = new Map(parameters.entries().filter(([key]) => !creationParameters.has(key)));
   requireBridges(cluster, identity, options);
@@ -47,15 +46,16 @@ export function createContainer(call: ApiCall): Promise<string> {
     ? readRestore(call, { archive, options })
     : { ...parseNewVolume('rootfs', parameters.text('rootfs') ?? ''), archive, options };
   checkStorage(call, creation.storage);
-  const guest = createGuest({ vmid, type: 'lxc', node }, [['lock', 'create']]);
-  cluster.guests.add(guest);
+  const refuse = (reason: string) =>
+    serverError(`unable to ${isRestore ? 'restore' : 'create'} CT ${vmid} - ${reason}`);
+  const guest = reserveVmid(cluster, { vmid, type: 'lxc', node }, { refuse });
   return forkWorker(call, { type: isRestore ? 'vzrestore' : 'vzcreate', id: vmid }, async (work) => {
     try {
       await extractArchive(work, guest, creation);
     } catch (error) {
       if (error instanceof WorkerKilled) throw error;
       removeGuest(cluster, guest);
-      throw serverError(`unable to ${isRestore ? 'restore' : 'create'} CT ${vmid} - ${describeError(error)}`);
+      throw refuse(describeError(error));
     }
   });
 }
@@ -84,7 +84,7 @@ function readRestore(
 }
 
 function checkStorage({ cluster, identity, node }: ApiCall, storage: string): void {
-  if (!requireUsable(cluster, storage, node).content.includes('rootdir'))
+  if (!holdsDisks(requireUsable(cluster, storage, node), 'lxc'))
     throw parameterError({ storage: `storage '${storage}' does not support container directories` });
   requirePrivilege(cluster, identity, `/storage/${storage}`, 'Datastore.AllocateSpace');
 }
@@ -101,6 +101,8 @@ async function extractArchive(call: StorageCall, guest: Guest, creation: Creatio
   const config = new Map(Object.entries(defaults));
   for (const [key, value] of options)
     config.set(key, /^net\d+$/.test(key) ? renewMac(cluster, 'lxc', value, true) : value);
+  if (!archive.backup && cluster.behaviourOn(node).keepsIdentity)
+    config.set('meta', `ctime=${cluster.nowSeconds()}`);
   const root = archive.backup?.config['template'] === '1' ? await convertToBase(call, volume) : volume;
   config.set('rootfs', `${describeVolume(root)},size=${formatSize(size)}`);
   for (const [key, value] of options) {

@@ -11,6 +11,7 @@ import { guestSupports, supportsFeature } from '../guests/features.ts';
 import { requireUnlocked, withGuestLock } from '../guests/guest-lock.ts';
 import { injectVmidConflict } from '../guests/identity.ts';
 import { checkTargetStorages } from '../guests/migration-volumes.ts';
+import { checkMigrationTarget, describeOldTarget } from '../guests/old-nodes.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { convertToBase } from '../storage/volumes.ts';
 import {
@@ -58,6 +59,8 @@ export function createLxcHandlers(options: Endpoint['parameters']): Handlers {
 
 async function update(call: ApiCall): Promise<null> {
   const change = readChange(call.identity, call.parameters.entries());
+  if (change.remove.includes('meta') && call.cluster.behaviourOn(call.node).keepsIdentity)
+    throw serverError(`unable to delete read-only option: 'meta'`);
   const guest = requireCallGuest(call, 'lxc');
   checkChangePrivileges(call.cluster, guest, change);
   const work = createRequestContext(call);
@@ -95,7 +98,7 @@ async function convert(call: ApiCall): Promise<null> {
   if (guest.running) throw serverError(`you can't convert a CT to template if the CT is running`);
   await forkWorker(call, { type: 'vztemplate', id: guest.vmid }, async (work) => {
     await convertVolumes(work, guest);
-    cluster.guests.change(guest, ({ config }) => config.set('template', '1'));
+    cluster.guests.write(guest, ({ config }) => config.set('template', '1'));
     cluster.counts.conversions += 1;
   });
   return null;
@@ -110,14 +113,24 @@ async function convertVolumes(call: StorageCall, guest: Guest): Promise<void> {
     const volume = cluster.volumes.findById(drive.volume, node);
     if (!volume) throw serverError(`no such volume '${drive.volume}'`);
     const line = formatDrive(changeDrive(drive, describeVolume(await convertToBase(call, volume))));
-    cluster.guests.change(guest, ({ config }) => config.set(drive.key, line));
+    cluster.guests.write(guest, ({ config }) => config.set(drive.key, line));
   }
 }
 
 function precheck(call: ApiCall): object {
   const guest = requireCallGuest(call, 'lxc');
   const others = [...call.cluster.nodes.keys()].filter((name) => name !== call.node);
-  return { running: guest.running ? 1 : 0, 'allowed-nodes': others, 'not-allowed-nodes': {} };
+  const refused = new Map(
+    others.flatMap((name) => {
+      const reason = describeOldTarget(call.cluster, guest, name);
+      return reason ? [[name, reason] as const] : [];
+    }),
+  );
+  return {
+    running: guest.running ? 1 : 0,
+    'allowed-nodes': others.filter((name) => !refused.has(name)),
+    'not-allowed-nodes': Object.fromEntries(refused),
+  };
 }
 
 async function migrate(call: ApiCall): Promise<string> {
@@ -127,6 +140,7 @@ async function migrate(call: ApiCall): Promise<string> {
   cluster.requireQuorum(node);
   cluster.requireNode(target);
   const guest = requireCallGuest(call, 'lxc');
+  checkMigrationTarget(cluster, guest, target);
   requireUnlocked(guest);
   if (guest.running && !parameters.flag('restart')) {
     throw serverError(`can't migrate running container without --online or --restart`);

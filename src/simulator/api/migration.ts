@@ -9,6 +9,7 @@ import { requestLater } from '../guests/ha-requests.ts';
 import { listLocalResources, listMissingMappings, type LocalResources } from '../guests/host-devices.ts';
 import { checkTargetStorages } from '../guests/migration-volumes.ts';
 import { migrateGuest, type Migration } from '../guests/migration.ts';
+import { checkMigrationTarget, describeOldTarget } from '../guests/old-nodes.ts';
 import { requireRootForOption, requirePrivilege } from '../guests/privileges.ts';
 import { isUsable } from '../storage/access.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
@@ -25,6 +26,7 @@ export async function migrateVm(call: ApiCall): Promise<string> {
     if ((parameters.text(option) ?? '0') !== '0') requireRootForOption(identity, option);
   }
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
+  checkMigrationTarget(cluster, guest, target);
   requireUnlocked(guest);
   if (guest.running && !parameters.flag('online'))
     throw serverError(`can't migrate running VM without --online`);
@@ -101,6 +103,7 @@ function describeBlockers(cluster: Cluster, guest: Guest, node: string): object 
   return {
     ...(storages.length > 0 ? { unavailable_storages: storages } : {}),
     ...(devices.length > 0 ? { 'unavailable-resources': devices } : {}),
+    ...describeOldTarget(cluster, guest, node),
   };
 }
 

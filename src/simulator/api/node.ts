@@ -46,7 +46,7 @@ function getStatus({ cluster, node: name }: ApiCall): object {
   const used = Math.floor(node.memory / 12);
   const free = node.memory - used;
   const { total, used: taken } = node.rootfs;
-  const release = cluster.behaviour.major < 8 ? '5.15.158-2-pve' : '6.8.12-9-pve';
+  const release = cluster.behaviourOn(node.name).major < 8 ? '5.15.158-2-pve' : '6.8.12-9-pve';
   const kernel = {
     sysname: 'Linux',
     release,
@@ -71,13 +71,18 @@ function getStatus({ cluster, node: name }: ApiCall): object {
     wait: 0,
     uptime: Math.floor((cluster.clock.now() - node.bootedAt) / 1000),
     loadavg: ['0.05', '0.03', '0.00'],
-    memory: { total: node.memory, used, free, ...(cluster.behaviour.major < 9 ? {} : { available: free }) },
+    memory: {
+      total: node.memory,
+      used,
+      free,
+      ...(cluster.behaviourOn(node.name).major < 9 ? {} : { available: free }),
+    },
     swap: { total: 0, used: 0, free: 0 },
     rootfs: { total, used: taken, free: total - taken, avail: total - taken },
     ksm: { shared: 0 },
     kversion: `Linux ${release} ${kernel.version}`,
-    pveversion: `pve-manager/${cluster.behaviour.version}/${cluster.world.repoid ?? '14a22df35955d97d'}`,
-    ...(cluster.behaviour.major < 8
+    pveversion: `pve-manager/${cluster.behaviourOn(node.name).version}/${cluster.world.repoid ?? '14a22df35955d97d'}`,
+    ...(cluster.behaviourOn(node.name).major < 8
       ? {}
       : { 'boot-info': { mode: 'efi', secureboot: 0 }, 'current-kernel': kernel }),
   };

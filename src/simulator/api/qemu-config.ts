@@ -78,6 +78,8 @@ function prepare(call: ApiCall, options: Options): { readonly guest: Guest; read
   const change = readChange(identity, parameters.entries());
   if (change.skipLock) requireRootForOption(identity, 'skiplock');
   checkSshKeys(change.set.get('sshkeys'));
+  if (change.remove.includes('meta') && cluster.behaviourOn(node).keepsIdentity)
+    throw parameterError({ delete: `option 'meta' is read-only` });
   checkRemoval(change, options);
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
   checkChangePrivileges(cluster, guest, change);

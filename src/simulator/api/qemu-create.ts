@@ -1,6 +1,6 @@
 import { describeError } from '../../lib/hub-error.ts';
 import { isDriveKey, parseDrive } from '../engine/drives.ts';
-import { createGuest, type Guest } from '../engine/guests.ts';
+import type { Guest } from '../engine/guests.ts';
 import { serverError, permissionError, WorkerKilled } from '../errors.ts';
 import { composeBootOrder, normaliseTags } from '../guests/config-update.ts';
 import { removeGuest } from '../guests/destroy.ts';
@@ -17,6 +17,7 @@ import {
   requirePrivilege,
 } from '../guests/privileges.ts';
 import { checkSshKeys } from '../guests/ssh-keys.ts';
+import { explainForbidden, explainTaken, reserveVmid } from '../guests/vmids.ts';
 import { cleanUp } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker } from './call.ts';
@@ -47,11 +48,12 @@ export async function createVm(call: ApiCall): Promise<string> {
   checkDriveAccess({ cluster, identity, vmid, pool }, options);
   checkOptionPrivileges(call, options);
   requireBridges(cluster, identity, options);
-  const taken = cluster.guests.get(vmid);
-  if (taken) {
-    const kind = taken.type === 'qemu' ? 'VM' : 'CT';
-    throw serverError(`unable to create VM ${vmid} - ${kind} ${vmid} already exists on node '${taken.node}'`);
-  }
+  const { enforcesVmids } = cluster.behaviourOn(call.node);
+  const prefix = `unable to ${parameters.has('archive') ? 'restore' : 'create'} VM ${vmid} - `;
+  const taken = explainTaken(cluster, vmid);
+  if (taken !== undefined) throw serverError(enforcesVmids ? taken : `${prefix}${taken}`);
+  const forbidden = explainForbidden(cluster, { vmid, node: call.node });
+  if (forbidden !== undefined) throw serverError(`${prefix}${forbidden}`);
   return forkWorker(call, { type: 'qmcreate', id: vmid }, async (work) => {
     // Proxmox VE 9 checks tags in the task, where privileges on the pool do not apply yet.
     const checksTags = cluster.behaviour.major >= 9 && options.has('tags');
@@ -65,13 +67,13 @@ export async function createVm(call: ApiCall): Promise<string> {
 
 /** Checks the privileges for each option. Privileges on the target pool apply to the new VM. */
 function checkOptionPrivileges(
-  { cluster, identity, parameters }: ApiCall,
+  { cluster, identity, node, parameters }: ApiCall,
   options: ReadonlyMap<string, string>,
 ): void {
   if (isRootUser(identity)) return;
   const pool = parameters.text('pool');
   const access = { cluster, identity, vmid: parameters.requireInteger('vmid'), pool };
-  checkVmOptions(access, [...options.keys()]);
+  checkVmOptions(access, [...options.keys()], node);
   for (const [key, value] of options) {
     if (/^serial\d+$/.test(key)) checkSerialPrivileges(access, { key, values: [value], verb: 'set' });
     checkDevicePrivileges(access, key, value);
@@ -98,8 +100,7 @@ async function run(call: StorageCall, { vmid, options, pool, start }: Creation):
   await withGuestLock(call, { type: 'qemu', vmid }, async () => {
     if (cluster.guests.get(vmid))
       throw serverError(`unable to create VM ${vmid}: config file already exists`);
-    const guest = createGuest({ vmid, type: 'qemu', node }, [['lock', 'create']]);
-    cluster.guests.add(guest);
+    const guest = reserveVmid(cluster, { vmid, type: 'qemu', node });
     const existing = new Set(cluster.volumes.list());
     try {
       cluster.guests.replaceConfig(guest, await composeConfig(call, guest, options));
@@ -139,7 +140,7 @@ async function composeConfig(
   if (!config.has('vmgenid')) config.set('vmgenid', cluster.randomUuid());
   config.set(
     'meta',
-    `creation-qemu=${cluster.world.qemu ?? cluster.behaviour.qemu},ctime=${cluster.nowSeconds()}`,
+    `creation-qemu=${cluster.world.qemu ?? cluster.behaviourOn(call.node).qemu},ctime=${cluster.nowSeconds()}`,
   );
   return config;
 }

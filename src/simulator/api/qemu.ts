@@ -8,6 +8,7 @@ import { checkDestruction, destroyGuest } from '../guests/destroy.ts';
 import { guestSupports, listSharedNodes } from '../guests/features.ts';
 import { requireVm } from '../guests/guest-lock.ts';
 import { injectVmidConflict } from '../guests/identity.ts';
+import { isTooOld } from '../guests/old-nodes.ts';
 import { requireRootForOption } from '../guests/privileges.ts';
 import { type ApiCall, forkWorker, type Handlers, readCloneRequest, requireCallGuest } from './call.ts';
 import { moveDisk, resize } from './disks.ts';
@@ -85,7 +86,9 @@ function getFeature(call: ApiCall): object {
   if (snapshot !== undefined && !guest.snapshots.has(snapshot))
     throw serverError(`snapshot '${snapshot}' does not exist`);
   const feature = z.enum(['snapshot', 'clone', 'copy']).parse(call.parameters.require('feature'));
-  const nodes = listSharedNodes(call.cluster, guest);
+  const nodes = listSharedNodes(cluster, guest).filter(
+    (other) => feature === 'snapshot' || !isTooOld(cluster, node, other),
+  );
   return { hasFeature: guestSupports(call.cluster, guest, { feature, snapshot }) ? 1 : 0, nodes };
 }
 

@@ -1,10 +1,12 @@
 import { z } from 'zod';
-import { createGuest, type GuestType } from '../engine/guests.ts';
+import type { GuestType } from '../engine/guests.ts';
 import { parseIdMap } from '../engine/id-map.ts';
 import { listBridges } from '../engine/networks.ts';
 import { ApiError, parameterError, serverError } from '../errors.ts';
 import { requireGuest, requireUnlocked } from '../guests/guest-lock.ts';
 import { injectVmidConflict } from '../guests/identity.ts';
+import { requirePrivilege } from '../guests/privileges.ts';
+import { reserveVmid } from '../guests/vmids.ts';
 import { parseRemoteEndpoint, RemoteClient } from '../remote/client.ts';
 import { requireIncomingStorage } from '../remote/import.ts';
 import { migrateRemotely } from '../remote/migration.ts';
@@ -29,6 +31,9 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
   const { cluster, node, parameters } = call;
   cluster.requireQuorum(node);
   const guest = requireGuest(cluster, type, { node, vmid: parameters.requireInteger('vmid') });
+  const hasCredentials = guest.config.has('cicustom') || guest.config.has('cipassword');
+  if (hasCredentials && cluster.behaviourOn(node).guardsCloudinit)
+    requirePrivilege(cluster, call.identity, `/vms/${guest.vmid}`, 'VM.Config.Cloudinit');
   requireUnlocked(guest);
   const kind = type === 'qemu' ? 'VM' : 'CT';
   const allowsRunning = parameters.flag('online') || (type === 'lxc' && parameters.flag('restart'));
@@ -58,6 +63,7 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
     vmid: parameters.integer('target-vmid') ?? guest.vmid,
     storages,
     bridges,
+    allowsNewUid: parameters.flag('allow-new-uid') ?? false,
     deletes: parameters.flag('delete') ?? false,
     limit: limit === undefined || limit === 0 ? undefined : limit * 1024,
   };
@@ -98,11 +104,7 @@ async function openTunnel(call: ApiCall, network: Network, type: GuestType): Pro
 
 /** Reserves a VMID for an incoming guest by creating an empty, locked configuration. */
 function reserve({ cluster, node }: ApiCall, vmid: number, type: GuestType): void {
-  const other = cluster.guests.get(vmid);
-  const kind = type === 'qemu' ? 'VM' : 'CT';
-  if (other) {
-    const taken = `${other.type === 'qemu' ? 'VM' : 'CT'} ${vmid} already exists on node '${other.node}'`;
-    throw parameterError({ vmid: `unable to create empty ${kind} config - ${taken}\n` });
-  }
-  cluster.guests.add(createGuest({ vmid, type, node }, [['lock', 'create']]));
+  const prefix = `unable to create empty ${type === 'qemu' ? 'VM' : 'CT'} config`;
+  const refuse = (reason: string) => parameterError({ vmid: `${prefix} - ${reason}\n` });
+  reserveVmid(cluster, { vmid, type, node }, { refuse });
 }

@@ -1,4 +1,5 @@
 import type { Cluster, Node, Storage } from '../engine/cluster.ts';
+import { readIdentity } from '../engine/guest-identity.ts';
 import type { Guest } from '../engine/guests.ts';
 import { describeNodeState, describeServiceState, isHaActive } from '../engine/high-availability.ts';
 import { listZones } from '../engine/networks.ts';
@@ -157,7 +158,7 @@ function joinGuestRows(call: ApiCall): string {
   const texts = getRowCache(cluster);
   const pools = [...cluster.pools.values()].map((pool) => `${pool.id}=${[...pool.guests].join()}`);
   const caller = `${identity.user}!${identity.token ?? ''}`;
-  const key = `${caller} ${getPartitionKey(call)} ${cluster.access.revision} ${pools.join(';')}`;
+  const key = `${caller} ${getViewerKey(call)} ${cluster.access.revision} ${pools.join(';')}`;
   const found = texts.get(key) ?? serializeGuestRows(call, texts).join(',');
   texts.set(key, found);
   return found;
@@ -165,10 +166,11 @@ function joinGuestRows(call: ApiCall): string {
 
 /**
  * Returns the part of the cache key that identifies the contacted node. Responses differ between nodes only
- * during a network partition.
+ * during a network partition or a rolling upgrade.
  */
-function getPartitionKey({ cluster, contacted }: ApiCall): string {
-  return cluster.faults.find('partition') ? contacted : '';
+function getViewerKey({ cluster, contacted }: ApiCall): string {
+  const { version } = cluster.behaviourOn(contacted);
+  return cluster.faults.find('partition') ? `${contacted} ${version}` : version;
 }
 
 /** Serializes the guest rows, sorted lexicographically by VMID. */
@@ -194,7 +196,7 @@ function describeGuest(call: ListCall, guest: Guest, texts: Map<string, string>)
   const pool = cluster.findPool(`/vms/${guest.vmid}`);
   const visiblePool =
     pool !== undefined && cluster.permissions.has(identity, `/pool/${pool}`, 'Pool.Audit') ? pool : '';
-  const key = `${guest.vmid} ${getPartitionKey(call)} ${visiblePool}`;
+  const key = `${guest.vmid} ${getViewerKey(call)} ${visiblePool}`;
   const found = texts.get(key) ?? cluster.order.stringify(composeGuestRow(call, guest, visiblePool));
   texts.set(key, found);
   return found;
@@ -206,6 +208,7 @@ function composeGuestRow(call: ListCall, guest: Guest, pool: string): object {
   const tags = guest.config.get('tags');
   return {
     ...describeMember(call, guest),
+    ...(call.cluster.behaviourOn(call.contacted).keepsIdentity && readIdentity(guest.config.get('meta'))),
     ...(lock ? { lock } : {}),
     ...(tags ? { tags } : {}),
     ...(pool ? { pool } : {}),

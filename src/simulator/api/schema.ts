@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { locatePackageFile } from '../../lib/package-files.ts';
 import type { SchemaVersion } from '../behaviour.ts';
-import { supplement } from './supplement.ts';
+import { newParameters, supplement } from './supplement.ts';
 
 const attributes = {
   type: z.enum(['string', 'integer', 'number', 'boolean', 'array', 'object']).nullish(),
@@ -57,19 +57,31 @@ const schemaEndpoints = fileSchema.parse(JSON.parse(readFileSync(file, 'utf8')))
 const allEndpoints: readonly Endpoint[] = [
   ...schemaEndpoints,
   ...z.array(endpointSchema).parse(supplement(schemaEndpoints)),
-];
+].map((endpoint) => ({
+  ...endpoint,
+  parameters: {
+    ...endpoint.parameters,
+    ...z.record(z.string(), parameterSchema).parse(newParameters[endpoint.id] ?? {}),
+  },
+}));
+
+/** The bundled schema ends with 9.2. Version 9.3 has all of that, and what the supplement adds. */
+function isIn(versions: readonly string[] | null | undefined, version: SchemaVersion): boolean {
+  if (!versions) return true;
+  return versions.includes(version) || (version === '9.3' && versions.includes('9.2'));
+}
 
 /** Returns the API endpoints that exist in the given Proxmox version. */
 function loadEndpoints(version: SchemaVersion): Endpoint[] {
   return allEndpoints
-    .filter((endpoint) => endpoint.availability.includes(version))
+    .filter((endpoint) => isIn(endpoint.availability, version))
     .map((endpoint) => ({ ...endpoint, parameters: chooseParameters(endpoint.parameters, version) }));
 }
 
 /** Returns whether a guest option exists only in other Proxmox versions. */
 export function isUnsupportedOption(type: 'qemu' | 'lxc', key: string, version: SchemaVersion): boolean {
   const options = allEndpoints.find(({ id }) => id === `PUT /nodes/{node}/${type}/{vmid}/config`)?.parameters;
-  return options?.[key.replace(/\d+$/, '[n]')]?.versions?.includes(version) === false;
+  return !isIn(options?.[key.replace(/\d+$/, '[n]')]?.versions, version);
 }
 
 function chooseParameters(
@@ -78,7 +90,7 @@ function chooseParameters(
 ): Endpoint['parameters'] {
   return Object.fromEntries(
     Object.entries(parameters)
-      .filter(([, parameter]) => parameter.versions?.includes(version) ?? true)
+      .filter(([, parameter]) => isIn(parameter.versions, version))
       .map(([name, parameter]) => [name, forVersion(parameter, version)]),
   );
 }
@@ -88,9 +100,7 @@ function forVersion(parameter: Parameter, version: SchemaVersion): Parameter {
   const merged = older ? parameterSchema.parse({ ...parameter, ...older }) : parameter;
   const { propertyString } = merged;
   if (!propertyString) return merged;
-  const supported = Object.entries(propertyString).filter(
-    ([, property]) => property.versions?.includes(version) ?? true,
-  );
+  const supported = Object.entries(propertyString).filter(([, property]) => isIn(property.versions, version));
   return { ...merged, propertyString: Object.fromEntries(supported) };
 }
 
@@ -109,6 +119,11 @@ export class Router {
     this.#routes = loadEndpoints(version)
       .map((endpoint) => ({ endpoint, parts: endpoint.path.split('/').filter((part) => part !== '') }))
       .toSorted((left, right) => countParameters(left.parts) - countParameters(right.parts));
+  }
+
+  /** Returns the endpoint with an ID such as `GET /version`. */
+  get(id: string): Endpoint | undefined {
+    return this.#routes.find(({ endpoint }) => endpoint.id === id)?.endpoint;
   }
 
   find(method: string, segments: readonly string[]): Route | undefined {

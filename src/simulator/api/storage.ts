@@ -11,6 +11,13 @@ import {
   requireActive,
 } from '../storage/access.ts';
 import { freeVolume } from '../storage/allocation.ts';
+import {
+  holdsDisks,
+  isVolumeType,
+  matchesContent,
+  normaliseContent,
+  volumeTypes,
+} from '../storage/content.ts';
 import { findKind, roundSize } from '../storage/kinds.ts';
 import { describeThinPool } from '../storage/thin-pool.ts';
 import { readFileFormat } from '../storage/volume-names.ts';
@@ -51,7 +58,17 @@ function getState(call: ApiCall): object {
   return state;
 }
 
-function createDirectoryStorage({ cluster, parameters }: ApiCall): object {
+function checkContentTypes({ cluster, node, parameters }: ApiCall): void {
+  const unknown = cluster.behaviourOn(node).hasVolumeTypes
+    ? undefined
+    : parameters.list('content').find(isVolumeType);
+  if (unknown !== undefined)
+    throw parameterError({ content: `invalid format - invalid content type '${unknown}'\n` });
+}
+
+function createDirectoryStorage(call: ApiCall): object {
+  const { cluster, parameters } = call;
+  checkContentTypes(call);
   const id = parameters.require('storage');
   if (cluster.storages.has(id))
     throw serverError(`create storage failed: storage ID '${id}' already defined`);
@@ -61,7 +78,9 @@ function createDirectoryStorage({ cluster, parameters }: ApiCall): object {
 }
 
 /** The refusals follow `update` in pve-storage's `API2/Storage/Config.pm`. */
-function updateStorage({ cluster, parameters }: ApiCall): object {
+function updateStorage(call: ApiCall): object {
+  const { cluster, parameters } = call;
+  checkContentTypes(call);
   const storage = cluster.requireStorage(parameters.require('storage'));
   const refuse = (reason: string) => serverError(`update storage failed: ${reason}`);
   const hasFiles = findKind(storage.type).layout === 'file';
@@ -69,7 +88,7 @@ function updateStorage({ cluster, parameters }: ApiCall): object {
   if (preallocation !== undefined && !hasFiles) throw refuse(`unexpected property 'preallocation'`);
   const updated = {
     ...storage,
-    content: parameters.has('content') ? parameters.list('content') : storage.content,
+    content: parameters.has('content') ? normaliseContent(parameters.list('content')) : storage.content,
     disabled: parameters.flag('disable') ?? storage.disabled,
     nodes: parameters.has('nodes') ? parameters.list('nodes') : storage.nodes,
     options: { ...storage.options, ...(preallocation !== undefined && { preallocation }) },
@@ -133,6 +152,7 @@ function hasAny(
 
 function listNodeStorages(call: ApiCall): object[] {
   const { cluster, node, parameters } = call;
+  checkContentTypes(call);
   const contents = parameters.list('content');
   const requested = parameters.text('storage');
   const target = parameters.text('target');
@@ -151,7 +171,7 @@ function listNodeStorages(call: ApiCall): object[] {
 }
 
 function hasContent(storage: Storage, contents: readonly string[]): boolean {
-  return contents.some((content) => storage.content.includes(content));
+  return contents.some((content) => matchesContent(storage, content));
 }
 
 /** Returns whether the storage is configured for all of the requested nodes. */
@@ -180,18 +200,31 @@ function describeState({ cluster, node }: ApiCall, storage: Storage): Record<str
 
 function listContent(call: ApiCall): object[] {
   const { cluster, node, parameters } = call;
+  checkContentTypes(call);
   const storage = requireActive(cluster, parameters.require('storage'), node);
   const [content, vmid] = [parameters.text('content'), parameters.integer('vmid')];
   const volumes = cluster.volumes
     .listOn(storage.id, node)
     .flatMap((volume) => classifyContent(call, storage, volume) ?? [])
-    .filter((volume) => content === undefined || volume.content === content)
+    .filter(
+      (volume) =>
+        content === undefined || volume.content === content || findVolumeType(call, volume) === content,
+    )
     .filter((volume) => vmid === undefined || volume.vmid === vmid);
   applyListingFault(call, storage, volumes);
   return volumes
     .filter((volume) => isVisible(call, storage, volume))
     .toSorted((left, right) => (describeVolume(left) < describeVolume(right) ? -1 : 1))
-    .map((volume) => describeContent(storage, volume));
+    .map((volume) => {
+      const vtype = findVolumeType(call, volume);
+      return { ...describeContent(storage, volume), ...(vtype !== undefined && { vtype }) };
+    });
+}
+
+function findVolumeType({ cluster, node }: ApiCall, { content }: Volume): string | undefined {
+  if (!cluster.behaviourOn(node).hasVolumeTypes) return undefined;
+  if (content === 'rootdir') return volumeTypes.lxc;
+  return content === 'images' ? volumeTypes.qemu : undefined;
 }
 
 /** Proxmox runs `qemu-img info` on each disk file that it has found, and fails the whole listing if one is gone. */
@@ -210,8 +243,10 @@ function applyListingFault({ cluster, node }: ApiCall, storage: Storage, volumes
 /** A disk is `rootdir` only while a container has its VMID, and is listed only if the storage allows its type. */
 function classifyContent({ cluster }: ApiCall, storage: Storage, volume: Volume): Volume | undefined {
   if (volume.content !== 'images' && volume.content !== 'rootdir') return volume;
-  const content = cluster.guests.get(volume.vmid ?? 0)?.type === 'lxc' ? 'rootdir' : 'images';
-  return storage.content.includes(content) ? { ...volume, content } : undefined;
+  const type = cluster.guests.get(volume.vmid ?? 0)?.type ?? 'qemu';
+  return holdsDisks(storage, type)
+    ? { ...volume, content: type === 'lxc' ? 'rootdir' : 'images' }
+    : undefined;
 }
 
 /** Follows `check_volume_access` in pve-storage. Any other content, such as a snippet, needs Datastore.Allocate. */

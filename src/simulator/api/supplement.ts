@@ -49,6 +49,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listGuestInterfaces(),
     ...listHa(),
     ...listNetworks(),
+    defineOptionsUpdate(),
     define('GET /cluster/backup', needs('/', 'Sys.Audit')),
     define(
       'POST /nodes/{node}/vzdump',
@@ -89,6 +90,37 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     }),
     ...listRemoteEndpoints(bundled),
   ];
+}
+
+const newFlag = { ...flag, versions: ['9.3'] } as const;
+
+/** The parameters that Proxmox VE 9.3 has added, by endpoint. */
+export const newParameters: Readonly<Record<string, object>> = {
+  'POST /nodes/{node}/qemu': { 'allow-identity-mismatch': newFlag },
+  'POST /nodes/{node}/lxc': { 'allow-identity-mismatch': newFlag },
+  'POST /nodes/{node}/qemu/{vmid}/remote_migrate': { 'allow-new-uid': newFlag },
+  'POST /nodes/{node}/lxc/{vmid}/remote_migrate': { 'allow-new-uid': newFlag },
+};
+
+function defineOptionsUpdate(): object {
+  return define('PUT /cluster/options', needs('/', 'Sys.Modify'), {
+    'next-id': {
+      ...text,
+      propertyString: { lower: unsigned, upper: unsigned, enforce: newFlag, unique: newFlag },
+    },
+    'token-policy': {
+      ...text,
+      versions: ['9.3'],
+      propertyString: {
+        'require-expiry': flag,
+        'require-privilege-separation': flag,
+        'max-lifetime': { ...unsigned, minimum: 1 },
+        'default-to-max-lifetime': flag,
+        'disallow-expiry-extension': flag,
+      },
+    },
+    delete: text,
+  });
 }
 
 function listUsers(): object[] {

@@ -1,5 +1,6 @@
 import { getRealm } from '../../domain/account.ts';
 import type { AccessRegistry, Token } from '../access/registry.ts';
+import { explainViolation, readTokenPolicy } from '../access/token-policy.ts';
 import { parameterError, serverError } from '../errors.ts';
 import type { WorldUser } from '../world/schema.ts';
 import type { ApiCall, Handlers } from './call.ts';
@@ -175,21 +176,33 @@ function requireToken({ cluster, parameters }: ApiCall): Token {
   return token;
 }
 
-function createToken({ cluster, parameters }: ApiCall): object {
+function createToken({ cluster, node, parameters }: ApiCall): object {
   const [user, id] = [parameters.require('userid'), parameters.require('tokenid')];
   if (!cluster.access.users.has(user)) throw serverError(`no such user ('${user}')`);
   if (cluster.access.findToken(user, id)) throw parameterError({ tokenid: 'Token already exists.' });
   const secret = cluster.randomUuid();
-  cluster.access.setToken(readToken(parameters, { user, id, secret, privsep: true, expire: 0 }));
+  const policy = readTokenPolicy(cluster, node);
+  const requested = readToken(parameters, { user, id, secret, privsep: true, expire: 0 });
+  const token = { ...requested, expire: requested.expire || policy.defaultExpiry };
+  const violation = explainViolation(policy, token);
+  if (violation !== undefined) throw serverError(`generating token failed: ${violation}`);
+  cluster.access.setToken(token);
   // Proxmox echoes numeric parameters as strings.
   const sent = ['comment', 'expire', 'privsep'].filter((name) => parameters.has(name));
   const info = Object.fromEntries(sent.map((name) => [name, parameters.text(name)]));
-  const tokenInfo = { ...info, ...(parameters.has('privsep') ? {} : { privsep: 1 }) };
+  const tokenInfo = {
+    ...info,
+    ...(parameters.has('privsep') ? {} : { privsep: 1 }),
+    ...(token.expire !== requested.expire && { expire: token.expire }),
+  };
   return { 'full-tokenid': `${user}!${id}`, info: tokenInfo, value: secret };
 }
 
 function updateToken(call: ApiCall): object {
-  const token = readToken(call.parameters, requireToken(call));
+  const before = requireToken(call);
+  const token = readToken(call.parameters, before);
+  const violation = explainViolation(readTokenPolicy(call.cluster, call.node), token, before);
+  if (violation !== undefined) throw serverError(`updating token info failed: ${violation}`);
   call.cluster.access.setToken(token);
   return describeToken(token);
 }

@@ -15,6 +15,7 @@ import {
   taskSchema,
   tokenSchema,
   userSchema,
+  versionSchema,
   volumeSchema,
 } from '../world/schema.ts';
 
@@ -65,6 +66,13 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     unlistedBridges: z.array(z.string()).optional(),
     pendingBridges: z.array(z.string()).optional(),
   }),
+  /** Installs another Proxmox VE version, without a reboot. Defaults to all nodes. */
+  z.object({
+    do: z.literal('upgrade'),
+    cluster,
+    version: versionSchema,
+    nodes: z.array(z.string()).optional(),
+  }),
   /** Adds a guest with the tasks that would have made it: its creation and conversion or, if `restored`, a restore. */
   z.object({ do: z.literal('add-guest'), cluster, guest: guestSchema, restored: z.boolean().default(false) }),
   /**
@@ -80,7 +88,7 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   /**
    * Restores a backup of the guest's current state, in place or under the free VMID `as`, and records the task.
    * Like `qmrestore`, it keeps the UUID, the creation time and the MAC addresses, but writes a new `vmgenid`
-   * and creates new volumes.
+   * and creates new volumes. A guest keeps its identity in place, and gets a new one under `as`.
    */
   z.object({ do: z.literal('restore-guest'), cluster, vmid, as: vmid.optional() }),
   /** Migrates a guest with its local volumes at once, without validation, and records the task. */

@@ -2,6 +2,7 @@ import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Cluster, Node } from '../engine/cluster.ts';
 import { changeDrive, formatDrive, listConfigVolumes, parseDrive } from '../engine/drives.ts';
+import { setIdentity } from '../engine/guest-identity.ts';
 import { createGuest, isTemplate, type Guest } from '../engine/guests.ts';
 import { applyChanges } from '../engine/property-string.ts';
 import { spawnOnNode } from '../engine/start-task.ts';
@@ -13,6 +14,7 @@ import { forgetGuest, removeGuest } from '../guests/destroy.ts';
 import { beginMove, moveTaskTypes } from '../guests/disk-move.ts';
 import { setRunning } from '../guests/power.ts';
 import { recordSnapshot } from '../guests/snapshot.ts';
+import { recordVmid } from '../guests/vmids.ts';
 import { chooseSuffix } from '../storage/volume-names.ts';
 import { setVolumeSize } from '../storage/volumes.ts';
 import { addGuest, addTask, expandCluster, setPool, setToken } from '../world/builder.ts';
@@ -101,6 +103,10 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
       break;
     case 'set-node':
       setNode(cluster, step);
+      break;
+    case 'upgrade':
+      for (const name of step.nodes ?? cluster.nodes.keys())
+        cluster.upgrade(requireNode(cluster, name), step.version);
       break;
     case 'expire-tickets':
       cluster.tickets.expireAll();
@@ -216,9 +222,19 @@ function runAddGuest(cluster: Cluster, { guest, restored }: StepByAction<'add-gu
   for (const expandedGuest of expanded.guests) {
     addGuest(cluster, expandedGuest);
     const added = requireGuest(cluster, expandedGuest.vmid);
+    recordVmid(cluster, added);
+    if (cluster.behaviourOn(added.node).keepsIdentity) register(cluster, added, restored);
     if (restored) recordRestore(cluster, added);
     else recordCreation(cluster, added);
   }
+}
+
+/** Gives an added guest an identity, and a new container its creation time, unless its definition has them. */
+function register(cluster: Cluster, guest: Guest, isRestored: boolean): void {
+  cluster.guests.write(guest, ({ type, config }) => {
+    if (type === 'lxc' && !isRestored && !config.has('meta'))
+      config.set('meta', `ctime=${cluster.nowSeconds()}`);
+  });
 }
 
 function recordCreation(cluster: Cluster, guest: Guest): void {
@@ -232,6 +248,7 @@ function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): C
     const volume = cluster.volumes.findById(drive.volume, guest.node);
     if (volume?.vmid === guest.vmid) cluster.volumes.remove(volume);
   }
+  recordVmid(cluster, guest);
   removeGuest(cluster, guest);
   forgetGuest(cluster, guest.vmid);
   if (!step.task) return {};
@@ -269,8 +286,9 @@ function replaceVolumes(cluster: Cluster, guest: Guest): void {
 }
 
 function recordRestore(cluster: Cluster, guest: Guest): ControlReport {
-  if (guest.config.has('vmgenid'))
-    cluster.guests.change(guest, ({ config }) => config.set('vmgenid', cluster.randomUuid()));
+  cluster.guests.write(guest, ({ config }) => {
+    if (config.has('vmgenid')) config.set('vmgenid', cluster.randomUuid());
+  });
   return recordGuestTask(cluster, guest, 'restore');
 }
 
@@ -284,6 +302,8 @@ function duplicateGuest(cluster: Cluster, saved: Guest, vmid: number): Guest {
     cluster.volumes.add({ ...volume, name, vmid, parent: undefined, createdAt: cluster.nowSeconds() });
     guest.config.set(drive.key, formatDrive(changeDrive(drive, `${volume.storage}:${name}`, {})));
   }
+  setIdentity(guest.config, undefined);
+  recordVmid(cluster, guest);
   cluster.guests.add(guest);
   return guest;
 }

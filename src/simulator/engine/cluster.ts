@@ -2,11 +2,12 @@ import type { Clock, Random } from '../../lib/clock.ts';
 import { Permissions } from '../access/permissions.ts';
 import { AccessRegistry } from '../access/registry.ts';
 import { TicketIssuer } from '../access/tickets.ts';
-import { type Behaviour, describeVersion } from '../behaviour.ts';
+import { type Behaviour, compareVersions, describeVersion } from '../behaviour.ts';
 import { serverError } from '../errors.ts';
 import { FaultRegistry, findPartition } from '../faults.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { WorldCluster, WorldNode, WorldStorage } from '../world/schema.ts';
+import { keepIdentity } from './guest-identity.ts';
 import { GuestRegistry } from './guests.ts';
 import { LockTable } from './locks.ts';
 import { ResponseOrder } from './response-order.ts';
@@ -60,12 +61,12 @@ export class Cluster {
   readonly id: string;
   readonly name: string | null;
   readonly world: WorldCluster;
-  readonly behaviour: Behaviour;
   readonly clock: Clock;
   readonly random: Random;
   readonly nodes = new Map<string, Node>();
   readonly storages = new Map<string, Storage>();
   readonly options: Map<string, string>;
+  readonly usedVmids: Set<number>;
   readonly pools = new Map<string, Pool>();
   readonly access: AccessRegistry;
   readonly permissions: Permissions;
@@ -92,6 +93,8 @@ export class Cluster {
   readonly fingerprints = new Map<string, string>();
   /** The cluster CA certificate in PEM format. */
   authority: string | undefined;
+  readonly #behaviours = new Map<string, Behaviour>();
+  #oldest: Behaviour;
 
   constructor({ world, clock, random, refresh }: ClusterOptions) {
     this.id = world.id;
@@ -99,7 +102,10 @@ export class Cluster {
     this.world = world;
     this.clock = clock;
     this.random = random;
-    this.behaviour = describeVersion(world.version);
+    for (const { name, version = world.version } of world.nodes)
+      this.#behaviours.set(name, describeVersion(version));
+    this.#oldest = this.#findOldest();
+    this.usedVmids = new Set(world.usedVmids);
     this.options = new Map(Object.entries(world.options));
     this.access = new AccessRegistry(this.behaviour);
     this.permissions = new Permissions(this.access, (path) => this.findPool(path));
@@ -108,7 +114,33 @@ export class Cluster {
     this.tickets = new TicketIssuer(`${world.id} ${seed}`);
     this.locks = new LockTable(clock);
     this.statistics = new Statistics(clock.now());
-    this.guests = new GuestRegistry(() => refresh(this));
+    this.guests = new GuestRegistry({
+      beforeChange: () => refresh(this),
+      afterWrite: (guest, stored) => keepIdentity(this, guest, stored),
+    });
+  }
+
+  /** The behaviour of the oldest node, for what all nodes share, such as the built-in roles. */
+  get behaviour(): Behaviour {
+    return this.#oldest;
+  }
+
+  behaviourOn(node: string): Behaviour {
+    return this.#behaviours.get(node) ?? this.#oldest;
+  }
+
+  /** Installs another Proxmox VE version on a node. Its guests and tasks keep running. */
+  upgrade(node: Node, version: string): void {
+    node.version = version;
+    this.#behaviours.set(node.name, describeVersion(version));
+    this.#oldest = this.#findOldest();
+    this.access.upgrade(this.#oldest);
+  }
+
+  #findOldest(): Behaviour {
+    return [...this.#behaviours.values()].reduce((oldest, other) =>
+      compareVersions(other.version, oldest.version) < 0 ? other : oldest,
+    );
   }
 
   setStorage(storage: WorldStorage): void {

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { serverError } from '../errors.ts';
 import type { HaState, WorldSnapshot } from '../world/schema.ts';
+import { readIdentity } from './guest-identity.ts';
 
 export type GuestType = 'qemu' | 'lxc';
 
@@ -21,14 +22,20 @@ export interface Guest {
   ha: HaState | undefined;
 }
 
+export interface GuestHooks {
+  beforeChange(): void;
+  /** Called after a node has written a guest's configuration. `stored` is the previous `meta` option. */
+  afterWrite(guest: Guest, stored: string | undefined): void;
+}
+
 /** The guests of a cluster. Modify guests only through this class, so that caches stay correct. */
 export class GuestRegistry {
   readonly #guests = new Map<number, Guest>();
-  readonly #beforeChange: () => void;
+  readonly #hooks: GuestHooks;
   #revision = 0;
 
-  constructor(beforeChange: () => void) {
-    this.#beforeChange = beforeChange;
+  constructor(hooks: GuestHooks) {
+    this.#hooks = hooks;
   }
 
   /** A counter that is incremented whenever a guest is added, modified or removed. */
@@ -43,6 +50,10 @@ export class GuestRegistry {
   find(vmid: number, type: GuestType, node: string): Guest | undefined {
     const guest = this.#guests.get(vmid);
     return guest?.type === type && guest.node === node ? guest : undefined;
+  }
+
+  findByUid(uid: string): Guest | undefined {
+    return this.list().find(({ config }) => readIdentity(config.get('meta'))?.uid === uid);
   }
 
   list(): Guest[] {
@@ -64,13 +75,20 @@ export class GuestRegistry {
     apply(guest);
   }
 
+  /** Like `change`, for a change that the guest's node writes to the configuration file. */
+  write(guest: Guest, apply: (guest: Guest) => void): void {
+    const stored = guest.config.get('meta');
+    this.change(guest, apply);
+    this.#hooks.afterWrite(guest, stored);
+  }
+
   #touch(): void {
-    this.#beforeChange();
+    this.#hooks.beforeChange();
     this.#revision += 1;
   }
 
   replaceConfig(guest: Guest, config: ReadonlyMap<string, string>): void {
-    this.change(guest, () => {
+    this.write(guest, () => {
       guest.config.clear();
       for (const [key, value] of config) guest.config.set(key, value);
     });
@@ -78,7 +96,7 @@ export class GuestRegistry {
 
   /** Sets the guest's configuration lock, or clears it if `lock` is undefined. */
   setLock(guest: Guest, lock: string | undefined): void {
-    this.change(guest, ({ config }) => {
+    this.write(guest, ({ config }) => {
       if (lock === undefined) config.delete('lock');
       else config.set('lock', lock);
     });

@@ -1,11 +1,12 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { changeDrive, type Drive, formatDrive, listDrives, parseVolumeId } from '../engine/drives.ts';
-import { createGuest, type Guest, isTemplate } from '../engine/guests.ts';
+import { type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { serverError, permissionError, WorkerKilled } from '../errors.ts';
 import { requireUsable } from '../storage/access.ts';
 import { allocateVolume, cleanUp, linkVolume } from '../storage/allocation.ts';
+import { holdsDisks } from '../storage/content.ts';
 import { copyTree } from '../storage/copy.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
@@ -15,7 +16,9 @@ import { removeGuest } from './destroy.ts';
 import { readState, supportsFeature } from './features.ts';
 import { requireGuest, requireUnlocked } from './guest-lock.ts';
 import { renewIdentity } from './identity.ts';
+import { checkCloneTarget } from './old-nodes.ts';
 import { requireBridges, requirePrivilege } from './privileges.ts';
+import { explainTaken, reserveVmid } from './vmids.ts';
 
 /** The parameters of a container clone request. */
 export interface ContainerClone extends Omit<CloneRequest, 'name' | 'format'> {
@@ -38,13 +41,10 @@ export interface StartedClone {
 export function beginContainerClone(cluster: Cluster, request: ContainerClone): StartedClone {
   const { node, newid, target, pool, snapname } = request;
   if (pool !== undefined && !cluster.pools.has(pool)) throw permissionError(`pool '${pool}' does not exist`);
-  if (target !== undefined) cluster.requireNode(target);
+  if (target !== undefined) checkCloneTarget(cluster, node, cluster.requireNode(target).name);
   cluster.requireQuorum(node);
-  const existing = cluster.guests.get(newid);
-  if (existing)
-    throw serverError(
-      `${existing.type === 'qemu' ? 'VM' : 'CT'} ${newid} already exists on node '${existing.node}'`,
-    );
+  const taken = explainTaken(cluster, newid);
+  if (taken !== undefined) throw serverError(taken);
   const source = requireGuest(cluster, 'lxc', { node, vmid: request.vmid });
   requireUnlocked(source);
   if (snapname !== undefined && !source.snapshots.has(snapname))
@@ -57,13 +57,13 @@ export function beginContainerClone(cluster: Cluster, request: ContainerClone): 
   }
   checkVolumes(cluster, request, { config: readState(source, snapname), full });
   requireBridges(cluster, request.identity, source.config);
+  const copy = reserveVmid(cluster, { vmid: newid, type: 'lxc', node });
   cluster.guests.setLock(source, 'disk');
   const config = composeConfig(source, request);
   renewIdentity(cluster, 'lxc', config);
   const drives = new Set(listDrives(config).map(({ key }) => key));
   const options = [...config].filter(([key]) => !drives.has(key));
-  const copy = createGuest({ vmid: newid, type: 'lxc', node }, [...options, ['lock', 'create']]);
-  cluster.guests.add(copy);
+  cluster.guests.replaceConfig(copy, new Map([...options, ['lock', 'create']]));
   return { source, copy, full, config };
 }
 
@@ -144,7 +144,7 @@ async function cloneVolume(
   const { cluster, node, worker } = call;
   const source = cluster.volumes.findById(drive.volume, node);
   if (!source) throw serverError(`no such volume '${drive.volume}'`);
-  const noun = cluster.behaviour.logsCloneIds ? 'mount point' : 'mountpoint';
+  const noun = cluster.behaviour.logsCloneIds && !full ? 'mount point' : 'mountpoint';
   worker.log(`create ${full ? 'full' : 'linked'} clone of ${noun} ${drive.key} (${drive.volume})`);
   if (!full) {
     const volume = await linkVolume(call, source, request.newid);
@@ -161,6 +161,8 @@ export async function copyContainerVolume(
   { request, created }: { readonly request: CopyRequest; readonly created: Volume[] },
 ): Promise<Volume> {
   const storage = call.cluster.requireStorage(request.storage ?? source.storage);
+  if (!holdsDisks(storage, 'lxc'))
+    throw serverError(`content type 'rootdir' is not available or configured on storage '${storage.id}'`);
   const format = storage.type === 'zfspool' ? 'subvol' : 'raw';
   const target = await allocateVolume(call, {
     storage: storage.id,

@@ -4,8 +4,10 @@ import { isCdrom, isCloudinit, isTpmState, listDrives, parseVolumeId, type Drive
 import { type Guest, isTemplate } from '../engine/guests.ts';
 import { serverError, parameterError, permissionError } from '../errors.ts';
 import { requireUsable } from '../storage/access.ts';
+import { holdsDisks } from '../storage/content.ts';
 import { readState, supportsFeature } from './features.ts';
 import { requireUnlocked, requireVm } from './guest-lock.ts';
+import { checkCloneTarget } from './old-nodes.ts';
 import { checkCopiedDevices, requireBridges, requirePrivilege } from './privileges.ts';
 
 export interface CloneRequest {
@@ -79,7 +81,7 @@ export function planClone(cluster: Cluster, request: CloneRequest, wasRunning: b
 }
 
 function checkTarget(cluster: Cluster, { target, storage, node }: CloneRequest): void {
-  if (target !== undefined) cluster.requireNode(target);
+  if (target !== undefined) checkCloneTarget(cluster, node, cluster.requireNode(target).name);
   if (storage === undefined) return;
   requireUsable(cluster, storage, node);
   requireImages(cluster, storage);
@@ -114,7 +116,7 @@ function checkStorages(
 }
 
 function requireImages(cluster: Cluster, id: string): void {
-  if (!cluster.behaviour.checksCloneContent || cluster.requireStorage(id).content.includes('images')) return;
+  if (!cluster.behaviour.checksCloneContent || holdsDisks(cluster.requireStorage(id), 'qemu')) return;
   throw parameterError({ storage: `storage '${id}' does not support vm images` });
 }
 

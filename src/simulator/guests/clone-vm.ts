@@ -22,6 +22,7 @@ import { planClone, type ClonePlan, type CloneRequest, type PlannedDrive } from 
 import { removeGuest } from './destroy.ts';
 import { cloneLockWait, withGuestLock } from './guest-lock.ts';
 import { renewIdentity } from './identity.ts';
+import { reserveVmid } from './vmids.ts';
 
 /** Milliseconds that a failed clone waits before freeing the volumes it created. */
 const releaseTime = 1000;
@@ -44,8 +45,10 @@ export async function cloneVm(call: StorageCall, request: CloneRequest, wasRunni
   );
 }
 
-/** Creates the placeholder configuration that exists until the first disk has been cloned. */
+/** Creates the placeholder configuration that exists until the first disk has been cloned. Only the versions that do not record VMIDs give it a description. */
 function createStub({ cluster, node }: StorageCall, { newid }: CloneRequest): Guest {
+  if (cluster.behaviourOn(node).enforcesVmids)
+    return reserveVmid(cluster, { vmid: newid, type: 'qemu', node }, { lock: 'clone' });
   const path = describeConfigPath('qemu', node, newid);
   if (cluster.guests.get(newid))
     throw serverError(`close (rename) atomic file '/etc/pve/${path}' failed: File exists`);

@@ -33,7 +33,7 @@ export function checkChangePrivileges(cluster: Cluster, guest: Guest, change: Co
   if (isRootUser(identity)) return;
   const access = { cluster, identity, vmid: guest.vmid };
   const keys = [...change.remove, ...change.set.keys()];
-  if (guest.type === 'qemu') checkVmOptions(access, keys);
+  if (guest.type === 'qemu') checkVmOptions(access, keys, guest.node);
   else checkContainerOptions(access, guest, keys);
   requireBridges(cluster, identity, change.set);
 }
@@ -61,7 +61,7 @@ export async function applyChange(call: StorageCall, guest: Guest, change: Confi
   const boot = chooseBootOrder(cluster, guest, change);
   if (boot !== undefined) values.set('boot', boot);
   for (const key of [...change.remove, ...listReplaced(guest, values)]) await detachDrive(call, guest, key);
-  cluster.guests.change(guest, () => {
+  cluster.guests.write(guest, () => {
     for (const key of change.revert) guest.pending.delete(key);
     for (const key of change.remove) setOption(guest, key, undefined);
     if (readBootOrder(change.set.get('boot') ?? '').length > 0) setOption(guest, 'bootdisk', undefined);
@@ -89,7 +89,7 @@ function checkRegisteredTags(cluster: Cluster, guest: Guest, { set, remove, iden
   if (refused === undefined || cluster.permissions.has(identity, '/', 'Sys.Modify')) return;
   const written = [...remove, ...set.keys()].filter((key) => key !== 'tags' && !isDriveKey(key));
   if (guest.type === 'qemu')
-    cluster.guests.change(guest, () => {
+    cluster.guests.write(guest, () => {
       for (const key of written) guest.pending.set(key, set.get(key));
     });
   throw permissionError(`/, Sys.Modify for modifying tag '${refused}'`);

@@ -36,14 +36,14 @@ export async function convertVm(call: StorageCall, guest: Guest, disk: string | 
 /** Marks the guest as a template and converts its disks to base volumes if their storage supports it. */
 async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Promise<void> {
   const { cluster } = call;
-  cluster.guests.change(guest, ({ config }) => config.set('template', '1'));
+  cluster.guests.write(guest, ({ config }) => config.set('template', '1'));
   const drives = listDrives(guest.config);
   for (const drive of drives.toSorted(
     (left, right) => Number(hasFixedSize(left)) - Number(hasFixedSize(right)),
   )) {
     if (disk !== undefined && drive.key !== disk) continue;
     const line = await convertDrive(call, drive);
-    cluster.guests.change(guest, ({ config }) => config.set(drive.key, line));
+    cluster.guests.write(guest, ({ config }) => config.set(drive.key, line));
   }
 }
 

@@ -8,6 +8,7 @@ import { freeVolume } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { isBaseInUse } from '../storage/volumes.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
+import { recordVmid } from './vmids.ts';
 
 export interface DestroyOptions {
   readonly purge: boolean;
@@ -49,6 +50,7 @@ export async function destroyGuest(call: StorageCall, guest: Guest, options: Des
  * guest's file lock.
  */
 export async function eraseGuest(call: StorageCall, guest: Guest, unreferenced = false): Promise<void> {
+  recordVmid(call.cluster, guest);
   await (guest.type === 'qemu' ? removeVmVolumes(call, guest) : removeContainerVolumes(call, guest));
   if (unreferenced) await removeUnreferenced(call, guest);
   call.cluster.requireWritable(call.node, describeConfigPath(guest.type, call.node, guest.vmid));

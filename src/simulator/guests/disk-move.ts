@@ -19,6 +19,7 @@ import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { parameterError, serverError, WorkerKilled } from '../errors.ts';
 import { requireUsable } from '../storage/access.ts';
 import { cleanUp } from '../storage/allocation.ts';
+import { holdsDisks } from '../storage/content.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { isBaseInUse, requireVolume } from '../storage/volumes.ts';
 import { formatSize } from '../world/schema.ts';
@@ -92,7 +93,7 @@ function checkVmMove(cluster: Cluster, move: DiskMove): Drive {
   const format = cluster.volumes.findById(drive.volume, move.guest.node)?.format;
   if (source.storage === move.storage && (move.format ?? format) === format)
     throw serverError(`you can't move to the same storage with same format`);
-  if (!requireUsable(cluster, move.storage, move.guest.node).content.includes('images'))
+  if (!holdsDisks(requireUsable(cluster, move.storage, move.guest.node), 'qemu'))
     throw parameterError({ storage: `storage '${move.storage}' does not support vm images` });
   return drive;
 }
@@ -134,9 +135,7 @@ async function moveContainerVolume(call: StorageCall, move: DiskMove, drive: Dri
   const created: Volume[] = [];
   try {
     const source = requireVolume(call, drive.volume);
-    const { type, content } = cluster.requireStorage(storage);
-    if (!content.includes('rootdir'))
-      throw serverError(`content type 'rootdir' is not available or configured on storage '${storage}'`);
+    const { type } = cluster.requireStorage(storage);
     const request = { newid: guest.vmid, storage, bwlimit };
     const copy = await copyContainerVolume(call, source, { request, created });
     if (isTemplate(guest) && type === 'lvm') throw serverError(`can't create base images in lvm storage`);
@@ -163,7 +162,7 @@ async function replaceDrive(call: StorageCall, guest: Guest, drive: Drive): Prom
   call.cluster.requireWritable(call.node, describeConfigPath(guest.type, call.node, guest.vmid));
   const line =
     isTemplate(guest) && isDriveKey(drive.key) ? await convertDrive(call, drive) : formatDrive(drive);
-  call.cluster.guests.change(guest, ({ config }) => config.set(drive.key, line));
+  call.cluster.guests.write(guest, ({ config }) => config.set(drive.key, line));
 }
 
 /** Deletes the source volume. A failure is only logged, so the task still ends with `OK`. */

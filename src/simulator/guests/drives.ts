@@ -20,6 +20,7 @@ import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { parameterError, serverError } from '../errors.ts';
 import { requireActive, requireUsable } from '../storage/access.ts';
 import { allocateVolume, freeVolume } from '../storage/allocation.ts';
+import { holdsDisks } from '../storage/content.ts';
 import { logCopied } from '../storage/copy.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
@@ -80,7 +81,7 @@ export function addUnusedVolume(cluster: Cluster, guest: Guest, volume: string):
   let number = 0;
   while (guest.config.has(`unused${number}`)) number += 1;
   const key = `unused${number}`;
-  cluster.guests.change(guest, ({ config }) => config.set(key, volume));
+  cluster.guests.write(guest, ({ config }) => config.set(key, volume));
   return key;
 }
 
@@ -165,7 +166,7 @@ function isNewDisk({ name }: VolumeId): boolean {
 
 function checkNewDisk({ cluster, identity }: GuestAccess, { storage: id }: VolumeId): void {
   requirePrivilege(cluster, identity, `/storage/${id}`, 'Datastore.AllocateSpace');
-  if (cluster.requireStorage(id).content.includes('images')) return;
+  if (holdsDisks(cluster.requireStorage(id), 'qemu')) return;
   throw parameterError({ storage: `storage '${id}' does not support vm images` });
 }
 
@@ -225,7 +226,7 @@ export async function resizeDisk(call: StorageCall, guest: Guest, resize: Resize
     if (total === volume.size) return;
     growVolume(call, { volume, size: total, running: guest.running });
     const changed = formatDrive(changeDrive(drive, drive.volume, { size: formatSize(total) }));
-    cluster.guests.change(guest, ({ config }) => config.set(drive.key, changed));
+    cluster.guests.write(guest, ({ config }) => config.set(drive.key, changed));
   });
 }
 

@@ -13,6 +13,7 @@ import { mapId, type IdMap } from '../engine/id-map.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { serverError } from '../errors.ts';
 import { requireUsable } from '../storage/access.ts';
+import { holdsDisks } from '../storage/content.ts';
 import { isBaseInUse } from '../storage/volumes.ts';
 import type { MigrationLog } from './migration-log.ts';
 
@@ -28,7 +29,7 @@ export function checkTargetStorages(
     const source = requireUsable(cluster, id.storage, guest.node);
     const targetId = source.shared ? source.id : mapId(to.map, source.id);
     const storage = requireUsable(cluster, targetId, to.target);
-    if (!storage.content.includes(guest.type === 'qemu' ? 'images' : 'rootdir')) {
+    if (!holdsDisks(storage, guest.type)) {
       const content = guest.type === 'qemu' ? 'vm images' : 'CT rootdirs';
       throw serverError(`storage '${targetId}' does not support ${content}`);
     }

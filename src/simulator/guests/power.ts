@@ -5,6 +5,7 @@ import { isTemplate, type Guest } from '../engine/guests.ts';
 import { listBridges, readBridge } from '../engine/networks.ts';
 import { parseProperties } from '../engine/property-string.ts';
 import { serverError } from '../errors.ts';
+import { holdsDisks } from '../storage/content.ts';
 import { measureData } from '../storage/copy.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { requireVolume } from '../storage/volumes.ts';
@@ -182,7 +183,8 @@ function requireContent({ cluster }: StorageCall, volume: string): void {
   const id = parseVolumeId(volume);
   if (!id) return;
   const kind = id.name.startsWith('iso/') ? 'iso' : 'images';
-  if (!cluster.requireStorage(id.storage).content.includes(kind)) {
+  const storage = cluster.requireStorage(id.storage);
+  if (!(kind === 'iso' ? storage.content.includes(kind) : holdsDisks(storage, 'qemu'))) {
     throw serverError(`storage '${id.storage}' does not support content-type '${kind}'`);
   }
 }

@@ -101,8 +101,15 @@ const vmOptionPrivileges: readonly (readonly [RegExp, readonly string[]])[] = [
   ],
 ];
 
-/** Checks that the caller may change the VM options. Options with no privilege rule require root. */
-export function checkVmOptions(access: GuestAccess, keys: readonly string[]): void {
+/** The rules of Proxmox VE 9.3, in which the first match applies. */
+const newVmOptionPrivileges: typeof vmOptionPrivileges = [
+  [/^(?:cicustom|cipassword|citype|ciuser|ciupgrade|sshkeys|ipconfig\d+)$/, ['VM.Config.Cloudinit']],
+  ...vmOptionPrivileges,
+];
+
+/** Checks that the caller may change the VM options on a node. Options with no privilege rule require root. */
+export function checkVmOptions(access: GuestAccess, keys: readonly string[], node: string): void {
+  const rules = access.cluster.behaviourOn(node).guardsCloudinit ? newVmOptionPrivileges : vmOptionPrivileges;
   for (const key of keys) {
     if (isDriveKey(key) || valueDependentOptions.test(key)) continue;
     if (key === 'vmstate') {
@@ -110,7 +117,7 @@ export function checkVmOptions(access: GuestAccess, keys: readonly string[]): vo
       requireGuestPrivilege(access, 'VM.PowerMgmt');
       continue;
     }
-    const privileges = vmOptionPrivileges.find(([pattern]) => pattern.test(key))?.[1];
+    const privileges = rules.find(([pattern]) => pattern.test(key))?.[1];
     if (!privileges) throw serverError(`only root can set '${key}' config`);
     requireGuestPrivilege(access, ...privileges);
     // The startup order affects the whole node.

@@ -35,7 +35,7 @@ export function recordSnapshot(cluster: Cluster, guest: Guest, { name, descripti
   const excluded = /^(?:unused\d+|lock|description)$/;
   const config = Object.fromEntries([...guest.config].filter(([key]) => !excluded.test(key)));
   if (description !== undefined) config['description'] = description;
-  cluster.guests.change(guest, () => {
+  cluster.guests.write(guest, () => {
     guest.snapshots.set(name, { name, time: cluster.nowSeconds(), config });
     guest.config.set('parent', name);
   });

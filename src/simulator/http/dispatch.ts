@@ -5,6 +5,7 @@ import type { Identity } from '../access/permissions.ts';
 import type { ApiCall, Handlers, RawParameters } from '../api/call.ts';
 import type { Endpoint, Route, Router } from '../api/schema.ts';
 import { checkParameters } from '../api/validation.ts';
+import type { Behaviour } from '../behaviour.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { refreshStatistics } from '../engine/statistics.ts';
 import { ApiError, HttpError, parameterError, serverError } from '../errors.ts';
@@ -43,10 +44,15 @@ const unorderedLists = new Set([
   'GET /storage',
 ]);
 
-export interface Server {
-  readonly cluster: Cluster;
+/** The API of one Proxmox VE version. */
+export interface Api {
   readonly router: Router;
   readonly handlers: Handlers;
+}
+
+export interface Server {
+  readonly cluster: Cluster;
+  apiOn(node: string): Api;
 }
 
 /** Handles a request received by the node `contacted`. Does not apply connection faults. */
@@ -56,7 +62,8 @@ export async function serveRequest(
   contacted: string,
 ): Promise<SimulatorResponse> {
   const { cluster } = server;
-  if (request.method === 'GET' && request.path === '/') return serveLoginPage(cluster);
+  const behaviour = cluster.behaviourOn(contacted);
+  if (request.method === 'GET' && request.path === '/') return serveLoginPage(behaviour);
   const started = cluster.clock.now();
   refreshStatistics(cluster);
   const address = parseAddress(request.path);
@@ -65,7 +72,7 @@ export async function serveRequest(
   try {
     response = wrapResult(await handleRequest(server, { request, address, contacted }), format, cluster);
   } catch (error) {
-    response = wrapError(cluster, error, format);
+    response = wrapError(error, format, { behaviour, clock: cluster.clock, order: cluster.order });
   }
   if (response.status === 401)
     await cluster.clock.sleep(Math.max(0, started + unauthorizedTime - cluster.clock.now()));
@@ -73,7 +80,7 @@ export async function serveRequest(
 }
 
 /** Serves only the part of the login page that reveals the version. */
-function serveLoginPage({ behaviour }: Cluster): SimulatorResponse {
+function serveLoginPage(behaviour: Behaviour): SimulatorResponse {
   const body = `<script src="/pve2/js/pvemanagerlib.js?ver=${behaviour.version}"></script>`;
   return {
     status: 200,
@@ -86,10 +93,13 @@ function serveLoginPage({ behaviour }: Cluster): SimulatorResponse {
   };
 }
 
-function wrapError(cluster: Cluster, error: unknown, format: Format): SimulatorResponse {
-  const now = cluster.clock.now();
-  if (error instanceof HttpError) return wrapHttpError(error, cluster.behaviour, now);
-  if (error instanceof ApiError) return wrapApiError(error, format, cluster);
+function wrapError(
+  error: unknown,
+  format: Format,
+  sender: Pick<Cluster, 'behaviour' | 'clock' | 'order'>,
+): SimulatorResponse {
+  if (error instanceof HttpError) return wrapHttpError(error, sender.behaviour, sender.clock.now());
+  if (error instanceof ApiError) return wrapApiError(error, format, sender);
   throw error;
 }
 
@@ -100,10 +110,12 @@ interface Incoming {
 }
 
 async function handleRequest(server: Server, { request, address, contacted }: Incoming): Promise<unknown> {
-  const { cluster, router } = server;
+  const { cluster } = server;
+  const { router, handlers } = server.apiOn(contacted);
+  const behaviour = cluster.behaviourOn(contacted);
   checkMethod(request.method);
   checkTransfer(request);
-  if (!address) return rejectFileRequest(cluster, request);
+  if (!address) return rejectFileRequest(behaviour, request);
   const { format, segments } = address;
   if (format === undefined) throw new HttpError(501, 'no such uri', 'no such uri');
   const route = router.find(request.method, segments);
@@ -115,13 +127,13 @@ async function handleRequest(server: Server, { request, address, contacted }: In
     const { fields, file } = parseUpload(await receiveBody(request), boundary);
     return execute(server, { route, identity, sent: mergePath(route, fields), contacted, upload: file });
   }
-  checkBody(request, cluster.behaviour);
+  checkBody(request, behaviour);
   if (format !== 'json' && format !== 'extjs') {
     const text = `no formatter for uri ${address.path}, ${format}`;
     throw new HttpError(501, text, text);
   }
-  const sent = await readParameters(request, address, cluster.behaviour);
-  if (!route || !server.handlers[route.endpoint.id]) {
+  const sent = await readParameters(request, address, behaviour);
+  if (!route || !handlers[route.endpoint.id]) {
     throw new ApiError(501, `Method '${request.method} ${address.path}' not implemented`);
   }
   return execute(server, { route, identity, sent: mergePath(route, sent), contacted });
@@ -137,7 +149,7 @@ function checkUploadPermissions(cluster: Cluster, { endpoint, path }: Route, ide
 }
 
 /** Rejects paths outside the API, because the simulator serves no static files. */
-function rejectFileRequest({ behaviour }: Cluster, request: RawRequest): never {
+function rejectFileRequest(behaviour: Behaviour, request: RawRequest): never {
   checkBody(request, behaviour);
   const text = `no such file '${request.path.split('?')[0]}'`;
   throw new HttpError(behaviour.brokenJson.status, text, `${text}\n`);
@@ -180,9 +192,12 @@ async function execute(
     );
   }
   return forwardCall({ cluster, endpoint, node, contacted, isLocal }, () => {
-    const parameters = checkParameters(endpoint, sent, cluster.behaviour);
+    const { router, handlers } = server.apiOn(node);
+    const own = router.get(endpoint.id);
+    if (!own) throw new ApiError(501, `Method '${endpoint.id}' not implemented`);
+    const parameters = checkParameters(own, sent, cluster.behaviourOn(node));
     const call: ApiCall = { cluster, identity, node, contacted, parameters, upload };
-    const result = server.handlers[endpoint.id]?.(call);
+    const result = handlers[endpoint.id]?.(call);
     return Array.isArray(result) && unorderedLists.has(endpoint.id) ? cluster.order.shuffle(result) : result;
   });
 }

@@ -59,7 +59,7 @@ function wrapDownload({ text, type, fileName }: Download, now: number): Simulato
 export function wrapApiError(
   error: ApiError,
   format: Format,
-  { behaviour: version, clock, order }: Cluster,
+  { behaviour: version, clock, order }: Pick<Cluster, 'behaviour' | 'clock' | 'order'>,
 ): SimulatorResponse {
   const now = clock.now();
   const [firstLine = ''] = error.message.split('\n');

@@ -13,6 +13,7 @@ import {
   requirePrivilege,
 } from '../guests/privileges.ts';
 import { requireUsable } from '../storage/access.ts';
+import { holdsDisks } from '../storage/content.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import type { Tunnel, TunnelGuest } from './tunnel.ts';
 
@@ -27,7 +28,9 @@ export function importConfig(call: StorageCall, tunnel: Tunnel, sent: ReadonlyMa
   const { vmid, type } = tunnel.guest;
   const guest = requireGuest(cluster, type, { node, vmid });
   const set = new Map([...config].filter(([key]) => key !== 'lock' && !uncheckedKeys.has(key)));
-  const unknown = [...set.keys()].find((key) => isUnsupportedOption(type, key, cluster.behaviour.schema));
+  const unknown = [...set.keys()].find((key) =>
+    isUnsupportedOption(type, key, cluster.behaviourOn(node).schema),
+  );
   if (unknown !== undefined)
     throw serverError(`vm ${vmid} - unable to parse value of '${unknown}' - unknown setting '${unknown}'`);
   checkPrivileges(call, tunnel, { config, keys: [...set.keys()] });
@@ -41,7 +44,7 @@ export function importConfig(call: StorageCall, tunnel: Tunnel, sent: ReadonlyMa
     skipLock: true,
   });
   const tags = config.get('tags');
-  cluster.guests.change(guest, ({ config: own }) => {
+  cluster.guests.write(guest, ({ config: own }) => {
     for (const [key, value] of config) own.set(key, value);
     if (tags !== undefined) own.set('tags', normaliseTags(cluster, tags));
     own.set('lock', 'migrate');
@@ -55,12 +58,12 @@ function checkPrivileges(
   { config, keys }: { readonly config: ReadonlyMap<string, string>; readonly keys: readonly string[] },
 ): void {
   const access = { cluster, identity, vmid };
-  if (type === 'lxc' && config.get('unprivileged') !== '1' && cluster.behaviour.major >= 9)
+  if (type === 'lxc' && config.get('unprivileged') !== '1' && cluster.behaviourOn(node).major >= 9)
     requirePrivilege(cluster, identity, '/', 'Sys.Modify');
   if (isRootUser(identity)) return;
   // Proxmox iterates over a Perl hash, so it reports an arbitrary one of several missing privileges.
   const ordered = keys.toSorted().toReversed();
-  if (type === 'qemu') checkVmOptions(access, ordered);
+  if (type === 'qemu') checkVmOptions(access, ordered, node);
   else checkContainerOptions(access, createGuest({ vmid, type, node }, config), ordered);
   if ((config.get('features') ?? 'nesting=1') !== 'nesting=1')
     throw permissionError('changing feature flags (except nesting) is only allowed for root@pam');
@@ -75,7 +78,7 @@ export function requireIncomingStorage(
 ): Storage {
   const storage = requireUsable(cluster, id, node);
   requirePrivilege(cluster, identity, `/storage/${id}`, 'Datastore.AllocateSpace');
-  const [content, name] = type === 'qemu' ? ['images', 'vm images'] : ['rootdir', 'CT rootdirs'];
-  if (!storage.content.includes(content ?? '')) throw serverError(`storage '${id}' does not support ${name}`);
+  const name = type === 'qemu' ? 'vm images' : 'CT rootdirs';
+  if (!holdsDisks(storage, type)) throw serverError(`storage '${id}' does not support ${name}`);
   return storage;
 }

@@ -28,6 +28,7 @@ import { requireUsable } from '../storage/access.ts';
 import { cleanUp } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import type { RemoteClient } from './client.ts';
+import { shakeHands } from './handshake.ts';
 import { importConfig } from './import.ts';
 import { breakTransfer, TunnelClient } from './tunnel-client.ts';
 import type { Tunnel } from './tunnel.ts';
@@ -44,6 +45,8 @@ export interface RemoteMigration {
   readonly bridges: IdMap;
   /** Whether to delete the source guest after the migration. If it is kept, it remains locked. */
   readonly deletes: boolean;
+  /** Whether the guest may get a new `uid` if a guest of the target cluster has its own. */
+  readonly allowsNewUid: boolean;
   /** The bandwidth limit in bytes per second, or undefined if unlimited. */
   readonly limit: number | undefined;
 }
@@ -104,9 +107,6 @@ async function sendOrRollBack(
   }
 }
 
-/** The tunnel protocol version used by all supported Proxmox versions. */
-const tunnelVersion = 2;
-
 /** How long a migration tunnel waits for the source node to connect, in milliseconds. */
 const acceptTimeout = 300_000;
 
@@ -140,9 +140,12 @@ async function connectTunnel(
     void connection.close();
     throw error;
   }
-  log.write(`local WS tunnel version: ${tunnelVersion}`);
-  log.write(`remote WS tunnel version: ${tunnelVersion}`);
-  log.write(`minimum required WS tunnel version: ${tunnelVersion}`);
+  try {
+    await shakeHands(call, migration, { connection, log });
+  } catch (error) {
+    if (!(error instanceof WorkerKilled)) await rollBack(connection, log);
+    throw error;
+  }
   if (guest.type === 'qemu') call.worker.log('websocket tunnel started');
   else log.write('websocket tunnel started');
   return connection;

@@ -8,6 +8,7 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 
 export type TunnelCommand =
   | 'version'
+  | 'identity'
   | 'bwlimit'
   | 'disk-import'
   | 'ticket'

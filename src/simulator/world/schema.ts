@@ -43,13 +43,15 @@ export const bytesSchema = z.union([z.int().nonnegative(), z.string()]).transfor
 const vmidSchema = z.int().min(100).max(999_999_999);
 const nameSchema = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9.-]*$/);
 
-/** The Proxmox VE version to simulate, such as `7.4-17`, `8.4.21` or `9.2.11`. */
-const versionSchema = z.string().regex(/^[789]\.\d+([.-]\d+)?$/);
+/** The Proxmox VE version to simulate, such as `7.4-17`, `8.4.21` or `9.3.1`. */
+export const versionSchema = z.string().regex(/^[789]\.\d+([.-]\d+)?$/);
 
 export const nodeSchema = z.object({
   name: nameSchema,
   /** The Corosync node ID. Defaults to the node's 1-based position in the cluster's node list. */
   id: z.int().positive().optional(),
+  /** The node's Proxmox VE version. Defaults to the cluster's. */
+  version: versionSchema.optional(),
   /** The IP address reported by the API. */
   ip: z.string().default('10.0.0.1'),
   /** The loopback address on which this node serves the API. Defaults to the cluster's address. */
@@ -304,8 +306,10 @@ export const clusterSchema = z.object({
   configVersion: z.int().default(3),
   nodes: z.array(nodeSchema).min(1),
   storages: z.array(storageSchema).default([]),
-  /** Datacenter options: `next-id`, `bwlimit`, `mac_prefix`, `tag-style`… */
+  /** Datacenter options: `next-id`, `token-policy`, `bwlimit`, `mac_prefix`, `tag-style`… */
   options: z.record(z.string(), z.string()).default({}),
+  /** The VMIDs that Proxmox VE 9.3 has recorded as used, such as those of deleted guests. */
+  usedVmids: z.array(vmidSchema).default([]),
   users: z.array(userSchema).default([]),
   tokens: z.array(tokenSchema).default([]),
   groups: z.array(z.object({ id: z.string(), comment: z.string().optional() })).default([]),
