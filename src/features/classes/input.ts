@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { maxRosterLength } from '../../domain/roster-file/contents.ts';
 import { vmidSchema } from '../../domain/vmid.ts';
 import { maxLength, parseInput } from '../../lib/validation.ts';
 import { toSingleLine } from '../../telemetry/printable.ts';
@@ -48,7 +49,7 @@ export const proxmoxUserSchema = z
   .check(maxLength(64))
   .regex(/^[^\s\p{Cc}:/,;!]+@[A-Za-z][\w.-]+$/u);
 /** CSV text with one student per line; see `parseRoster`. */
-const roster = z.string().max(500_000).optional();
+const roster = z.string().max(maxRosterLength).optional();
 /** Overrides what is detected in a roster. A column is a heading, or a number starting at 1. */
 const rosterOptions = z.strictObject({
   nameColumns: z.array(nonEmpty).max(20).optional(),

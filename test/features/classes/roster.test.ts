@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { readText } from '../../../src/domain/roster-file/text.ts';
 import { studentNameSchema, type RosterOptions } from '../../../src/features/classes/input.ts';
 import { chooseAddress } from '../../../src/features/classes/live-status.ts';
 import { formatStudentName } from '../../../src/features/classes/plan/names.ts';
 import { parseRoster, previewRoster } from '../../../src/features/classes/roster.ts';
-import { decodeText } from '../../../src/lib/text-decoding.ts';
 
+const decodeText = (bytes: Uint8Array) => readText(bytes).text;
 const file = (name: string) => decodeText(readFileSync(new URL(`rosters/${name}`, import.meta.url)));
 const one = 'Student One|s01@school';
 const two = 'Student Two|s02@school';
@@ -166,17 +167,6 @@ test.each<[string, string, RosterOptions, RegExp]>([
 
 test.each(['0', '3', 'Login'])('the missing column %s is refused', (userColumn) => {
   expect(() => parseRoster(file('no-realm.csv'), { userColumn })).toThrow(/no column/);
-});
-
-test.each([
-  ['UTF-8', Buffer.from('Zoë Šik')],
-  ['UTF-8 with a byte order mark', Buffer.from('\uFEFFZoë Šik')],
-  ['UTF-16 LE', Buffer.from('\uFEFFZoë Šik', 'utf16le')],
-  ['UTF-16 BE', Buffer.from('\uFEFFZoë Šik', 'utf16le').swap16()],
-  ['UTF-16 without a byte order mark', Buffer.from('Zoë Šik', 'utf16le')],
-  ['Windows-1252', Buffer.from('Zo\u00EB \u008Aik', 'latin1')],
-])('a file in %s is decoded', (_encoding, bytes) => {
-  expect(decodeText(bytes)).toBe('Zoë Šik');
 });
 
 test.each([

@@ -1,6 +1,8 @@
 /** The roster options of `template-hub class create` and `template-hub class add-students`. */
 import type { Command } from 'commander';
-import { decodeText } from '../../../lib/text-decoding.ts';
+import type { RosterFile } from '../../../domain/roster-file/contents.ts';
+import { maxRosterFileBytes, readRosterFile } from '../../../domain/roster-file/read.ts';
+import { describeError } from '../../../lib/hub-error.ts';
 import type { ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, type VariablesOf } from '../../api/graphql.ts';
@@ -21,7 +23,10 @@ export interface RosterFlags extends ApiOptions {
 
 export function addRosterOptions(command: Command): Command {
   return command
-    .option('--roster <file>', 'CSV file with a name and optionally a Proxmox user per line; - for stdin')
+    .option(
+      '--roster <file>',
+      'CSV or .xlsx file with a name and optionally a Proxmox user per row; - for stdin',
+    )
     .option('--name-columns <list>', 'roster columns to join to a name, by heading or number', (list) =>
       list.split(',').map((column) => column.trim()),
     )
@@ -55,18 +60,19 @@ export async function withRoster<Payload>(
     if (Object.values(rosterOptions).every((value) => value === undefined)) return send({});
     throw new UsageError('The column, header, realm and domain options require --roster.');
   }
-  const input = { roster: decodeText(await readRosterFile(file, context)), rosterOptions };
+  const contents = await loadRoster(file, context);
+  const input = { roster: contents.text, rosterOptions };
   const { columns, warnings, ...used } = (await api.request(previewDocument, input)).rosterPreview;
   if (columns.length === 0) return send(input);
   const list = (numbers: readonly (number | null)[]) =>
-    numbers.map((number) => columns[(number ?? 0) - 1] ?? 'none').join(' + ');
+    numbers.map((number) => columns[(number ?? 0) - 1] ?? 'none').join(' + ') || 'unknown';
   const ignored = columns.filter((_, index) => ![...used.nameColumns, used.userColumn].includes(index + 1));
   const lines = [
     `${used.hasHeader ? '' : 'No heading row. '}Names: ${list(used.nameColumns)}. Proxmox users: ${list([used.userColumn])}.`,
     ...(ignored.length > 0 ? [`Ignored columns: ${ignored.join(', ')}.`] : []),
     'Adjust with --name-columns, --user-column, --realm, --drop-domain or --[no-]header.',
   ];
-  const notes = warnings.map((text) => createNote('warning:', text));
+  const notes = [...contents.warnings, ...warnings].map((text) => createNote('warning:', text));
   if (!flags.json) writeBlocks(context, [...lines.map((text) => createNote('roster: ', text)), ...notes, '']);
   const payload = await send(input);
   // With --json, the stderr of a failed command holds only the error.
@@ -74,12 +80,11 @@ export async function withRoster<Payload>(
   return payload;
 }
 
-async function readRosterFile(file: string, context: CliContext): Promise<Uint8Array> {
+async function loadRoster(file: string, context: CliContext): Promise<RosterFile> {
   try {
-    return await readInputBytes(file, context);
+    const bytes = await readInputBytes(file, context, maxRosterFileBytes);
+    return await readRosterFile(new Blob([new Uint8Array(bytes)]));
   } catch (error) {
-    throw new UsageError(
-      `Cannot read the roster ${file}: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new UsageError(`Cannot read the roster ${file}: ${describeError(error)}`);
   }
 }

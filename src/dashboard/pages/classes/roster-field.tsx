@@ -1,6 +1,7 @@
 import { Upload } from 'lucide-preact';
 import { useId, useRef, useState } from 'preact/hooks';
-import { decodeText } from '../../../lib/text-decoding.ts';
+import { readRosterFile } from '../../../domain/roster-file/read.ts';
+import { describeError } from '../../../lib/hub-error.ts';
 import { CheckField, ChecksField, FieldMessages, SelectField, TextField } from '../../actions/fields.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { Lines } from '../../components/plan-lines.tsx';
@@ -32,17 +33,29 @@ const previewQuery = graphql(`
   }
 `);
 
-/** Renders the field for a roster, which can be typed, pasted or loaded from a CSV file. */
+/** Renders the field for a roster, which can be typed, pasted or loaded from a CSV or .xlsx file. */
 export function RosterField({ value, change }: RosterProps) {
   const id = useId();
   const picker = useRef<HTMLInputElement>(null);
+  // Other fields of the form can change while the file is read.
+  const latest = useRef(change);
+  latest.current = change;
   const [isImported, setImported] = useState(false);
+  const [fileWarnings, setFileWarnings] = useState<readonly string[]>([]);
+  const [fileError, setFileError] = useState<string>();
   const [label, hint] = classFieldTexts.students;
   const load = async (input: HTMLInputElement) => {
     const file = input.files?.[0];
     if (!file) return;
-    setImported(true);
-    change({ students: decodeText(new Uint8Array(await file.arrayBuffer())), rosterOptions: {} });
+    try {
+      const { text, warnings } = await readRosterFile(file);
+      setImported(true);
+      setFileWarnings(warnings);
+      setFileError(undefined);
+      latest.current({ students: text, rosterOptions: {} });
+    } catch (error) {
+      setFileError(`Cannot import ${file.name}. ${describeError(error)}`);
+    }
     // Allow the same file to be chosen again after it has been corrected.
     input.value = '';
   };
@@ -62,16 +75,27 @@ export function RosterField({ value, change }: RosterProps) {
         />
         <FieldMessages id={`${id}-more`} name="roster" hint={hint} />
         <button type="button" onClick={() => picker.current?.click()}>
-          <Upload /> Import CSV
+          <Upload /> Import CSV or Excel
         </button>
         <input
           ref={picker}
           type="file"
-          accept=".csv,.tsv,.txt"
+          accept=".csv,.tsv,.txt,.xlsx"
           hidden
           onChange={({ currentTarget }) => void load(currentTarget)}
         />
       </div>
+      {fileError && (
+        <p class="notice bad" role="alert">
+          {fileError}
+        </p>
+      )}
+      {value.students !== '' &&
+        fileWarnings.map((warning) => (
+          <p key={warning} class="notice warn" role="status">
+            {warning}
+          </p>
+        ))}
       <RosterPreview value={value} change={change} isImported={isImported} />
     </>
   );
