@@ -54,10 +54,14 @@ export interface Behaviour {
   readonly enforcesVmids: boolean;
   /** Whether `VM.Config.Network` covers only the DNS settings of cloud-init (qemu-server 9.2.11). */
   readonly guardsCloudinit: boolean;
+  /** Whether sending cloud-init credentials to another cluster needs `VM.Config.Cloudinit` (qemu-server 9.2.13). */
+  readonly guardsCloudinitTransfer: boolean;
   /** Whether the content types `vm-vol`, `ct-vol` and `vm-state` exist (pve-storage 9.1.17). */
   readonly hasVolumeTypes: boolean;
   /** Whether the datacenter option `token-policy` exists (pve-manager 9.2.31). */
   readonly hasTokenPolicy: boolean;
+  /** Whether a migration first asks the target node to check the configuration (pve-manager 9.2.31). */
+  readonly checksConfigOnTarget: boolean;
   /** Whether guests have a `uid` and an `rtime`, and clusters an ID. */
   readonly keepsIdentity: boolean;
   /** The protocol version of a remote migration. A source refuses a target whose version is lower. */
@@ -106,9 +110,11 @@ export function describeVersion(version: string): Behaviour {
     reportsWatchdogs: at(9, 2),
     guardsCpuModels: at(9, 2),
     enforcesVmids: at(9, 2, 30),
-    guardsCloudinit: at(9, 2, 30),
+    guardsCloudinit: at(9, 2, 21),
+    guardsCloudinitTransfer: at(9, 2, 23),
     hasVolumeTypes: at(9, 2, 30),
     hasTokenPolicy: at(9, 2, 31),
+    checksConfigOnTarget: at(9, 2, 31),
     keepsIdentity,
     tunnelVersion: keepsIdentity ? 3 : 2,
   };

@@ -13,6 +13,7 @@ import { createRemoteHandlers } from './api/remote-migration.ts';
 import { Router } from './api/schema.ts';
 import { storageHandlers } from './api/storage.ts';
 import { taskHandlers } from './api/tasks.ts';
+import { backUpGuest } from './api/vzdump.ts';
 import type { SchemaVersion } from './behaviour.ts';
 import { controlStepSchema } from './control/schema.ts';
 import { runStep, type SimulatorClock } from './control/steps.ts';
@@ -131,6 +132,7 @@ function createApi(schema: SchemaVersion, network: Network, download: Download):
     ...nodeHandlers,
     ...createQemuHandlers(options('nodes/n/qemu/100/config')),
     ...createLxcHandlers(options('nodes/n/lxc/100/config')),
+    'POST /nodes/{node}/vzdump': backUpGuest,
     ...storageHandlers,
     ...createFileHandlers(download),
     ...taskHandlers,

@@ -25,7 +25,8 @@ export function checkPermissions(endpoint: Endpoint, request: PermissionRequest)
     return;
   }
   if (isRootUser(request.identity)) return;
-  if (permissions.user !== undefined && !permissions.check) return;
+  // A check beside `user` only documents what the handler filters by.
+  if (permissions.user !== undefined) return;
   const denial = permissions.check ? evaluate(permissions.check, request) : undefined;
   if (denial) throw denial;
 }

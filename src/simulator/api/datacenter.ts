@@ -47,7 +47,7 @@ function getOptions({ cluster, identity, node }: ApiCall): object {
       key,
       key === 'next-id' || key === 'token-policy' ? serializeMembers(value) : value,
     ]);
-  return { ...(canAudit && { keyboard: 'en-us' }), 'allowed-tags': [], ...Object.fromEntries(options) };
+  return { ...(canAudit && { description: '' }), 'allowed-tags': [], ...Object.fromEntries(options) };
 }
 
 /** A node skips an option that it cannot parse, such as one that a newer node has written. */

@@ -1,14 +1,17 @@
 import { describeError } from '../../lib/hub-error.ts';
-import { parseDrive, parseVolumeId } from '../engine/drives.ts';
+import { listConfigVolumes, parseDrive, parseVolumeId } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
 import { describeVolume } from '../engine/volumes.ts';
 import { parameterError, permissionError, serverError, WorkerKilled } from '../errors.ts';
 import { removeGuest } from '../guests/destroy.ts';
+import { requireUnlocked } from '../guests/guest-lock.ts';
 import { renewMac } from '../guests/identity.ts';
 import { requireBridges, requirePrivilege } from '../guests/privileges.ts';
+import { adoptBackupIdentity, checkBackupOwner, readUid } from '../guests/restore.ts';
 import { explainTaken, reserveVmid } from '../guests/vmids.ts';
-import { requireUsable } from '../storage/access.ts';
-import { allocateVolume } from '../storage/allocation.ts';
+import { describePath, requireUsable } from '../storage/access.ts';
+import { allocateVolume, freeVolume } from '../storage/allocation.ts';
+import { describeMkfs, describeTar } from '../storage/container-logs.ts';
 import { holdsDisks } from '../storage/content.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { convertToBase } from '../storage/volumes.ts';
@@ -24,23 +27,33 @@ interface Creation {
   readonly options: ReadonlyMap<string, string>;
 }
 
-const creationParameters = new Set(['node', 'vmid', 'ostemplate', 'rootfs', 'restore', 'storage']);
+const creationParameters = new Set([
+  'node',
+  'vmid',
+  'ostemplate',
+  'rootfs',
+  'restore',
+  'storage',
+  'force',
+  'allow-identity-mismatch',
+]);
 
 /**
  * Handles `POST /nodes/{node}/lxc` for a container with new volumes, or for the backup of a root file system
- * that is restored under a free VMID. It follows `create_vm` in pve-container's `API2/LXC.pm`.
- * No recording covers it.
+ * that is restored. It follows `create_vm` in pve-container's `API2/LXC.pm`.
  */
 export function createContainer(call: ApiCall): Promise<string> {
   const { cluster, identity, node, parameters } = call;
   const vmid = parameters.requireInteger('vmid');
   cluster.requireQuorum(node);
+  const isRestore = parameters.flag('restore') === true;
+  const existing = isRestore && parameters.flag('force') ? cluster.guests.find(vmid, 'lxc', node) : undefined;
   const taken = explainTaken(cluster, vmid);
-  if (taken !== undefined) throw serverError(taken);
+  if (existing) requireUnlocked(existing);
+  else if (taken !== undefined) throw serverError(taken);
   if (!cluster.permissions.has(identity, `/vms/${vmid}`, 'VM.Allocate')) throw permissionError();
   const options = new Map(parameters.entries().filter(([key]) => !creationParameters.has(key)));
   requireBridges(cluster, identity, options);
-  const isRestore = parameters.flag('restore') === true;
   const archive = parameters.require('ostemplate');
   const creation = isRestore
     ? readRestore(call, { archive, options })
@@ -48,13 +61,17 @@ export function createContainer(call: ApiCall): Promise<string> {
   checkStorage(call, creation.storage);
   const refuse = (reason: string) =>
     serverError(`unable to ${isRestore ? 'restore' : 'create'} CT ${vmid} - ${reason}`);
-  const guest = reserveVmid(cluster, { vmid, type: 'lxc', node }, { refuse });
+  const previous = readUid(existing?.config.get('meta'));
+  const allowsMismatch = parameters.flag('allow-identity-mismatch') ?? false;
+  const guest = existing ?? reserveVmid(cluster, { vmid, type: 'lxc', node }, { refuse });
   return forkWorker(call, { type: isRestore ? 'vzrestore' : 'vzcreate', id: vmid }, async (work) => {
     try {
-      await extractArchive(work, guest, creation);
+      await (isRestore
+        ? restore(work, guest, { ...creation, previous, allowsMismatch })
+        : extractArchive(work, guest, creation));
     } catch (error) {
       if (error instanceof WorkerKilled) throw error;
-      removeGuest(cluster, guest);
+      if (!existing) removeGuest(cluster, guest);
       throw refuse(describeError(error));
     }
   });
@@ -89,12 +106,38 @@ function checkStorage({ cluster, identity, node }: ApiCall, storage: string): vo
   requirePrivilege(cluster, identity, `/storage/${storage}`, 'Datastore.AllocateSpace');
 }
 
+/** The volumes of an overwritten container are freed last, so its new root file system has another name. */
+async function restore(
+  call: StorageCall,
+  guest: Guest,
+  creation: Creation & { readonly previous: string | undefined; readonly allowsMismatch: boolean },
+): Promise<void> {
+  const { cluster, worker, node } = call;
+  const { archive, options, previous, allowsMismatch } = creation;
+  const uids = { previous, saved: readUid(options.get('meta')) };
+  worker.log(`recovering backed-up configuration from '${archive}'`);
+  checkBackupOwner(call, guest, { ...uids, allowsMismatch });
+  const replaced = listConfigVolumes(guest.config).flatMap(
+    ({ volume }) => cluster.volumes.findById(volume, node) ?? [],
+  );
+  await extractArchive(call, guest, creation);
+  worker.log('merging backed-up and given configuration..');
+  for (const volume of replaced) await freeVolume(call, volume);
+  for (const line of adoptBackupIdentity(cluster, guest, uids)) worker.log(line);
+}
+
 async function extractArchive(call: StorageCall, guest: Guest, creation: Creation): Promise<void> {
   const { cluster, node } = call;
   const { size, options } = creation;
   const archive = cluster.volumes.findById(creation.archive, node);
   if (!archive) throw serverError(`volume '${creation.archive}' does not exist`);
   const volume = await allocateFileSystem(call, guest, creation);
+  if (archive.backup) call.worker.log(`restoring '${creation.archive}' now..`);
+  for (const line of describeTar(
+    describePath(cluster.requireStorage(archive.storage), archive.name),
+    archive.size,
+  ))
+    call.worker.log(line);
   volume.data = archive.size;
   volume.image = archive.image;
   const defaults = { arch: 'amd64', hostname: `CT${guest.vmid}`, memory: '512', swap: '512' };
@@ -113,11 +156,13 @@ async function extractArchive(call: StorageCall, guest: Guest, creation: Creatio
   cluster.guests.replaceConfig(guest, config);
 }
 
-function allocateFileSystem(
+async function allocateFileSystem(
   call: StorageCall,
   { vmid }: Guest,
   { storage, size }: Pick<Creation, 'storage' | 'size'>,
 ) {
   const format = call.cluster.requireStorage(storage).type === 'zfspool' ? 'subvol' : 'raw';
-  return allocateVolume(call, { storage, vmid, size, format });
+  const volume = await allocateVolume(call, { storage, vmid, size, format });
+  if (format === 'raw') for (const line of describeMkfs(volume)) call.worker.log(line);
+  return volume;
 }

@@ -25,7 +25,6 @@ import {
 import { moveDisk, resize } from './disks.ts';
 import { listContainerInterfaces } from './guest-interfaces.ts';
 import { describeCurrent, describeLiveGuest, getGuestConfig, listGuests } from './guest-views.ts';
-import { backUpContainer } from './lxc-backup.ts';
 import { createContainer } from './lxc-create.ts';
 import { forkMigration, readStorageMap } from './migration.ts';
 import { powerHandlers } from './power.ts';
@@ -39,7 +38,6 @@ export function createLxcHandlers(options: Endpoint['parameters']): Handlers {
     'GET /nodes/{node}/lxc': (call) =>
       listGuests(call, 'lxc').map((guest) => describeLiveGuest(call.cluster, guest)),
     'POST /nodes/{node}/lxc': createContainer,
-    'POST /nodes/{node}/vzdump': backUpContainer,
     [`GET ${base}/config`]: (call) => getGuestConfig(call, requireCallGuest(call, 'lxc'), options),
     [`PUT ${base}/config`]: update,
     [`GET ${base}/status/current`]: (call) => describeCurrent(call.cluster, requireCallGuest(call, 'lxc')),

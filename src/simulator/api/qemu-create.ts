@@ -21,6 +21,7 @@ import { explainForbidden, explainTaken, reserveVmid } from '../guests/vmids.ts'
 import { cleanUp } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker } from './call.ts';
+import { restoreVm } from './qemu-restore.ts';
 
 const control = new Set([
   'node',
@@ -33,6 +34,7 @@ const control = new Set([
   'bwlimit',
   'force',
   'skiplock',
+  'allow-identity-mismatch',
 ]);
 
 /** Handles `POST /nodes/{node}/qemu`, which creates a VM and its disks. */
@@ -48,8 +50,9 @@ export async function createVm(call: ApiCall): Promise<string> {
   checkDriveAccess({ cluster, identity, vmid, pool }, options);
   checkOptionPrivileges(call, options);
   requireBridges(cluster, identity, options);
+  if (parameters.has('archive')) return restoreVm(call);
   const { enforcesVmids } = cluster.behaviourOn(call.node);
-  const prefix = `unable to ${parameters.has('archive') ? 'restore' : 'create'} VM ${vmid} - `;
+  const prefix = `unable to create VM ${vmid} - `;
   const taken = explainTaken(cluster, vmid);
   if (taken !== undefined) throw serverError(enforcesVmids ? taken : `${prefix}${taken}`);
   const forbidden = explainForbidden(cluster, { vmid, node: call.node });

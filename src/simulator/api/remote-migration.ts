@@ -32,7 +32,7 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
   cluster.requireQuorum(node);
   const guest = requireGuest(cluster, type, { node, vmid: parameters.requireInteger('vmid') });
   const hasCredentials = guest.config.has('cicustom') || guest.config.has('cipassword');
-  if (hasCredentials && cluster.behaviourOn(node).guardsCloudinit)
+  if (hasCredentials && cluster.behaviourOn(node).guardsCloudinitTransfer)
     requirePrivilege(cluster, call.identity, `/vms/${guest.vmid}`, 'VM.Config.Cloudinit');
   requireUnlocked(guest);
   const kind = type === 'qemu' ? 'VM' : 'CT';

@@ -276,7 +276,13 @@ function describeContent(storage: Storage, volume: Volume): object {
     content,
     ...(!isPool && { ctime: storage.type.startsWith('lvm') ? String(ctime) : ctime }),
   };
-  if (volume.backup) return { ...row, vmid: volume.vmid, subtype: 'lxc', notes: volume.backup.notes };
+  if (volume.backup)
+    return {
+      ...row,
+      vmid: volume.vmid,
+      subtype: format === 'vma' ? 'qemu' : 'lxc',
+      notes: volume.backup.notes,
+    };
   if (readFileFormat(volume.name) !== undefined) return row;
   const parent = isFile && volume.parent !== undefined ? `../${volume.parent}` : `${volume.parent}@__base__`;
   const noParent = isFile || isPool ? { parent: null } : {};

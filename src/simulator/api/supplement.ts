@@ -59,6 +59,8 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
         vmid: vmid('body'),
         storage: { ...requiredText, format: 'pve-storage-id' },
         remove: flag,
+        compress: text,
+        mode: text,
         'notes-template': text,
       },
       proxied,
@@ -224,6 +226,7 @@ function createVm(bundled: readonly SchemaEndpoint[]): object {
       storage: { ...text, format: 'pve-storage-id' },
       start: flag,
       archive: { ...text, maxLength: 255 },
+      force: { ...flag, requires: 'archive' },
       unique: { ...flag, requires: 'archive' },
       bwlimit: unsigned,
     },
@@ -241,6 +244,7 @@ function createContainer(bundled: readonly SchemaEndpoint[]): object {
     ostemplate: requiredText,
     rootfs: text,
     restore: flag,
+    force: flag,
     storage: { ...text, format: 'pve-storage-id' },
   };
   return define('POST /nodes/{node}/lxc', all, parameters, proxied);

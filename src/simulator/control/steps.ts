@@ -13,6 +13,7 @@ import { startBackup } from '../guests/backup.ts';
 import { forgetGuest, removeGuest } from '../guests/destroy.ts';
 import { beginMove, moveTaskTypes } from '../guests/disk-move.ts';
 import { setRunning } from '../guests/power.ts';
+import { adoptBackupIdentity, readUid } from '../guests/restore.ts';
 import { recordSnapshot } from '../guests/snapshot.ts';
 import { recordVmid } from '../guests/vmids.ts';
 import { chooseSuffix } from '../storage/volume-names.ts';
@@ -223,21 +224,25 @@ function runAddGuest(cluster: Cluster, { guest, restored }: StepByAction<'add-gu
     addGuest(cluster, expandedGuest);
     const added = requireGuest(cluster, expandedGuest.vmid);
     recordVmid(cluster, added);
-    if (cluster.behaviourOn(added.node).keepsIdentity) register(cluster, added, restored);
-    if (restored) recordRestore(cluster, added);
+    if (restored) adoptAndRecord(cluster, added);
     else recordCreation(cluster, added);
   }
 }
 
-/** Gives an added guest an identity, and a new container its creation time, unless its definition has them. */
-function register(cluster: Cluster, guest: Guest, isRestored: boolean): void {
-  cluster.guests.write(guest, ({ type, config }) => {
-    if (type === 'lxc' && !isRestored && !config.has('meta'))
-      config.set('meta', `ctime=${cluster.nowSeconds()}`);
-  });
+/** Completes a restore under a free VMID. The guest's configuration is the backup's. */
+function adoptAndRecord(cluster: Cluster, guest: Guest): ControlReport {
+  const saved = readUid(guest.config.get('meta'));
+  cluster.guests.change(guest, ({ config }) => setIdentity(config, undefined));
+  const report = recordRestore(cluster, guest);
+  adoptBackupIdentity(cluster, guest, { previous: undefined, saved });
+  return report;
 }
 
 function recordCreation(cluster: Cluster, guest: Guest): void {
+  cluster.guests.write(guest, ({ type, node, config }) => {
+    const gainsTime = type === 'lxc' && cluster.behaviourOn(node).keepsIdentity && !config.has('meta');
+    if (gainsTime) config.set('meta', `ctime=${cluster.nowSeconds()}`);
+  });
   recordGuestTask(cluster, guest, 'create');
   if (isTemplate(guest)) recordGuestTask(cluster, guest, 'template');
 }
@@ -257,7 +262,7 @@ function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): C
 
 function restoreGuest(cluster: Cluster, { vmid, as = vmid }: StepByAction<'restore-guest'>): ControlReport {
   const saved = requireGuest(cluster, vmid);
-  if (as !== vmid) return recordRestore(cluster, duplicateGuest(cluster, saved, as));
+  if (as !== vmid) return adoptAndRecord(cluster, duplicateGuest(cluster, saved, as));
   replaceVolumes(cluster, saved);
   return recordRestore(cluster, saved);
 }
@@ -302,7 +307,6 @@ function duplicateGuest(cluster: Cluster, saved: Guest, vmid: number): Guest {
     cluster.volumes.add({ ...volume, name, vmid, parent: undefined, createdAt: cluster.nowSeconds() });
     guest.config.set(drive.key, formatDrive(changeDrive(drive, `${volume.storage}:${name}`, {})));
   }
-  setIdentity(guest.config, undefined);
   recordVmid(cluster, guest);
   cluster.guests.add(guest);
   return guest;

@@ -12,6 +12,8 @@ export interface ConfigChange {
   readonly revert: readonly string[];
   readonly digest: string | undefined;
   readonly skipLock: boolean;
+  /** Whether a removed disk is deleted instead of becoming unused. */
+  readonly force?: boolean;
   readonly identity: Identity;
 }
 
@@ -35,7 +37,15 @@ export function readChange(
   const remove = splitList(all.get('delete') ?? '');
   const revert = splitList(all.get('revert') ?? '');
   if (set.size === 0 && remove.length === 0 && revert.length === 0) throw serverError('no options specified');
-  return { set, remove, revert, digest: all.get('digest'), skipLock: all.get('skiplock') === '1', identity };
+  return {
+    set,
+    remove,
+    revert,
+    digest: all.get('digest'),
+    skipLock: all.get('skiplock') === '1',
+    force: all.get('force') === '1',
+    identity,
+  };
 }
 
 const unlogged = new Set(['node', 'vmid', 'digest', 'background_delay', 'import-working-storage']);

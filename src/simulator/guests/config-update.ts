@@ -60,7 +60,8 @@ export async function applyChange(call: StorageCall, guest: Guest, change: Confi
   for (const [key, value] of change.set) values.set(key, await prepareValue(call, guest, { key, value }));
   const boot = chooseBootOrder(cluster, guest, change);
   if (boot !== undefined) values.set('boot', boot);
-  for (const key of [...change.remove, ...listReplaced(guest, values)]) await detachDrive(call, guest, key);
+  for (const key of change.remove) await detachDrive(call, guest, { key, force: change.force });
+  for (const key of listReplaced(guest, values)) await detachDrive(call, guest, { key });
   cluster.guests.write(guest, () => {
     for (const key of change.revert) guest.pending.delete(key);
     for (const key of change.remove) setOption(guest, key, undefined);

@@ -62,14 +62,18 @@ export async function attachDrive(call: StorageCall, guest: Guest, drive: Drive)
   return formatDrive(changeDrive(drive, drive.volume, { size: formatSize(volume.size) }));
 }
 
-/** Detaches a drive, keeping its volume as `unusedN`. A cloud-init or `unusedN` volume is deleted instead. */
-export async function detachDrive(call: StorageCall, guest: Guest, key: string): Promise<void> {
+/** Detaches a drive, keeping its volume as `unusedN`. It is deleted instead with `force`, or if it is a cloud-init or `unusedN` volume. */
+export async function detachDrive(
+  call: StorageCall,
+  guest: Guest,
+  { key, force }: { readonly key: string; readonly force?: boolean | undefined },
+): Promise<void> {
   const line = guest.config.get(key);
   if (line === undefined || !(isDriveKey(key) || key.startsWith('unused'))) return;
   const drive = parseDrive(key, line);
   const volume = call.cluster.volumes.findById(drive.volume, call.node);
   if (!volume || volume.vmid !== guest.vmid) return;
-  if (isCdrom(drive) || key.startsWith('unused')) {
+  if (force || isCdrom(drive) || key.startsWith('unused')) {
     await freeVolume(call, volume);
     return;
   }

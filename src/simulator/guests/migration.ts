@@ -170,7 +170,10 @@ async function finish(call: StorageCall, { migration, log, copies }: Phase): Pro
     'migration-breaks',
     (fault) => fault.when === 'late' && (fault.vmid === undefined || fault.vmid === guest.vmid),
   );
-  if (guest.type === 'lxc') log.write('start final cleanup');
+  if (guest.type === 'lxc') {
+    log.write(describeStateTransfer(cluster, migration));
+    log.write('start final cleanup');
+  }
   await worker.sleep(finishTime);
   if (broken) {
     log.write(`ERROR: ${broken.message}`);
@@ -181,6 +184,13 @@ async function finish(call: StorageCall, { migration, log, copies }: Phase): Pro
   call.cluster.guests.setLock(guest, undefined);
   cluster.counts.migrations += 1;
   log.write(`migration finished successfully (duration ${log.duration()})`);
+}
+
+/** The command that hands a container's replication state to the target node. */
+function describeStateTransfer(cluster: Cluster, { guest, target }: Migration): string {
+  const hosts = `-o 'UserKnownHostsFile=/etc/pve/nodes/${target}/ssh_known_hosts' -o 'GlobalKnownHostsFile=none'`;
+  const ssh = `/usr/bin/ssh -e none -o 'BatchMode=yes' -o 'HostKeyAlias=${target}' ${hosts}`;
+  return `# ${ssh} root@${cluster.requireNode(target).ip} pvesr set-state ${guest.vmid} \\''{}'\\'`;
 }
 
 export interface Migration {
@@ -206,6 +216,8 @@ async function prepareMigration(call: StorageCall, migration: Migration, log: Mi
   await worker.sleep(connectTime);
   if (!cluster.canReach(call.node, target))
     throw serverError(`Can't connect to destination address using public key`);
+  if ([call.node, target].every((node) => cluster.behaviourOn(node).checksConfigOnTarget))
+    log.write('ssh tunnel ver 1');
 }
 
 function checkDevices(cluster: Cluster, { guest, target, force }: Migration, log: MigrationLog): void {

@@ -145,7 +145,7 @@ function describeCreation(cluster: Cluster, storage: Storage, volume: Volume): s
   if (volume.format !== 'qcow2')
     return [`Formatting '${path}', fmt=${volume.format} size=${volume.size} preallocation=off`];
   return [
-    `Formatting '${path}', fmt=qcow2 cluster_size=65536 extended_l2=off preallocation=metadata compression_type=zlib size=${volume.size} lazy_refcounts=off refcount_bits=16`,
+    `Formatting '${path}', fmt=qcow2 cluster_size=65536 extended_l2=off preallocation=${storage.options['preallocation'] ?? 'metadata'} compression_type=zlib size=${volume.size} lazy_refcounts=off refcount_bits=16`,
   ];
 }
 

@@ -11,14 +11,24 @@ export function describeMkfs({ size, createdAt }: Volume): string[] {
   ];
 }
 
+/** Returns the lines that the extraction of an archive logs. */
+export function describeTar(path: string, bytes: number): string[] {
+  return [
+    `extracting archive '${path}'`,
+    `Total bytes read: ${bytes} (${Math.ceil(bytes / 1024)}KiB, 10MiB/s)`,
+  ];
+}
+
 /** Returns the statistics that `rsync` logs after copying this many bytes. */
 export function describeRsync(bytes: number): string[] {
+  const files = bytes === 0 ? 0 : 800;
+  const regular = files === 0 ? '' : `reg: ${files}, `;
   return [
     '',
-    'Number of files: 900 (reg: 800, dir: 100)',
-    'Number of created files: 898 (reg: 800, dir: 98)',
+    `Number of files: ${files + 100} (${regular}dir: 100)`,
+    `Number of created files: ${files + 98} (${regular}dir: 98)`,
     'Number of deleted files: 0',
-    'Number of regular files transferred: 800',
+    `Number of regular files transferred: ${files}`,
     `Total file size: ${bytes} bytes`,
     `Total transferred file size: ${bytes} bytes`,
     `Literal data: ${bytes} bytes`,

@@ -198,7 +198,7 @@ export const volumeSchema = z.object({
       seed: z.enum(['powers-off', 'needs-agent', 'keeps-running']).optional(),
     })
     .optional(),
-  /** What a container's backup holds besides its data. */
+  /** What a backup holds besides its data. */
   backup: z
     .object({ config: z.record(z.string(), z.string()), rootSize: bytesSchema, notes: z.string().optional() })
     .optional(),

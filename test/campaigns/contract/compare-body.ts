@@ -15,8 +15,8 @@ const TEXTS = new Set(['message', 'exitstatus', 'status', 't']);
 
 /** Keys whose values differ from run to run, and are therefore never compared by value. */
 const ARBITRARY = new Set(
-  `avail cpu ctime CSRFPreventionToken digest disk diskread diskwrite endtime freemem level loadavg maxdisk maxmem
-  mem meta metadata_used net0 netin netout pid pstart repoid saved smbios1 snaptime ssl_fingerprint starttime ticket total upid
+  `avail cluster-id cpu ctime CSRFPreventionToken digest disk diskread diskwrite endtime freemem level loadavg maxdisk maxmem
+  mem meta metadata_used net0 netin netout pid pstart repoid rtime saved smbios1 snaptime ssl_fingerprint starttime ticket total uid upid
   uptime used used_fraction value vmgenid`.split(/\s+/),
 );
 

@@ -17,6 +17,7 @@ const MASKS: readonly Mask[] = [
   { pattern: /(?<=:\d\d) +[\d.]+[BKMGT] {3}(?=\S+@)/g, placeholder: ' <progress> ' },
   { pattern: /UPID:[^:\s]+:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:[0-9A-Fa-f]{8}:/g, placeholder: 'UPID:<id>:' },
   { pattern: /\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/gi, placeholder: '<uuid>' },
+  { pattern: /(?<=\buid '?)[a-z2-7]{20}\b/g, placeholder: '<uid>' },
   { pattern: /\b[0-9a-f]{2}(?::[0-9a-f]{2}){5,}\b/gi, placeholder: '<mac>' },
   { pattern: /\b[0-9a-f]{32,128}\b/gi, placeholder: '<digest>' },
   { pattern: /\b\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\b/g, placeholder: '<time>' },
@@ -51,6 +52,8 @@ function sortKeys(quoted: string): string {
 
 /** A warning caused by the LVM configuration of the recorded lab. A stock node does not print it. */
 const LAB_WARNING = 'WARNING: This metadata update is NOT backed up.';
+/** The lines of the stand-in for `vma` in the lab that had no QEMU. */
+const STAND_IN_LINE = /^(?:CFG|CTIME): /;
 
 /**
  * Masks a task log and collapses repeated lines, such as progress and lock waits. Carriage returns count as
@@ -59,7 +62,7 @@ const LAB_WARNING = 'WARNING: This metadata update is NOT backed up.';
 export function maskLog(lines: readonly string[]): string[] {
   const masked = lines
     .flatMap((line) => line.split('\r'))
-    .filter((line) => !line.endsWith(LAB_WARNING))
+    .filter((line) => !line.endsWith(LAB_WARNING) && !STAND_IN_LINE.test(line))
     .map(maskText);
   return masked.filter((line, index) => line !== masked[index - 1]);
 }

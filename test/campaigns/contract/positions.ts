@@ -1,4 +1,5 @@
 import type { Series } from './recording.ts';
+import { announcedUpid } from './scope.ts';
 import { SetupError, type ExchangeRef, type SeriesSetup, type Step } from './setup.ts';
 
 /** Positions of requests that were sent concurrently. */
@@ -40,7 +41,12 @@ export function positionSteps(setup: SeriesSetup, series: Series): PositionedSte
     last: resolve(last),
     winners: winners.map(resolve),
   }));
-  return { before: resolveAll(setup.before), after: resolveAll(setup.after), bursts };
+  const after = resolveAll(setup.after);
+  for (const { index, response } of setup.awaitsTasks ? series.exchanges : []) {
+    if (announcedUpid(response.body) !== undefined)
+      after.set(index, [{ wait: index }, ...(after.get(index) ?? [])]);
+  }
+  return { before: resolveAll(setup.before), after, bursts };
 }
 
 /**

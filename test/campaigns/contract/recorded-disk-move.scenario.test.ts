@@ -8,8 +8,6 @@ const file = join(import.meta.dirname, '../../data/recorded-disk-move.jsonl');
 const labValues = [
   // The lines of the sender and the receiver interleave by chance.
   'disk-move:46 data log lines',
-  // The simulator does not log the SSH command that hands over a container's replication state.
-  'disk-move:111 data log lines',
 ];
 
 test('the simulator matches recorded-disk-move.jsonl', async () => {

@@ -17,6 +17,7 @@ const SUPPORTED: readonly string[] = [
   'GET /cluster/status',
   'GET /cluster/resources',
   'GET /cluster/nextid',
+  'GET|PUT /cluster/options',
   'GET /cluster/tasks',
   'GET|POST|PUT|DELETE /pools',
   'GET|PUT|DELETE /pools/*',

@@ -59,6 +59,8 @@ const seriesSchema = z.strictObject({
   /** Unrecorded steps after the response arrives. */
   after: stepsSchema.default({}),
   together: z.array(burstSchema).default([]),
+  /** Whether the client waited for each task that it started, without recording that. */
+  awaitsTasks: z.boolean().optional(),
 });
 
 /** A partial cluster of a world file. Scalars override earlier layers, and list entries are merged by ID. */

@@ -4,12 +4,13 @@ import { pairElements } from './pair.ts';
 
 const UPID = /^UPID:[^:\s]+:[0-9A-F]{8}:[0-9A-F]{8,9}:[0-9A-F]{8}:/i;
 
-/** Other values that are generated in each run: tickets, CSRF tokens, secrets and digests. */
+/** Other values that are generated in each run: tickets, CSRF tokens, secrets, digests and the names of backups. */
 const GENERATED_VALUES: readonly RegExp[] = [
   /^PVE:[^:\s]+:[0-9A-F]{8}::/i,
   /^[0-9A-F]{8}:[A-Za-z0-9+/=]{20,}$/i,
   /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i,
   /^[0-9a-f]{40}$/i,
+  /^[\w-]+:backup\/vzdump-/,
 ];
 
 const GUEST_IN_PATH = /(\/qemu\/|\bqemu%2F)(\d+)\b/gi;
