@@ -8,6 +8,7 @@ import { readWorld } from '../src/simulator/world/schema.ts';
 import { createSilentLogger } from '../src/telemetry/logger.ts';
 import { createTempFolder } from './cli/support.ts';
 import { createTestConfig } from './support/config.ts';
+import { asOwnUser } from './support/local-user.ts';
 import { mixedWorldFile } from './support/mixed-world.ts';
 import { createScaledClock } from './support/scaled-clock.ts';
 
@@ -27,7 +28,7 @@ test('the server replicates templates at startup', async () => {
     clusters: simulatedClusterConfigs(world, proxmox.addresses),
     replicateAtStart: true,
   });
-  const hub = await createTemplateHub({ config, logger: createSilentLogger() });
+  const hub = await createTemplateHub({ config, logger: createSilentLogger(), identifyLocalUser: asOwnUser });
   onTestFinished(() => hub.stop());
 
   const { url } = await hub.start();

@@ -21,15 +21,26 @@ export interface Caller {
 /** The identity of a client that authenticates with `API_TOKEN`. */
 export const bootstrapAdmin: Caller = { name: 'API_TOKEN', role: 'ADMIN', clusters: null, tokenId: null };
 
-/** The identity given to all clients if the server listens only on loopback and authentication is off. */
+/** The identity of the server's own user and root while authentication is off. */
 export const localAdmin: Caller = { name: 'anonymous', role: 'ADMIN', clusters: null, tokenId: null };
+
+/** The identity of a local client whose user is not known, while authentication is off. */
+export const localViewer: Caller = { ...localAdmin, role: 'VIEWER' };
+
+/** The command that turns authentication on. Whoever is refused for lack of a token is told about it. */
+export const createTokenCommand = 'template-hub token create <name> --role admin';
 
 /** The identity used by the server itself and by CLI commands that open the database directly. */
 export const systemCaller: Caller = { name: 'command line', role: 'ADMIN', clusters: null, tokenId: null };
 
+/** Returns whether the caller has access without credentials, because authentication is off. */
+export function isLocalCaller(caller: Caller): boolean {
+  return caller === localAdmin || caller === localViewer;
+}
+
 /** Returns the caller's name for recording who performed an action, or undefined if authentication is off. */
 export function getActorName(caller: Caller): string | undefined {
-  return caller === localAdmin ? undefined : caller.name;
+  return isLocalCaller(caller) ? undefined : caller.name;
 }
 
 /**

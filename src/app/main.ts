@@ -16,8 +16,8 @@ import { createAddressRule } from '../lib/address-rule.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { redactUrl } from '../lib/url-redaction.ts';
 import { createProxmoxMetrics } from '../proxmox/metrics.ts';
-import { corsNeedsAuthMessage } from '../server/auth/authenticator.ts';
-import type { ServerSettings } from '../server/options.ts';
+import { corsNeedsAuthMessage } from '../server/auth/local-access.ts';
+import type { HubServerOptions, ServerSettings } from '../server/options.ts';
 import { createHubServer, isAuthUnconfigured, type HubServer } from '../server/server.ts';
 import { createHistoryPruner } from '../store/history-pruner.ts';
 import { openStore, type OpenStoreOptions, type Store } from '../store/store.ts';
@@ -40,6 +40,7 @@ export interface TemplateHubOptions
   extends
     Pick<ClusterServicesOptions, 'createClient'>,
     Pick<OpenStoreOptions, 'createPrisma'>,
+    Pick<HubServerOptions, 'identifyLocalUser'>,
     Pick<ServerSettings, 'demoExample'> {
   readonly config: Config;
   readonly logger: Logger;
@@ -116,7 +117,8 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   );
   const services = createServices(dependencies, clusters.current, webhooks);
   const settings = buildServerSettings(options);
-  const server = createHubServer({ settings, store, services, logger, clock, registry });
+  const { identifyLocalUser } = options;
+  const server = createHubServer({ settings, store, services, logger, clock, registry, identifyLocalUser });
   const useCertificate = (next: Config['certificate']) => {
     if (!certificate || !next || next.cert === certificate.cert) return [];
     server.useCertificate((certificate = next));
@@ -316,7 +318,7 @@ function createReloadableServices(
 }
 
 const openWarning =
-  'Authentication is disabled, so every local user has full access. Enable it with: template-hub token create <name> --role admin';
+  'Authentication is disabled, so local users can read the inventory, and only this user and root can make changes (Linux only). Enable it with: template-hub token create <name> --role admin';
 
 const proxyWarning =
   'TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "template-hub token create <name> --role admin" or set API_TOKEN.';

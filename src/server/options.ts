@@ -6,6 +6,7 @@ import type { Services } from '../graphql/services.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
+import type { IdentifyLocalUser } from './auth/local-user.ts';
 import type { GraphiqlExample } from './graphql/graphiql-examples.ts';
 import type { RequestLimits, StreamLimits } from './limits.ts';
 
@@ -53,4 +54,6 @@ export interface HubServerOptions {
   readonly clock: Clock;
   /** Shared Prometheus registry. Defaults to a new registry. */
   readonly registry?: Registry;
+  /** Identifies callers while authentication is off. Defaults to asking the operating system. */
+  readonly identifyLocalUser?: IdentifyLocalUser;
 }

@@ -18,6 +18,25 @@ export function isPublicPath(url: string): boolean {
   return isDashboardUrl(url) || publicPaths.has(url.startsWith('/auth/') ? url.replace(/\?.*$/s, '') : url);
 }
 
+/** Read-only routes for scripts and monitors that send no token: the legacy API, the probes and the metrics. */
+const loopbackRoutes: ReadonlySet<string | undefined> = new Set([
+  '/api/templates',
+  '/api/templates/by-name/:name',
+  '/api/templates/nodes',
+  '/api/templates/stats',
+  livePath,
+  readyPath,
+  '/health',
+  '/health/live',
+  '/health/ready',
+  '/metrics',
+]);
+
+/** Checks whether every local user may use a route pattern while authentication is off. */
+export function isOpenOnLoopback(route: string | undefined): boolean {
+  return loopbackRoutes.has(route);
+}
+
 /** URL prefix of the dashboard's static files. */
 export const assetsPath = '/assets/';
 

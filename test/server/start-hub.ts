@@ -7,11 +7,13 @@ import { familyChannels } from '../../src/features/families/channel-source.ts';
 import { importLegacy } from '../../src/features/legacy-import/service.ts';
 import type { Services } from '../../src/graphql/services.ts';
 import { systemClock, type Clock } from '../../src/lib/clock.ts';
+import type { IdentifyLocalUser } from '../../src/server/auth/local-user.ts';
 import type { ServerSettings } from '../../src/server/options.ts';
 import { createHubServer } from '../../src/server/server.ts';
 import type { Store } from '../../src/store/store.ts';
 import { createLogger, type Logger } from '../../src/telemetry/logger.ts';
 import { createTestDatabase, openTestStore, secretKeys } from '../support/database.ts';
+import { asOwnUser } from '../support/local-user.ts';
 
 /** A running test server and its database. */
 export interface StartedHub {
@@ -54,6 +56,8 @@ export interface StartOptions {
   readonly registry?: Registry;
   /** Defaults to a logger for fatal errors only. */
   readonly logger?: Logger;
+  /** Defaults to taking every caller for the server's own user. */
+  readonly identifyLocalUser?: IdentifyLocalUser;
 }
 
 const clusters = [
@@ -80,6 +84,7 @@ export async function startHub(options: StartOptions = {}): Promise<StartedHub> 
     logger: options.logger ?? createLogger({ level: 'fatal', format: 'json' }),
     clock,
     registry: options.registry,
+    identifyLocalUser: options.identifyLocalUser ?? asOwnUser,
   });
   const { url: address } = await server.listen();
   return {

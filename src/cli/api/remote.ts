@@ -4,6 +4,7 @@ import { isLoopback } from '../../config/environment.ts';
 import type { Secret } from '../../config/secret.ts';
 import { formatEndpoint, parseEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
+import { toSingleLine } from '../../telemetry/printable.ts';
 import { CommandFailed } from '../errors.ts';
 import { readResult, type ApiClient } from './client.ts';
 import { parseResponse } from './graphql.ts';
@@ -119,21 +120,17 @@ function readJson(response: Reply, endpoint: string): unknown {
   }
   try {
     const body = parseResponse(response.text);
-    if (response.status === 401 || response.status === 403) throw authError(response.status, body, endpoint);
-    if (response.status === 429) throw rateLimitError(body, endpoint);
+    const refusal = toRefusal(response.status, body, endpoint);
+    if (refusal) throw refusal;
     return body;
   } catch (error) {
     if (error instanceof CommandFailed) throw error;
+    // A proxy refuses a large request with a page of its own.
+    if (response.status === 413)
+      throw tooLargeError(endpoint, 'It is too large for the proxy in front of the server');
     const message = `${endpoint} returned a non-JSON response (HTTP ${response.status}). Check that the URL points to Template Hub.`;
     throw new CommandFailed('INVALID_RESPONSE', message, { cause: error });
   }
-}
-
-/** Creates the error for HTTP 429, including the server's message about when to retry. */
-function rateLimitError(body: unknown, endpoint: string): CommandFailed {
-  const { error, errors } = refusalSchema.parse(body);
-  const reason = error ?? errors?.[0]?.message ?? 'try again later';
-  return new CommandFailed('TOO_MANY_REQUESTS', `Rate limited by ${endpoint}: ${reason}`);
 }
 
 const refusalSchema = z.object({
@@ -141,9 +138,22 @@ const refusalSchema = z.object({
   errors: z.array(z.object({ message: z.string() })).optional(),
 });
 
-/** Creates the error for HTTP 401 or 403, including the server's reason. */
-function authError(status: 401 | 403, body: unknown, endpoint: string): CommandFailed {
-  const reason = refusalSchema.safeParse(body).data?.error ?? 'no reason given';
-  const code = status === 401 ? 'UNAUTHENTICATED' : 'FORBIDDEN';
-  return new CommandFailed(code, `Access to ${endpoint} denied: ${reason}. Check API_TOKEN.`);
+/** Returns the error for a request that was refused before GraphQL saw it, including the server's reason. */
+function toRefusal(status: number, body: unknown, endpoint: string): CommandFailed | undefined {
+  if (status < 400) return undefined;
+  const { error, errors } = refusalSchema.safeParse(body).data ?? {};
+  const reason = toSingleLine(error ?? errors?.[0]?.message ?? 'no reason given').replace(/\.$/, '');
+  if (status === 401 || status === 403) {
+    const code = status === 401 ? 'UNAUTHENTICATED' : 'FORBIDDEN';
+    return new CommandFailed(code, `Access to ${endpoint} denied: ${reason}. Check API_TOKEN.`);
+  }
+  if (status === 413) return tooLargeError(endpoint, reason);
+  if (status === 429)
+    return new CommandFailed('TOO_MANY_REQUESTS', `Rate limited by ${endpoint}: ${reason}.`);
+  if (error === undefined) return undefined;
+  return new CommandFailed('INVALID_RESPONSE', `${endpoint} answered with HTTP ${status}: ${reason}.`);
+}
+
+function tooLargeError(endpoint: string, reason: string): CommandFailed {
+  return new CommandFailed('REQUEST_TOO_LARGE', `${endpoint} refused the request (HTTP 413): ${reason}.`);
 }

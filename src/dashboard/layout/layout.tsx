@@ -30,6 +30,7 @@ export function Layout({ children }: { children: ComponentChildren }) {
   };
   const { viewer, server } = session.state.value.data ?? {};
   const isLocal = isLoopbackHost(location.hostname);
+  const anonymousRole = viewer?.isAnonymous ? viewer.role : undefined;
   return (
     <>
       <a class="skip" href="#content" onClick={skipToContent}>
@@ -66,12 +67,13 @@ export function Layout({ children }: { children: ComponentChildren }) {
               Read-only
             </span>
           )}
-          {viewer?.isAnonymous && isLocal && <AuthenticationIndicator />}
+          {anonymousRole === 'ADMIN' && isLocal && <AuthenticationIndicator />}
           <ConnectionIndicator />
           <UserMenu />
         </div>
       </header>
-      {viewer?.isAnonymous && !isLocal && <AuthenticationBanner />}
+      {anonymousRole === 'ADMIN' && !isLocal && <AuthenticationBanner />}
+      {anonymousRole === 'VIEWER' && <ReadAccessBanner />}
       <main id="content" ref={content} tabIndex={-1}>
         {children}
       </main>
@@ -161,7 +163,7 @@ function AuthenticationIndicator() {
     <a
       class="auth-indicator"
       href="/settings?view=tokens"
-      title="Authentication is off. Anyone on this computer is an administrator."
+      title="Authentication is off. You are an administrator without a token."
     >
       <LockOpen />
       <span>Authentication off</span>
@@ -172,8 +174,17 @@ function AuthenticationIndicator() {
 function AuthenticationBanner() {
   return (
     <aside class="auth-banner" aria-label="Authentication">
-      <ShieldAlert /> Authentication is off. Anyone who can connect is an administrator.{' '}
+      <ShieldAlert /> Authentication is off. Anyone who connects as you do is an administrator.{' '}
       {!isReadOnly.value && <a href="/settings?view=tokens">Turn on authentication</a>}
+    </aside>
+  );
+}
+
+function ReadAccessBanner() {
+  return (
+    <aside class="auth-banner" aria-label="Authentication">
+      <ShieldAlert /> Without a token, you can only read. To make changes, run{' '}
+      <code>template-hub token create me --role admin</code> and sign in with that token.
     </aside>
   );
 }

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
-import { findLoginUrl, signIn } from '../live/session.ts';
+import { findSignInOptions, signIn, type SignInOptions } from '../live/session.ts';
 
 /** Shows the sign-in form as an overlay, preserving page state. */
 export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
   const [token, setToken] = useState('');
   const [failure, setFailure] = useState<string>();
-  const [loginUrl, setLoginUrl] = useState<string>();
-  useEffect(() => void findLoginUrl().then(setLoginUrl), []);
+  const [{ loginUrl, advice }, setOptions] = useState<SignInOptions>({});
+  useEffect(() => void findSignInOptions().then(setOptions), []);
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     const message = await signIn(token.trim());
@@ -16,7 +16,7 @@ export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
   };
   return (
     <Sheet title="Sign in">
-      <p>This server requires authentication.</p>
+      <p>{advice ?? 'This server requires authentication.'}</p>
       <form onSubmit={(event) => void submit(event)}>
         <label class="field">
           Token

@@ -11,7 +11,23 @@ const client = new Client({
   url: 'graphql',
   exchanges: [fetchExchange],
   fetchOptions: { headers: { accept: 'application/json' } },
+  fetch: fetchWithReason,
 });
+
+/** Returns the reason in a response of the form `{"error": "…"}`, with which the server refuses a request. */
+export async function readRefusal(response: Response): Promise<string | undefined> {
+  const body: unknown = await response.json().catch(() => undefined);
+  const reason: unknown = Object(body).error;
+  return typeof reason === 'string' ? reason : undefined;
+}
+
+/** Presents the reason for a refusal as a GraphQL error, because urql discards every other body. */
+async function fetchWithReason(url: RequestInfo | URL, options?: RequestInit): Promise<Response> {
+  const response = await fetch(url, options);
+  const { status } = response;
+  const message = status >= 400 && status < 500 && (await readRefusal(response.clone()));
+  return message ? Response.json({ errors: [{ message }] }, { status }) : response;
+}
 
 let requestCount = 0;
 

@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals';
-import { send } from './client.ts';
+import { readRefusal, send } from './client.ts';
 import { isSignedOut } from './connection.ts';
 import { graphql, type ResultOf } from './graphql.ts';
 import { createLiveQuery, refetchAll } from './queries.ts';
@@ -85,10 +85,7 @@ export async function signIn(token: string): Promise<string | undefined> {
     method: 'POST',
     headers: { authorization: `Bearer ${token}` },
   });
-  if (!response.ok) {
-    const body: unknown = await response.json().catch(() => undefined);
-    return String(Object(body).error ?? response.statusText);
-  }
+  if (!response.ok) return (await readRefusal(response)) ?? response.statusText;
   isSignedOut.value = false;
   refetchAll();
   return undefined;
@@ -111,12 +108,18 @@ export async function signOut(): Promise<void> {
   location.assign(next ?? withBasePath('/'));
 }
 
-/** Returns a single sign-on URL that redirects back to this page, or undefined if SSO is not configured. */
-export async function findLoginUrl(): Promise<string | undefined> {
-  const { headers } = await fetch(withBasePath('/auth/session'));
-  const [, path] = /authorization_uri="([^"]+)"/.exec(headers.get('www-authenticate') ?? '') ?? [];
-  return (
-    path &&
-    `${new URL(path, location.origin).href}?to=${encodeURIComponent(location.pathname + location.search)}`
-  );
+export interface SignInOptions {
+  /** A single sign-on URL that redirects back to this page, if SSO is configured. */
+  readonly loginUrl?: string;
+  /** What the server asks the user to do if authentication is off, so that no token exists yet. */
+  readonly advice?: string;
+}
+
+export async function findSignInOptions(): Promise<SignInOptions> {
+  const response = await fetch(withBasePath('/auth/session'));
+  const challenge = response.headers.get('www-authenticate') ?? '';
+  if (challenge.includes('authentication="off"')) return { advice: await readRefusal(response) };
+  const [, path] = /authorization_uri="([^"]+)"/.exec(challenge) ?? [];
+  const target = encodeURIComponent(location.pathname + location.search);
+  return { loginUrl: path && `${new URL(path, location.origin).href}?to=${target}` };
 }

@@ -8,7 +8,7 @@ import SchemaBuilder, {
 import type { GraphQLFieldResolver, GraphQLResolveInfo } from 'graphql';
 import { z } from 'zod';
 import type { AuditResult } from '../../access/audit-log.ts';
-import { describeCaller } from '../../access/caller.ts';
+import { createTokenCommand, describeCaller, isLocalCaller } from '../../access/caller.ts';
 import { isValidIdempotencyKey } from '../../store/idempotency.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
@@ -108,7 +108,11 @@ export function denyField(
   // The audit plugin already records denied mutations.
   if (parentType.name !== 'Mutation')
     audit?.recordDenial({ caller, clientAddress, action: fieldName, code: 'FORBIDDEN' });
-  return new RequestError('FORBIDDEN', `Access to ${fieldName} is denied for ${describeCaller(caller)}.`);
+  const advice = isLocalCaller(caller)
+    ? ` Without a token, this system gives read access only. Run "${createTokenCommand}", and use that token.`
+    : '';
+  const message = `Access to ${fieldName} is denied for ${describeCaller(caller)}.${advice}`;
+  return new RequestError('FORBIDDEN', message);
 }
 
 /** Denies teachers every field that `isTeacherField` does not allow. */

@@ -1,27 +1,26 @@
 import type { FastifyRequest } from 'fastify';
-import { bootstrapAdmin, localAdmin, type Caller } from '../../access/caller.ts';
+import { bootstrapAdmin, type Caller } from '../../access/caller.ts';
 import type { TokenCache, TokensById } from '../../access/token-cache.ts';
 import { hashSecret, isSameHash, parseToken, validateToken } from '../../access/token.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { toPublicPath } from '../public-url.ts';
 import { replyError, type Reply } from '../response/reply.ts';
 import { IssuerError } from './issuer.ts';
+import { authorizeLocalRequest, type LocalAccessOptions, type LocalRequest } from './local-access.ts';
 import { authorizeIdentity, isJwt, type Oidc, type OidcIdentity } from './oidc.ts';
-import { checkLocalRequest, isSameOriginRequest } from './origin.ts';
+import { isSameOriginRequest } from './origin.ts';
 import type { Session, SessionService } from './sessions.ts';
 
 /** The authenticated caller, or the denial response. `name` identifies the denied user, if known. */
 export type AuthResult = { readonly caller: Caller } | { readonly denied: Reply; readonly name?: string };
 
-export type AuthRequest = Pick<
-  FastifyRequest,
-  'headers' | 'method' | 'url' | 'host' | 'protocol' | 'publicUrl'
->;
+export type AuthRequest = LocalRequest &
+  Pick<FastifyRequest, 'method' | 'url' | 'host' | 'protocol' | 'publicUrl'>;
 
-/** Authenticates a request. Runs synchronously unless the database or OIDC issuer must be queried. */
+/** Authenticates a request. Runs synchronously unless the database, the OIDC issuer or the system must be asked. */
 export type Authenticator = (request: AuthRequest) => AuthResult | Promise<AuthResult>;
 
-export interface AuthenticatorOptions {
+export interface AuthenticatorOptions extends LocalAccessOptions {
   /** Value of `API_TOKEN`, which grants the administrator role. */
   readonly apiToken: string | undefined;
   /**
@@ -29,10 +28,6 @@ export interface AuthenticatorOptions {
    * the first token is created.
    */
   readonly isLocal: boolean;
-  /** Whether a proxy is configured. Unauthenticated access is never allowed behind a proxy. */
-  readonly isBehindProxy: boolean;
-  /** Origins that can read responses, and therefore never get unauthenticated access. */
-  readonly corsOrigins: readonly string[];
   readonly tokenCache: TokenCache;
   readonly clock: Clock;
   readonly sessions: SessionService;
@@ -49,8 +44,7 @@ interface PresentedToken {
 /**
  * Creates an authenticator that accepts a bearer token, a token as the Basic password, or a session cookie.
  *
- * A loopback server with no stored token, `API_TOKEN` or OIDC accepts local requests without credentials, but
- * denies proxied and cross-site requests.
+ * A loopback server with no stored token, `API_TOKEN` or OIDC leaves the decision to `authorizeLocalRequest`.
  */
 export function createAuthenticator(options: AuthenticatorOptions): Authenticator {
   const { apiToken, isLocal, tokenCache, clock, sessions, oidc } = options;
@@ -68,13 +62,8 @@ export function createAuthenticator(options: AuthenticatorOptions): Authenticato
     tokens: TokensById,
     presented: PresentedToken | undefined,
     request: AuthRequest,
-  ): AuthResult => {
-    if (isLocal && !requiresAuth && tokens.size === 0) {
-      if (options.corsOrigins.includes(request.headers.origin ?? ''))
-        return { denied: replyError(403, corsNeedsAuthMessage) };
-      const denialReason = checkLocalRequest(request.headers, options.isBehindProxy);
-      return denialReason === undefined ? { caller: localAdmin } : { denied: replyError(403, denialReason) };
-    }
+  ): AuthResult | Promise<AuthResult> => {
+    if (isLocal && !requiresAuth && tokens.size === 0) return authorizeLocalRequest(request, options);
     if (!presented) return denyUnknown(request);
     const validation = validateToken(tokens.get(presented.id), presented.hash, clock.now());
     if ('denied' in validation) return deny(invalidTokenMessages[validation.denied], request);
@@ -122,8 +111,6 @@ export function createAuthenticator(options: AuthenticatorOptions): Authenticato
 }
 
 const tokenRequiredMessage = 'Authentication required. Send the header "Authorization: Bearer <token>".';
-export const corsNeedsAuthMessage =
-  'Requests from CORS_ORIGINS are refused while authentication is disabled. Run "template-hub token create <name> --role admin" or set API_TOKEN.';
 const crossOriginMessage =
   'Session cookies are not accepted on cross-origin requests. Use an API token, or set PUBLIC_URL to the address of the dashboard.';
 

@@ -9,6 +9,7 @@ import type { HubServerOptions } from '../options.ts';
 import { isPublicPath, livePath, readyPath } from '../paths.ts';
 import { replyError, sendReply, type Reply } from '../response/reply.ts';
 import { createAuthenticator, type Authenticator, type AuthResult } from './authenticator.ts';
+import { createLocalUserLookup, systemSockets } from './local-user.ts';
 import { createOidc } from './oidc.ts';
 import { createSessionService } from './sessions.ts';
 
@@ -17,7 +18,7 @@ import { createSessionService } from './sessions.ts';
  */
 export function installAuthentication(
   app: FastifyInstance,
-  { settings, store, logger, clock }: HubServerOptions,
+  { settings, store, logger, clock, identifyLocalUser }: HubServerOptions,
   requests: RateLimiter,
 ) {
   const tokenCache = createTokenCache({ store, clock, logger });
@@ -30,6 +31,7 @@ export function installAuthentication(
     isLocal: isLoopback(settings.host),
     isBehindProxy: isBehindProxy(settings),
     corsOrigins: settings.corsOrigins ?? [],
+    identifyLocalUser: identifyLocalUser ?? createLocalUserLookup(systemSockets),
     tokenCache,
     clock,
     sessions,

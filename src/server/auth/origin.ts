@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyRequest } from 'fastify';
+import { createTokenCommand } from '../../access/caller.ts';
 import { isLoopbackAddress } from '../../lib/address-rule.ts';
 
 /** Matches the lower-case names of headers that reverse proxies, CDNs and tunnels add. */
@@ -22,12 +23,10 @@ export function checkLocalRequest(headers: IncomingHttpHeaders, isBehindProxy: b
   return origin === undefined || isTrustedOrigin(origin, host) ? undefined : untrustedOriginMessage;
 }
 
-const proxiedMessage =
-  'Access through a proxy requires authentication, but no API token is configured. Run "template-hub token create <name> --role admin" on the server, or set API_TOKEN.';
-const untrustedHostMessage =
-  'Authentication is not configured, so requests to this host name are not allowed. Connect to localhost or an IP address, or create a token to enable authentication.';
-const untrustedOriginMessage =
-  'Authentication is not configured, so cross-site requests are not allowed. Create a token to enable authentication.';
+const advice = `Run "${createTokenCommand}" on the server, or set API_TOKEN.`;
+const proxiedMessage = `Access through a proxy requires authentication, but no API token is configured. ${advice}`;
+const untrustedHostMessage = `Authentication is not configured, so only requests to localhost or an IP address are allowed, not to this host name. ${advice}`;
+const untrustedOriginMessage = `Authentication is not configured, so cross-site requests are not allowed. ${advice}`;
 
 /** Checks whether `host` is localhost or an IP address. Neither is vulnerable to DNS rebinding. */
 function isIpOrLocalhost(host: string): boolean {

@@ -110,3 +110,17 @@ it.each<[string, RequestListener]>([
     await expect(api.request(graphql('{ __typename }'), {})).rejects.not.toMatchObject(unknown);
   });
 });
+
+it.each([
+  [413, '{"error":"The body exceeds 3 MB."}', 'REQUEST_TOO_LARGE', 'The body exceeds 3 MB.'],
+  [413, '<html>Request Entity Too Large</html>', 'REQUEST_TOO_LARGE', 'proxy'],
+  [503, '{"error":"The database is not available yet."}', 'INVALID_RESPONSE', 'not available yet'],
+])('the remote API client shows the reason for HTTP %i with %s', async (status, body, code, reason) => {
+  await withServer(
+    (_request, response) => response.writeHead(status).end(body),
+    async (url) => {
+      const request = connectRemoteApi({ url, signal }).request(graphql('{ __typename }'), {});
+      await expect(request).rejects.toMatchObject({ code, message: expect.stringContaining(reason) });
+    },
+  );
+});

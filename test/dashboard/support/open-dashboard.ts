@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { inject } from 'vitest';
-import { createTemplateHub, type TemplateHub } from '../../../src/app/main.ts';
+import { createTemplateHub, type TemplateHub, type TemplateHubOptions } from '../../../src/app/main.ts';
 import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
 import { defaultLimits, type Config } from '../../../src/config/config.ts';
@@ -31,7 +31,7 @@ export interface Dashboard {
   close(): Promise<void>;
 }
 
-export interface DashboardOptions {
+export interface DashboardOptions extends Pick<TemplateHubOptions, 'identifyLocalUser'> {
   /** A simulator world or its name. Defaults to `mixedWorldFile`. */
   readonly world?: World | string;
   readonly speed?: number;
@@ -71,6 +71,7 @@ export async function openDashboard(options: DashboardOptions = {}): Promise<Das
       config: { ...config, port },
       logger: createSilentLogger(),
       createPrisma: reusePrisma,
+      identifyLocalUser: options.identifyLocalUser,
     });
     return { hub, url: (await hub.start()).url };
   };

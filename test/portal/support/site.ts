@@ -29,6 +29,7 @@ import { createLegacyDatabase } from '../../features/legacy-import/support.ts';
 import { createRandom } from '../../features/replication/support/random.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { createTestDatabase } from '../../support/database.ts';
+import { asOwnUser } from '../../support/local-user.ts';
 import { drive, ManualClock } from '../../support/manual-clock.ts';
 import { reusePrisma } from '../../support/reused-prisma.ts';
 import { createSimulatedLabels } from '../../workflows/support/simulated-labels.ts';
@@ -148,6 +149,7 @@ export async function startSite(
     random,
     createClient,
     createPrisma: reusePrisma,
+    identifyLocalUser: asOwnUser,
   });
   onTestFinished(async () => {
     await drive(clock, hub.stop());

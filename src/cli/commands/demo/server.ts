@@ -48,7 +48,15 @@ export async function startDemoServer(options: DemoServerOptions): Promise<DemoS
     node: 'pve2',
     demoInputs,
   };
-  const hub = await createTemplateHub({ config: buildConfig(options), logger, clock, random, demoExample });
+  const hub = await createTemplateHub({
+    config: buildConfig(options),
+    logger,
+    clock,
+    random,
+    demoExample,
+    // The clusters are simulated, so every local user may try everything, on every system.
+    identifyLocalUser: async () => 'TRUSTED',
+  });
   const { url } = await hub.start();
   return {
     hub,

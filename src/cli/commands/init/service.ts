@@ -72,7 +72,7 @@ export async function startService(context: SetupContext, service: Service): Pro
   const saved = loadSettings({ ...context, environment }, { offline: true });
   const opensNetwork = isLoopback(saved.host) && (await offerNetworkAccess(context, saved));
   const config = opensNetwork ? { ...saved, host: '0.0.0.0' } : saved;
-  // Without authentication, every local user would be an administrator.
+  // Without authentication, every local user could read the inventory, and only root could use the dashboard.
   if (!saved.apiToken) {
     const token = randomBytes(32).toString('hex');
     saveVariable(environmentFile, 'API_TOKEN', token);

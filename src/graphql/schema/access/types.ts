@@ -1,6 +1,6 @@
 import type { Prisma } from '../../../../prisma/types.ts';
 import type * as stored from '../../../../prisma/types.ts';
-import { localAdmin, type Caller } from '../../../access/caller.ts';
+import { isLocalCaller, type Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
 import { validateFilterValues } from '../../reads/filters.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
@@ -96,7 +96,7 @@ const ViewerRef = builder.objectRef<Caller>('Viewer').implement({
     role: t.expose('role', { type: AccessRole, description: "The caller's role." }),
     isAnonymous: t.boolean({
       description: 'Whether the caller has access without credentials because authentication is off.',
-      resolve: (caller) => caller === localAdmin,
+      resolve: isLocalCaller,
     }),
     clusterIds: t.exposeStringList('clusters', {
       nullable: true,
