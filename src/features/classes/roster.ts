@@ -1,5 +1,4 @@
 /** Reads and writes the list of a class's students as CSV. */
-import { CsvError, parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import { RosterError } from './errors.ts';
 import {
@@ -11,7 +10,9 @@ import {
 } from './input.ts';
 import type { ClassStatus } from './live-status.ts';
 import type { MachineRow } from './model.ts';
-import { chooseColumns, findHeader, toKey } from './roster-layout.ts';
+import { chooseColumns, type ChosenColumns } from './roster-columns.ts';
+import { readTable, tooManyStudents, type RosterTable } from './roster-table.ts';
+import { isNumberOrDate, isSummary, isTestStudent } from './roster-words.ts';
 
 export type RosterEntry = Pick<MachineRow, 'assignedTo' | 'proxmoxUser'>;
 
@@ -22,16 +23,12 @@ export interface RosterRules {
   users?: ReadonlySet<string>;
 }
 
-interface CsvRow {
-  line: number;
-  cells: string[];
-}
-
 /** How a roster was read. Column numbers start at 1. */
 export interface Roster {
   hasHeader: boolean;
   /** The heading or a placeholder for each column. */
   columns: string[];
+  /** Empty if no column is clearly that of the names. `issues` then asks for it. */
   nameColumns: number[];
   userColumn: number | null;
   students: { assignedTo: string; proxmoxUser: string | null }[];
@@ -41,13 +38,15 @@ export interface Roster {
   issues: string[];
 }
 
-const maxColumns = 1000;
-/** Includes empty rows. The parser is slow on rows of different lengths. */
-const maxRows = 5 * maxStudents;
-const tooLong = `A class can have at most ${maxStudents} students. Split the roster.`;
-/** Rows that Canvas, Blackboard and spreadsheets add to the students, as `toKey` returns their names. */
-const nonStudent =
-  /^(pointspossibles?|moglichepunkte|puntosposibles|(student|teilnehmer|etudiant)test|test(student|teilnehmer|etudiant)|estudiantedeprueba|total|summe|gesamt(durchschnitt)?|anzahl|(overall)?average)\d*$|previewuser$/;
+/** The cells of a row that are used. */
+interface RowValues {
+  readonly assignedTo: string;
+  readonly login: string;
+  /** The joined cells of the ignored columns that look like logins. */
+  readonly otherLogins: string;
+  /** Whether a number or date is in the place of the name. */
+  readonly isNumber: boolean;
+}
 
 /**
  * Parses a roster: one student per line, with a name and optionally a Proxmox user.
@@ -73,53 +72,26 @@ export function previewRoster(text: string, options: RosterOptions = {}): Roster
   }
 }
 
-function interpret(text: string, { existing = [], users, ...options }: RosterOptions & RosterRules): Roster {
-  const all = readRows(text);
-  if (all.length > 2 * maxStudents) throw new RosterError([tooLong]);
-  const table = all.map(({ cells }) => cells);
-  const start = findHeader(table, options) + 1;
-  const header = table[start - 1];
-  const width = header?.length ?? Math.max(0, ...table.map((cells) => cells.findLastIndex(Boolean) + 1));
-  if (width > maxColumns) throw new RosterError([`A roster can have at most ${maxColumns} columns.`]);
-  const columns = Array.from({ length: width }, (_, index) => header?.[index] || `Column ${index + 1}`);
-  const hasHeader = header !== undefined;
-  const { names, user, logins } = chooseColumns(columns, table.slice(start), { ...options, hasHeader });
-  // Without headings or chosen columns, a third cell is probably a second student or part of a name.
-  const maxCells = hasHeader || options.nameColumns?.length || options.userColumn ? width : 2;
-  const warnings: string[] = [];
-  const issues: string[] = [];
-  const entries: (Roster['students'][number] & { otherLogins: string; key: string })[] = [];
-  for (const [index, { line, cells }] of all.entries()) {
-    if (index === start - 1) continue;
-    const assignedTo = names.flatMap((column) => cells[column] || []).join(' ');
-    const login = cells[user] ?? '';
-    const otherLogins = logins.map((column) => cells[column] ?? '').join('');
-    const reason =
-      index < start
-        ? 'is above the headings'
-        : header && findSkipReason(cells, header, { assignedTo, login });
-    if (reason) {
-      warnings.push(
-        `Line ${line} was skipped: ${JSON.stringify(assignedTo || cells.find(Boolean))} ${reason}.`,
-      );
-      continue;
-    }
-    const proxmoxUser = login ? toProxmoxUser(login, options) : null;
-    const entry = { assignedTo, proxmoxUser, otherLogins, key: assignedTo.toLowerCase() };
-    // Students of the same name can also be told apart by an ignored column, such as their email addresses.
-    const others = entries.filter((other) =>
-      login
-        ? other.proxmoxUser === proxmoxUser
-        : other.key === entry.key && (!otherLogins || other.otherLogins === otherLogins),
-    );
-    const issue = cells.slice(maxCells).some(Boolean)
-      ? 'The roster line has too many columns. Choose the columns to use, or put a name that contains a comma in double quotes.'
-      : validateStudent(entry, { existing: [...existing, ...others] });
-    if (issue !== undefined) issues.push(`Line ${line}: ${issue}`);
-    entries.push(entry);
-  }
+function interpret(text: string, { users, ...options }: RosterOptions & RosterRules): Roster {
+  const table = readTable(text, options);
+  const { columns, rows } = table;
+  const hasHeader = table.headings !== undefined;
+  const chosen = chooseColumns(
+    columns,
+    rows.map(({ cells }) => cells),
+    { ...options, hasHeader },
+  );
+  const layout = {
+    hasHeader,
+    columns,
+    nameColumns: chosen.names.map((column) => column + 1),
+    userColumn: chosen.user === -1 ? null : chosen.user + 1,
+  };
+  if (chosen.names.length === 0 && rows.length > 0)
+    return { ...layout, students: [], warnings: [], issues: [askForNameColumns(table)] };
+  const { entries, warnings, issues } = readStudents(table, chosen, options);
   // A heading has lines below it, and contains no login.
-  const mayBeHeading = table.length > 1 && !table[0]?.join('').includes('@');
+  const mayBeHeading = rows.length > 1 && !rows[0]?.cells.join('').includes('@');
   if (!hasHeader && options.hasHeader === undefined && entries[0] && mayBeHeading)
     warnings.push(
       `${JSON.stringify(entries[0].assignedTo)} in the first line was read as a student. If it is a heading, specify that the list has a heading row.`,
@@ -133,29 +105,87 @@ function interpret(text: string, { existing = [], users, ...options }: RosterOpt
   const withoutUser = entries.filter(({ proxmoxUser, otherLogins }) => !proxmoxUser && otherLogins).length;
   if (withoutUser > 0)
     warnings.push(
-      `${withoutUser} of ${entries.length} students get no Proxmox user and cannot open their VM. If ${logins.map((column) => JSON.stringify(columns[column])).join(' or ')} holds their logins, choose it as the user column.`,
+      `${withoutUser} of ${entries.length} students get no Proxmox user and cannot open their VM. If ${chosen.logins.map((column) => JSON.stringify(columns[column])).join(' or ')} holds their logins, choose it as the user column.`,
     );
   return {
-    hasHeader,
-    columns,
-    nameColumns: names.map((column) => column + 1),
-    userColumn: user === -1 ? null : user + 1,
+    ...layout,
     students: entries.map(({ assignedTo, proxmoxUser }) => ({ assignedTo, proxmoxUser })),
     warnings,
-    issues: existing.length + entries.length > maxStudents ? [tooLong] : issues,
+    issues: (options.existing?.length ?? 0) + entries.length > maxStudents ? [tooManyStudents] : issues,
   };
 }
 
-/** Returns why a row below the headings is not a student. A row with a Proxmox user is never skipped. */
+function askForNameColumns({ headings, columns, rows }: RosterTable): string {
+  const cause = headings
+    ? 'No heading marks a column of names'
+    : 'The first column holds numbers or dates, not names';
+  const choices = columns.map((column, index) => {
+    const example = rows.find(({ cells }) => cells[index])?.cells[index];
+    const label = headings?.[index] ? `${index + 1} ${JSON.stringify(column)}` : column;
+    return example ? `${label} (${JSON.stringify(example.slice(0, 30))})` : label;
+  });
+  return `${cause}. Choose the name columns from: ${choices.join(', ')}.`;
+}
+
+/** Returns the students, a warning for each skipped line, and an issue for each invalid one. */
+function readStudents(
+  { titles, headings, columns, rows }: RosterTable,
+  { names, user, logins }: ChosenColumns,
+  { existing = [], ...options }: RosterOptions & RosterRules,
+) {
+  const areNamesChosen = Boolean(options.nameColumns?.length);
+  // Without headings or chosen columns, a cell after the login is probably a second student or part of a name.
+  const maxCells = headings || areNamesChosen || options.userColumn ? columns.length : (names[0] ?? 0) + 2;
+  const describeSkip = (line: number, text: string | undefined, reason: string) =>
+    `Line ${line} was skipped: ${JSON.stringify(text)} ${reason}.`;
+  const warnings = titles.map(({ line, cells }) =>
+    describeSkip(line, cells.find(Boolean), 'is above the headings'),
+  );
+  const issues: string[] = [];
+  const entries: (Roster['students'][number] & { otherLogins: string; key: string })[] = [];
+  for (const { line, cells } of rows) {
+    const assignedTo = names.flatMap((column) => cells[column] || []).join(' ');
+    const login = cells[user] ?? '';
+    const otherLogins = logins.map((column) => cells[column] ?? '').join('');
+    // Numbers are accepted in a chosen column, because some courses know their students only by ID.
+    const isNumber = !areNamesChosen && isNumberOrDate(assignedTo);
+    const reason = findSkipReason({ assignedTo, login, otherLogins, isNumber }, cells, headings);
+    if (reason) {
+      warnings.push(describeSkip(line, assignedTo || cells.find(Boolean), reason));
+      continue;
+    }
+    const proxmoxUser = login ? toProxmoxUser(login, options) : null;
+    const entry = { assignedTo, proxmoxUser, otherLogins, key: assignedTo.toLowerCase() };
+    // Students of the same name can also be told apart by an ignored column, such as their email addresses.
+    const others = entries.filter((other) =>
+      login
+        ? other.proxmoxUser === proxmoxUser
+        : other.key === entry.key && (!otherLogins || other.otherLogins === otherLogins),
+    );
+    let issue = validateStudent(entry, { existing: [...existing, ...others] });
+    if (isNumber) issue = `${JSON.stringify(assignedTo)} is a number or date. Enter the student's name.`;
+    if (cells.slice(maxCells).some(Boolean))
+      issue =
+        'The roster line has too many columns. Choose the columns to use, or put a name that contains a comma in double quotes.';
+    if (issue !== undefined) issues.push(`Line ${line}: ${issue}`);
+    entries.push(entry);
+  }
+  return { entries, warnings, issues };
+}
+
+/** Returns why a row is not a student. A row with a Proxmox user is never skipped. */
 function findSkipReason(
+  { assignedTo, login, otherLogins, isNumber }: RowValues,
   cells: readonly string[],
-  header: readonly string[],
-  { assignedTo, login }: { assignedTo: string; login: string },
+  headings: RosterTable['headings'],
 ): string | undefined {
   if (login.includes('@')) return undefined;
-  if (header.every((cell, index) => cell === cells[index])) return 'repeats the headings';
-  if (assignedTo === '' && login === '') return 'has no name';
-  return nonStudent.test(toKey(assignedTo)) ? 'is not a student' : undefined;
+  if (headings?.every((cell, index) => cell === cells[index])) return 'repeats the headings';
+  if (headings && assignedTo === '' && login === '') return 'has no name';
+  if (headings && isTestStudent(assignedTo)) return 'is not a student';
+  // The row of a total can have a count in the column of the logins.
+  const hasAccount = (login !== '' && (isNumber || !isNumberOrDate(login))) || otherLogins.includes('@');
+  return !hasAccount && (isNumber || isSummary(assignedTo)) ? 'is not a student' : undefined;
 }
 
 /** Appends the realm unless the login has one. A suffix with a dot is taken for the domain of an email address. */
@@ -207,45 +237,6 @@ function validateUser(user: string, existing: readonly RosterEntry[]): string | 
   if (existing.some(({ proxmoxUser }) => proxmoxUser === user))
     return `Proxmox user ${user} is already assigned to another student.`;
   return undefined;
-}
-
-function readRows(raw: string): CsvRow[] {
-  const rows: CsvRow[] = [];
-  const lines = raw.replaceAll('\uFEFF', '').replaceAll(/\r\n?/g, '\n');
-  // Excel reads the delimiter from a first line such as `sep=;`.
-  const [hint = '', declared] = /^"?sep=([^"\n])"?[,;\t]*$/imy.exec(lines) ?? [];
-  const text = lines.slice(hint.length);
-  const delimiter = declared ?? detectDelimiter(text);
-  try {
-    parse(text, {
-      delimiter,
-      relax_column_count: true,
-      relax_quotes: true,
-      // Trimming a tab would drop an empty column.
-      trim: delimiter !== '\t',
-      on_record: (cells, { lines: line }) => {
-        if (rows.length >= maxRows) throw new RosterError([tooLong]);
-        rows.push({ line, cells: cells.map((cell) => cell.trim()) });
-        return null;
-      },
-    });
-  } catch (error) {
-    if (!(error instanceof CsvError)) throw error;
-    const line = (rows.at(-1)?.line ?? 0) + 1;
-    throw new RosterError([`Line ${line}: A double quote is misplaced or not closed.`], error);
-  }
-  return rows.filter(({ cells }) => cells.some((cell) => cell !== ''));
-}
-
-/**
- * Takes the delimiter from the first line that has one. Spreadsheets use tabs on the clipboard, and semicolons
- * in locales with a decimal comma.
- */
-function detectDelimiter(text: string): string {
-  const lines = text.replaceAll(/"[^"]*"/g, '').split('\n');
-  const line = lines.find((candidate) => /[\t;,]/.test(candidate)) ?? ',';
-  if (line.includes('\t')) return '\t';
-  return line.split(';').length >= line.split(',').length ? ';' : ',';
 }
 
 /** Formats students as CSV. A cell that a spreadsheet would evaluate as a formula is prefixed with `'`. */

@@ -1,0 +1,166 @@
+/** Splits the text of a roster into title rows, headings and rows of cells. */
+import { CsvError, parse } from 'csv-parse/sync';
+import { RosterError } from './errors.ts';
+import { maxStudents, type RosterOptions } from './input.ts';
+import { findHeader, type Header } from './roster-header.ts';
+import { toKey } from './roster-words.ts';
+
+export interface RosterRow {
+  readonly line: number;
+  readonly cells: readonly string[];
+}
+
+/** The rows of a roster that are not empty. */
+export interface RosterTable {
+  readonly titles: readonly RosterRow[];
+  readonly headings: readonly string[] | undefined;
+  /** The heading or a placeholder for each column. */
+  readonly columns: string[];
+  readonly rows: readonly RosterRow[];
+}
+
+/** The result of reading the text with one delimiter. */
+interface Reading {
+  readonly delimiter: string;
+  readonly rows: readonly RosterRow[];
+  readonly header: Header | undefined;
+  /** A syntax error, before which `rows` end. Quotes that are right for one delimiter can be wrong for another. */
+  readonly error: RosterError | undefined;
+}
+
+const maxColumns = 1000;
+/** Includes empty rows. The parser is slow on rows of different lengths. */
+const maxRows = 5 * maxStudents;
+export const tooManyStudents = `A class can have at most ${maxStudents} students. Split the roster.`;
+
+/** Spreadsheets use tabs on the clipboard, and semicolons in locales with a decimal comma. */
+const delimiters = ['\t', ';', ',', '|'];
+
+/** @throws {RosterError} If the text is not CSV, or is too large. */
+export function readTable(raw: string, options: RosterOptions): RosterTable {
+  const lines = raw
+    .replaceAll(/[\uFEFF\u200B]/g, '')
+    .replaceAll(/\r\n?/g, '\n')
+    .normalize();
+  // Some school systems export HTML under the name of a spreadsheet.
+  if (/^\s*(<[!?a-z]|\{\\rtf|%PDF-)/i.test(lines))
+    throw new RosterError(['The roster is an HTML, XML, RTF or PDF document. Save it as .xlsx or CSV.']);
+  // Excel reads the delimiter from a first line such as `sep=;`.
+  const [hint = '', declared] = /^"?sep=([^"\n])"?[,;\t]*$/imy.exec(lines) ?? [];
+  const text = lines.slice(hint.length);
+  const reading = declared ? readWith(declared, text, options) : chooseReading(text, options);
+  if (reading.error) throw reading.error;
+  const start = (reading.header?.index ?? -1) + 1;
+  const headings = reading.rows[start - 1]?.cells;
+  const body = reading.rows.slice(start);
+  const isOneColumn = headings ? headings.length === 1 : isListOfSortableNames(text, body, options);
+  const joined = isOneColumn && reading.delimiter === ',' ? body.map(joinSortableName) : body;
+  const rows = isBrightspace(headings, joined) ? joined.map(dropNumberSigns) : joined;
+  const width = headings?.length ?? Math.max(0, ...rows.map(({ cells }) => cells.findLastIndex(Boolean) + 1));
+  return {
+    titles: reading.rows.slice(0, Math.max(start - 1, 0)),
+    headings,
+    columns: Array.from(
+      { length: width },
+      (_, index) => headings?.[index]?.replaceAll('\n', ' ') || `Column ${index + 1}`,
+    ),
+    rows,
+  };
+}
+
+/**
+ * Takes the delimiter that gives the clearest headings, because a title or a name can contain another one. Without
+ * headings, it takes the delimiter from the first line that has one.
+ */
+function chooseReading(text: string, options: RosterOptions): Reading {
+  const readings = delimiters
+    .filter((delimiter) => text.includes(delimiter))
+    .map((delimiter) => readWith(delimiter, text, options));
+  const score = ({ header }: Reading) => header?.score ?? 0;
+  const width = ({ rows, header }: Reading) => rows[header?.index ?? 0]?.cells.length ?? 0;
+  const [best] = readings
+    .filter((reading) => reading.header && (score(reading) > 0 || width(reading) > 1))
+    .toSorted((a, b) => score(b) - score(a) || Number(width(b) > 1) - Number(width(a) > 1));
+  return best ?? readWith(findFirstDelimiter(text), text, options);
+}
+
+function findFirstDelimiter(text: string): string {
+  const lines = text.replaceAll(/"[^"]*"/g, '').split('\n');
+  const line = lines.find((candidate) => /[\t;,]/.test(candidate)) ?? ',';
+  if (line.includes('\t')) return '\t';
+  return line.split(';').length >= line.split(',').length ? ';' : ',';
+}
+
+function readWith(delimiter: string, text: string, options: RosterOptions): Reading {
+  const { records, error } = parseRecords(unquoteTitles(text, delimiter), delimiter);
+  const rows = records.filter(({ cells }) => cells.some(Boolean));
+  if (rows.length > 2 * maxStudents) throw new RosterError([tooManyStudents]);
+  const table = rows.map(({ cells }) => cells);
+  return { delimiter, rows, header: findHeader(table, options), error };
+}
+
+/** Removes the quotes from a line such as `"Linux 101", spring`, which is not valid CSV for another delimiter. */
+function unquoteTitles(text: string, delimiter: string): string {
+  return text.replaceAll(/^"[^"\n]+" *[^"\s].*/gm, (line) =>
+    line.includes(delimiter) ? line : line.replaceAll('"', ''),
+  );
+}
+
+function parseRecords(text: string, delimiter: string): { records: RosterRow[]; error?: RosterError } {
+  const records: RosterRow[] = [];
+  try {
+    parse(text, {
+      delimiter,
+      relax_column_count: true,
+      relax_quotes: true,
+      // Trimming a tab would drop an empty column.
+      trim: delimiter !== '\t',
+      on_record: (cells, { lines: line }) => {
+        if (records.length >= maxRows) throw new RosterError([tooManyStudents]);
+        if (cells.length > maxColumns)
+          throw new RosterError([`A roster can have at most ${maxColumns} columns.`]);
+        records.push({ line, cells: cells.map((cell) => cell.trim().replaceAll(/\p{Zs}+/gu, ' ')) });
+        return null;
+      },
+    });
+    return { records };
+  } catch (cause) {
+    if (!(cause instanceof CsvError)) throw cause;
+    const line = (records.at(-1)?.line ?? 0) + 1;
+    return {
+      records,
+      error: new RosterError([`Line ${line}: A double quote is misplaced or not closed.`], cause),
+    };
+  }
+}
+
+/** Returns whether a list without headings has lines such as `Berg, Anna`, and not such as `Anna Berg, aberg`. */
+function isListOfSortableNames(text: string, rows: readonly RosterRow[], options: RosterOptions): boolean {
+  if (options.realm || options.userColumn || options.nameColumns?.length || /,\S/.test(text)) return false;
+  return rows.every(
+    ({ cells }) => cells.length === 1 || (isSortableName(cells) && /^\P{Ll}/u.test(cells[1] ?? '')),
+  );
+}
+
+function isSortableName(cells: readonly string[]): boolean {
+  return cells.length === 2 && cells.every((cell) => /^\p{L}[^\d@]*$/u.test(cell));
+}
+
+/** A spreadsheet that separates with semicolons does not quote `Berg, Anna`, even if the file has only one column. */
+function joinSortableName(row: RosterRow): RosterRow {
+  return isSortableName(row.cells) ? { ...row, cells: [row.cells.join(', ')] } : row;
+}
+
+/** Brightspace ends each line with a column of `#`, whose heading is in the user's language. */
+function isBrightspace(headings: readonly string[] | undefined, rows: readonly RosterRow[]): boolean {
+  if (!headings) return false;
+  const last = headings.findLastIndex(Boolean);
+  return (
+    toKey(headings[last] ?? '') === 'endoflineindicator' || rows.every(({ cells }) => cells[last] === '#')
+  );
+}
+
+/** Brightspace puts `#` before IDs and logins, so that spreadsheets keep their leading zeros. */
+function dropNumberSigns(row: RosterRow): RosterRow {
+  return { ...row, cells: row.cells.map((cell) => cell.replace(/^#/, '')) };
+}

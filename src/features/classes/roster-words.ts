@@ -1,0 +1,96 @@
+/** The words that rosters use: their headings, and the values that are not names. */
+import anyAscii from 'any-ascii';
+
+/** What a heading says about its column. */
+export type Heading = keyof typeof headings;
+
+/**
+ * Headings of Moodle, Canvas, Blackboard, Brightspace, Google and hand-made lists in English, German, French,
+ * Spanish, Italian, Portuguese, Dutch, Polish and Russian, as `toKey` returns them. The first match applies.
+ */
+const headings = {
+  /** The full name, or its other part beside a first or last name. */
+  name: /^(name|nom)$/,
+  /** Without a last name beside it, this is the whole name. */
+  firstName: /^(first(name)?|givenname|forename|vorname|prenom|nombre|nome|voornaam|imie|imya)$/,
+  lastName:
+    /^(last(name)?|surname|familyname|(nach|zu|familien)name|nomdefamille|apellidos?|cognome|sobrenome|achternaam|nazwisko|familiya)$/,
+  fullName:
+    /^(names|(full|display|sortable|anzeige|schuler|teilnehmer)name|(name)?(first(name)?(and)?(last(name)?|surname)|(last(name)?|surname)(and)?first(name)?)|vor(name)?(und)?(nach)?name|(nach|familien)?name(und)?vorname|vollstandigername|nom(complet|(et)?prenom)|prenom(et)?nom|nom(bre|e)completo|nombrey?apellidos?|apellidosy?nombres?|cognomee?nome|nomee?cognome|naam|imiei?nazwisko|nazwiskoi?imie|fio|familiyaimya(otchestvo)?)$/,
+  /** Usually the full name, but these words also occur as titles, as roles and above IDs. */
+  person:
+    /^((student|participant|pupil|learner|etudiant|eleve|alumno|estudiante)s?|(schuler|teilnehmer)(in|innen)?|uchenik)$/,
+  proxmoxUser: /^proxmox(user(name|id)?|login)$/,
+  login:
+    /^(user(name)?|(sis)?login(id|name)?|benutzer(name)?|anmeldename|identifiant|nomdutilisateur|(nombrede|nomede)?usuario|gebruikersnaam)$/,
+  userId: /^userid$/,
+  email: /^e?mail(address|adresse)?$/,
+} as const;
+
+/** The words around a heading that say whose name it is, as in "Student First Name" or "What is your name?". */
+const owner =
+  /^(students?|pupils?|participants?|learners?|(whatis)?your|dein|ihr)(?=.{3})|(ofstudent|desschulers|deleleve|delalumno)$/;
+const remark = /(required|optional|readonly)$/;
+
+/** Reduces a cell to lowercase ASCII letters and digits. */
+export function toKey(cell: string): string {
+  return anyAscii(cell)
+    .toLowerCase()
+    .replaceAll(/[^a-z\d]/g, '');
+}
+
+/** Returns the key of a heading without a remark such as "[Required]". */
+export function toHeadingKey(cell: string): string {
+  return toKey(cell).replace(remark, '');
+}
+
+/** Returns what a cell means as a heading. */
+export function readHeading(cell: string): Heading | undefined {
+  const key = toHeadingKey(cell);
+  // The s of "Students" can also begin the next word, as in "Student Surname".
+  const keys = [key, key.replace(owner, ''), key.replace(/^student/, '')];
+  const kinds = Object.keys(headings).filter((kind): kind is Heading => kind in headings);
+  return keys.flatMap((candidate) => kinds.find((kind) => headings[kind].test(candidate)) ?? [])[0];
+}
+
+/** Returns whether a heading says that it is about the student, who may be listed beside a parent or teacher. */
+export function isAboutStudent(heading: string): boolean {
+  return owner.test(toHeadingKey(heading));
+}
+
+/** Returns whether a cell is a Proxmox user or an email address. */
+export function isLogin(cell: string): boolean {
+  return /^[^\s@,;|]+@[^\s,;|]+$/.test(cell);
+}
+
+const month = String.raw`(jan|ene|f[eé][bv]|m[aä]r|mrz|a[pvb]r|ma[iy]|ju[iln]|aug|ao[uû]|ago|sep|o[ck]t|nov|d[eéi][cz])\p{L}{0,6}`;
+const numbersAndDates = [
+  /^[^\p{L}\d]*\d\P{L}*$/u,
+  // Excel shows a long number as 1.2E+11.
+  /^\d[\d.,]*e[+-]\d+$/i,
+  /^\d{1,4}[-./]\d{1,2}[-./]\d{1,4}/,
+  new RegExp(String.raw`^\d{1,2}(-${month}$|[-. ]+${month}[-., ]+\d{2})`, 'iu'),
+  new RegExp(String.raw`^(\p{L}{3,9}, )?${month}\.? \d{1,2},? \d{4}`, 'iu'),
+];
+
+export function isNumberOrDate(cell: string): boolean {
+  return numbersAndDates.some((pattern) => pattern.test(cell));
+}
+
+/** The labels of rows that grade books and spreadsheets add, as `toKey` returns them. */
+const summary =
+  /^((max(imum)?)?points(possibles?)?|(mogliche)?punkte|puntos(posibles)?|(due)?date|datum|fecha|(grand)?total(students)?|sum(me)?|count|gesamt(durchschnitt)?|anzahl|(overall|class)?average|(klassen)?durchschnitt|mittelwert|moyenne|promedio)\d*$/;
+const footer =
+  /^((exported|generated|printed|created|downloaded|erstellt|exportiert|gedruckt|stand|page|seite)\b.*[\d:]|\d+ (students?|participants?|rows?|records?|schüler|teilnehmer))/i;
+
+/** Returns whether the text in a name column labels a row of points, dates or totals, or is the footer of a report. */
+export function isSummary(name: string): boolean {
+  return summary.test(toKey(name)) || footer.test(name);
+}
+
+/** Returns whether a name is that of the account with which a teacher previews a course in Canvas or Blackboard. */
+export function isTestStudent(name: string): boolean {
+  return /^((student|teilnehmer|etudiant)test|test(student|teilnehmer|etudiant)|estudiantedeprueba)\d*$|previewuser$/.test(
+    toKey(name),
+  );
+}

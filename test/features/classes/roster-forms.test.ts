@@ -1,0 +1,134 @@
+import { expect, test } from 'vitest';
+import type { RosterOptions } from '../../../src/features/classes/input.ts';
+import { parseRoster, previewRoster } from '../../../src/features/classes/roster.ts';
+
+const read = (text: string, options?: RosterOptions) =>
+  parseRoster(text, options).map((entry) => Object.values(entry).filter(Boolean).join('|'));
+const mia = 'Mia Roth|mia@pve';
+const table = 'Name;Login\nMia Roth;mia@pve';
+
+test.each<[string, string, string[], RosterOptions?]>([
+  [
+    'Google Classroom',
+    'Last Name,First Name,Email Address,Quiz\nDate,,,3-Feb-27\nPoints,,,20\nClass average,,,18\nRoth,Mia,mia@example.edu,18',
+    ['Mia Roth'],
+  ],
+  [
+    'German Google Classroom',
+    'Nachname,Vorname,Test\nDatum,,03.02.27\nPunkte,,20\nRoth,Mia,18',
+    ['Mia Roth'],
+  ],
+  ['Google Forms', 'Timestamp,Username,Your name\n2027/02/03 8:01:44 AM GMT+1,mia@pve,Mia Roth', [mia]],
+  ['a question', 'Timestamp,What is your full name?\n2/3/2027 8:01:44,Mia Roth', ['Mia Roth']],
+  ['an anonymous form', 'Id,Email,Name,Your name\n1,anonymous,,Mia Roth', ['Mia Roth']],
+  [
+    'Google Admin',
+    'First Name [Required],Last Name [Required],Email Address [Required]\nMia,Roth,mia@example.edu',
+    [mia],
+    { userColumn: 'Email Address', realm: 'pve', dropDomain: true },
+  ],
+  [
+    'Brightspace',
+    'OrgDefinedId,Username,Last Name,First Name,End-of-Line Indicator\n#31,#mia,Roth,Mia,#',
+    [mia],
+    { realm: 'pve' },
+  ],
+  ['French Brightspace', 'Identifiant,Nom,Prénom,Indicateur de fin de ligne\n#mia@pve,Roth,Mia,#', [mia]],
+  ['a login that starts with #', 'Name,Login\nMia Roth,#mia@pve', ['Mia Roth|#mia@pve']],
+  [
+    '"Student First Name"',
+    'Student ID,Student First Name,Student Last Name,Username\n7,Mia,Roth,mia@pve',
+    [mia],
+  ],
+  ['names of parents', "Parent Name,Student's Name,Login\nEva Roth,Mia Roth,mia@pve", [mia]],
+  ['a name beside the name of the student', 'Name,Student Name\nEva Roth,Mia Roth', ['Mia Roth']],
+  ['a full name beside a first name', 'Name,First name\nMia Roth,Mia', ['Mia Roth']],
+  ['numbers under "Student"', 'Student,Name,Login\ns7,Mia Roth,mia@pve', [mia]],
+  ['"Name, Vorname"', 'Matrikelnummer;Name, Vorname;Login\n7;Roth, Mia;mia@pve', ['Roth, Mia|mia@pve']],
+  ['"Name, Vorname" beside a class', 'Name, Vorname;Klasse\nRoth, Mia;7a', ['Roth, Mia']],
+  ['"Name (Last, First)"', 'ID,"Name (Last, First)"\n7,"Roth, Mia"', ['Roth, Mia']],
+  ['Russian headings', '№;Фамилия;Имя;Логин\n1;Орлова;Вера;vera@pve', ['Вера Орлова|vera@pve']],
+  ['one column of "Last, First"', 'Name\nRoth, Mia\nBo\n"Ek, Jr., Per"', ['Roth, Mia', 'Bo', 'Ek, Jr., Per']],
+  ['"Last, First" without a heading', 'Roth, Mia\nvan Dijk, Éva Marie', ['Roth, Mia', 'van Dijk, Éva Marie']],
+  ['dates as headings', 'Name;03.02.2027;10.02.2027\nMia Roth;x;', ['Mia Roth']],
+  ['a heading on two lines', '"Student\nname",Login\nMia Roth,mia@pve', [mia]],
+  ['vertical bars', 'Name|Login\nMia Roth|mia@pve', [mia]],
+  ['other spaces and decomposed accents', 'Name\n\u200BZoe\u0308\u00A0 Roth', ['Zoë Roth']],
+  ['a title with another separator', `Kurs 7a, Frühjahr\n${table}`, [mia]],
+  ['a quoted title with another separator', `"Kurs 7a","Frühjahr"\n${table}`, [mia]],
+  ['a title with a tab', `Kurs\t7a\n${table}`, [mia]],
+  ['a title with a semicolon', 'Lab; spring\nName,Login\nMia Roth,mia@pve', [mia]],
+  ['forty title rows', `${'Raum;A1\n'.repeat(40)}${table}`, [mia]],
+  ['many titles above one column', `${'Kurs 7a\n'.repeat(6)}Name\nMia Roth`, ['Mia Roth']],
+  ['many titles above one known heading', `${'Raum;A1\n'.repeat(6)}Schüler;Kurs\nMia Roth;7a`, ['Mia Roth']],
+  ['an address in a title', `Kurs;7a\nLehrer;kern@example.edu\n${table}`, [mia]],
+  ['only an address as title', `Teacher;kern@example.edu\n${table}`, [mia]],
+  ['a title that is a heading', 'Students\nName\nMia Roth', ['Mia Roth']],
+  ['a title with the label "Name"', 'Name:;Linux\nName;Kurs\nMia Roth;7a', ['Mia Roth']],
+  ['a count of students as title', `Teilnehmer;1\n${table}`, [mia]],
+  ['footers', `${table}\n1\n03.02.2027\n1 student\nExported on 3 Feb 2027\nPage 1 of 1`, [mia]],
+  ['a column of roles', 'Name,Role\nMia Roth,Student\nBo,Student', ['Mia Roth', 'Bo']],
+  ['roles without headings', 'Mia Roth,Student\nBo,Student', ['Mia Roth', 'Bo'], { userColumn: 'none' }],
+  [
+    'the login "student"',
+    'Mia Roth,mia\nBo,student\nAl,al',
+    [mia, 'Bo|student@pve', 'Al|al@pve'],
+    { realm: 'pve' },
+  ],
+  ['an empty first column', ';Mia Roth;mia@pve', [mia]],
+  [
+    'names like dates or labels',
+    'Name\nJan 2\nMay\nPC 1-02\nAmy Page\nKen Date',
+    ['Jan 2', 'May', 'PC 1-02', 'Amy Page', 'Ken Date'],
+  ],
+  ['the surname Date', 'Last name,First name,Email\nDate,,date@example.edu', ['Date']],
+  ['numbers that were chosen as names', '31;mia@pve', ['31|mia@pve'], { nameColumns: ['1'] }],
+])('the students are found in a roster with %s', (...[, text, students, options]) => {
+  expect(read(text, options)).toEqual(students);
+});
+
+test.each<[string, string, string[], RosterOptions?]>([
+  ['an unknown heading beside logins', 'Kurs;Wer;Login\n7a;Mia Roth;mia@pve', ['Kurs', 'Wer', 'Login']],
+  ['unknown headings above numbers', 'Nro;Nimi\n1;Mia Roth', ['Nro', 'Nimi']],
+  [
+    'unknown headings above addresses',
+    'Luokka 7a\nOsoite;Nimi\nmia@example.edu;Mia Roth',
+    ['Osoite', 'Nimi'],
+  ],
+  ['declared unknown headings', 'Luokka;Nimi\n7a;Mia Roth', ['Luokka', 'Nimi'], { hasHeader: true }],
+  ['numbers under "Student"', 'Student,Who\n31,Mia Roth', ['Student', 'Who']],
+  ...['31', '1.', '03.02.2027', '2027-02-03T08:01:44Z', '3-Feb-27', '"Feb 3, 2027"', '1.2E+11'].map(
+    (value): [string, string, string[]] => [
+      `${value} in the first column`,
+      `${value};Mia Roth`,
+      ['Column 1', 'Column 2'],
+    ],
+  ),
+])('the columns are listed and asked for with %s', (...[, text, columns, options]) => {
+  expect(previewRoster(text, options)).toMatchObject({
+    columns,
+    nameColumns: [],
+    students: [],
+    issues: [expect.stringMatching(columns.join('.*'))],
+  });
+  expect(() => parseRoster(text, options)).toThrow(expect.objectContaining({ code: 'INVALID_INPUT' }));
+  expect(parseRoster(text, { ...options, nameColumns: ['2'] })).toMatchObject([{ assignedTo: 'Mia Roth' }]);
+});
+
+test.each([
+  ['a number as the name of a user', `${table}\nBo;bo@pve\n31;al@pve`, /^Line 4: .*number or date/],
+  ['headings that were sorted among the students', `Al;al@pve\n${table}`, /^Line 2: /],
+  ['several names under one heading', 'Name\nMia, Bo, Al', /^Line 2: .*too many columns/],
+  ['a second column without a heading', 'Name\nMia Roth, 7a', /^Line 2: .*too many columns/],
+  ['a login without a realm', 'Mia Roth, mia', /^Line 1: .*not a Proxmox user/],
+  ['an open quote below "Name, Vorname"', 'Name, Vorname;Kurs\nEk, Bo;7a\nRoth, Mia;"7a', /^Line 3: .*quote/],
+  ['a web page', '<html>\n<table><tr><td>Mia Roth', /HTML/],
+  ['rich text', '{\\rtf1\\ansi\nMia Roth}', /RTF/],
+])('the cause is named for %s', (_problem, text, issue) => {
+  expect(previewRoster(text).issues).toEqual([expect.stringMatching(issue)]);
+});
+
+test('every skipped line is reported', () => {
+  const { warnings } = previewRoster('Kurs 7a\nLast name,First name\nPoints,\nRoth,Mia\n1,');
+  expect(warnings.map((warning) => /^Line (\d+) was skipped/.exec(warning)?.[1])).toEqual(['1', '3', '5']);
+});
