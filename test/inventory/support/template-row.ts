@@ -40,6 +40,8 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     sourceGeneration: null,
     configDigest: null,
     integrityCode: null,
+    trustVerdict: null,
+    trustFacts: null,
     settingsBaseline: null,
     editDecision: null,
     originalBaseline: null,
