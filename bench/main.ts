@@ -10,7 +10,7 @@ interface Benchmark {
 }
 
 const sources = ['generate.ts'];
-const server = [...sources, 'build.ts'];
+const server = [...sources, 'compile.ts'];
 const federation = '--clusters 1000 --nodes 3 --templates 10 --servers 4'.split(' ');
 const benchmarks = new Map<string, Benchmark>([
   ['reaction', { file: './reaction.ts', builds: server }],
@@ -22,7 +22,7 @@ const benchmarks = new Map<string, Benchmark>([
   ['federation', { file: './scale.ts', builds: server, args: federation }],
   ['servers', { file: './servers.ts', builds: server }],
   ['soak', { file: './soak.ts', builds: server }],
-  ['startup', { file: './startup.ts', builds: ['setup.ts'] }],
+  ['startup', { file: './startup.ts', builds: [] }],
   ['replication', { file: './replication.ts', builds: sources }],
   ['fanout', { file: './fanout.ts', builds: sources }],
   ['classes', { file: './classes.ts', builds: sources }],

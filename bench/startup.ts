@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { writeApplication } from '../scripts/package/application.ts';
+import { packTarball, writeApplication } from '../scripts/package/application.ts';
 import { median } from './support/median.ts';
 import { readMemory, stop, waitFor } from './support/processes.ts';
 
@@ -23,7 +23,7 @@ const env = { CLUSTERS_FILE: clustersFile, DATABASE_URL: 'file:hub.db', LOG_LEVE
 const children: ChildProcess[] = [];
 
 try {
-  await writeApplication(join(folder, 'application'));
+  writeApplication(packTarball(folder), join(folder, 'application'));
   start('simulator', '--world=small', '--speed=1000', `--write-clusters=${clustersFile}`);
   await waitFor(async () => existsSync(clustersFile) || undefined);
   execFileSync(process.execPath, [program, 'migrate'], { cwd: folder, env, stdio: 'pipe' });

@@ -1,6 +1,5 @@
 // Importing this module throws NODE_UNSUPPORTED on a Node older than `engines` in package.json allows. Without this
 // check, the SQLite driver can crash there without a message.
-// The files in this folder are JavaScript so that an old Node can load them.
 const [major] = process.version.slice(1).split('.').map(Number);
 
 if (major < 26) {

@@ -1,36 +1,29 @@
 /**
- * Compiles `src/` and the Prisma clients into `dist/`, for the library and the benchmarks. Skips a build that is up
- * to date, unless `--force` is given.
+ * `npm run build`: writes the parts of the npm package that are in `dist/`. Skips what is up to date, unless `--force`
+ * is given. npm runs this script to pack a checkout, or to install one from a path or a git URL.
  */
-import { spawnSync } from 'node:child_process';
-import { cpSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isStale } from './is-stale.ts';
+import { copySqliteAddons, writeBundle } from './package/bundle.ts';
+import { writeDeclarations } from './package/declarations.ts';
+import { printStage } from './package/stage.ts';
+import { writeAtomically } from './write-atomically.ts';
+
+await import('./setup.ts');
+await import('./compile.ts');
 
 const root = join(import.meta.dirname, '..');
-/** Build inputs. The dashboard is built separately. */
-const sources = ['bin', 'src', 'prisma', 'package.json'];
-/** Imported files that the compiler does not copy. */
-const assets = ['bin/check-node.js', 'package.json'];
+const bundle = join(root, 'dist', 'bundle');
+const addons = join(root, 'dist', 'prebuilds');
 
-const isForced = process.argv.includes('--force');
-if (
-  isForced ||
-  isStale(
-    join(root, 'dist', 'package.json'),
-    sources.map((source) => join(root, source)),
-  )
-)
-  build();
-
-function build(): void {
-  for (const source of sources) rmSync(join(root, 'dist', source), { recursive: true, force: true });
-  const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
-  // `npm run types` checks the types.
-  const result = spawnSync(process.execPath, [compiler, '-p', 'tsconfig.build.json', '--noCheck'], {
-    cwd: root,
-    stdio: 'inherit',
+// The compiler's output follows every source of the bundle.
+if (process.argv.includes('--force') || isStale(bundle, [join(root, 'dist', 'package.json')])) {
+  printStage('Bundling the server and its types');
+  for (const folder of [bundle, addons]) rmSync(folder, { recursive: true, force: true });
+  await writeAtomically(addons, (partial) => copySqliteAddons(root, partial));
+  await writeAtomically(bundle, async (partial) => {
+    await writeBundle(root, partial);
+    await writeDeclarations(root, partial);
   });
-  if (result.status !== 0) process.exit(result.status ?? 1);
-  for (const asset of assets) cpSync(join(root, asset), join(root, 'dist', asset), { recursive: true });
 }

@@ -23,6 +23,7 @@ jobs:
         job:
           - { stage: checks }
           - { stage: test }
+          - { stage: tarball }
           - { stage: scenarios, shard: 1/3 }
           - { stage: scenarios, shard: 2/3 }
           - { stage: scenarios, shard: 3/3 }
@@ -48,16 +49,11 @@ jobs:
   test-macos:
     runs-on: macos-15
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        # On Node 20, `npm ci` provides the runtime.
-        node: [20, 26]
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: .ci/run test

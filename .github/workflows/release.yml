@@ -21,9 +21,10 @@ jobs:
           persist-credentials: false
       - name: Compare the tag with the version
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
-      - run: apt-get update && apt-get install --yes --no-install-recommends libc6 libatomic1 debootstrap lintian umoci
+      - run: apt-get update && apt-get install --yes --no-install-recommends libc6 libatomic1 debootstrap lintian postgresql umoci
       - run: npm ci
       - run: npm run package
+      - run: npm run package:check-npm -- release/*.tgz
       - run: npm run package:check -- release
       - uses: actions/upload-artifact@v4
         with:
@@ -45,7 +46,7 @@ jobs:
         run: |
           sha256sum --check SHA256SUMS
           gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --notes 'See CHANGELOG.md.'
-          gh release upload "$GITHUB_REF_NAME" ./*.deb ./*.oci.tar SHA256SUMS
+          gh release upload "$GITHUB_REF_NAME" ./*.tgz ./*.deb ./*.oci.tar SHA256SUMS
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

@@ -1,34 +1,28 @@
-/** Assembles the application as it is installed, without Node. */
-import { cpSync, writeFileSync } from 'node:fs';
+/** Packs the npm package, and installs it for the Debian package and the image. */
+import { cpSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
-import { separatePackages, writeBundle } from './bundle.ts';
-import { renderNotices } from './notices.ts';
+import { separatePackages } from './bundle.ts';
+import { run } from './programs.ts';
 
 /** The root of the checkout. */
 export const checkout = join(import.meta.dirname, '..', '..');
 
-/** Files that keep the path that they have in the checkout. */
-const dataFiles = [
-  'bin',
-  'clusters.schema.json',
-  'schema.graphql',
-  'LICENSE',
-  'dist/dashboard',
-  'prisma/sqlite/migrations',
-  'prisma/postgresql/migrations',
-  'src/simulator/data',
-  'src/simulator/worlds',
-  ...Object.entries(separatePackages).flatMap(([name, files]) =>
-    files.map((file) => join('node_modules', name, file)),
-  ),
-];
+export const tarballName = `${manifest.name}-${manifest.version}.tgz`;
 
-/** Writes the application to `target`. `scripts/setup.ts` must have run. */
-export async function writeApplication(target: string): Promise<void> {
-  for (const path of dataFiles) cpSync(join(checkout, path), join(target, path), { recursive: true });
-  const bundle = join(target, 'dist', 'bundle');
-  writeFileSync(join(bundle, 'licenses.md'), renderNotices(await writeBundle(checkout, bundle)));
-  const { name, version, license, type, config } = manifest;
-  writeFileSync(join(target, 'package.json'), JSON.stringify({ name, version, license, type, config }));
+/** Builds the checkout, packs it into `folder`, and returns the path of the tarball. */
+export function packTarball(folder: string): string {
+  run('npm', ['pack', '--ignore-scripts=false', '--pack-destination', folder], { cwd: checkout });
+  return join(folder, tarballName);
+}
+
+/** Unpacks the tarball to `target`, with what it needs to run on Linux for x86-64, except Node. */
+export function writeApplication(tarball: string, target: string): void {
+  mkdirSync(target, { recursive: true });
+  run('tar', ['--extract', '--no-same-owner', '--strip-components=1', '--file', tarball], { cwd: target });
+  const addons = join(target, 'dist', 'prebuilds');
+  for (const addon of readdirSync(addons)) if (addon !== 'linux-x64.node') rmSync(join(addons, addon));
+  for (const [name, files] of Object.entries(separatePackages))
+    for (const path of files.map((file) => join('node_modules', name, file)))
+      cpSync(join(checkout, path), join(target, path));
 }

@@ -1,32 +1,51 @@
-/** Bundles the command line and its dependencies, because loading thousands of small modules is slow. */
+/**
+ * Bundles the command line and the library with their dependencies. Loading thousands of small modules is slow, and npm
+ * would install them without our `overrides`.
+ */
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { build } from 'rolldown';
+import { build, type InputOptions } from 'rolldown';
+import { renderNotices } from './notices.ts';
 
 /**
- * Packages that stay in `node_modules`, with the files that they need at run time. better-sqlite3 finds its addon by
- * path, and the LGPL requires that users can replace openpgp.
+ * Packages that stay in `node_modules`, with the files that they need at run time. Each must be in `dependencies`. The
+ * LGPL requires that users can replace openpgp.
  */
 export const separatePackages = {
-  'better-sqlite3': ['package.json', 'LICENSE', 'lib', 'prebuilds/linux-x64.node'],
   openpgp: ['package.json', 'LICENSE', 'dist/node/openpgp.mjs'],
 };
 
+/** A warning, such as an unresolved import, would otherwise surface only when a user runs that code. */
+export const failOnWarning: InputOptions['onLog'] = (level, log, handle) =>
+  handle(level === 'warn' ? 'error' : level, log);
+
 /**
- * Writes `main.cjs` to `folder`, and further files for the code that is imported on demand. Nothing is minified, so
- * stack traces have the real function names, and a `//#region` comment above each module names its source file.
- *
- * @returns The absolute paths of the modules in the bundle.
+ * Copies the addons of better-sqlite3, which looks for them in `../prebuilds`. If it were a dependency instead, `npm ci`
+ * would run node-gyp in users' projects, which needs Python and make.
  */
-export async function writeBundle(checkout: string, folder: string): Promise<string[]> {
+export function copySqliteAddons(checkout: string, folder: string): void {
+  cpSync(join(checkout, 'node_modules', 'better-sqlite3', 'prebuilds'), folder, { recursive: true });
+}
+
+/**
+ * Writes the entry points and `licenses.md` to `folder`, and further files for the code that is imported on demand. Nothing
+ * is minified, so stack traces have the real function names, and a comment above each module names its source file.
+ */
+export async function writeBundle(checkout: string, folder: string): Promise<void> {
   const { output } = await build({
     cwd: checkout,
-    input: join(checkout, 'src', 'cli', 'main.ts'),
+    input: {
+      // As a file of its own, it runs before an old Node fails to parse the library.
+      'check-node': './bin/check-node.js',
+      index: './src/index.ts',
+      main: './src/cli/main.ts',
+      launcher: './src/cli/launcher.ts',
+    },
     platform: 'node',
     // As in Node, so that packages with two builds, such as graphql, are included once.
     resolve: { conditionNames: ['module-sync', 'node', 'default'] },
     external: Object.keys(separatePackages),
-    // A warning, such as an unresolved import, would otherwise surface only when a user runs that code.
-    onLog: (level, log, handle) => handle(level === 'warn' ? 'error' : level, log),
+    onLog: failOnWarning,
     output: {
       dir: folder,
       // An ES module that imports node:http, for example, also loads Node's fetch and WebSocket.
@@ -40,5 +59,6 @@ export async function writeBundle(checkout: string, folder: string): Promise<str
       comments: { legal: true, annotation: false, jsdoc: false },
     },
   });
-  return output.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
+  const modules = output.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
+  writeFileSync(join(folder, 'licenses.md'), renderNotices(modules));
 }

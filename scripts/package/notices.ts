@@ -5,8 +5,22 @@ import { z } from 'zod';
 
 const manifestSchema = z.object({ name: z.string(), version: z.string(), license: z.string() });
 const noticeName = /licen[cs]e|copying|notice/i;
+/** The licenses that allow bundling a package, with no duty but to include its notices. */
+const permissive = new Set([
+  '(MIT OR CC0-1.0)',
+  '0BSD',
+  'Apache-2.0',
+  'BSD-2-Clause',
+  'BSD-3-Clause',
+  'BlueOak-1.0.0',
+  'ISC',
+  'MIT',
+]);
 
-/** Returns a Markdown document with the notices of each package that contains one of the `modules` (absolute paths). */
+/**
+ * Returns a Markdown document with the notices of each package that contains one of the `modules` (absolute paths).
+ * Throws if a package's license is not known to be permissive.
+ */
 export function renderNotices(modules: readonly string[]): string {
   const folders = new Set(
     modules.flatMap((path) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []),
@@ -18,6 +32,10 @@ export function renderNotices(modules: readonly string[]): string {
 function renderPackage(folder: string): string {
   const read = (file: string) => readFileSync(join(folder, file), 'utf8').trim();
   const { name, version, license } = manifestSchema.parse(JSON.parse(read('package.json')));
+  if (!permissive.has(license))
+    throw new Error(
+      `Cannot bundle ${name} ${version}, which has the license ${license}. See docs/development/dependencies.md#licenses.`,
+    );
   const files = readdirSync(folder, { withFileTypes: true }).flatMap((file) =>
     file.isFile() ? file.name : [],
   );

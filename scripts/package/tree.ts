@@ -3,15 +3,13 @@ import { join } from 'node:path';
 import { writeApplication } from './application.ts';
 import { run } from './programs.ts';
 import { addRuntime, runtimePath } from './runtime.ts';
-import { printStage } from './stage.ts';
 
 /** Where the application is installed. */
 export const applicationPath = '/usr/lib/template-hub';
 
-/** Writes the application and Node below `root`, at their installed paths. */
-export async function writeTree(root: string, scratch: string): Promise<void> {
-  printStage('Bundling the server');
-  await writeApplication(join(root, applicationPath));
+/** Writes the npm package in `tarball` and Node below `root`, at their installed paths. */
+export async function writeTree(tarball: string, root: string, scratch: string): Promise<void> {
+  writeApplication(tarball, join(root, applicationPath));
   await addRuntime(join(root, runtimePath), scratch);
 
   // The modes must not depend on the checkout's umask or on the archives that the files came from.

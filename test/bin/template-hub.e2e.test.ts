@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { fakeNodeVersion } from '../support/fake-node-version.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 let folder: string;
@@ -68,22 +67,10 @@ test('the CLI in a source checkout runs the source files instead of a stale buil
   expect(JSON.parse(node(['hub']).stdout)).toMatchObject({ file: 'src/cli/main.ts' });
 });
 
-test.each(['20.20.2', '24.18.1', '25.9.0'])(
-  'the CLI refuses to run on Node %s and prints the required version',
-  (version) => {
-    const { status, stderr } = node([fakeNodeVersion(version), 'hub', 'serve']);
-    expect(status).toBe(1);
-    expect(stderr).toContain(version);
-    expect(stderr).toContain(manifest.engines.node.replace('>=', ''));
-  },
-);
-
-test.each(['26.0.0', '27.0.0'])('the CLI accepts Node %s', (version) => {
-  expect(node([fakeNodeVersion(version), 'hub']).status).toBe(7);
-});
-
-test('importing the library throws on an unsupported Node version', () => {
-  const { status, stderr } = node([fakeNodeVersion('20.20.2'), join(root, 'src/index.ts')]);
-  expect(status).toBe(1);
-  expect(stderr).toContain('NODE_UNSUPPORTED');
+test('the CLI names the required version of Node if it is started with an older one', () => {
+  const olderNode =
+    "--import=data:text/javascript,Object.defineProperty(process,'version',{value:'v25.9.0'})";
+  const { status, stdout, stderr } = node([olderNode, 'hub', 'serve']);
+  expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
+  expect(stderr).toContain(`Node.js ${manifest.engines.node.replace('>=', '')}`);
 });

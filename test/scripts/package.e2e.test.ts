@@ -35,10 +35,8 @@ function stubProgram(name: string, script: string): void {
   vi.stubEnv('PATH', `${tools}:${process.env['PATH']}`);
 }
 
-it('pins the same Node version for a checkout, conda-forge and nodejs.org', () => {
+it('pins the same Node version for conda-forge and nodejs.org', () => {
   const version = condaPins.find(({ name }) => name === 'nodejs')?.version;
-  const provider = readFileSync(new URL('../../scripts/provide-node.js', import.meta.url), 'utf8');
-  expect(provider).toContain(`const version = '${version}';`);
   expect(officialBuild.url).toContain(`/v${version}/${officialBuild.folder}.`);
   expect(officialBuild.folder).toBe(`node-v${version}-linux-x64`);
 });

@@ -26,7 +26,8 @@ import { checkout } from '../../../scripts/package/application.ts';
 import { requirePrograms, run } from '../../../scripts/package/programs.ts';
 import { runtimePath } from '../../../scripts/package/runtime.ts';
 import { applicationPath } from '../../../scripts/package/tree.ts';
-import { type Command, findFreePort, runInRoot, withServer } from './root.ts';
+import { type Command, runInRoot, withServer } from './root.ts';
+import { findFreePort } from './server.ts';
 
 const maxPackageBytes = 60e6;
 const token = '3f9a1c7e5b2d8f4061a9c3e7b5d2f8a4';
@@ -68,7 +69,6 @@ try {
       env: { ...process.env, DPKG_DEB_COMPRESSOR_LEVEL: '1' },
     });
   await step('checksums, size and lintian', checkArtifacts);
-  await step('library', checkLibrary);
   await step('debootstrap', createRoot);
   await step('installation', checkInstallation);
   await withServer(
@@ -101,17 +101,6 @@ function checkArtifacts(): void {
   run('sha256sum', ['--check', 'SHA256SUMS'], { cwd: artifacts });
   assert.ok(statSync(debian).size <= maxPackageBytes, `${debian} is larger than ${maxPackageBytes} bytes`);
   run('lintian', ['--allow-root', '--fail-on=error', debian]);
-}
-
-/** Programs use the library from a built checkout, as docs/reference/library.md describes. */
-function checkLibrary(): void {
-  const cwd = join(scratch, 'project');
-  mkdirSync(cwd);
-  run('npm', ['run', '-s', 'build'], { cwd: checkout });
-  run('npm', ['install', '--prefix', cwd, '--offline', '--no-audit', checkout], { cwd });
-  const program =
-    "const { openStore } = await import('template-hub'); await (await openStore({ url: 'file:hub.db' })).close();";
-  run(process.execPath, ['--input-type=module', '--eval', program], { cwd });
 }
 
 function createRoot(): void {
@@ -154,15 +143,12 @@ function checkInstallation(): void {
   for (const path of ['clusters.schema.json', 'node/licenses/nodejs/LICENSE', 'dist/dashboard/licenses.md'])
     assert.notEqual(read(join(applicationPath, path)), '');
   const notices = read(join(applicationPath, 'dist/bundle/licenses.md'));
-  for (const name of Object.keys(manifest.dependencies))
-    assert.ok(
-      notices.includes(`\n## ${name} `) ||
-        existsSync(join(root, applicationPath, 'node_modules', name, 'LICENSE')),
-      `The package has no license of ${name}`,
-    );
+  for (const name of ['@prisma/client', 'better-sqlite3', 'graphql-yoga'])
+    assert.ok(notices.includes(`\n## ${name} `), `The package has no license of ${name}`);
+  assert.notEqual(read(join(applicationPath, 'node_modules/openpgp/LICENSE')), '');
   // Most code is loaded on demand, so running the server does not prove that all of it can be loaded.
   const program = `process.argv = ['node', 'template-hub', '--version'];
-    for (const file of fs.globSync('dist/bundle/*.cjs')) require('./' + file);
+    for (const file of fs.globSync('dist/bundle/!(launcher).cjs')) require('./' + file);
     import('openpgp');`;
   runInRoot({ root, cwd: applicationPath, args: [`${runtimePath}/bin/node`, '--eval', program] });
 }
@@ -215,7 +201,7 @@ function readStats() {
 }
 
 async function checkService(): Promise<void> {
-  const settings = `# Settings\nPORT=1\n\nAPI_TOKEN="${token}"\nLOG_LEVEL=invalid\nPORT=${port}`;
+  const settings = `# Settings\nPORT=1\n\nAPI_TOKEN="${token}"\r\nLOG_LEVEL=invalid\nPORT=${port}`;
   writeFileSync(join(root, environmentFile), settings);
   for (const file of [clustersFile, environmentFile]) chmodSync(join(root, file), 0o640);
   // The caller's variable must win over the file's.

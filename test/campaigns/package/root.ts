@@ -1,11 +1,6 @@
 /** Runs commands and servers inside a root file system, isolated from this machine's programs and variables. */
-import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { createServer } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { z } from 'zod';
 import { run } from '../../../scripts/package/programs.ts';
+import { withProcess, type RunningServer } from './server.ts';
 
 export interface Command {
   readonly root: string;
@@ -30,49 +25,12 @@ export function runInRoot(command: Command): string {
   return run('unshare', flags, { env });
 }
 
-/** Starts a server, waits until `check` passes, and requires a clean exit after SIGTERM. `use` gets its PID and output. */
-export async function withServer<T>(
+/** Runs a server inside the root file system, as `withProcess` does. */
+export function withServer<T>(
   command: Command,
   check: () => unknown,
-  use: (server: { pid: number | undefined; getOutput: () => string }) => T,
+  use: (server: RunningServer) => T,
 ): Promise<Awaited<T>> {
   const { flags, env } = toUnshare(command);
-  const child = spawn('unshare', flags, { env, stdio: ['ignore', 'pipe', 'pipe'] });
-  const closed = once(child, 'close');
-  let output = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (text: Buffer) => (output += text.toString()));
-  try {
-    await retry(check, () => child.exitCode === null && child.signalCode === null);
-    const result = await use({ pid: child.pid, getOutput: () => output });
-    child.kill('SIGTERM');
-    assert.deepEqual(await closed, [0, null]);
-    return result;
-  } catch (cause) {
-    throw new Error(`The check of "${command.args.join(' ')}" failed. Its output:\n${output}`, { cause });
-  } finally {
-    child.kill('SIGKILL');
-  }
-}
-
-/** Returns a loopback port that is not in use. */
-export async function findFreePort(): Promise<number> {
-  const server = createServer();
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const { port } = z.object({ port: z.int() }).parse(server.address());
-  await once(server.close(), 'close');
-  return port;
-}
-
-async function retry(check: () => unknown, isRunning: () => boolean): Promise<void> {
-  const deadline = Date.now() + 300_000;
-  for (;;) {
-    try {
-      await check();
-      return;
-    } catch (error) {
-      if (!isRunning() || Date.now() > deadline) throw error;
-      await sleep(500);
-    }
-  }
+  return withProcess({ program: 'unshare', args: flags, env }, check, use);
 }

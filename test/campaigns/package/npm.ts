@@ -1,0 +1,164 @@
+/**
+ * `npm run -s package:check-npm -- <tarball | git | file.tgz>`: installs the npm package in a project outside the
+ * checkout, and uses it as the documentation describes. `tarball` packs the checkout first, and `git` installs its last
+ * commit from a git URL. Prints `NPM ok` on success. It needs PostgreSQL and an npm registry.
+ */
+import assert from 'node:assert/strict';
+import {
+  cpSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { z } from 'zod';
+import manifest from '../../../package.json' with { type: 'json' };
+import { checkout, packTarball } from '../../../scripts/package/application.ts';
+import { run } from '../../../scripts/package/programs.ts';
+import { readBlocks } from '../../support/markdown.ts';
+import { startPostgres } from '../../support/postgres.ts';
+import { findFreePort, withProcess } from './server.ts';
+
+const maxInstalledMegabytes = 150;
+const source = z.string('Pass "tarball", "git" or the path of a tarball.').parse(process.argv[2]);
+
+const scratch = mkdtempSync(join(tmpdir(), 'hub-npm-'));
+const project = join(scratch, 'project');
+const modules = join(project, 'node_modules');
+const installed = join(modules, 'template-hub');
+const command = join(modules, '.bin', 'template-hub');
+const clustersFile = join(scratch, 'simulated.json');
+/** The project's programs inherit no settings. */
+const inProject = (settings: NodeJS.ProcessEnv = {}) => ({
+  cwd: project,
+  env: { PATH: process.env['PATH'], ...settings },
+});
+const npmInstall = (...args: string[]) =>
+  run('npm', ['install', '--prefer-offline', '--no-audit', ...args], { cwd: project });
+
+try {
+  const specifier = await step('source', findSpecifier);
+  await step('installation', () => install(specifier));
+  await step('contents', checkContents);
+  if (source !== 'git') await step('global installation', () => checkGlobalInstallation(specifier));
+  await step('demo', () => run(command, ['demo', '--exit-when-settled'], inProject()));
+  await step('types', checkTypes);
+  await step('documented programs', runDocumentedPrograms);
+  await checkDatabases();
+  process.stdout.write('NPM ok\n');
+} finally {
+  rmSync(scratch, { recursive: true, force: true });
+}
+
+async function step<Result>(name: string, check: () => Result): Promise<Awaited<Result>> {
+  const start = performance.now();
+  const result = await check();
+  process.stderr.write(`npm: ${name} ok in ${Math.round((performance.now() - start) / 1000)} s\n`);
+  return result;
+}
+
+function findSpecifier(): string {
+  if (source === 'git') return `git+${pathToFileURL(checkout).href}`;
+  return source === 'tarball' ? packTarball(scratch) : resolve(source);
+}
+
+function install(specifier: string): void {
+  mkdirSync(project);
+  writeFileSync(join(project, 'package.json'), JSON.stringify({ private: true, type: 'module' }));
+  npmInstall(specifier);
+}
+
+function checkContents(): void {
+  const megabytes = Number.parseInt(run('du', ['-sm', modules]));
+  process.stderr.write(`npm: node_modules has ${megabytes} MB\n`);
+  assert.ok(megabytes <= maxInstalledMegabytes);
+  assert.doesNotMatch(readFileSync(join(project, 'package-lock.json'), 'utf8'), /hasInstallScript/);
+  // With a binding.gyp, `npm ci` runs node-gyp although the package has no install script.
+  assert.deepEqual(globSync(['**/binding.gyp', '**/graphql/package.json'], { cwd: modules }), []);
+  const notices = readFileSync(join(installed, 'dist/bundle/licenses.md'), 'utf8');
+  assert.deepEqual(notices.match(/(?<=^## graphql )\S+/gm), [manifest.devDependencies.graphql]);
+  const listMigrations = (cwd: string) => globSync('prisma/*/migrations/**', { cwd }).toSorted();
+  assert.deepEqual(listMigrations(installed), listMigrations(checkout));
+}
+
+function checkGlobalInstallation(tarball: string): void {
+  const prefix = join(scratch, 'global');
+  npmInstall('--global', '--prefix', prefix, tarball);
+  assert.ok(run(join(prefix, 'bin', 'template-hub'), ['--version'], inProject()).includes(manifest.version));
+}
+
+/** Saves the examples of the library's reference in the project, and returns their names. */
+function writeDocumentedPrograms(): string[] {
+  const examples = readBlocks('docs/reference/library.md').filter(({ language }) => language === 'ts');
+  assert.notEqual(examples.length, 0);
+  return examples.map(({ code }, index) => {
+    const name = `example-${index}.ts`;
+    writeFileSync(join(project, name), code);
+    return name;
+  });
+}
+
+/** Also checks the package's own declarations, because `skipLibCheck` would turn what they cannot resolve into `any`. */
+function checkTypes(): void {
+  const program = readFileSync(join(import.meta.dirname, 'program.ts'), 'utf8');
+  writeFileSync(join(project, 'program.ts'), program.replace('../../../src/index.ts', 'template-hub'));
+  const options = ['--noEmit', '--strict', '--module', 'nodenext', '--skipLibCheck', 'false'];
+  const compiler = join(checkout, 'node_modules', '.bin', 'tsc');
+  run(compiler, [...options, 'program.ts', ...writeDocumentedPrograms()], inProject());
+}
+
+function runDocumentedPrograms(): void {
+  cpSync(join(checkout, 'test/data/lab_portal.db'), join(project, 'lab_portal.db'));
+  for (const name of writeDocumentedPrograms())
+    assert.notEqual(run(process.execPath, [name], inProject()), '');
+}
+
+async function checkDatabases(): Promise<void> {
+  const args = ['simulator', '--world=small', '--speed=1000', '--port=0', `--write-clusters=${clustersFile}`];
+  const postgres = await startPostgres();
+  try {
+    const postgresUrl = await postgres.createDatabase('hub');
+    await withProcess(
+      { program: command, args, ...inProject() },
+      () => assert.ok(existsSync(clustersFile)),
+      async () => {
+        await step('SQLite', () => checkDatabase('file:hub.db'));
+        await step('PostgreSQL', () => checkDatabase(postgresUrl));
+      },
+    );
+  } finally {
+    await postgres.stop();
+  }
+}
+
+/** Creates the tables with the command, replicates with the library, and serves the result. */
+async function checkDatabase(url: string): Promise<void> {
+  const options = inProject({ CLUSTERS_FILE: clustersFile, DATABASE_URL: url });
+  run(command, ['migrate', '--scan-only'], options);
+  run(process.execPath, ['program.ts'], options);
+
+  const port = await findFreePort();
+  const get = async (path: string) => {
+    const response = await fetch(`http://127.0.0.1:${port}${path}`);
+    assert.equal(response.status, 200, path);
+    return response.text();
+  };
+  await withProcess(
+    { program: command, args: ['serve', '--offline', `--port=${port}`], ...options },
+    () => get('/readyz'),
+    async () => {
+      const [script] = /assets\/[^"]+\.js/.exec(await get('/')) ?? [];
+      assert.match(await get(`/${script}`), /Template Hub/);
+      await get('/graphiql');
+      z.object({ replica_templates: z.int().positive() }).parse(
+        JSON.parse(await get('/api/templates/stats')),
+      );
+    },
+  );
+}
