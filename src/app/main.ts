@@ -17,7 +17,8 @@ import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { redactUrl } from '../lib/url-redaction.ts';
 import { createProxmoxMetrics } from '../proxmox/metrics.ts';
 import { corsNeedsAuthMessage } from '../server/auth/local-access.ts';
-import type { HubServerOptions, ServerSettings } from '../server/options.ts';
+import type { IdentifyLocalUser } from '../server/auth/local-user.ts';
+import type { ServerSettings } from '../server/options.ts';
 import { createHubServer, isAuthUnconfigured, type HubServer } from '../server/server.ts';
 import { createHistoryPruner } from '../store/history-pruner.ts';
 import { openStore, type OpenStoreOptions, type Store } from '../store/store.ts';
@@ -40,7 +41,6 @@ export interface TemplateHubOptions
   extends
     Pick<ClusterServicesOptions, 'createClient'>,
     Pick<OpenStoreOptions, 'createPrisma'>,
-    Pick<HubServerOptions, 'identifyLocalUser'>,
     Pick<ServerSettings, 'demoExample'> {
   readonly config: Config;
   readonly logger: Logger;
@@ -56,6 +56,8 @@ export interface TemplateHubOptions
   readonly signal?: AbortSignal;
   /** Whether to upgrade a database from an older version, as `template-hub serve` does. Default: true. */
   readonly upgrade?: boolean;
+  /** Identifies callers while authentication is off. Defaults to asking the operating system. */
+  readonly identifyLocalUser?: IdentifyLocalUser;
 }
 
 /** A Template Hub instance with an open database. The instance is idle until `start` is called. */
