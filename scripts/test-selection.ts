@@ -30,6 +30,7 @@ export const gateTests = {
     'portal/safety-checks.',
     'features/status/guarded-destroy.',
     'guests/removal/',
+    '{guests,features/classes}/vmid-rule.',
     'guests/{hidden-guests,lost-marker,ownership,planned-guest,volumes}.',
   ],
   '`template recover`': ['features/replication/recover'],

@@ -7,8 +7,8 @@ export const defaultProxmoxPort = 8006;
 export const defaultServerPort = 8080;
 
 /**
- * The range for new copies if none is configured, far above the VMIDs that Proxmox offers for new guests. The
- * datacenter's `next-id` range limits only those offers, so its VMIDs are left to people.
+ * The range for new copies if none is configured, far above the VMIDs that Proxmox offers for new guests. If the
+ * datacenter enforces another range, see `listCopyRanges`.
  */
 export const defaultVmidRange = { first: 90_000, last: 99_999 } as const;
 

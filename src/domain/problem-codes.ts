@@ -37,6 +37,7 @@ export const proxmoxErrorCodes = [
   // Guests
   'GUEST_NOT_FOUND',
   'VMID_TAKEN',
+  'VMID_FORBIDDEN',
   'NO_FREE_VMID',
   'DIGEST_MISMATCH',
   'STATE_CHANGED',
@@ -118,6 +119,7 @@ const ownCodes = [
   'HOOK_SCRIPT_REMOVED',
   // Storages
   'NO_STORAGE',
+  'VMID_RANGE_FORBIDDEN',
   'STORAGE_INACTIVE',
   'STORAGE_LOW',
   'STORAGE_NOT_SHARED',

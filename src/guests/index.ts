@@ -16,7 +16,6 @@ export {
   inspectProvenVmid,
   inspectVmid,
   findGuestConfig,
-  isVmidFree,
   type GuestInspection,
   type PresentGuest,
 } from './inspection.ts';
@@ -50,6 +49,7 @@ export {
   findOwnGuest,
   fingerprintGuest,
   hasFingerprint,
+  isClonePlaceholder,
   type Ownership,
 } from './ownership.ts';
 export { isPlannedGuest, isPlannedTemplate } from './planned-guest.ts';
@@ -200,5 +200,6 @@ export {
   markProven,
   toUnusedDisks,
 } from './volumes.ts';
-export { listVmidsAfter, readLastVmid, recordVmid } from './vmids.ts';
+export { findUsableVmid } from './vmid-search.ts';
+export { listVmidsAfter, readFormerVmids, readLastVmid, recordVmid } from './vmids.ts';
 export { readLeftoverVolumes } from './leftovers/volumes.ts';

@@ -2,8 +2,8 @@ import { parseMarker, parseTransitMarker, type Marker } from '../inventory/linea
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listClusterResources } from '../proxmox/endpoints/cluster-resources.ts';
-import { getNextId } from '../proxmox/endpoints/cluster.ts';
 import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
+import { isVmidVacant } from '../proxmox/endpoints/vmids.ts';
 import { getRetryAfterMs, ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { requiredTo } from '../proxmox/privileges.ts';
@@ -15,11 +15,6 @@ export interface PresentGuest {
   config: GuestConfig;
   /** The lineage marker written for this guest. A marker copied from the clone source is ignored. */
   marker?: Marker;
-  /**
-   * Whether this is the placeholder that Proxmox creates when a clone starts, without name, disks or marker (`clone_vm`
-   * in qemu-server).
-   */
-  stub: boolean;
 }
 
 /** The state of a VMID: unused, used by a guest that the account cannot read, or used by a readable guest. */
@@ -28,11 +23,10 @@ export type GuestInspection = { state: 'absent' } | { state: 'hidden' } | Presen
 /** A VMID, or the address at which its guest is expected. A wrong address only costs further requests. */
 export type GuestLookup = number | GuestAddress;
 
-const stubText = 'qmclone temporary file';
 const maxAttempts = 4;
 
 /**
- * Inspects a VMID across the whole cluster. Returns `absent` only if Proxmox confirms that the VMID is free.
+ * Inspects a VMID across the whole cluster. Returns `absent` only if Proxmox confirms that no guest has the VMID.
  * The guest list grows with the cluster, so it is read only if the guest is not at an expected address.
  *
  * @throws {ProxmoxError} If the state cannot be determined, for example `NODE_UNREACHABLE`.
@@ -53,7 +47,9 @@ export async function inspectVmid(
     // node.
     if ((await findGuest(client, vmid, signal))?.node === lookup.node) throw error;
   }
-  return (await isVmidFree(client, vmid, signal)) ? { state: 'absent' } : searchCluster(client, vmid, signal);
+  return (await isVmidVacant(client, vmid, signal))
+    ? { state: 'absent' }
+    : searchCluster(client, vmid, signal);
 }
 
 async function searchCluster(
@@ -63,7 +59,7 @@ async function searchCluster(
 ): Promise<GuestInspection> {
   for (let attemptsLeft = maxAttempts; attemptsLeft > 0; attemptsLeft -= 1) {
     const address = await findGuest(client, vmid, signal);
-    if (address === undefined && (await isVmidFree(client, vmid, signal))) return { state: 'absent' };
+    if (address === undefined && (await isVmidVacant(client, vmid, signal))) return { state: 'absent' };
     const guest = address && (await readGuest(client, address, signal));
     if (guest !== undefined) return guest;
     // The guest may be migrating, or was just created or deleted.
@@ -109,17 +105,7 @@ async function readGuest(
   const marker =
     parseMarker(config.description, vmid) ??
     parseTransitMarker(config.description, { vmid, clusterId: client.clusterId });
-  const stub = config.description?.trim() === stubText;
-  return { state: 'present', address, config, marker, stub };
-}
-
-/** Whether Proxmox reports the VMID as unused. */
-export async function isVmidFree(
-  client: ProxmoxClient,
-  vmid: number,
-  signal?: AbortSignal,
-): Promise<boolean> {
-  return (await ignoreProxmoxError(getNextId(client, { vmid, signal }), 'VMID_TAKEN')) === vmid;
+  return { state: 'present', address, config, marker };
 }
 
 export function describeHidden(vmid: number): { code: 'FORBIDDEN'; message: string } {

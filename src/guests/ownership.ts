@@ -76,7 +76,7 @@ export function classifyOwnership(inspection: GuestInspection, step: OwningStep)
     if (inspection.config.lock !== undefined) return 'LOCKED';
     return isRepurposed(inspection, step) ? 'FOREIGN' : 'OURS';
   }
-  return isCloneStub(inspection) ? 'STUB' : 'FOREIGN';
+  return isBeingCreated(inspection) ? 'STUB' : 'FOREIGN';
 }
 
 export type OwningStep = Pick<StepRow, 'kind' | 'token' | 'parameters'>;
@@ -129,14 +129,21 @@ export function hasFingerprint(
   return fingerprint === `${generation} ${readRegularName(address.vmid, config) ?? ''}`;
 }
 
+/** Returns whether a task has reserved the VMID for a guest that has neither disks nor a marker yet. */
+function isBeingCreated({ config, marker }: PresentGuest): boolean {
+  const isLocked = config.lock === 'clone' || config.lock === 'create' || config.lock === 'disk';
+  return isLocked && marker === undefined && config.disks.length === 0;
+}
+
 /**
- * Returns whether the guest is the placeholder that Proxmox creates when a clone starts. A container's
- * placeholder has no description until the request has written its options (`clone_vm` in pve-container), so it is
- * recognized by its lock and missing disks.
+ * Returns whether the guest is the empty placeholder that Proxmox creates when a clone starts. It is recognized by its
+ * state, because only some versions give it a description. A VM's placeholder has the lock `clone` and no name
+ * (`clone_vm` in qemu-server). A container's gets its options before its disks (`clone_vm` in pve-container).
  */
-function isCloneStub({ stub, config, marker }: PresentGuest): boolean {
-  const beingCloned = config.lock === 'clone' || config.lock === 'create' || config.lock === 'disk';
-  return beingCloned && marker === undefined && (stub || config.disks.length === 0);
+export function isClonePlaceholder(guest: PresentGuest): boolean {
+  const { address, config } = guest;
+  if (!isBeingCreated(guest)) return false;
+  return address.kind === 'lxc' || (config.lock === 'clone' && config.name === undefined);
 }
 
 /**
@@ -267,7 +274,7 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   // The task may have finished and released the lock since the guest was inspected.
   const inspection = await inspectVmid(context.client, getOwnGuestLookup(step), context.signal);
   if (inspection.state !== 'present' || !(await hasStaleLock(context, inspection))) return;
-  const stub = inspection.address.kind === 'lxc' ? isCloneStub(inspection) : inspection.stub;
+  const stub = isClonePlaceholder(inspection);
   const volumes = stub ? await findUnreferencedVolumes(context, step) : [];
   // Find the task that left the lock, in order to quote its error. For a placeholder, this is the clone task, which
   // Proxmox lists under the source's VMID (`clone_vm` in qemu-server), so `holders` matches it. Otherwise, search all
@@ -278,7 +285,7 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
     ? await findLockedSource(context, step, inspection)
     : undefined;
   const taskFailure = await describeLastFailure(context, tasks);
-  throw toStaleLockFailure({ ...inspection, stub }, { volumes, taskFailure, source });
+  throw toStaleLockFailure(inspection, { volumes, taskFailure, source });
 }
 
 /**
@@ -311,13 +318,14 @@ export function formatUnlockCommand({ kind, vmid }: Pick<GuestAddress, 'kind' | 
  * be destroyed manually, because it has no marker and does not reference its partially written volumes.
  */
 function toStaleLockFailure(
-  { address, config, stub }: PresentGuest,
+  guest: PresentGuest,
   {
     volumes,
     taskFailure,
     source,
   }: { volumes: readonly UnreferencedVolume[]; taskFailure?: string; source?: PresentGuest },
 ): StepFailure {
+  const { address, config } = guest;
   const { vmid, node, kind } = address;
   const tool = kind === 'qemu' ? 'qm' : 'pct';
   const removal = [
@@ -327,7 +335,7 @@ function toStaleLockFailure(
   const command = [
     formatUnlockCommand(address, config.lock),
     ...(source ? [formatUnlockCommand(source.address, source.config.lock)] : []),
-    ...(stub ? removal : []),
+    ...(isClonePlaceholder(guest) ? removal : []),
   ].join(' && ');
   const message =
     `Guest ${vmid} on ${node} has a stale "${config.lock ?? ''}" lock from a task that is no longer running. ` +

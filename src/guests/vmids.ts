@@ -5,6 +5,7 @@
  */
 import { z } from 'zod';
 import { defaultVmidRange } from '../domain/defaults.ts';
+import type { VmidRule } from '../domain/vmid-rule.ts';
 import type { VmidRange } from '../domain/vmid.ts';
 import type { Database } from '../store/database.ts';
 
@@ -12,6 +13,38 @@ import type { Database } from '../store/database.ts';
 export function* listVmidsAfter({ first, last }: VmidRange, lastUsed = 0): Generator<number, undefined> {
   for (let vmid = Math.max(first, lastUsed + 1); vmid <= last; vmid += 1) yield vmid;
   for (let vmid = first; vmid <= Math.min(last, lastUsed); vmid += 1) yield vmid;
+}
+
+/** The most VMIDs in one range about which Proxmox is asked. */
+const maxProbes = 64;
+
+/**
+ * Orders the candidates for a VMID, and omits most of a long list. Proxmox does not list the VMIDs that were used
+ * before, and they come in runs. The steps therefore double after the first few candidates: 0, 1, 2, 3, 4, 8, 16, and so
+ * on. The rest of the list is then sampled evenly.
+ */
+export function listProbeOrder(candidates: readonly number[]): number[] {
+  const count = candidates.length;
+  const indexes = new Set<number>();
+  for (let index = 0; index < count; index += index < 4 ? 1 : index) indexes.add(index);
+  const samples = count <= maxProbes ? count : maxProbes - indexes.size;
+  for (let sample = 1; sample <= samples; sample += 1) indexes.add(Math.ceil((sample * count) / samples) - 1);
+  return [...indexes].flatMap((index) => candidates[index] ?? []);
+}
+
+/** Returns the VMIDs that a rule with `unique` forbids, as far as our own records know them. Empty for other rules. */
+export async function readFormerVmids(
+  database: Database,
+  clusterId: string,
+  rule: VmidRule | undefined,
+): Promise<Set<number>> {
+  if (!rule?.isUnique) return new Set();
+  const templates = await database.template.findMany({ where: { clusterId }, select: { vmid: true } });
+  const steps = await database.replicationStep.findMany({
+    where: { clusterId, phase: 'DONE' },
+    select: { vmid: true },
+  });
+  return new Set([...templates, ...steps].flatMap(({ vmid }) => vmid ?? []));
 }
 
 async function readCursors(database: Database, id: string) {

@@ -168,10 +168,15 @@ export function addSkippedVolumes<State extends { advice?: Advice; skippedVolume
   const skippedVolumes = mergeVolumes(state.skippedVolumes, volumes);
   const commands = skippedVolumes.map(
     ({ node, volume, vmid }) =>
-      `run "pvesh get /cluster/nextid --vmid ${vmid} && pvesm free ${quoteShell(volume)}" on ${node}`,
+      `run "${formatVacancyCheck(vmid)} && pvesm free ${quoteShell(volume)}" on ${node}`,
   );
   const text = `No guest in this cluster uses some volumes of unknown origin. If nobody needs their data, ${commands.join(', ')}.`;
   return { ...state, advice: { ...state.advice, skippedVolumes: text }, skippedVolumes };
+}
+
+/** Returns a shell command that succeeds only if no guest has the VMID, also if the datacenter forbids the VMID. */
+function formatVacancyCheck(vmid: number): string {
+  return `pvesh get /cluster/nextid --vmid ${vmid} 2>&1 | grep -qE '^${vmid}$|used before|next-id range'`;
 }
 
 function mergeVolumes(recorded: readonly LeftoverVolume[] | undefined, found: readonly LeftoverVolume[]) {

@@ -1,3 +1,4 @@
+import type { VmidRule } from '../domain/vmid-rule.ts';
 import { isOlderVersion } from '../lib/compare.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getPermissions, listAcl, readPrivileges, type Permissions } from '../proxmox/endpoints/access.ts';
@@ -8,6 +9,7 @@ import {
   listStorageDefinitions,
   type StorageVolume,
 } from '../proxmox/endpoints/storages.ts';
+import { getVmidRule } from '../proxmox/endpoints/vmids.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
 import { readGuestAccess, type AccessReading } from '../proxmox/guest-access.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
@@ -48,6 +50,8 @@ export interface ClusterFacts {
   access?: AccessReading;
   /** Whether the client logs in as root@pam with a password. */
   isRoot: boolean;
+  /** The rule that the datacenter enforces for new VMIDs, if it is known to have one. */
+  vmidRule?: VmidRule;
   /** Nodes in HA maintenance mode. */
   maintenance: ReadonlySet<string>;
 }
@@ -116,6 +120,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   const cpuFlags = await queryNodes(({ cpu }) => cpu?.flags.length, listCpuFlags);
   const release = needsVersion ? await ignoreProxmoxError(getVersion(client, { signal })) : undefined;
   const isos = await readIsos(request);
+  const vmidRule = await ignoreProxmoxError(getVmidRule(client, { signal }));
   signal?.throwIfAborted();
   return {
     ...bridges,
@@ -129,6 +134,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     privileges,
     permissions,
     isRoot: client.isRoot,
+    vmidRule,
     maintenance: new Set(maintenance),
   };
 }

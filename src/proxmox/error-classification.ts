@@ -122,9 +122,13 @@ export function classifyExitStatus(exitStatus: string, logTail: readonly string[
 
 const brokenStream = /cannot receive.*(?:failed to read from|incomplete) stream/;
 
+/** The refusals of a vacant VMID under the datacenter option `next-id` (`PVE::GuestID` in pve-guest-common). */
+const forbiddenVmid = /guest ID \d+ (?:was used before|is (?:below the lower|not below the upper) boundary)/;
+
 const parameterRules: readonly (readonly [RegExp, ProxmoxErrorCode, Retryable])[] = [
   [/no such task/, 'TASK_NOT_FOUND', 'unknown-outcome'],
   [/already exists|is already in use/, 'VMID_TAKEN', 'never'],
+  [forbiddenVmid, 'VMID_FORBIDDEN', 'never'],
   [/target is local node/, 'TARGET_IS_LOCAL', 'never'],
   [/does not support vm images/, 'STORAGE_UNAVAILABLE', 'never'],
 ];
@@ -183,6 +187,7 @@ const rules: readonly Rule[] = [
   rule('DIGEST_MISMATCH', 'never', /checksum mismatch(?! or incomplete)|detected modified configuration/),
   rule('VMID_TAKEN', 'never', /config file already exists|\.conf' failed: File exists/),
   rule('VMID_TAKEN', 'never', /\b(?:VM|CT|CT\|VM) \d+ already exists/),
+  rule('VMID_FORBIDDEN', 'never', forbiddenVmid),
   rule('NO_FREE_VMID', 'never', /unable to get any free VMID/),
   rule('GUEST_NOT_FOUND', 'never', /configuration file '[^']*' does not exist/i),
   rule('GUEST_NOT_FOUND', 'never', /unable to find configuration file for (?:VM|CT)/),

@@ -1,11 +1,20 @@
 import { expect, test } from 'vitest';
-import { fingerprintGuest, isComplete, classifyOwnership } from '../../src/guests/ownership.ts';
+import {
+  fingerprintGuest,
+  isClonePlaceholder,
+  isComplete,
+  classifyOwnership,
+} from '../../src/guests/ownership.ts';
 import { formatCloneState, readCloneState } from '../../src/guests/step-state.ts';
 import { buildGuestConfig, buildPresentGuest } from '../features/replication/support/inspections.ts';
 import { buildStep } from '../features/replication/support/rows.ts';
 
 const step = buildStep();
-const stub = { description: ' qmclone temporary file', lock: 'clone', scsi0: '' };
+
+/** Builds the placeholder of a VM's clone, which has only these options. */
+function buildPlaceholder(options: Record<string, string> = { lock: 'clone' }) {
+  return { ...buildPresentGuest(), config: buildGuestConfig(options), marker: undefined };
+}
 
 test.each([
   ['an unused VMID', { state: 'absent' } as const, 'ABSENT'],
@@ -15,7 +24,7 @@ test.each([
   ['the guest of another step', buildPresentGuest({}, { token: 'token-2' }), 'FOREIGN'],
   ['a guest that inherited its marker through cloning', buildPresentGuest({}, { vmid: 101 }), 'FOREIGN'],
   ['a guest without a marker', buildPresentGuest({ description: 'hello' }), 'FOREIGN'],
-  ['a clone that has just started', buildPresentGuest(stub), 'STUB'],
+  ['a clone that has just started', buildPlaceholder(), 'STUB'],
   [
     'an interrupted clone that still references the source disk',
     buildPresentGuest({ scsi0: 'data:9000/base-9000-disk-0.qcow2,size=2G' }),
@@ -27,10 +36,19 @@ test.each([
     'FOREIGN',
   ],
   ['a copy with a user snapshot', buildPresentGuest({ parent: 'before-work' }), 'FOREIGN'],
-  ['a placeholder clone whose lock was removed', buildPresentGuest({ ...stub, lock: '' }), 'FOREIGN'],
+  ['a placeholder clone whose lock was removed', buildPlaceholder({}), 'FOREIGN'],
 ])('classifyOwnership determines whether a step owns %s', (_, inspection, expected) => {
-  if (inspection.state === 'present' && inspection.config.lock === '') inspection.config.lock = undefined;
   expect(classifyOwnership(inspection, step)).toBe(expected);
+});
+
+test.each([
+  ['with a description', { description: ' qmclone temporary file' }, true],
+  ['without a description', {}, true],
+  ['with a name', { name: 'web' }, false],
+  ['with a disk', { scsi0: 'data:100/vm-100-disk-0.qcow2,size=2G' }, false],
+  ['that is being restored', { lock: 'create' }, false],
+])('a locked VM %s is a placeholder: %s', (_, options, expected) => {
+  expect(isClonePlaceholder(buildPlaceholder({ lock: 'clone', ...options }))).toBe(expected);
 });
 
 const bare = buildPresentGuest({ description: '' });

@@ -32,7 +32,7 @@ test("no warning has a command that could delete a later guest's disk", () => {
   expect(formatAdvice(left.advice)).toContain(volume.volume);
   expect(formatAdvice(left.advice)).not.toContain('pvesm free');
   expect(formatAdvice(addSkippedVolumes({ advice: {} }, [volume]).advice)).toContain(
-    `"pvesh get /cluster/nextid --vmid 100 && pvesm free ${volume.volume}"`,
+    `"pvesh get /cluster/nextid --vmid 100 2>&1 | grep -qE '^100$|used before|next-id range' && pvesm free ${volume.volume}"`,
   );
 });
 

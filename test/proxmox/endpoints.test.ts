@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ProxmoxClient } from '../../src/proxmox/client.ts';
 import { getPermissions, listPools } from '../../src/proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
-import { getClusterStatus, getNextId } from '../../src/proxmox/endpoints/cluster.ts';
+import { getClusterStatus } from '../../src/proxmox/endpoints/cluster.ts';
 import {
   getGuestConfig,
   hasCloneFeature,
@@ -13,6 +13,7 @@ import { getGuestStatus, listGuests } from '../../src/proxmox/endpoints/guests.t
 import { getNodeVersion, getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { listStorageContent, listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import * as tasks from '../../src/proxmox/endpoints/tasks.ts';
+import { getVmidRule, probeVmid } from '../../src/proxmox/endpoints/vmids.ts';
 import { findSchemaViolations } from './support/api-schema.ts';
 import { createTestClient } from './support/recorded.ts';
 
@@ -37,8 +38,8 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
   getClusterStatus: (client) => getClusterStatus(client),
   'listClusterResources without a filter': (client) => listClusterResources(client),
   'listClusterResources with a type filter': (client) => listClusterResources(client, { type: 'vm' }),
-  getNextId: (client) => getNextId(client),
-  'getNextId with a VMID': (client) => getNextId(client, { vmid: 300 }),
+  probeVmid: (client) => probeVmid(client, 300),
+  getVmidRule: (client) => getVmidRule(client),
   'listGuests of VMs': (client) => listGuests(client, vm),
   'listGuests of containers': (client) => listGuests(client, ct),
   'getGuestStatus of a VM': (client) => getGuestStatus(client, vm),

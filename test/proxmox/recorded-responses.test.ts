@@ -2,13 +2,14 @@ import { describe, expect, test } from 'vitest';
 import type { ProxmoxClient } from '../../src/proxmox/client.ts';
 import { getPermissions } from '../../src/proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
-import { getClusterStatus, getNextId } from '../../src/proxmox/endpoints/cluster.ts';
+import { getClusterStatus } from '../../src/proxmox/endpoints/cluster.ts';
 import { getGuestConfig, updateGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import * as guestTasks from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus, listGuests } from '../../src/proxmox/endpoints/guests.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import * as tasks from '../../src/proxmox/endpoints/tasks.ts';
+import { probeVmid } from '../../src/proxmox/endpoints/vmids.ts';
 import type { GuestAddress } from '../../src/proxmox/guests/address.ts';
 import { createTestClient, readRequest, recorded, toResponse, type Exchange } from './support/recorded.ts';
 
@@ -27,8 +28,7 @@ const endpointCalls: Readonly<Record<string, EndpointCall>> = {
   'GET /cluster/status': ({ client }) => getClusterStatus(client),
   'GET /cluster/resources': ({ client, parameters }) =>
     listClusterResources(client, { type: oneOf(parameters.get('type'), ['vm', 'node', 'storage']) }),
-  'GET /cluster/nextid': ({ client, parameters }) =>
-    getNextId(client, { vmid: digits(parameters.get('vmid')) }),
+  'GET /cluster/nextid': ({ client, parameters }) => probeVmid(client, digits(parameters.get('vmid')) ?? 0),
   'GET /storage': ({ client }) => listStorageDefinitions(client),
   'GET /access/permissions': ({ client }) => getPermissions(client),
   'GET /nodes/N/qemu': ({ client, captures: [node = ''] }) => listGuests(client, { kind: 'qemu', node }),
@@ -122,6 +122,8 @@ async function replay(found: Exchange) {
 }
 
 function findEndpointCall(found: Exchange): boolean {
+  // The client asks only about a given VMID.
+  if (found.request.path.endsWith('/cluster/nextid')) return false;
   return !found.request.path.startsWith('/api2/extjs') && getKey(found).key in endpointCalls;
 }
 

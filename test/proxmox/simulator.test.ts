@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { systemClock } from '../../src/lib/clock.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../src/proxmox/client.ts';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
-import { getClusterStatus, getNextId } from '../../src/proxmox/endpoints/cluster.ts';
+import { getClusterStatus } from '../../src/proxmox/endpoints/cluster.ts';
 import { getGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import {
   cloneGuest,
@@ -13,6 +13,7 @@ import {
 import { listGuests } from '../../src/proxmox/endpoints/guests.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
+import { probeVmid } from '../../src/proxmox/endpoints/vmids.ts';
 import { ProxmoxError } from '../../src/proxmox/errors.ts';
 import { waitForTask, type TaskProgress } from '../../src/proxmox/tasks/polling.ts';
 import type { FaultInput } from '../../src/simulator/faults.ts';
@@ -51,7 +52,7 @@ describe.each(versions)('a client connected to simulated Proxmox VE %s', (versio
   test('reports version-independent error codes for invalid requests', async () => {
     const { client, fails } = open({ version });
     expect(await fails(cloneGuest(client, base, { newid: 9001 }))).toBe('VMID_TAKEN');
-    expect(await fails(getNextId(client, { vmid: 9000 }))).toBe('VMID_TAKEN');
+    expect(await probeVmid(client, 9000)).toBe('taken');
     expect(await fails(convertToTemplate(client, base))).toBe('ALREADY_TEMPLATE');
     expect(await fails(getGuestConfig(client, copy))).toBe('GUEST_NOT_FOUND');
     expect(await fails(cloneGuest(client, base, { newid: 101, full: true, target: 'pve2' }))).toBe(

@@ -1,4 +1,4 @@
-import { readReservedVmids } from '../../guests/index.ts';
+import { readFormerVmids, readReservedVmids } from '../../guests/index.ts';
 import { findCloneBlocker, readAvailability } from '../../inventory/cloneable.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { findMatchingBase } from '../../inventory/lineage/base-copies.ts';
@@ -23,6 +23,7 @@ import {
   selectCloneable,
 } from './source.ts';
 import { readStudentBases } from './student-bases.ts';
+import { readOtherRanges } from './vmid-reservations.ts';
 
 /**
  * Scans the cluster and loads the input for planning a class.
@@ -71,6 +72,13 @@ export async function loadClassFacts(
     })),
     cluster,
     taken: new Set([...taken, ...claimed]),
+    formerVmids: await readFormerVmids(prisma, clusterId, cluster.vmidRule),
+    otherRanges: await readOtherRanges(prisma, {
+      clusterId,
+      classId: classRow.id,
+      replicas: policy.vmidRange,
+      rule: cluster.vmidRule,
+    }),
     templateNames: await readTemplateNames(context, clusterId, nodes),
     reservedVmids: listReservedVmids(machines),
     teacher: findTeacher(machines),
@@ -129,13 +137,14 @@ async function readTemplateNames(
 }
 
 function toClassSpec(classRow: DeployableClass): ClassSpec {
-  const { storage, snapshot, start, allowFullClones, dhcp } = parseClassSettings(classRow);
+  const { storage, snapshot, start, allowFullClones, dhcp, isRangeAutomatic } = parseClassSettings(classRow);
   return {
     classId: classRow.id,
     name: classRow.name,
     teacher: classRow.teacher,
     namePattern: classRow.namePattern,
     vmids: { first: classRow.vmidFirst, last: classRow.vmidLast },
+    isRangeAutomatic,
     pool: classRow.pool ?? undefined,
     nodes: splitList(classRow.nodes),
     storage,

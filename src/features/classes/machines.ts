@@ -1,7 +1,8 @@
-import { readMarkedClass, isVmidFree, inspectProvenVmid, inspectVmid } from '../../guests/index.ts';
+import { readMarkedClass, inspectProvenVmid, inspectVmid } from '../../guests/index.ts';
 import { isMarkedFor } from '../../inventory/lineage/marker.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources, type GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
+import { isVmidVacant } from '../../proxmox/endpoints/vmids.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -123,7 +124,7 @@ async function findChange(
   if (row.vmid === null || row.clusterId === null) return undefined;
   const guest = guests.get(row.vmid);
   if (guest === undefined)
-    return row.state !== 'MISSING' && (await isVmidFree(client, row.vmid))
+    return row.state !== 'MISSING' && (await isVmidVacant(client, row.vmid))
       ? { state: 'MISSING', node: row.node }
       : undefined;
   if (guest.node === row.node && row.state === 'PRESENT') return undefined;

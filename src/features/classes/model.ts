@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { vmidRangeSchema } from '../../domain/vmid.ts';
 import type { Database } from '../../store/database.ts';
 
 /** Database row types. They are generated for SQLite but also apply to PostgreSQL. */
@@ -33,6 +34,10 @@ const classSettingsSchema = z.object({
   teacherAccess: z.string().nullish(),
   /** Whether new guests use DHCP in place of their source's static addresses. */
   dhcp: z.boolean().optional(),
+  /** Whether the VMID range is known not to be the user's choice, so that the class may reserve another if it runs out. */
+  isRangeAutomatic: z.boolean().optional(),
+  /** The VMID ranges that the class had before its present one. */
+  earlierRanges: z.array(vmidRangeSchema).optional(),
 });
 
 export type ClassSettings = z.output<typeof classSettingsSchema>;

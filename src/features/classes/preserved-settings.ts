@@ -1,5 +1,5 @@
 /**
- * A reset deletes a guest and clones a new guest with the same VMID. Unlike a snapshot rollback, this
+ * A reset deletes a guest and clones a new guest in its place. Unlike a snapshot rollback, this
  * works on every storage and relies on nothing that the student can edit. Proxmox deletes a guest's permissions
  * with the guest, so they are stored in the guest's row until the new guest has them.
  */

@@ -1,3 +1,4 @@
+import type { VmidRule } from '../../domain/vmid-rule.ts';
 import {
   checkRemoval,
   describeHidden,
@@ -6,13 +7,19 @@ import {
   type PresentGuest,
 } from '../../guests/index.ts';
 import { isMarkedFor } from '../../inventory/lineage/marker.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { readPrivileges } from '../../proxmox/endpoints/access.ts';
+import { getVersion } from '../../proxmox/endpoints/nodes.ts';
+import { getVmidRule } from '../../proxmox/endpoints/vmids.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
+import { hasBehavior } from '../../proxmox/versions.ts';
 import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import { loadClassFacts } from './fact-loader.ts';
 import { inspectClassGuest } from './guest-inspection.ts';
 import { matchesCreatedGuest } from './identity.ts';
 import { addPendingRemovals } from './plan/deletion.ts';
-import type { MachineFacts } from './plan/facts.ts';
+import type { ClassFacts, MachineFacts } from './plan/facts.ts';
 import {
   createResetError,
   findOlderBases,
@@ -23,7 +30,8 @@ import {
 } from './plan/reset.ts';
 import type { GuestPlan } from './plan/types.ts';
 import { readPreservedSettings } from './preserved-settings.ts';
-import { assertStudentPrivileges, toGuestNeeds } from './privileges.ts';
+import { assertNoneMissing, assertStudentPrivileges, toGuestNeeds } from './privileges.ts';
+import { planWithUsableVmids } from './vmid-reservations.ts';
 
 /**
  * Plans a reset, and checks that every guest can be deleted and then created with the same settings.
@@ -36,7 +44,11 @@ export async function loadResetPlan(
   request: ResetRequest,
 ): Promise<GuestPlan> {
   const client = getRetryingClient(context, classRow.clusterId);
-  const facts = await loadClassFacts(context, classRow);
+  const loaded = await loadClassFacts(context, classRow);
+  const facts = {
+    ...loaded,
+    cluster: { ...loaded.cluster, vmidRule: await requireVmidRule(client, loaded) },
+  };
   const students = selectMachines(facts, request);
   const guests = await Promise.all(students.map((student) => readStudentGuest(context, classRow, student)));
   const bases = await Promise.all(
@@ -47,7 +59,9 @@ export async function loadResetPlan(
   const inspections = new Map(bases);
   for (const guest of guests)
     inspections.set(guest.address.vmid, { status: 'OURS', fingerprint: fingerprintGuest(guest) });
-  const plan = planReset(facts, { ...request, inspections });
+  const plan = await planWithUsableVmids(client, facts, (known) =>
+    planReset(known, { ...request, inspections }),
+  );
 
   const needs = (await readPreservedSettings(client, guests)).map(toGuestNeeds);
   await assertStudentPrivileges(context, classRow, { ...plan, roster: facts.roster }, needs);
@@ -57,6 +71,23 @@ export async function loadResetPlan(
     if (blocker) throw createResetError(student, blocker.message);
   }
   return addPendingRemovals(plan, facts.pendingRemovals);
+}
+
+/**
+ * Reads the datacenter's rule for VMIDs, without which nobody knows whether a deleted guest can be made again. While the
+ * guest exists, Proxmox says only that its VMID is in use.
+ *
+ * @throws {ClassError} `PRIVILEGE_MISSING` if Proxmox may have such a rule, and would hide it from the account.
+ */
+async function requireVmidRule(client: ProxmoxClient, { nodes }: ClassFacts): Promise<VmidRule | undefined> {
+  const known = nodes.flatMap(({ version }) => version ?? []);
+  const versions = [...known, (await getVersion(client)).version];
+  if (versions.some((version) => hasBehavior(version, 'nextIdFlags'))) {
+    const held = await readPrivileges(client, ['/']);
+    const privileges = held.has(requiredTo.readCluster) ? [] : [requiredTo.readCluster];
+    await assertNoneMissing(client, [{ path: '/', privileges }]);
+  }
+  return getVmidRule(client);
 }
 
 async function readStudentGuest(

@@ -1,3 +1,4 @@
+import type { VmidRange } from '../../domain/vmid.ts';
 import {
   inspectVmid,
   markForRemoval,
@@ -19,8 +20,8 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { RecordedScan } from '../replication/index.ts';
 import type { ClassRow, MachineRow } from './model.ts';
-import type { VmidRange } from './plan/vmid-range.ts';
 import { computeClassState } from './state.ts';
+import { listClassRanges } from './vmid-reservations.ts';
 
 /** A guest that carries a lineage marker. */
 interface MarkedGuest extends PresentGuest {
@@ -265,11 +266,9 @@ async function readCreatedVmids(database: Database, clusterId: string): Promise<
 async function readRanges(database: Database, observation: ClusterObservation): Promise<VmidRange[]> {
   const classes = await database.class.findMany({
     where: { clusterId: observation.clusterId },
-    select: { vmidFirst: true, vmidLast: true },
+    select: { vmidFirst: true, vmidLast: true, settings: true },
   });
-  const classRanges = classes.flatMap(({ vmidFirst: first, vmidLast: last }) =>
-    first === null || last === null ? [] : [{ first, last }],
-  );
+  const classRanges = classes.flatMap(listClassRanges);
   const bases = observation.templates.filter(({ details }) => details?.marker?.kind === 'class-base');
   const baseRanges = bases.map(({ vmid }) => ({
     first: vmid - (vmid % 100),

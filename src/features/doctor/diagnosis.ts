@@ -1,5 +1,4 @@
 import type { ClusterConfig } from '../../config/config.ts';
-import { defaultVmidRange } from '../../domain/defaults.ts';
 import { isTrusted, type TrustRule } from '../../domain/trust.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../inventory/proof/verification.ts';
@@ -9,6 +8,7 @@ import { findMissingGuestPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions, type StorageDefinition } from '../../proxmox/endpoints/storages.ts';
+import { getVmidRule } from '../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../placements/index.ts';
@@ -90,7 +90,7 @@ async function runChecks(context: DiagnosisContext): Promise<CheckResult[]> {
     }),
     ...(observation.reachable
       ? [
-          runCheck('vmids', async () => diagnoseVmids(context)),
+          runCheck('vmids', () => diagnoseVmids(context)),
           runCheck('names', async () => [checkReplicaNames(policy, observation.templates, nodes[0] ?? '')]),
           runCheck('templates', () =>
             diagnosePlan(client, { observation: { ...observation, trust }, policy }),
@@ -151,9 +151,9 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<CheckResul
   ];
 }
 
-function diagnoseVmids({ policy, observation }: DiagnosisContext): CheckResult[] {
+async function diagnoseVmids({ client, policy, observation }: DiagnosisContext): Promise<CheckResult[]> {
   const taken = observation.guests.map((guest) => guest.vmid);
-  return [checkVmids(policy.vmidRange ?? defaultVmidRange, taken)];
+  return [checkVmids(policy.vmidRange, taken, await getVmidRule(client))];
 }
 
 function unwrap<Value>(result: RequestResult<Value>): Value {

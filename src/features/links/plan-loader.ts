@@ -1,7 +1,9 @@
 import { defaultVmidRange } from '../../domain/defaults.ts';
 import { mapName } from '../../domain/name-map.ts';
+import { listCopyRanges } from '../../domain/vmid-rule.ts';
 import {
   lacksGuestPrivilege,
+  readFormerVmids,
   readLastVmid,
   readReservedVmids,
   updateLeftoverReports,
@@ -109,7 +111,7 @@ async function loadPlanInput(
   );
   const { isPaused: paused, nameUses } = (await readClusterEvaluation(context, link.to)) ?? {};
   const leftovers = await prisma.leftoverGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
-  const [source, targetSide, endpoints, facts, claimed, running, failures, unwanted] = await Promise.all([
+  const [source, targetSide, endpoints, facts, reserved, running, failures, unwanted] = await Promise.all([
     loadLinkSide(context, observation),
     loadLinkSide(context, target),
     probeEndpoints(context, { link, paths, signal }),
@@ -121,7 +123,10 @@ async function loadPlanInput(
   ]);
   // The transfer checks its VMID again when it starts.
   const range = targetSide.policy.vmidRange ?? defaultVmidRange;
-  const vmids = { range, lastUsed: await readLastVmid(prisma, link.to, range) };
+  const { vmidRule } = facts.target;
+  const [preferred = range] = listCopyRanges(range, vmidRule);
+  const vmids = { range, lastUsed: await readLastVmid(prisma, link.to, preferred) };
+  const claimed = reserved.union(await readFormerVmids(prisma, link.to, vmidRule));
   return {
     link,
     source: { ...source, facts: facts.source },

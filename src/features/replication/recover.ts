@@ -3,7 +3,7 @@ import assert from 'node:assert';
 import { z } from 'zod';
 import { listCommands } from '../../domain/remedy-commands.ts';
 import { getTemplateRole, whereRole } from '../../domain/template-role.ts';
-import { createSpaceLedger, isVmidFree, readCopyHistory, toNewStep } from '../../guests/index.ts';
+import { createSpaceLedger, readCopyHistory, toNewStep } from '../../guests/index.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
@@ -21,6 +21,7 @@ import {
 } from '../../jobs/index.ts';
 import { createToken } from '../../lib/token.ts';
 import { listPools } from '../../proxmox/endpoints/access.ts';
+import { isVmidUsable } from '../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import { readEvaluation } from '../placements/index.ts';
@@ -39,6 +40,7 @@ import {
 } from './plan/recover.ts';
 import { explainRecoveryBlocker, findRecoveryBlocker } from './plan/recoverable.ts';
 import { listRecoveryWarnings } from './plan/recovery-differences.ts';
+import { replaceForbiddenVmid } from './recovery-vmid.ts';
 import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 import { isReached } from './scan.ts';
 import type { RecoveryChoice, RecoveryRequest, RecoveryResult, RecoveryTarget, Replicator } from './types.ts';
@@ -46,7 +48,8 @@ import type { RecoveryChoice, RecoveryRequest, RecoveryResult, RecoveryTarget, R
 const storedChoiceSchema = z.object({
   name: z.string(),
   from: z.int(),
-  vmid: z.int(),
+  /** Omitted if the former VMID was forbidden, so that a retry takes a new one again. */
+  vmid: z.int().optional(),
   node: z.string(),
   pool: z.string(),
 });
@@ -81,7 +84,7 @@ export async function recoverTemplate(
   { clusterId, trigger, dryRun, ...choice }: RecoveryRequest,
 ): Promise<RecoveryResult> {
   const options = { engine, cluster: getCluster(engine, clusterId) };
-  const { step, ...plan } = await planRecovery(options, choice).catch((error: unknown) => {
+  const { step, hasNewVmid, ...plan } = await planRecovery(options, choice).catch((error: unknown) => {
     if (!isProxmoxError(error)) throw error;
     throw new JobError('PROXMOX_FAILURE', `Cannot recover ${choice.name}: ${error.message}`, {
       cause: error,
@@ -94,7 +97,7 @@ export async function recoverTemplate(
     kind: 'RECOVERY',
     clusterId,
     trigger,
-    request: { name, from: source.vmid, vmid, node, pool },
+    request: { name, from: source.vmid, vmid: hasNewVmid ? undefined : vmid, node, pool },
     steps: [toNewStep({ ...step, token })],
   });
   return { plan, run };
@@ -115,7 +118,14 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
   });
   const policy = await readPolicy(engine, cluster.id);
   const facts = { observation, policy, pools: await listPools(cluster.client) };
-  const target = chooseTarget(image, choice, facts);
+  const requested = chooseTarget(image, choice, facts);
+  const isFormerVmid = choice.vmid === undefined || choice.vmid === image.original.vmid;
+  const replacement = await replaceForbiddenVmid(prisma, cluster.client, {
+    ...requested,
+    isFormerVmid,
+    trust: observation.trust,
+  });
+  const target = { ...requested, vmid: replacement?.vmid ?? requested.vmid };
   const { source, step, route, storages, warnings } = await chooseDraft(
     options,
     { image, target, from: choice.from },
@@ -133,7 +143,16 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
     ...originals.map(readProfile),
     ...deleted,
   ]);
-  return { ...target, image, source, step, storages, warnings: [...warnings, ...differences] };
+  const allWarnings = [...(replacement ? [replacement.warning] : []), ...warnings, ...differences];
+  return {
+    ...target,
+    image,
+    source,
+    step,
+    storages,
+    warnings: allWarnings,
+    hasNewVmid: replacement !== undefined,
+  };
 }
 
 async function checkNotRunning(database: Database, key: { clusterId: string; name: string }): Promise<void> {
@@ -275,7 +294,7 @@ async function checkVmid(
   { observation: { guests, templates }, policy }: RecoveryFacts,
 ): Promise<void> {
   const { name, vmid } = target;
-  if (await isVmidFree(cluster.client, vmid)) return;
+  if (await isVmidUsable(cluster.client, vmid)) return;
   const { replicationStep, template } = engine.store.prisma;
   const key = { clusterId: cluster.id, vmid };
   const row = (await template.findFirst({ where: { ...key, state: { not: 'MISSING' } } })) ?? undefined;

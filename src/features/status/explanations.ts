@@ -52,6 +52,8 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
   FORMAT_NOT_CONVERTIBLE: ['Proxmox cannot move its disks between these types of storage'],
   // Guests and tasks
   NO_FREE_VMID: ['no VMID is free', 'widen the range of VMIDs'],
+  VMID_FORBIDDEN: ['the datacenter forbids the VMID', 'check its option next-id'],
+  VMID_RANGE_FORBIDDEN: ['next-id forbids the VMIDs in vmidRange', 'change or remove vmidRange'],
   LOCKED: ['a guest is locked'],
   SOURCE_LOCKED: ['the original is locked', 'wait for its task, or unlock it as the details say'],
   STALE_LOCK: ['an interrupted task left a guest locked', 'run the command in the details to unlock it'],

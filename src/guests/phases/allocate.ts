@@ -1,20 +1,22 @@
 import { defaultVmidRange } from '../../domain/defaults.ts';
-import type { VmidRange } from '../../domain/vmid.ts';
+import { findExcludedRange, listCopyRanges, type VmidRule } from '../../domain/vmid-rule.ts';
+import { formatVmidRange, type VmidRange } from '../../domain/vmid.ts';
 import {
   finalPhases,
   findPredecessorError,
   startedColumns,
   StepFailure,
+  type FailureReason,
   type StepContext,
   type StepPhase,
   type StepRow,
 } from '../../jobs/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
+import { isVmidUsable, probeVmid } from '../../proxmox/endpoints/vmids.ts';
 import type { Database } from '../../store/database.ts';
-import { isVmidFree } from '../inspection.ts';
 import { formatCloneState, readCloneState, type CloneState, type LeftoverVolume } from '../step-state.ts';
-import { listVmidsAfter, readLastVmid, recordVmid } from '../vmids.ts';
+import { findUsableVmid } from '../vmid-search.ts';
+import { readLastVmid, recordVmid } from '../vmids.ts';
 import {
   findConflictingVolumes,
   addSkippedVolumes,
@@ -24,7 +26,8 @@ import {
 
 /**
  * Handles the PLANNED phase: looks up the source guest if another step created it, claims a VMID and records
- * the intent to clone. A restarted step keeps its VMID.
+ * the intent to clone. A restarted step keeps its VMID, unless the datacenter forbids it by now: with `unique`, even a
+ * failed clone uses it up.
  *
  * @param phase - The next phase, for a step that does not create its guest by cloning.
  */
@@ -35,7 +38,9 @@ export async function allocatePhase(
 ): Promise<StepRow> {
   await assertPredecessorsDone(context, step);
   const source = await resolveSource(context, step);
-  const claimed = step.vmid === null ? await claimVmid(context, { ...step, ...source }) : {};
+  const keepsVmid =
+    step.vmid !== null && (await probeVmid(context.client, step.vmid, context.signal)) !== 'forbidden';
+  const claimed = keepsVmid ? {} : await claimVmid(context, { ...step, ...source });
   await forgetDeletedVolumes(context, { ...step, ...source, ...claimed });
   return context.journal.writeStep(step, {
     ...source,
@@ -63,16 +68,18 @@ export async function assertPredecessorsDone(context: StepContext, step: StepRow
 async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: number; parameters: string }> {
   const { journal, client, store, signal } = context;
   let state = readCloneState(step);
-  const range = state.recipe.vmids ?? defaultVmidRange;
+  if (step.vmid !== null) state = { ...state, avoid: [...state.avoid, step.vmid] };
   // Student and teacher guests take the lowest free VMIDs, as the class plan expects. Other guests avoid recently used
   // VMIDs so that tools do not clone the wrong image (see `vmids.ts`), which is no concern for guests that are not
   // templates.
   const isClassMachine = step.kind === 'CLASS_STUDENT' || step.kind === 'CLASS_TEACHER';
+  const choice = { range: state.recipe.vmids, isForClass: step.classId !== null, isClassMachine, signal };
   for (;;) {
     const reservedForStep = await findReservedVmid(context, step, state);
-    const vmid =
-      reservedForStep ??
-      (await pickVmid(store.prisma, client, { range, avoid: state.avoid, isClassMachine, signal }));
+    const { vmid, range } =
+      reservedForStep === undefined
+        ? await pickVmid(store.prisma, client, { ...choice, avoid: state.avoid })
+        : { vmid: reservedForStep, range: choice.range ?? defaultVmidRange };
     const conflicts = await findConflictingVolumes(context, step, vmid);
     if (conflicts.length > 0) {
       state = addSkippedVolumes(
@@ -96,7 +103,7 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
 }
 
 /**
- * Returns the VMID that is reserved for the step's guest, unless an unrelated guest has taken it.
+ * Returns the VMID that is reserved for the step's guest, unless Proxmox would refuse it.
  *
  * @throws {StepFailure} `VMID_TAKEN` if an earlier step of the class has left an incomplete guest there.
  */
@@ -109,7 +116,7 @@ async function findReservedVmid(
   const holder = await store.prisma.replicationStep.findFirst({
     where: { clusterId, vmid, kind: { not: 'REMOVE' }, phase: { not: 'DONE' } },
   });
-  if (holder === null) return (await isVmidFree(client, vmid, signal)) ? vmid : undefined;
+  if (holder === null) return (await isVmidUsable(client, vmid, signal)) ? vmid : undefined;
   // An automatic run can claim a VMID for a base's copy while a deployment is being planned.
   if (holder.classId !== classId || holder.kind === 'REPLICA') return undefined;
   const message = `Cannot create ${name} until incomplete guest ${vmid} is removed. ${holder.errorMessage ?? ''}`;
@@ -153,47 +160,62 @@ async function resolveSource(context: StepContext, step: StepRow): Promise<Parti
 }
 
 interface VmidChoice {
-  range: VmidRange;
+  /** The configured range, if any. */
+  range?: VmidRange;
   /** VMIDs to skip, in addition to the reserved ones. */
   avoid?: readonly number[];
+  /** Whether `range` belongs to a class. */
+  isForClass?: boolean;
   /** Whether the VMID is for a student or teacher guest, which gets the lowest free one. */
   isClassMachine?: boolean;
   signal?: AbortSignal;
 }
 
 /** Picks a VMID and records its use, for a guest that is not the step's own. */
-export async function takeVmid(database: Database, client: ProxmoxClient, choice: Partial<VmidChoice>) {
-  const range = choice.range ?? defaultVmidRange;
-  const vmid = await pickVmid(database, client, { ...choice, range });
+export async function takeVmid(
+  database: Database,
+  client: ProxmoxClient,
+  choice: VmidChoice,
+): Promise<number> {
+  const { vmid, range } = await pickVmid(database, client, choice);
   await recordVmid(database, client.clusterId, range, vmid);
   return vmid;
 }
 
 /**
- * Returns the next VMID after the last one used that is free and unreserved. Proxmox does not reserve the VMID until it
- * receives the clone request (`nextid` in pve-manager only checks it).
+ * Returns the next VMID after the last one used that is usable and unreserved, and the range that it comes from.
  *
- * @throws {StepFailure} `NO_FREE_VMID`
+ * @throws {StepFailure} `NO_FREE_VMID` or `VMID_RANGE_FORBIDDEN`
  */
-async function pickVmid(database: Database, client: ProxmoxClient, choice: VmidChoice): Promise<number> {
-  const { range, avoid = [], isClassMachine, signal } = choice;
-  const reserved = await readReservedVmids(database, client.clusterId);
-  const lastUsed = isClassMachine ? undefined : await readLastVmid(database, client.clusterId, range);
-  let listed: ReadonlySet<number> | undefined;
-  for (const vmid of listVmidsAfter(range, lastUsed)) {
-    if (reserved.has(vmid) || avoid.includes(vmid) || listed?.has(vmid)) continue;
-    if (await isVmidFree(client, vmid, signal)) return vmid;
-    // The first candidate is usually free. If it is not, fetch the guest list once and skip the VMIDs in it, instead of
-    // sending one request for each VMID that is in use.
-    listed ??= await listVmids(client, signal);
-  }
-  const message = `No VMID is free between ${range.first} and ${range.last}. Configure a wider vmidRange.`;
-  throw new StepFailure('give-up', { code: 'NO_FREE_VMID', message });
+async function pickVmid(
+  database: Database,
+  client: ProxmoxClient,
+  { range: wanted, avoid = [], isForClass, isClassMachine, signal }: VmidChoice,
+): Promise<{ vmid: number; range: VmidRange }> {
+  const { clusterId } = client;
+  // Only a request for a class reserves another block. If the rule leaves a class's block no VMID in between, its
+  // students and the copies of its bases use the default ranges instead of failing.
+  const listRanges = (rule: VmidRule | undefined) => [
+    ...listCopyRanges(wanted, rule),
+    ...(isForClass && rule ? listCopyRanges(undefined, rule) : []),
+  ];
+  const found = await findUsableVmid(database, client, {
+    listRanges,
+    readStart: isClassMachine ? undefined : (range) => readLastVmid(database, clusterId, range),
+    reserved: new Set([...(await readReservedVmids(database, clusterId)), ...avoid]),
+    signal,
+  });
+  if ('vmid' in found) return found;
+  const excluded = isForClass ? undefined : findExcludedRange(wanted, found.rule, 'vmidRange');
+  throw new StepFailure('give-up', excluded ?? describeExhaustion(wanted ?? defaultVmidRange, found.rule));
 }
 
-async function listVmids(client: ProxmoxClient, signal?: AbortSignal): Promise<Set<number>> {
-  const { guests } = await listClusterResources(client, { type: 'vm', signal });
-  return new Set(guests.map(({ vmid }) => vmid));
+function describeExhaustion({ first, last }: VmidRange, rule: VmidRule | undefined): FailureReason {
+  const message =
+    rule === undefined
+      ? `No VMID is free between ${first} and ${last}. Configure a wider vmidRange.`
+      : `No VMID is left that both vmidRange and the datacenter option next-id (${formatVmidRange(rule.range)}) allow. Widen the narrower of the two.`;
+  return { code: 'NO_FREE_VMID', message };
 }
 
 /** Returns the VMIDs reserved by unfinished steps, leftover guests and transfers from other clusters. */
@@ -240,16 +262,17 @@ export async function readReservedVmids(database: Database, clusterId: string): 
 async function readStudentVmids(database: Database, clusterId: string): Promise<number[]> {
   const inExistingClass = { class: { state: { not: 'DELETED' } } } as const;
   const rows = await database.classMachine.findMany({
-    // A teacher's VMID is reserved only during a reset.
-    where: { clusterId, OR: [{ role: 'STUDENT' }, { vmid: null }], ...inExistingClass },
-    select: { vmid: true, reservedVmid: true },
+    where: { clusterId, ...inExistingClass },
+    select: { role: true, vmid: true, reservedVmid: true },
   });
   const steps = await database.replicationStep.findMany({
     where: { clusterId, kind: 'CLASS_STUDENT', phase: 'DONE', run: inExistingClass },
     select: { vmid: true },
   });
+  // A teacher's VMID is reserved only during a reset.
+  const students = rows.filter(({ role }) => role === 'STUDENT');
   return [
-    ...[...rows, ...steps].flatMap(({ vmid }) => vmid ?? []),
+    ...[...students, ...steps].flatMap(({ vmid }) => vmid ?? []),
     ...rows.flatMap(({ reservedVmid }) => reservedVmid ?? []),
   ];
 }

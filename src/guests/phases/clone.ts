@@ -12,6 +12,7 @@ import {
 import type { Vault } from '../../lib/vault.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { cloneGuest, type CloneParameters } from '../../proxmox/endpoints/guest-tasks.ts';
+import { isVmidRefusal } from '../../proxmox/endpoints/vmids.ts';
 import { ProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
@@ -185,6 +186,7 @@ function toCallFailure(error: unknown): unknown {
   const reason = { code: error.code, message: error.message };
   // An earlier request from this step may have taken the VMID. The next inspection will show that.
   if (ambiguousCodes.has(error.code)) return new StepFailure('retry', reason, error);
+  if (error.code === 'VMID_FORBIDDEN') return new StepFailure('new-vmid', reason, error);
   const failure = toFailure(error);
   if (failure.action !== 'retry' || error.retryable === 'unknown-outcome') return failure;
   return new StepFailure('restart', reason, error);
@@ -196,7 +198,7 @@ function failForMissingClone(result: TaskResult): never {
     throw new StepFailure('restart', { code: 'GUEST_VANISHED', message });
   }
   const reason = describeTaskFailure(result);
-  if (reason.code === 'VMID_TAKEN') throw new StepFailure('new-vmid', reason);
+  if (isVmidRefusal(reason.code)) throw new StepFailure('new-vmid', reason);
   if (reason.code === 'VOLUME_EXISTS') throw new StepFailure('new-vmid', adviseOnVolume(reason));
   throw new StepFailure(isRetryableTask(result) ? 'restart' : 'give-up', reason);
 }

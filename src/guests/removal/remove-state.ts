@@ -22,8 +22,13 @@ const removeOptionsSchema = z.object({
   made: z.string().optional(),
   /** Whether the guest was only partially created. If so, its inherited protection flag is cleared. */
   halfMade: z.boolean().default(false),
-  /** Set if a later step creates this student guest again, from the given base template and in the given pool. */
-  reset: z.object({ baseVmid: z.int().optional(), pool: z.string().optional() }).optional(),
+  /**
+   * Set if a later step creates this student guest again, from the given base template and in the given pool. `vmid` is
+   * the new guest's VMID, if that differs.
+   */
+  reset: z
+    .object({ baseVmid: z.int().optional(), pool: z.string().optional(), vmid: z.int().optional() })
+    .optional(),
   /** Identifies the guest in place of its lineage marker, which a student can edit (see `fingerprintGuest`). */
   fingerprint: z.string().optional(),
   /** Why a template is removed. Not set for class guests and incomplete copies. */

@@ -8,8 +8,9 @@ import {
   type ObservedGuest,
   type ObservedTemplate,
 } from '../observation.ts';
+import { confirmAbsentGuests } from './absent-guests.ts';
 import { fingerprintRow, type TemplateCache } from './cache.ts';
-import { findFreeVmids, readGuest } from './guests.ts';
+import { readGuest } from './guests.ts';
 import { checkLocks } from './locks.ts';
 import { listConflicts, repeatUntilStable, type Pass } from './repetition.ts';
 import { isUnfinished } from './unfinished.ts';
@@ -47,7 +48,7 @@ async function confirmNodes(options: ConfirmOptions): Promise<Pass<ClusterObserv
   const current = live.reduce(replaceNode, observation);
   const listed = new Set(current.guests.map(({ vmid }) => vmid));
   const absent = observation.templates.map(({ vmid }) => vmid).filter((vmid) => !listed.has(vmid));
-  const free = await findFreeVmids(client, { vmids: absent, cache, signal });
+  const { free } = await confirmAbsentGuests(client, { vmids: absent, cache, signal });
   const unconfirmed = absent.filter((vmid) => !free.includes(vmid));
   return {
     result: { ...current, gone: [...current.gone, ...free].sort((a, b) => a - b) },

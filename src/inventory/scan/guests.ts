@@ -1,10 +1,7 @@
 import type { Reason } from '../../domain/reason.ts';
-import { vmidSchema } from '../../domain/vmid.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
-import { getNextId } from '../../proxmox/endpoints/cluster.ts';
 import { getGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
 import { readNameNote, readRegularName } from '../assigned-name.ts';
@@ -141,54 +138,4 @@ export function toTemplateDetails(
     lock: config.lock,
     readAt,
   };
-}
-
-/** Maximum number of VMIDs that one scan checks for availability. The rest are left for the next scan. */
-const maxProbesPerScan = 50;
-/**
- * The number of in-use but unlisted VMIDs after which a scan stops probing. Finding this many shows that
- * Proxmox is hiding guests from the account.
- */
-const maxUsedVmids = 3;
-
-interface VmidProbeOptions {
-  vmids: readonly number[];
-  cache: TemplateCache;
-  signal?: AbortSignal;
-}
-
-/**
- * Returns the unlisted VMIDs that are confirmed free. Lists are filtered by permission, but any account can check
- * whether a VMID is free (`GET /cluster/nextid`), so only that check proves a guest is gone. VMIDs previously found
- * in use are probed last.
- */
-export async function findFreeVmids(
-  client: ProxmoxClient,
-  { vmids, cache, signal }: VmidProbeOptions,
-): Promise<number[]> {
-  // Legacy rows may have a VMID outside the range that Proxmox allows.
-  const free = vmids.filter((vmid) => cache.free.has(vmid) || !vmidSchema.safeParse(vmid).success);
-  const unconfirmed = vmids.filter((vmid) => !free.includes(vmid));
-  const candidates = unconfirmed
-    .sort((a, b) => Number(cache.taken.has(a)) - Number(cache.taken.has(b)))
-    .slice(0, maxProbesPerScan);
-  let taken = 0;
-  for (const vmid of candidates) {
-    if (taken >= maxUsedVmids) break;
-    const isFree = await isVmidFree(client, vmid, signal);
-    if (isFree) free.push(vmid);
-    else taken += 1;
-    (isFree ? cache.free : cache.taken).add(vmid);
-    (isFree ? cache.taken : cache.free).delete(vmid);
-  }
-  return free;
-}
-
-/** Returns whether Proxmox confirms that the VMID is free. Returns false if the request fails. */
-export async function isVmidFree(
-  client: ProxmoxClient,
-  vmid: number,
-  signal?: AbortSignal,
-): Promise<boolean> {
-  return (await ignoreProxmoxError(getNextId(client, { vmid, signal }))) === vmid;
 }

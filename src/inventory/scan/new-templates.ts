@@ -8,11 +8,11 @@ import { listTemplateResources } from '../../proxmox/endpoints/cluster-resources
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
+import { isVmidVacant } from '../../proxmox/endpoints/vmids.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { TransportError, withTimeout } from '../../proxmox/http/transport.ts';
 import type { TemplateCache } from './cache.ts';
-import { isVmidFree } from './guests.ts';
 
 interface RequestedGuests {
   /** The VMIDs whose configuration has the template flag, and whose conversion has ended. */
@@ -75,7 +75,7 @@ async function confirmAbsence(
     // The list omits the guests that the account may not see, so an unlisted VMID must also be free.
     const isAbsent = guest
       ? await isRegularGuest(client, guest, signal)
-      : await isVmidFree(client, vmid, signal);
+      : await isVmidVacant(client, vmid, signal);
     if (!isAbsent) return false;
   }
   return true;

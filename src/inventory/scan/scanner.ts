@@ -4,7 +4,6 @@ import type { Clock } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
-import { requiredTo } from '../../proxmox/privileges.ts';
 import { isIncompleteName, toRegularName } from '../lineage/incomplete-name.ts';
 import type {
   ClusterObservation,
@@ -15,9 +14,10 @@ import type {
   TemplateDetails,
 } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import { confirmAbsentGuests, describeIncompleteList } from './absent-guests.ts';
 import { expirePoolChanges, type TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
-import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
+import { readGuests, type GuestReadResult } from './guests.ts';
 import { checkLocks } from './locks.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 import { checkStoragePlugins } from './plugins.ts';
@@ -170,14 +170,27 @@ async function collectGuests(
   const listed = new Set(guests.map(({ vmid }) => vmid));
   const expected = new Set([...known, ...markerSources]);
   const absent = [...expected].filter((vmid) => !listed.has(vmid)).sort((a, b) => a - b);
-  const free = await findFreeVmids(client, { vmids: absent, cache, signal });
+  const { free, failure: probeFailure } = await confirmAbsentGuests(client, { vmids: absent, cache, signal });
 
   const offline = candidates.filter(
     ({ node, vmid, template }) => !online.has(node) && (template || known.has(vmid)),
   );
   const unconfirmed = absent.filter((vmid) => !free.includes(vmid));
   const guestReads = [...read, ...sources];
-  return { clusterId, at, lists, resources, nodes, guestReads, offline, known, free, unconfirmed, cache };
+  return {
+    clusterId,
+    at,
+    lists,
+    resources,
+    nodes,
+    guestReads,
+    offline,
+    known,
+    free,
+    unconfirmed,
+    probeFailure,
+    cache,
+  };
 }
 
 /** Lists the source VMIDs recorded in the guests' lineage markers, except for sources in other clusters. */
@@ -214,12 +227,14 @@ export interface ScanData {
   free: readonly number[];
   /** VMIDs of known templates that Proxmox no longer lists but whose deletion has not been confirmed. */
   unconfirmed: readonly number[];
+  /** Set if Proxmox gave no usable answer about one of those VMIDs. */
+  probeFailure?: Reason;
   cache: TemplateCache;
 }
 
 /** Builds the result of a cluster scan from the raw data that the scan collected. */
 export function assembleObservation(collected: ScanData): ClusterObservation {
-  const { clusterId, at, lists, resources, offline, cache, unconfirmed } = collected;
+  const { clusterId, at, lists, resources, offline, cache, unconfirmed, probeFailure } = collected;
   const storages = observeStorages(resources);
   const guestReads = collected.guestReads.map((result) => hideUnfinished(result, storages));
   const { guestsHidden, storagesHidden } = lists.visibility ?? {};
@@ -232,7 +247,8 @@ export function assembleObservation(collected: ScanData): ClusterObservation {
     clusterId,
     at,
     reachable: true,
-    failure: guestsHidden ?? lists.failure ?? storagesHidden ?? describeIncompleteList(unconfirmed),
+    failure:
+      guestsHidden ?? lists.failure ?? storagesHidden ?? describeIncompleteList(unconfirmed, probeFailure),
     guestsHidden,
     quorate: lists.status?.quorate,
     version: lists.version,
@@ -333,12 +349,4 @@ function toObservedGuests(
       failure,
     };
   });
-}
-
-function describeIncompleteList(unconfirmed: readonly number[]): Reason | undefined {
-  if (unconfirmed.length === 0) return undefined;
-  return {
-    code: 'GUEST_LIST_INCOMPLETE',
-    message: `Tracked templates ${unconfirmed.join(', ')} are missing from the Proxmox guest list, but their VMIDs are still in use. Grant the account ${requiredTo.readGuests} on /vms`,
-  };
 }

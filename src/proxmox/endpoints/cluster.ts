@@ -63,18 +63,6 @@ function toMember({ name, nodeid, ip, online, local }: z.output<typeof statusRow
 }
 
 /**
- * Returns the lowest free VMID, or `vmid` if it is given and free. Does not reserve the VMID.
- *
- * @throws {ProxmoxError} `VMID_TAKEN` if `vmid` is in use, `NO_FREE_VMID` if the range is exhausted.
- */
-export function getNextId(
-  client: ProxmoxClient,
-  { vmid, ...options }: CallOptions & { vmid?: number } = {},
-): Promise<number> {
-  return client.call(get('/cluster/nextid', integer, { parameters: { vmid }, ...options }));
-}
-
-/**
  * The HA status response. An `lrm` row has a status such as `pve1 (maintenance mode, Fri Nov 27 22:31:42
  * 2026)`.
  */

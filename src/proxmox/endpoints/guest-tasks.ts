@@ -178,6 +178,8 @@ export interface RemoteEndpoint {
 }
 
 export interface RemoteMigration {
+  /** Lets the guest arrive although the target has one with its `uid`. A node whose guests have no `uid` rejects this. */
+  allowNewUid?: boolean;
   endpoint: RemoteEndpoint;
   /** VMID in the target cluster. */
   vmid: number;
@@ -196,7 +198,7 @@ export interface RemoteMigration {
 export function migrateToCluster(
   client: ProxmoxClient,
   guest: GuestAddress,
-  { endpoint, vmid, storage, bridge, bwlimit, ...options }: RemoteMigration & CallOptions,
+  { endpoint, vmid, storage, bridge, bwlimit, allowNewUid, ...options }: RemoteMigration & CallOptions,
 ): Promise<string> {
   const { token } = endpoint;
   return client.call({
@@ -210,6 +212,7 @@ export function migrateToCluster(
       // Otherwise the source guest would remain locked permanently.
       delete: true,
       bwlimit,
+      'allow-new-uid': allowNewUid || undefined,
     },
     secrets: [token, token.slice(token.indexOf('=') + 1)],
     schema: upidSchema,

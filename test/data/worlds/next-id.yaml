@@ -11,7 +11,9 @@ clusters:
       - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup] }
       - { id: local-lvm, type: lvmthin }
     users: [{ id: root@pam, password: secret }, { id: hub@pve }]
-    tokens: [{ user: hub@pve, id: hub, secret: 00000000-0000-4000-8000-000000000001, privsep: false }]
+    tokens:
+      - { user: hub@pve, id: hub, secret: 00000000-0000-4000-8000-000000000001, privsep: false }
+      - { user: root@pam, id: admin, secret: 00000000-0000-4000-8000-000000000002, privsep: false }
     acl: [{ path: /, id: hub@pve, role: Administrator }]
     options: { next-id: 'lower=300,upper=320' }
     guests:

@@ -1,6 +1,6 @@
 /** The second part of the setup: what to replicate, and the resulting plan. */
 import { defaultVmidRange } from '../../../domain/defaults.ts';
-import { vmidRangeSchema, type VmidRange } from '../../../domain/vmid.ts';
+import { countFreeVmids, vmidRangeSchema, type VmidRange } from '../../../domain/vmid.ts';
 import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { buildClusterModel, withoutFamilies, type Plan } from '../../../features/replication/index.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
@@ -150,10 +150,6 @@ export async function chooseTrustedCopies(
   return {};
 }
 
-function countFreeVmids({ first, last }: VmidRange, { guests }: ClusterObservation): number {
-  return last - first + 1 - guests.filter(({ vmid }) => first <= vmid && vmid <= last).length;
-}
-
 /** Lists the risks of a plan, and the reasons why selected templates are not copied. */
 export function listPlanWarnings(
   plan: Plan,
@@ -167,7 +163,10 @@ export function listPlanWarnings(
       messages.add(`Not in the plan: ${reason.message}`);
     for (const { message } of warnings) messages.add(message);
   }
-  const free = countFreeVmids(replication.vmidRange, observation);
+  const free = countFreeVmids(
+    replication.vmidRange,
+    observation.guests.map(({ vmid }) => vmid),
+  );
   if (free < plan.steps.length)
     messages.add(
       `The VMID range has ${pluralize(free, 'free VMID')}, but the plan needs ${plan.steps.length}. Pass a wider --vmid-range.`,

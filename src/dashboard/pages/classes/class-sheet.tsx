@@ -55,7 +55,7 @@ const classDialogTexts = {
   reset: (names: readonly string[], { revision }: ClassView) => ({
     title: names.length === 1 ? `Reset the VM of ${names[0]}` : `Reset ${formatVms(names.length)}`,
     start: `Reset ${formatVms(names.length)}`,
-    warning: `The work of ${new Intl.ListFormat('en').format(names)} will be lost. All data on ${names.length === 1 ? 'this VM' : 'these VMs'} will be deleted, including snapshots, and replaced with ${revision > 0 ? `revision ${revision}` : 'the template’s contents'}. The VMID, MAC address, permissions and power state are kept.`,
+    warning: `The work of ${new Intl.ListFormat('en').format(names)} will be lost. All data on ${names.length === 1 ? 'this VM' : 'these VMs'} will be deleted, including snapshots, and replaced with ${revision > 0 ? `revision ${revision}` : 'the template’s contents'}. The MAC address, permissions and power state are kept, and the VMID if Proxmox allows that.`,
     success: 'Reset started.',
   }),
   remove: (names: readonly string[]) => ({

@@ -11,7 +11,7 @@ import {
   formatCloneState,
   hasCloneStarted,
   inspectVmid,
-  isVmidFree,
+  isClonePlaceholder,
   takeVmid,
   markProven,
   readCloneState,
@@ -38,6 +38,7 @@ import {
   importDisk,
   resizeDisk,
 } from '../../../proxmox/endpoints/guest-tasks.ts';
+import { isVmidRefusal, isVmidUsable } from '../../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import type { Database } from '../../../store/database.ts';
@@ -137,10 +138,10 @@ async function createAndImport(job: BuildJob): Promise<StepRow> {
 async function createEmptyVm(job: BuildJob): Promise<PresentGuest> {
   const { client, step, signal } = job;
   const vmid = requireVmid(step);
-  if (!(await isVmidFree(client, vmid, signal)))
+  if (!(await isVmidUsable(client, vmid, signal)))
     throw new StepFailure('new-vmid', {
       code: 'VMID_TAKEN',
-      message: `Another guest took VMID ${vmid} before the build could use it.`,
+      message: `VMID ${vmid} was taken or forbidden before the build could use it.`,
     });
   await saveState(job, { vm: { vmid } });
   const set = {
@@ -159,7 +160,7 @@ async function retryIfTaken(create: () => Promise<void>): Promise<void> {
   try {
     await create();
   } catch (error) {
-    if (!(error instanceof StepFailure || isProxmoxError(error)) || error.code !== 'VMID_TAKEN') throw error;
+    if (!(error instanceof StepFailure || isProxmoxError(error)) || !isVmidRefusal(error.code)) throw error;
     throw new StepFailure('retry', { code: error.code, message: error.message }, error);
   }
 }
@@ -254,7 +255,7 @@ async function createTestClone(job: BuildJob): Promise<PresentGuest> {
   const { vmids: range, pool } = readCloneState(step).recipe;
   // Reusing the VMID ensures that a delayed earlier request and this request cannot both create a clone.
   const newid =
-    state.clone && (await isVmidFree(client, state.clone.vmid, signal))
+    state.clone && (await isVmidUsable(client, state.clone.vmid, signal))
       ? state.clone.vmid
       : await takeVmid(store.prisma, client, { range, signal });
   await saveState(job, { ...job.state, clone: { vmid: newid } });
@@ -283,7 +284,8 @@ async function assertNoStaleClone(job: BuildJob): Promise<void> {
   const { vmid } = state.clone;
   const guest = await inspectVmid(client, { kind: 'qemu', node: step.targetNode, vmid }, signal);
   const cloneStep = { ...step, vmid, cloneSourceVmid: step.vmid, cloneSourceNode: step.targetNode };
-  if (guest.state !== 'present' || !guest.stub || !(await hasCloneStarted(job, cloneStep))) return;
+  if (guest.state !== 'present' || !isClonePlaceholder(guest) || !(await hasCloneStarted(job, cloneStep)))
+    return;
   await awaitUnlock(job, cloneStep, {
     types: ['qmclone'],
     nodes: [step.targetNode],

@@ -1,6 +1,7 @@
 /** Chooses the node, storages, pool and VMIDs of a build, and lists the privileges that the build needs. */
 import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import { isTrusted, type TrustRule } from '../../../domain/trust.ts';
+import { findExcludedRange } from '../../../domain/vmid-rule.ts';
 import {
   checkNode,
   createSpaceLedger,
@@ -186,6 +187,9 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
       'SOURCE_UNTRUSTED',
       "The template would be outside the cluster's trust rule, so it could not be replicated. Set source.pool or source.vmidRange to a trusted pool or VMID range",
     );
+  const setting = source.vmidRange ? 'source.vmidRange' : undefined;
+  const excluded = findExcludedRange(location.vmids, input.facts.vmidRule, setting);
+  if (excluded) return fail(excluded.code, excluded.message);
   const placement = { node, ...best, imports, seeds, ...location };
   const guest = getBuildRequirements(source);
   const { blockers, warnings } = checkNode(cluster, { node, purpose: 'build', guest });

@@ -12,7 +12,6 @@ import {
   hasRunningTask,
   inspectAfterBackup,
   isSuccess,
-  isVmidFree,
   readCloneState,
   readTaskHistory,
   requireVmid,
@@ -29,6 +28,7 @@ import {
 } from '../../../jobs/index.ts';
 import { shutDownGuest, startGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus } from '../../../proxmox/endpoints/guests.ts';
+import { isVmidVacant } from '../../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { waitForTask } from '../../../proxmox/tasks/polling.ts';
 import { isHaRequest } from '../../../proxmox/tasks/upid.ts';
@@ -58,7 +58,7 @@ export function withTeacherShutdown(clone: PhaseHandler): PhaseHandler {
     if (teacher?.isCaptured) return saveState(context, step, { teacher: { ...teacher, isCaptured: false } });
     const { client, store, signal } = context;
     try {
-      const isPending = step.upid === null && (await isVmidFree(client, requireVmid(step), signal));
+      const isPending = step.upid === null && (await isVmidVacant(client, requireVmid(step), signal));
       return await clone(context, isPending ? await shutDownTeacher(context, step) : step);
     } catch (error) {
       // After these failures, the step can end without a rollback.

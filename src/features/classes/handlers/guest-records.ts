@@ -57,8 +57,9 @@ export async function deleteGuestRecords(database: Database, step: StepRow): Pro
   await deleteLeftoverRecord(database, { clusterId, vmid });
   if (classId === null) return;
   const where = { classId, clusterId, vmid, managed: true };
-  const data = { vmid: null, reservedVmid: vmid, baseVmid: null, state: 'PLANNED' } as const;
-  if (readRemoveOptions(step).reset) await database.classMachine.updateMany({ where, data });
+  const { reset } = readRemoveOptions(step);
+  const data = { vmid: null, reservedVmid: reset?.vmid ?? vmid, baseVmid: null, state: 'PLANNED' } as const;
+  if (reset) await database.classMachine.updateMany({ where, data });
   else await database.classMachine.deleteMany({ where });
 }
 

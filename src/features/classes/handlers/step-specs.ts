@@ -175,6 +175,7 @@ function toRemovalSpec(
       reset: successor && {
         baseVmid: (successor.copy ?? successor.source)?.vmid,
         pool: classRow.pool ?? undefined,
+        vmid: successor.vmid === vmid ? undefined : successor.vmid,
       },
     },
   };

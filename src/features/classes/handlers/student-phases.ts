@@ -1,5 +1,6 @@
 /** Phases that give a student's or teacher's guest its VMID, MAC addresses and permissions. */
 import type { Reason } from '../../../domain/reason.ts';
+import { mayReuseVmid } from '../../../domain/vmid-rule.ts';
 import {
   assertPredecessorsDone,
   allocatePhase,
@@ -24,6 +25,7 @@ import {
   type AclEntry,
 } from '../../../proxmox/endpoints/access.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import { getVmidRule, isVmidUsable } from '../../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { isOwnUser, readAccessRules, toAclEntry } from '../access.ts';
 import { createRetryingClient } from '../context.ts';
@@ -36,7 +38,7 @@ import { findMachineRow, recordClassMachine } from './guest-records.ts';
 /**
  * Stores the settings of a guest that a reset is about to stop or delete. Does nothing for other removals.
  *
- * @throws {StepFailure} `SOURCE_GONE` or `FORBIDDEN` if the guest could not be created again.
+ * @throws {StepFailure} `SOURCE_GONE`, `VMID_FORBIDDEN` or `FORBIDDEN` if the guest could not be created again.
  */
 export async function savePreservedSettings(
   { client, journal, signal, store }: StepContext,
@@ -53,6 +55,16 @@ export async function savePreservedSettings(
     const message = `Guest ${vmid} was not reset because template ${reset.baseVmid} no longer exists. Request the reset again.`;
     throw new StepFailure('leave', { code: 'SOURCE_GONE', message });
   }
+  // The datacenter's rule may have changed since the plan was made.
+  const { vmid: nextVmid = vmid } = reset;
+  const isAllowed =
+    nextVmid === vmid
+      ? mayReuseVmid(vmid, await getVmidRule(client, { signal }))
+      : await isVmidUsable(client, nextVmid, signal);
+  if (!isAllowed) {
+    const message = `Guest ${vmid} was not reset because Proxmox would now refuse VMID ${nextVmid} for its new VM. Request the reset again.`;
+    throw new StepFailure('leave', { code: 'VMID_FORBIDDEN', message });
+  }
   for (const preserved of await readPreservedSettings(client, [guest], signal)) {
     const needs = { ...toGuestNeeds(preserved), pool: preserved.pool ?? reset.pool };
     const missing = await findMissingGuestPrivileges(client, needs, signal);
@@ -63,7 +75,7 @@ export async function savePreservedSettings(
     const row = await store.prisma.classMachine.findFirst({ where: { classId, vmid } });
     // The reset itself may have stopped the guest since the previous call.
     const isRunning = (row && parsePreservedSettings(row)?.isRunning) || preserved.isRunning;
-    const data = { reservedVmid: vmid, savedIdentity: JSON.stringify({ ...preserved, isRunning }) };
+    const data = { reservedVmid: nextVmid, savedIdentity: JSON.stringify({ ...preserved, isRunning }) };
     await journal.transaction((database) =>
       database.classMachine.updateMany({ where: { classId, vmid }, data }),
     );
@@ -163,7 +175,7 @@ export async function registerStudentPhase(context: StepContext, step: StepRow):
     if (message !== undefined) warnings.push({ code: 'ACCESS_NOT_GRANTED', message });
   }
   if (row?.savedIdentity && row.reservedVmid !== step.vmid) {
-    const message = `${step.name} now has VMID ${step.vmid}, because another guest or a leftover volume uses VMID ${row.reservedVmid}.`;
+    const message = `${step.name} now has VMID ${step.vmid}, because VMID ${row.reservedVmid} is forbidden, or used by another guest or a leftover volume.`;
     warnings.push({ code: 'VMID_CHANGED', message });
   }
   return completeStep(context, step, { ...state, warnings, write: recordClassMachine });

@@ -10,8 +10,8 @@ import { toBaseOrder } from '../../placements/index.ts';
 import { findLiveClass, type ClassContext, type DeployableClass } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { assertCopyable, listSkippedNodes, toGuestPlan } from '../plan/base-payload.ts';
-import { assertEnoughVmids } from '../plan/deployment.ts';
 import type { ClassPlan } from '../plan/types.ts';
+import { assertEnoughVmids } from '../plan/vmids.ts';
 import { assertPoolUsable } from '../privileges.ts';
 import { findIncompleteGuests } from '../state.ts';
 import type { ClassTemplateRegistration, RegistrationResult } from './registration.ts';
@@ -98,7 +98,7 @@ async function planCopies(context: ClassContext, classRow: DeployableClass, { vm
     dryRun,
   });
   assertCopyable(planned);
-  assertEnoughVmids({ spec: { vmids: { first, last } }, taken: planned.usedVmids }, planned.copies.length);
+  assertEnoughVmids({ first, last }, { needed: planned.copies.length, taken: planned.usedVmids });
   return planned;
 }
 

@@ -1,12 +1,14 @@
 import type { z } from 'zod';
 import { isClassDeleted } from '../../../domain/class-deletion.ts';
-import { defaultVmidRange } from '../../../domain/defaults.ts';
+import { restrictRange, type VmidRule } from '../../../domain/vmid-rule.ts';
+import { formatVmidRange, intersectRanges, type VmidRange } from '../../../domain/vmid.ts';
+import { readFormerVmids } from '../../../guests/index.ts';
 import { formatProfile, readProfile } from '../../../inventory/lineage/profile.ts';
 import { inspectRequestedGuests } from '../../../inventory/scan/new-templates.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { createToken } from '../../../lib/token.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
-import { readTrustRule } from '../../../store/clusters.ts';
+import { getVmidRule } from '../../../proxmox/endpoints/vmids.ts';
 import type { Database } from '../../../store/database.ts';
 import { hasSameInput, saveIdempotentResult, type IdempotentRequest } from '../../../store/idempotency.ts';
 import { lookUpTemplate } from '../../lookups/index.ts';
@@ -17,8 +19,9 @@ import { createClassSchema, parseClassInput, type CreateClassInput } from '../in
 import { assertWithinLimits, choosePlace, getLimits, lockLimits } from '../limits.ts';
 import { mergeClassSettings, type ClassRow } from '../model.ts';
 import type { ClassPlan } from '../plan/types.ts';
-import { chooseRange, overlaps, computeRangeSize, type VmidRange } from '../plan/vmid-range.ts';
+import { chooseRange, computeRangeSize } from '../plan/vmid-range.ts';
 import { findUsableOriginal, type OriginalAddress } from '../source.ts';
+import { readOtherRanges } from '../vmid-reservations.ts';
 import { assertCoversRoster, planMachines, readRoster, saveRoster } from './deployment.ts';
 
 type ParsedInput = Awaited<ReturnType<typeof resolveInput>>;
@@ -156,11 +159,13 @@ async function prepareClassRow(context: ClassContext, parsed: ParsedInput) {
   const source = await findOrScanSource(context, { clusterId, vmid: sourceVmid });
   await assertNodesExist(context.store.prisma, parsed);
   const { guests } = await listClusterResources(client, { type: 'vm' });
-  const taken = new Set(guests.map(({ vmid }) => vmid));
+  const rule = await getVmidRule(client);
+  const former = await readFormerVmids(context.store.prisma, clusterId, rule);
+  const taken = former.union(new Set(guests.map(({ vmid }) => vmid)));
   const policy = (await context.replicator.readPolicies([clusterId])).get(clusterId)?.policy;
-  const replicas = policy?.vmidRange ?? defaultVmidRange;
+  const replicas = policy?.vmidRange;
   return async (database: Database) => {
-    const row = toRow(parsed, await findRange(database, parsed, { taken, replicas }));
+    const row = toRow(parsed, await findRange(database, parsed, { taken, replicas, rule }));
     if (parsed.limits) await assertWithinLimits(database, parsed.limits, row);
     const sourceProfile = formatProfile(readProfile(source));
     return { ...row, sourceName: source.name, sourceBuildId: source.buildId, sourceProfile };
@@ -194,6 +199,7 @@ function toRow(input: ParsedInput, { first, last }: VmidRange) {
     allowFullClones,
     teacherAccess,
     dhcp,
+    isRangeAutomatic: input.vmids === undefined,
   };
   return {
     name,
@@ -217,39 +223,25 @@ function toRow(input: ParsedInput, { first, last }: VmidRange) {
 async function findRange(
   database: Database,
   { clusterId, vmids, students, nodes }: ParsedInput,
-  { taken, replicas }: { taken: ReadonlySet<number>; replicas: VmidRange },
+  { taken, replicas, rule }: { taken: ReadonlySet<number>; replicas?: VmidRange; rule?: VmidRule },
 ): Promise<VmidRange> {
-  const others = [...(await readRanges(database, clusterId)), { ...replicas, owner: 'replicas' }];
-  const other = vmids && others.find((range) => overlaps(range, vmids));
-  if (vmids && other) {
-    const message = `VMID range ${vmids.first}–${vmids.last} overlaps the range of ${other.owner} (${other.first}–${other.last}). Choose another range.`;
-    throw new ClassError('VMID_RANGE_TAKEN', message, { field: ['vmids'] });
+  const refuse = (message: string) => new ClassError('VMID_RANGE_TAKEN', message, { field: ['vmids'] });
+  const others = await readOtherRanges(database, { clusterId, replicas, rule });
+  const limit = rule && `The datacenter option next-id allows only the VMIDs ${formatVmidRange(rule.range)}.`;
+  if (vmids) {
+    const other = others.ranges.find((range) => intersectRanges(range, vmids));
+    if (other)
+      throw refuse(
+        `VMID range ${vmids.first}–${vmids.last} overlaps the range of ${other.owner} (${other.first}–${other.last}). Choose another range.`,
+      );
+    if (!restrictRange(vmids, rule)) throw refuse(`${limit} Choose a range within those, or none.`);
+    return vmids;
   }
-  const nodeCount = nodes.length || (await database.node.count({ where: { clusterId } }));
-  const trusted = (await readTrustRule(database, clusterId))?.vmidRanges ?? [];
-  const choose = (ranges: VmidRange[]) =>
-    chooseRange({ size: computeRangeSize(students, nodeCount), taken, ranges });
-  // Trusted VMIDs are meant for originals, so they are used only if the trust rule leaves no others.
-  const range = vmids ?? choose([...others, ...trusted]) ?? choose(others);
-  if (range !== undefined) return range;
-  throw new ClassError(
-    'VMID_RANGE_TAKEN',
-    'Cannot find a free VMID range for the class. Specify a range explicitly.',
-    {
-      field: ['vmids'],
-    },
-  );
-}
-
-async function readRanges(
-  database: Pick<Database, 'class'>,
-  clusterId: string,
-): Promise<(VmidRange & { owner: string })[]> {
-  const classes = await database.class.findMany({ where: { clusterId, state: { not: 'DELETED' } } });
-  return classes.flatMap(({ name, vmidFirst, vmidLast }) =>
-    vmidFirst === null || vmidLast === null
-      ? []
-      : [{ owner: `class "${name}"`, first: vmidFirst, last: vmidLast }],
+  const minimum = students + (nodes.length || (await database.node.count({ where: { clusterId } }))) + 1;
+  const range = chooseRange({ ...others, size: computeRangeSize(minimum), minimum, taken, rule });
+  if (range) return range;
+  throw refuse(
+    `Cannot find a free VMID range for the class. ${limit ? `${limit} Widen it.` : 'Specify a range explicitly.'}`,
   );
 }
 

@@ -32,13 +32,13 @@ import {
 import { addPendingRemovals } from '../plan/deletion.ts';
 import { planDeployment } from '../plan/deployment.ts';
 import type { ClassFacts, RosterStudent } from '../plan/facts.ts';
-import { listUnusedBases } from '../plan/reset.ts';
-import { nameUser } from '../plan/reset.ts';
+import { listUnusedBases, nameUser } from '../plan/reset.ts';
 import type { GuestPlan, PlannedGuest } from '../plan/types.ts';
 import { assertPoolUsable, assertStudentPrivileges } from '../privileges.ts';
 import { loadResetPlan } from '../reset-loader.ts';
 import { parseRoster } from '../roster.ts';
 import { computeDeploymentState } from '../state.ts';
+import { planWithUsableVmids } from '../vmid-reservations.ts';
 import { findRepeatedResult, submitClassRequest, type ClassResult } from './submission.ts';
 
 /** Queues a run that creates the guests of a class that do not exist yet. */
@@ -165,7 +165,8 @@ export async function planMachines(
   try {
     await assertPoolUsable(context, classRow);
     const request = { students: teacherOnly ? 0 : students, removed, teacher: teacherMachine, baseVmid };
-    plan = planDeployment(facts, request);
+    const client = getRetryingClient(context, classRow.clusterId);
+    plan = await planWithUsableVmids(client, facts, (known) => planDeployment(known, request));
   } catch (error) {
     if (!(error instanceof ClassError)) throw error;
     // Missing privileges are reported too, so that one attempt shows both blockers.
@@ -211,7 +212,7 @@ async function markDeployed(database: Database, { id }: DeployableClass): Promis
   await database.class.update({ where: { id }, data: { state: await computeDeploymentState(database, id) } });
 }
 
-/** Replaces guests with fresh clones that keep the VMID, MAC addresses, permissions and power state. */
+/** Replaces guests with fresh clones that keep the MAC addresses, permissions, power state and, if allowed, the VMID. */
 export async function resetStudents(context: ClassContext, input: ResetStudentsInput): Promise<ClassResult> {
   const { classId, numbers, all, teacher, refreshBase, baseVmid, confirm, mustConfirm, ...options } =
     parseClassInput(resetStudentsSchema, input);
@@ -232,11 +233,11 @@ export async function resetStudents(context: ClassContext, input: ResetStudentsI
       throw new ClassError('CONFIRMATION_NEEDED', message, { field: ['confirm'] });
     },
     // An earlier reset that failed may have saved a power state that no longer applies.
-    onAccepted: (database, { create }) =>
+    onAccepted: (database, { remove }) =>
       database.classMachine.updateMany({
         where: {
           classId,
-          vmid: { in: create.flatMap(({ vmid }) => vmid ?? []) },
+          vmid: { in: remove.map(({ vmid }) => vmid) },
           savedIdentity: { not: null },
         },
         data: { savedIdentity: null },

@@ -1,4 +1,3 @@
-import { isVmidFree } from '../../../guests/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import {
   findMissingGuestPrivileges,
@@ -8,6 +7,7 @@ import {
   removeAclEntry,
   type AclEntry,
 } from '../../../proxmox/endpoints/access.ts';
+import { isVmidVacant } from '../../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { studentRole } from '../../../proxmox/privileges.ts';
 import type { Database } from '../../../store/database.ts';
@@ -154,7 +154,7 @@ async function findChangeableVmid(
   skipsOthers: boolean,
 ): Promise<number | undefined> {
   const { vmid } = machine;
-  if (vmid === null || (await isVmidFree(client, vmid))) return undefined;
+  if (vmid === null || (await isVmidVacant(client, vmid))) return undefined;
   if (!(await isCreatedGuest(store, client, machine))) {
     if (skipsOthers) return undefined;
     const message = `Cannot change the permissions of guest ${vmid} because the guest was not created for this class. Change the permissions in Proxmox.`;

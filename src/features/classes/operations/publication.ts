@@ -21,6 +21,7 @@ import { haRefusal, planPublication, publicationWarning } from '../plan/publicat
 import type { GuestPlan } from '../plan/types.ts';
 import { assertStudentPrivileges } from '../privileges.ts';
 import { describeGuest } from '../source.ts';
+import { planWithUsableVmids } from '../vmid-reservations.ts';
 import { submitClassRequest, type ClassResult } from './submission.ts';
 
 const refuse = (reason: string) => new ClassError('PUBLISH_BLOCKED', `Cannot publish the class. ${reason}`);
@@ -52,7 +53,8 @@ async function loadPublicationPlan(context: ClassContext, classRow: DeployableCl
     [vmid, await inspectClassGuest(client, { vmid, owner: classRow })] as const;
   const inspections = new Map(await Promise.all(facts.bases.map(inspect)));
   const { students, removedStudents: removed } = parseClassSettings(classRow);
-  const plan = planPublication(facts, { students, removed, inspections });
+  const request = { students, removed, inspections };
+  const plan = await planWithUsableVmids(client, facts, (known) => planPublication(known, request));
   const { kind, node, vmid } = { ...facts.source, ...facts.source.substitute };
   const { status, haManaged } = await getGuestStatus(client, { kind, node, vmid });
   if (status === 'running' && haManaged) throw refuse(haRefusal);

@@ -11,6 +11,7 @@ import { assertWithinLimits, getLimits, lockLimits } from '../limits.ts';
 import { updateClassSettings, type ClassRow, type ClassSettings, type ClassState } from '../model.ts';
 import type { ClassPlan, GuestPlan } from '../plan/types.ts';
 import { findIncompleteGuests } from '../state.ts';
+import { reserveRange, withPlannedRange } from '../vmid-reservations.ts';
 
 /** The result of a class operation or of its dry run. */
 export interface ClassResult {
@@ -146,7 +147,9 @@ async function submitPlan(
       classId: classRow.id,
       idempotencyKey: formatNextRunKey(classRow, lastRunId),
       request: { ...request, idempotencyKey, token: createToken(context.random) },
-      steps: toClassStepSpecs(classRow, plan, () => createToken(context.random)).map(toNewStep),
+      steps: toClassStepSpecs(withPlannedRange(classRow, plan), plan, () => createToken(context.random)).map(
+        toNewStep,
+      ),
       rollBack: plan.rollBack.map(({ stepId }) => stepId),
       onCreated: async (database) => {
         // A class without guests is deleted without a run, so the idempotency key does not reveal that.
@@ -262,20 +265,38 @@ async function recordPlan(
     if (vacant) await database.classMachine.update({ where: { id: vacant.id }, data });
     else await database.classMachine.create({ data: { ...data, classId, role, number } });
   }
+  if (plan.newRange) await reserveRange(database, classRow, plan.newRange);
   await reserveVmids(database, classId, plan);
   await updateClassSettings(database, classId, settings ?? {});
   const state: ClassState = kind === 'CLASS_DELETE' ? 'DELETING' : 'DEPLOYING';
   await database.class.update({ where: { id: classId }, data: { state } });
 }
 
-/** Stores the planned VMID of each student. A missing guest is no longer looked up by that VMID. */
-async function reserveVmids(database: Database, classId: number, { create }: ClassPlan): Promise<void> {
+/** Stores the planned VMID of each student, and of a teacher who is reset. A missing guest is no longer looked up by its VMID. */
+async function reserveVmids(
+  database: Database,
+  classId: number,
+  { create, remove }: ClassPlan,
+): Promise<void> {
   for (const { number, vmid, after } of create) {
-    if (vmid === undefined || after !== undefined) continue;
-    await database.classMachine.updateMany({
-      where: { classId, number, role: 'STUDENT', OR: [{ vmid: null }, { managed: true, state: 'MISSING' }] },
-      data: { vmid: null, reservedVmid: vmid },
-    });
+    if (vmid === undefined) continue;
+    const old = remove.find(({ key }) => after?.includes(key));
+    if (old) {
+      await database.classMachine.updateMany({
+        where: { classId, vmid: old.vmid },
+        data: { reservedVmid: vmid },
+      });
+    } else if (after === undefined) {
+      await database.classMachine.updateMany({
+        where: {
+          classId,
+          number,
+          role: 'STUDENT',
+          OR: [{ vmid: null }, { managed: true, state: 'MISSING' }],
+        },
+        data: { vmid: null, reservedVmid: vmid },
+      });
+    }
   }
 }
 

@@ -14,7 +14,7 @@ import {
   type StorageCapabilities,
 } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
-import { countFree, findFree } from './vmid-range.ts';
+import { assignVmids } from './vmids.ts';
 
 export interface DeploymentRequest {
   /** Highest student number to deploy. */
@@ -50,19 +50,21 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
   const students = nameGuests(facts, numbers).map((student, index) =>
     planStudent(facts, { ...student, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
   );
-  const create = assignVmids(
+  const assignment = assignVmids(
     facts,
     addAlternatives(facts, capabilities, [...bases.create, ...teacher, ...students]),
   );
+  const { create } = assignment;
   assertCloneable(facts, create);
   const warnings = [
+    ...assignment.warnings,
     ...listWarnings(facts, { create, capabilities, overcommitted: placed.overcommitted }),
     ...checkSpace(facts, create),
   ];
   return {
     ...describeCopies(facts, capabilities),
     bases: students.length > 0 ? bases.used : [],
-    create,
+    ...assignment,
     remove: [],
     attempt: [],
     keep: [],
@@ -83,29 +85,6 @@ function listPublicationNodes({ source, students }: ClassFacts, usable: readonly
   if (source.publication !== 'NEW') return [];
   const used = usable.filter(({ name }) => students.some(({ node }) => node === name));
   return [source.node, ...used.map(({ name }) => name)];
-}
-
-/**
- * Gives each student a VMID: the student's earlier VMID, or the next VMID above those of the other students.
- * The lowest free VMIDs are left for the bases and the teacher, and for students once the range has run out.
- */
-function assignVmids(facts: ClassFacts, guests: readonly PlannedGuest[]): PlannedGuest[] {
-  const { spec, students, reservedVmids = new Map<number, number>() } = facts;
-  assertEnoughVmids(facts, guests.filter(({ number = 0 }) => !reservedVmids.has(number)).length);
-  const assigned = [
-    ...students.filter(({ managed }) => managed).map(({ vmid }) => vmid),
-    ...reservedVmids.values(),
-  ];
-  const above = { ...spec.vmids, first: Math.max(spec.vmids.first, ...assigned) };
-  const taken = new Set(facts.taken);
-  return guests.map((guest) => {
-    const { number } = guest;
-    const preferred =
-      number === undefined ? undefined : (reservedVmids.get(number) ?? findFree(above, taken));
-    const vmid = preferred ?? findFree(spec.vmids, taken);
-    if (vmid !== undefined) taken.add(vmid);
-    return number === undefined ? guest : { ...guest, vmid };
-  });
 }
 
 /** Returns the properties shared by all clones in a plan. */
@@ -146,18 +125,6 @@ export function assertCloneable(facts: ClassFacts, [first]: readonly PlannedGues
     source: { ...(source.substitute ?? source), migrates: false, location },
   }).blockers;
   if (blocker) throw new ClassError('COPY_NOT_POSSIBLE', `${blocker.message}.`);
-}
-
-/** Throws `VMID_RANGE_TOO_SMALL` if the class's range has too few free VMIDs. */
-export function assertEnoughVmids(
-  { spec, taken }: Pick<ClassFacts, 'taken'> & { spec: Pick<ClassFacts['spec'], 'vmids'> },
-  needed: number,
-): void {
-  const free = countFree(spec.vmids, taken);
-  if (free >= needed) return;
-  const { first, last } = spec.vmids;
-  const message = `The class needs ${needed} VMIDs, but its range ${first}–${last} has only ${free} free. Use a larger range.`;
-  throw new ClassError('VMID_RANGE_TOO_SMALL', message, { field: ['vmids'] });
 }
 
 /** Plans one student guest as a clone of the base template chosen for the student's node. */

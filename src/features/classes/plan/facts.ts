@@ -1,3 +1,4 @@
+import type { VmidRange } from '../../../domain/vmid.ts';
 import type { InheritedContent, SpacePolicy } from '../../../guests/index.ts';
 import type { CloneBlocker } from '../../../inventory/cloneable.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
@@ -8,7 +9,7 @@ import type { Disk } from '../../../proxmox/guests/disks.ts';
 import type { ReplicationPolicy } from '../../placements/index.ts';
 import type { ClassGuest } from './deletion.ts';
 import type { SourceTemplate } from './types.ts';
-import type { VmidRange } from './vmid-range.ts';
+import type { RangeRequest } from './vmid-range.ts';
 
 /** The desired configuration of a class. */
 export interface ClassSpec {
@@ -17,6 +18,8 @@ export interface ClassSpec {
   teacher: string | null;
   namePattern: string;
   vmids: VmidRange;
+  /** Whether `vmids` was chosen for the class, and not by its user. */
+  isRangeAutomatic?: boolean;
   pool?: string;
   /** Nodes that may host student guests. Empty means those that the replication policy allows. */
   nodes: readonly string[];
@@ -151,6 +154,10 @@ export interface ClassFacts {
   policy: SpacePolicy & Pick<ReplicationPolicy, 'nodes'> & { copyFrom?: 'any' | 'originals' };
   /** VMIDs in use in the cluster or reserved for active steps and students. */
   taken: ReadonlySet<number>;
+  /** VMIDs that the datacenter's rule is known to forbid because they were used before. */
+  formerVmids?: ReadonlySet<number>;
+  /** The ranges to avoid if the class reserves another. */
+  otherRanges?: Pick<RangeRequest, 'ranges' | 'trusted'>;
   /** The names and aliases by which provisioning tools select templates. No class guest may get one. */
   templateNames?: ReadonlySet<string>;
   /** The VMIDs reserved for students who currently have no guest, keyed by student number. */

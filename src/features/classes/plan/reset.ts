@@ -10,7 +10,6 @@ import {
   planStudent,
   planTeacher,
   assertCloneable,
-  assertEnoughVmids,
   toNodeCapacity,
 } from './deployment.ts';
 import type { BaseFacts, ClassFacts, MachineFacts, NodeFacts } from './facts.ts';
@@ -18,6 +17,7 @@ import { findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
+import { assignVmids } from './vmids.ts';
 
 export interface ResetRequest {
   /** The student numbers of the guests to recreate. */
@@ -33,7 +33,7 @@ export interface ResetRequest {
 }
 
 /**
- * Plans a fresh guest with the same VMID for each selected guest, on the same node if possible. The old guest is
+ * Plans a fresh guest for each selected guest, with the same VMID and on the same node if possible. The old guest is
  * removed once the base for the new guest exists. Outdated bases that become unused are also removed.
  *
  * @throws {ClassError} `STUDENT_NOT_FOUND`, `NOT_MANAGED`, `COPY_NOT_POSSIBLE`, `NO_NODE`, `NO_SPACE`,
@@ -69,8 +69,8 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     after: [`remove-${vmid}`],
   }));
   assertCloneable(facts, students);
-  const create = addAlternatives(facts, capabilities, [...bases.create, ...students]);
-  assertEnoughVmids(facts, bases.create.length);
+  const assignment = assignVmids(facts, addAlternatives(facts, capabilities, [...bases.create, ...students]));
+  const { create } = assignment;
   const replaced = old.map((student): ClassGuest => ({
     role: student.number === undefined ? 'TEACHER' : 'STUDENT',
     ...student,
@@ -81,9 +81,10 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   return {
     ...describeCopies(facts, capabilities),
     bases: studentNodes.length > 0 ? bases.used : [],
-    create,
+    ...assignment,
     ...planRemovals(guests),
     warnings: [
+      ...assignment.warnings,
       ...listIsoWarnings(facts, create, capabilities),
       ...listMoveWarnings(old, targetNodes),
       ...listAddressWarnings(facts, create),

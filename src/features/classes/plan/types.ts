@@ -1,3 +1,4 @@
+import type { VmidRange } from '../../../domain/vmid.ts';
 import type { DeletionBlockerCode, BootIso, InheritedContent } from '../../../guests/index.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 
@@ -40,7 +41,7 @@ export interface PlannedGuest {
   number?: number;
   name: string;
   node: string;
-  /** The VMID of a student guest. Other guests receive a VMID when they are created. */
+  /** The VMID of a student guest, or of the teacher's after a reset. Other guests receive a VMID when they are created. */
   vmid?: number;
   /** Identifiers of the planned removals that must finish first. Set only by a reset. */
   after?: string[];
@@ -141,6 +142,10 @@ export interface GuestPlan {
    */
   attempt: PlannedGuestRemoval[];
   keep: RetainedGuest[];
+  /** The VMID range that the class reserves in place of its present one. */
+  newRange?: VmidRange;
+  /** The VMIDs that the created guests are expected to take, except those that a reset keeps. */
+  newVmids?: number[];
   warnings: string[];
   /** Says that students may be unable to log in. It is not in `warnings`, so that a client can show it only once. */
   loginWarning?: string;

@@ -1,8 +1,6 @@
-/** An inclusive range of VMIDs. */
-export interface VmidRange {
-  first: number;
-  last: number;
-}
+/** Chooses the range of VMIDs that a class reserves. */
+import type { VmidRule } from '../../../domain/vmid-rule.ts';
+import { isInRange, type VmidRange } from '../../../domain/vmid.ts';
 
 /** The lowest VMID of an automatically chosen range, well above the VMIDs in typical use. */
 const minVmid = 10_000;
@@ -10,20 +8,43 @@ const maxVmid = 999_999_999;
 const blockSize = 100;
 
 export interface RangeRequest {
-  /** Number of VMIDs needed. */
+  /** The number of VMIDs to reserve (see `computeRangeSize`). */
   size: number;
-  /** VMIDs in use in the cluster. */
+  /** The number that will do if the datacenter's rule leaves fewer than `size`. Default: `size`. */
+  minimum?: number;
+  /** VMIDs that are in use in the cluster, or forbidden. */
   taken: ReadonlySet<number>;
-  /** The VMID ranges reserved by other classes in the same cluster. */
+  /** The ranges that other classes and the replicas have reserved in the same cluster. */
   ranges: readonly VmidRange[];
+  /** The trust rule's ranges. They are meant for originals, so they are used only if no others are left. */
+  trusted?: readonly VmidRange[];
+  rule?: VmidRule;
 }
 
 /**
- * Returns the first free VMID range, or undefined if there is none. The requested size is rounded up to a
- * multiple of 100.
+ * Returns the first free block from 10000 upwards, with the size rounded up to a multiple of 100. If the datacenter's rule
+ * excludes that, returns free VMIDs at the upper end of the rule's range. Returns undefined if too few are left.
  */
-export function chooseRange({ size, taken, ranges }: RangeRequest): VmidRange | undefined {
+export function chooseRange(request: RangeRequest): VmidRange | undefined {
+  const { ranges, trusted = [] } = request;
+  return findRange({ ...request, ranges: [...ranges, ...trusted] }) ?? findRange(request);
+}
+
+function findRange(request: RangeRequest): VmidRange | undefined {
+  const { size, minimum = size, rule } = request;
   const length = Math.max(1, Math.ceil(size / blockSize)) * blockSize;
+  const block = findLowestBlock(length, request);
+  if (rule === undefined) return block.last <= maxVmid ? block : undefined;
+  if (isInRange(minVmid, rule.range) && block.last <= rule.range.last) return block;
+  return (
+    findHighestRange(length, rule.range, request) ??
+    findHighestRange(size, rule.range, request) ??
+    findHighestRange(minimum, rule.range, request)
+  );
+}
+
+/** Returns the lowest block that starts at a multiple of 100, and has neither a taken nor a reserved VMID. */
+function findLowestBlock(length: number, { taken, ranges }: RangeRequest): VmidRange {
   const busy = [...ranges, ...[...taken].map((vmid) => ({ first: vmid, last: vmid }))].toSorted(
     (left, right) => left.first - right.first,
   );
@@ -32,29 +53,33 @@ export function chooseRange({ size, taken, ranges }: RangeRequest): VmidRange | 
     if (other.first > first + length - 1) break;
     if (other.last >= first) first = Math.floor(other.last / blockSize) * blockSize + blockSize;
   }
-  return first + length - 1 <= maxVmid ? { first, last: first + length - 1 } : undefined;
+  return { first, last: first + length - 1 };
 }
 
-export function overlaps(left: VmidRange, right: VmidRange): boolean {
-  return left.first <= right.last && right.first <= left.last;
-}
-
-/** Returns the lowest unused VMID in a range, if any. */
-export function findFree({ first, last }: VmidRange, taken: ReadonlySet<number>): number | undefined {
-  for (let vmid = first; vmid <= last; vmid += 1) if (!taken.has(vmid)) return vmid;
+/** Returns the highest range that has `count` free VMIDs and no reserved one. It may contain taken VMIDs. */
+function findHighestRange(
+  count: number,
+  allowed: VmidRange,
+  { taken, ranges }: RangeRequest,
+): VmidRange | undefined {
+  let free: number[] = [];
+  for (let vmid = allowed.last; vmid >= allowed.first; vmid -= 1) {
+    const reserved = ranges.find((range) => isInRange(vmid, range));
+    if (reserved) {
+      free = [];
+      vmid = reserved.first;
+    } else if (!taken.has(vmid)) {
+      free.push(vmid);
+      if (free.length >= count) return { first: vmid, last: free[0] ?? vmid };
+    }
+  }
   return undefined;
 }
 
-/** Counts the unused VMIDs in a range. */
-export function countFree({ first, last }: VmidRange, taken: ReadonlySet<number>): number {
-  const inside = [...taken].filter((vmid) => vmid >= first && vmid <= last);
-  return last - first + 1 - inside.length;
-}
-
 /**
- * Returns the number of VMIDs to reserve for the students, bases and teacher. The count is doubled to leave
- * room for new bases and students, because the VMID of a removed student is not used again.
+ * Returns the number of VMIDs to reserve for a number of guests. The count is doubled to leave room for new bases and
+ * students, because the VMID of a removed student is not used again.
  */
-export function computeRangeSize(students: number, nodes: number): number {
-  return 2 * (students + nodes + 1);
+export function computeRangeSize(guests: number): number {
+  return 2 * guests;
 }

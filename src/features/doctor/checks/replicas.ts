@@ -1,5 +1,7 @@
+import { defaultVmidRange } from '../../../domain/defaults.ts';
 import type { ProblemCode } from '../../../domain/problem-codes.ts';
-import type { VmidRange } from '../../../domain/vmid.ts';
+import { findExcludedRange, listCopyRanges, type VmidRule } from '../../../domain/vmid-rule.ts';
+import { countFreeVmids, formatVmidRange, type VmidRange } from '../../../domain/vmid.ts';
 import { addGuestAccess, readClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { createTemplateCache } from '../../../inventory/scan/cache.ts';
@@ -124,18 +126,25 @@ export function checkReplicaNames(
   return warn('NAME_ADJUSTED', message);
 }
 
-/** Checks that the replica VMID range has enough free VMIDs. */
-export function checkVmids(range: VmidRange, taken: readonly number[]): CheckResult {
+/** Checks that the datacenter allows the range for replicas, and that the range has enough free VMIDs. */
+export function checkVmids(
+  wanted: VmidRange | undefined,
+  taken: readonly number[],
+  rule?: VmidRule,
+): CheckResult {
   const { pass, warn, fail } = reportOn('vmids');
-  const used = taken.filter((vmid) => vmid >= range.first && vmid <= range.last).length;
-  const size = range.last - range.first + 1;
-  const label = `the range ${range.first}-${range.last}`;
-  const advice = 'widen vmidRange in the clusters file';
-  if (size < 1 || used >= size) {
-    const message = `all VMIDs in ${label} are in use: ${advice}`;
-    return fail('NO_FREE_VMID', message);
-  }
-  if (size - used < 50)
-    return warn('FEW_FREE_VMIDS', `only ${size - used} VMIDs in ${label} are free: ${advice}`);
-  return pass(`${size - used} VMIDs in ${label} are free`);
+  const excluded = findExcludedRange(wanted, rule);
+  if (excluded) return fail(excluded.code, excluded.message);
+  const ranges = listCopyRanges(wanted, rule);
+  const range =
+    ranges.find((candidate) => countFreeVmids(candidate, taken) > 0) ?? ranges[0] ?? defaultVmidRange;
+  const free = countFreeVmids(range, taken);
+  const label = `the range ${formatVmidRange(range)}`;
+  const advice = `widen vmidRange in the clusters file${rule ? ', or the datacenter option next-id' : ''}`;
+  if (free < 1) return fail('NO_FREE_VMID', `all VMIDs in ${label} are in use: ${advice}`);
+  // Another range follows if the default one runs out.
+  if (free < 50 && range === ranges.at(-1))
+    return warn('FEW_FREE_VMIDS', `only ${free} VMIDs in ${label} are free: ${advice}`);
+  const limit = rule?.isUnique ? ', except those that next-id forbids because they were used before' : '';
+  return pass(`${free} VMIDs in ${label} are free${limit}`);
 }

@@ -32,8 +32,10 @@ import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { findTunnelTask, migrateToCluster } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { getTaskLog } from '../../../proxmox/endpoints/tasks.ts';
+import { isVmidRefusal, probeVmid } from '../../../proxmox/endpoints/vmids.ts';
 import { isProxyTimeout, isRemoteUnreachable } from '../../../proxmox/error-classification.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { parseProperties } from '../../../proxmox/guests/host-requirements.ts';
 import type { TaskResult } from '../../../proxmox/tasks/polling.ts';
 import type { Link } from '../link.ts';
 import { allocateTargetVmid, inspectTransferTarget, type TransferTarget } from './transfer-target.ts';
@@ -90,8 +92,12 @@ export async function migrateToTarget(
   }
   const guest = await findOwnGuest(context, step, migrationTaskTypes);
   if (guest === undefined) return step;
-  if (inspection.state === 'present') return reassignTargetVmid(context, step, { target, guest, result });
+  if (inspection.state === 'present' || result?.failure?.code === 'VMID_FORBIDDEN')
+    return reassignTargetVmid(context, step, { target, guest, result });
   if (result !== undefined) failMigration(result, target.vmid, route.link);
+  // If the target enforces unique VMIDs, an earlier attempt has used this one up.
+  if ((await probeVmid(target.context.client, target.vmid, context.signal)) === 'forbidden')
+    return reassignTargetVmid(context, step, { target, guest, result });
   return startMigration(context, step, { guest, target, route });
 }
 
@@ -135,7 +141,7 @@ async function completeMigration(context: StepContext, step: StepRow): Promise<S
 
 /**
  * Assigns a new target VMID and updates the clone's lineage marker. This is needed if another guest has taken
- * the planned VMID, or if a failed transfer left a locked guest there.
+ * the planned VMID, if the target forbids it, or if a failed transfer left a locked guest there.
  */
 async function reassignTargetVmid(
   context: StepContext,
@@ -143,7 +149,7 @@ async function reassignTargetVmid(
   { target, guest, result }: { target: TransferTarget; guest: PresentGuest; result: TaskResult | undefined },
 ): Promise<StepRow> {
   const failure = result !== undefined && !isSuccess(result) ? describeTaskFailure(result) : undefined;
-  if (failure && failure.code !== 'VMID_TAKEN') {
+  if (failure && !isVmidRefusal(failure.code)) {
     const isLast = step.attempts + 1 >= maxFailedMigrations || (result && !isRetryableTask(result));
     if (isLast) throw new StepFailure('give-up', failure);
   }
@@ -197,7 +203,9 @@ async function startMigration(
     bandwidthLimit: bwlimit,
   });
   lease.assertHeld();
-  const migration = { endpoint, vmid: target.vmid, storage, bridge, bwlimit, signal };
+  // An interrupted attempt leaves a locked guest with the clone's `uid` in the target, which must not block this one.
+  const allowNewUid = parseProperties(guest.config.options['meta'] ?? '', '').has('uid');
+  const migration = { endpoint, vmid: target.vmid, storage, bridge, bwlimit, allowNewUid, signal };
   const upid = await migrateToCluster(client, guest.address, migration).catch(async (error: unknown) => {
     if (!isProxmoxError(error)) throw error;
     if (isRemoteUnreachable(error)) throw new StepFailure('retry', unreachable(error.message), error);

@@ -6,7 +6,6 @@ import {
   getOwnGuestLookup,
   formatCloneState,
   inspectAfterBackup,
-  isVmidFree,
   readCloneState,
   recordVmid,
   takeVmid,
@@ -17,6 +16,7 @@ import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { addPoolMember } from '../../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
+import { isVmidUsable } from '../../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { findQuietEnd } from '../../placements/index.ts';
 import type { Link } from '../link.ts';
@@ -87,7 +87,7 @@ export async function startTransfer(
   const state = readCloneState(step);
   const range = state.recipe.crossing?.vmids ?? defaultVmidRange;
   const isInRange = range.first <= target.vmid && target.vmid <= range.last;
-  const isUsable = isInRange && (await isVmidFree(client, target.vmid, signal));
+  const isUsable = isInRange && (await isVmidUsable(client, target.vmid, signal));
   const remoteVmid = isUsable ? target.vmid : await allocateTargetVmid(context, target);
   await recordVmid(context.store.prisma, client.clusterId, range, remoteVmid);
   const avoid = [...new Set([...state.avoid, remoteVmid])];

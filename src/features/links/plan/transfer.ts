@@ -1,5 +1,6 @@
 import { mapName } from '../../../domain/name-map.ts';
 import type { Reason } from '../../../domain/reason.ts';
+import { findExcludedRange, listCopyRanges } from '../../../domain/vmid-rule.ts';
 import {
   choosePool,
   findPrivilegeBlocker,
@@ -52,7 +53,7 @@ type TransferResult = { step: PlannedTransfer; warnings: Reason[] } | { reason: 
 export function planTransfer(original: ObservedPlanTemplate, context: TransferContext): TransferResult {
   const { input, source } = context;
   const { kind, node, details } = original.observed;
-  const blocker = findAccountBlocker(input);
+  const blocker = findAccountBlocker(input) ?? findRangeBlocker(input);
   if (blocker) return { reason: blocker };
   const location = chooseClonePool(original, input);
   if ('reason' in location) return location;
@@ -67,7 +68,7 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
     const message = `No VMID is free in both cluster ${input.link.to} and cluster ${input.link.from}; widen the vmidRange in the policy of ${input.link.to}`;
     return { reason: { code: 'NO_FREE_VMID', message } };
   }
-  const step = toPlannedTransfer(original, { copy, destination, vmid: free, pool: location.pool, input });
+  const step = toPlannedTransfer(original, { copy, destination, ...free, pool: location.pool, input });
   const { wait, inputs } = decideTransferRetry(step, input);
   if (wait) return { reason: wait };
   const reservation = reserveSpace(copy, destination, context);
@@ -100,6 +101,13 @@ function findAccountBlocker({ link, source, target }: LinkPlanInput): Reason | u
   return { code: 'PRIVILEGE_MISSING', message, cause: { type: 'privileges', clusterId: link.to, missing } };
 }
 
+/** Checks that each cluster's datacenter allows the range of its policy: the clone needs a VMID too. */
+function findRangeBlocker({ link, source, target }: LinkPlanInput): Reason | undefined {
+  const check = ({ policy, facts }: Pick<LinkPlanInput['source'], 'policy' | 'facts'>, clusterId: string) =>
+    findExcludedRange(policy.vmidRange, facts.vmidRule, `the vmidRange of cluster ${clusterId}`);
+  return check(source, link.from) ?? check(target, link.to);
+}
+
 /** Warns if an existing copy is in no pool despite the target's policy, or if a new copy cannot join the pool. */
 export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTemplate): Reason[] {
   const { pool } = target.policy;
@@ -127,17 +135,24 @@ export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTem
  * Picks the next VMID that is free in both clusters. The clone's lineage marker names this VMID and must
  * not match a guest in the source cluster.
  */
-function pickVmid({ input: { source, target }, taken }: TransferContext): number | undefined {
+function pickVmid({ input: { source, target }, taken }: TransferContext): TargetVmid | undefined {
   const guests = [...source.observation.guests, ...target.observation.guests];
   const used = new Set([...guests.map(({ vmid }) => vmid), ...target.claimed, ...taken]);
   const { range, lastUsed } = target.vmids;
-  return listVmidsAfter(target.policy.vmidRange ?? range, lastUsed).find((vmid) => !used.has(vmid));
+  const { vmidRule } = target.facts;
+  for (const allowed of listCopyRanges(target.policy.vmidRange ?? range, vmidRule)) {
+    const vmid = listVmidsAfter(allowed, lastUsed).find((candidate) => !used.has(candidate));
+    if (vmid !== undefined) return { vmid, vmids: vmidRule ? allowed : target.policy.vmidRange };
+  }
+  return undefined;
 }
 
-interface TransferDetails {
+/** A VMID in the target cluster, and the range from which the transfer takes another if necessary. */
+type TargetVmid = Pick<PlannedTransfer, 'vmid' | 'vmids'>;
+
+interface TransferDetails extends TargetVmid {
   copy: CopySource;
   destination: TransferDestination;
-  vmid: number;
   /** The pool of the clone in the source cluster. */
   pool: string | undefined;
   input: LinkPlanInput;
@@ -145,7 +160,7 @@ interface TransferDetails {
 
 function toPlannedTransfer(
   original: ObservedPlanTemplate,
-  { copy, destination, vmid, pool, input }: TransferDetails,
+  { copy, destination, vmid, vmids, pool, input }: TransferDetails,
 ): PlannedTransfer {
   const { observed, name } = original;
   const { details, kind, node } = observed;
@@ -164,7 +179,8 @@ function toPlannedTransfer(
   const endpoints = link.endpoints.map(({ host, port }) => `${host}:${port}`).sort();
   const via = destination.conversion?.via ? [destination.conversion.via] : [];
   const targetNames = destination.disks.map((disk) => disk.storage.name);
-  const ranges = [input.source.policy.vmidRange, target.policy.vmidRange];
+  const rules = [input.source, target].flatMap(({ facts }) => facts.vmidRule ?? []);
+  const ranges = [input.source.policy.vmidRange, target.policy.vmidRange, ...rules];
   return {
     guestKind: kind,
     sourceVmid: original.vmid,
@@ -176,7 +192,7 @@ function toPlannedTransfer(
     vmid,
     storage,
     bridge,
-    vmids: target.policy.vmidRange,
+    vmids,
     clone: {
       ...planClone(copy, destination, { ...input.source.policy, pool }),
       set: { tags: planTags(observed.tags, input) },

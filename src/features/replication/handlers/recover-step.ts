@@ -14,7 +14,6 @@ import {
   getOwnGuestLookup,
   inspectVmid,
   isPlannedGuest,
-  isVmidFree,
   readCloneState,
   recordCreatedOriginal,
   requireVmid,
@@ -27,6 +26,7 @@ import { getBuildKey, type Build } from '../../../inventory/revocations.ts';
 import { omittedScriptNote, writeBaselineNote } from '../../../inventory/settings.ts';
 import { StepFailure, type StepContext, type StepHandler, type StepRow } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import { probeVmid } from '../../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError, listRefusedTags } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 
@@ -49,16 +49,23 @@ async function hasRevocation(database: Database, copy: Build): Promise<boolean> 
 
 /** Claims the requested VMID. Where another step would move on to the next VMID, this one fails. */
 async function claimPhase(context: StepContext, step: StepRow): Promise<StepRow> {
-  if (step.vmid !== null) return allocatePhase(context, step);
   const vmid = requireVmid({ ...step, vmid: readCloneState(step).recipe.vmid ?? null });
-  if (!(await isVmidFree(context.client, vmid, context.signal))) {
+  const state = await probeVmid(context.client, vmid, context.signal);
+  const earlier = step.errorMessage ? ` The last attempt failed: ${step.errorMessage}` : '';
+  if (state === 'forbidden') {
+    const message = `The datacenter option next-id no longer allows VMID ${vmid}. Recover ${step.name} again, which takes another VMID.${earlier}`;
+    // No guest has the VMID, so the step must not hold it.
+    await context.journal.writeStep(step, { vmid: null });
+    throw new StepFailure('leave', { code: 'VMID_FORBIDDEN', message });
+  }
+  if (step.vmid !== null) return allocatePhase(context, step);
+  if (state === 'taken') {
     const message = `Another guest has taken VMID ${vmid}, and was left untouched. Recover ${step.name} again under another VMID.`;
     throw new StepFailure('leave', { code: 'VMID_TAKEN', message });
   }
   const volumes = await findConflictingVolumes(context, step, vmid);
   if (volumes.length > 0) {
     const list = volumes.map(({ volume, node }) => `${volume} on ${node}`).join(', ');
-    const earlier = step.errorMessage ? ` The last attempt failed: ${step.errorMessage}` : '';
     const message = `VMID ${vmid} still has volumes: ${list}. Remove them, or recover ${step.name} under another VMID.${earlier}`;
     throw new StepFailure('leave', { code: 'VOLUME_EXISTS', message });
   }

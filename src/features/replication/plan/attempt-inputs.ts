@@ -37,9 +37,10 @@ export function computeAttemptInputs({
   const { method, clone, migrate, cloneSourceVmid, storages: storageKeys } = step;
   // Inserting an ISO never fails a copy, so it is no reason to try one again.
   const prepare = { detach: step.prepare.detach, remove: step.prepare.remove };
+  const vmidRule = facts?.vmidRule ? [facts.vmidRule] : [];
   return {
     template: digest([source, copy].map(({ observed }) => digestTemplate(observed.details))),
-    policy: digest([storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit]),
+    policy: digest([storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit, ...vmidRule]),
     storages: digestStorages(nodeStorages),
     rights: facts?.permissions && digestPrivileges(facts.permissions, [source.vmid, cloneSourceVmid]),
     method: digest([method, clone, migrate, prepare, cloneSourceVmid, cloneSourceNode, storageKeys]),

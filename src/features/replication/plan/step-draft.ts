@@ -1,4 +1,5 @@
 import type { Reason } from '../../../domain/reason.ts';
+import { findExcludedRange } from '../../../domain/vmid-rule.ts';
 import {
   blockedBy,
   choosePool,
@@ -55,6 +56,10 @@ export interface StepDraft {
 
 /** Plans the cheapest step that copies a template to a node, or returns the reason why it is impossible. */
 export function draftStep(request: DraftRequest): StepDraft | { reason: Reason } {
+  const { policy, model } = request;
+  // The copies of a class's base leave a range that the datacenter excludes.
+  const excluded = model.classId === undefined && findExcludedRange(policy.vmidRange, model.facts?.vmidRule);
+  if (excluded) return { reason: excluded };
   const results = request.copies.map((copy) => ({ copy, result: routeFrom(copy, request) }));
   const routes = results.flatMap(({ copy, result }) =>
     'route' in result && givesSameResult(request, { copy, ...result }) ? [{ copy, ...result }] : [],

@@ -258,7 +258,7 @@ defineMutation('resetStudents', {
   type: ResetStudentsPayload,
   args: inputArgument(ResetStudentsInput, 'The student VMs to reset.'),
   description:
-    'Replaces the selected VMs with fresh clones. Each old VM is deleted with all its data. The new VM keeps its VMID, MAC addresses, permissions and power state.',
+    'Replaces the selected VMs with fresh clones. Each old VM is deleted with all its data. The new VM keeps its MAC addresses, permissions and power state. It also keeps its VMID, unless the datacenter forbids that: the plan then warns.',
   run: ({ input }, context) =>
     requireService(context, 'classes').resetStudents({
       ...dropNulls(input),

@@ -59,7 +59,7 @@ export async function runCommand(
     const [tool, verb, target = ''] = part.split(' ');
     if (tool === 'pvesm' && verb === 'free') await freeVolume(administration, target, node);
     else if (part.startsWith('pvesh get /cluster/nextid --vmid ')) {
-      if (findGuest(administration, Number(part.split(' ').at(-1)))) return;
+      if (findGuest(administration, Number(part.split(' ')[4]))) return;
     } else if (verb === 'config') {
       const lock = findGuest(administration, Number(target))?.lock;
       if (!part.endsWith(` | grep -qx 'lock: ${lock}'`)) return;

@@ -126,7 +126,10 @@ function findUnfinished(last: ClusterState, first: ClusterState): string[] {
 
 export function isManaged({ config }: GuestState): boolean {
   const description = config['description'] ?? '';
-  return findMarkers(description).length > 0 || description.includes('qmclone temporary file');
+  const isPlaceholder = config['lock'] === 'clone' && config['name'] === undefined;
+  return (
+    findMarkers(description).length > 0 || isPlaceholder || description.includes('qmclone temporary file')
+  );
 }
 
 /** Lists new volumes that no guest on their node uses. A detached volume is unused. */

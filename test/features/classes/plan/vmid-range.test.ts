@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { chooseRange, countFree, overlaps } from '../../../../src/features/classes/plan/vmid-range.ts';
+import { countFreeVmids, intersectRanges } from '../../../../src/domain/vmid.ts';
+import { chooseRange } from '../../../../src/features/classes/plan/vmid-range.ts';
 
 const vmids = fc.uniqueArray(fc.integer({ min: 9_900, max: 11_500 }), { maxLength: 40 });
 const ranges = fc.array(
@@ -41,28 +42,24 @@ describe('chooseRange', () => {
         expect(range).toBeDefined();
         if (range === undefined) return;
         expect(range.last - range.first + 1).toBeGreaterThanOrEqual(size);
-        expect(others.some((other) => overlaps(other, range))).toBe(false);
-        expect(countFree(range, new Set(taken))).toBe(range.last - range.first + 1);
+        expect(others.some((other) => intersectRanges(other, range))).toBe(false);
+        expect(countFreeVmids(range, taken)).toBe(range.last - range.first + 1);
       }),
     );
   });
 });
 
-describe('overlaps', () => {
+describe('chooseRange under a rule of the datacenter', () => {
   it.each([
-    [{ first: 100, last: 109 }, true],
-    [{ first: 90, last: 100 }, true],
-    [{ first: 109, last: 120 }, true],
-    [{ first: 90, last: 99 }, false],
-    [{ first: 110, last: 120 }, false],
-  ])('detects whether the range 100–109 overlaps the range %j (expected: %s)', (other, expected) => {
-    expect(overlaps({ first: 100, last: 109 }, other)).toBe(expected);
-    expect(overlaps(other, { first: 100, last: 109 })).toBe(expected);
-  });
-});
-
-describe('countFree', () => {
-  it('counts the unused VMIDs in a range', () => {
-    expect(countFree({ first: 100, last: 109 }, new Set([99, 100, 105, 109, 110]))).toBe(7);
+    ['the usual block if it is allowed', [100, 999_999], [10_000, 10_099]],
+    ['a block below the replicas otherwise', [100, 9999], [8899, 8999]],
+    ['the upper end if 10000 is too low', [20_000, 29_999], [29_900, 29_999]],
+    ['the wanted size if no block is left', [8960, 9999], [8979, 8999]],
+    ['the minimum if that is too much', [8985, 9999], [8989, 8999]],
+    ['nothing if fewer are left', [8995, 9999], []],
+  ])('chooses %s', (_what, [first = 0, last = 0], expected) => {
+    const rule = { range: { first, last }, isUnique: false };
+    const request = { size: 20, minimum: 10, taken: new Set([8998]), ranges: [{ first: 9000, last: 9999 }] };
+    expect(Object.values(chooseRange({ ...request, rule }) ?? {})).toEqual(expected);
   });
 });

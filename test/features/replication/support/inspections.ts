@@ -39,6 +39,5 @@ export function buildPresentGuest(
     address: { kind: 'qemu', node: 'pve2', vmid },
     config,
     marker: parseMarker(config.description, vmid),
-    stub: config.description?.trim() === 'qmclone temporary file',
   };
 }
