@@ -23,7 +23,7 @@ import { checkout, packTarball } from '../../../scripts/package/application.ts';
 import { run } from '../../../scripts/package/programs.ts';
 import { readBlocks } from '../../support/markdown.ts';
 import { startPostgres } from '../../support/postgres.ts';
-import { findFreePort, withProcess } from './server.ts';
+import { findFreePort, withProcess, type ServerCommand } from './server.ts';
 
 const maxInstalledMegabytes = 150;
 const source = z.string('Pass "tarball", "git" or the path of a tarball.').parse(process.argv[2]);
@@ -33,14 +33,15 @@ const project = join(scratch, 'project');
 const modules = join(project, 'node_modules');
 const installed = join(modules, 'template-hub');
 const command = join(modules, '.bin', 'template-hub');
-const clustersFile = join(scratch, 'simulated.json');
 /** The project's programs inherit no settings. */
 const inProject = (settings: NodeJS.ProcessEnv = {}) => ({
   cwd: project,
   env: { PATH: process.env['PATH'], ...settings },
 });
 const npmInstall = (...args: string[]) =>
-  run('npm', ['install', '--prefer-offline', '--no-audit', ...args], { cwd: project });
+  run('npm', ['install', '--prefer-offline', '--no-audit', '--strict-allow-scripts', ...args], {
+    cwd: project,
+  });
 
 try {
   const specifier = await step('source', findSpecifier);
@@ -50,7 +51,8 @@ try {
   await step('demo', () => run(command, ['demo', '--exit-when-settled'], inProject()));
   await step('types', checkTypes);
   await step('documented programs', runDocumentedPrograms);
-  await checkDatabases();
+  await step('SQLite', () => checkDatabase('file:hub.db'));
+  await step('PostgreSQL', checkPostgresql);
   process.stdout.write('NPM ok\n');
 } finally {
   rmSync(scratch, { recursive: true, force: true });
@@ -119,30 +121,33 @@ function runDocumentedPrograms(): void {
     assert.notEqual(run(process.execPath, [name], inProject()), '');
 }
 
-async function checkDatabases(): Promise<void> {
-  const args = ['simulator', '--world=small', '--speed=1000', '--port=0', `--write-clusters=${clustersFile}`];
+async function checkPostgresql(): Promise<void> {
   const postgres = await startPostgres();
   try {
-    const postgresUrl = await postgres.createDatabase('hub');
-    await withProcess(
-      { program: command, args, ...inProject() },
-      () => assert.ok(existsSync(clustersFile)),
-      async () => {
-        await step('SQLite', () => checkDatabase('file:hub.db'));
-        await step('PostgreSQL', () => checkDatabase(postgresUrl));
-      },
-    );
+    await checkDatabase(await postgres.createDatabase('hub'));
   } finally {
     await postgres.stop();
   }
 }
 
-/** Creates the tables with the command, replicates with the library, and serves the result. */
+/** Creates the tables with the command, replicates a new simulated cluster with the library, and serves the result. */
 async function checkDatabase(url: string): Promise<void> {
+  const clustersFile = join(mkdtempSync(join(scratch, 'cluster-')), 'clusters.json');
   const options = inProject({ CLUSTERS_FILE: clustersFile, DATABASE_URL: url });
-  run(command, ['migrate', '--scan-only'], options);
-  run(process.execPath, ['program.ts'], options);
+  const world = join(import.meta.dirname, 'world.yaml');
+  const args = ['simulator', `--world=${world}`, '--speed=50', `--write-clusters=${clustersFile}`];
+  await withProcess(
+    { program: command, args, ...inProject() },
+    () => assert.ok(existsSync(clustersFile)),
+    async () => {
+      run(command, ['migrate', '--scan-only'], options);
+      run(process.execPath, ['program.ts'], options);
+      await checkServer(options);
+    },
+  );
+}
 
+async function checkServer(options: Pick<ServerCommand, 'cwd' | 'env'>): Promise<void> {
   const port = await findFreePort();
   const get = async (path: string) => {
     const response = await fetch(`http://127.0.0.1:${port}${path}`);
