@@ -1,6 +1,6 @@
 /**
  * `npm run build`: writes the parts of the npm package that are in `dist/`. Skips what is up to date, unless `--force`
- * is given. npm runs this script to pack a checkout, or to install one from a path or a git URL.
+ * is given. npm runs this script to pack a checkout, or to install one from a git URL.
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
