@@ -1,4 +1,5 @@
 import type { Clock } from '../lib/clock.ts';
+import { createLimiter } from '../lib/concurrency.ts';
 import type { Log } from '../lib/log.ts';
 import type { Store } from '../store/store.ts';
 import { describeAuditTarget, isDryRun } from './audit-target.ts';
@@ -107,7 +108,7 @@ interface DenialCounter {
 function createDenialRecorder({ store, clock, logger }: AuditLogOptions): Omit<AuditLog, 'record'> {
   let windowStart = Number.NEGATIVE_INFINITY;
   const rowsByCaller = new Map<number | string | undefined, Map<string, DenialCounter>>();
-  let writing: Promise<unknown> = Promise.resolve();
+  const writes = createLimiter(1);
   const write = async <Result>(work: () => Promise<Result>): Promise<Result | undefined> => {
     try {
       return await work();
@@ -135,12 +136,7 @@ function createDenialRecorder({ store, clock, logger }: AuditLogOptions): Omit<A
   };
   const scheduleFlush = async (counter: DenialCounter): Promise<void> => {
     await clock.sleep(flushIntervalMs);
-    await enqueue(() => flushCount(counter));
-  };
-  const enqueue = <Result>(work: () => Promise<Result>): Promise<Result> => {
-    const done = writing.then(work);
-    writing = done;
-    return done;
+    await writes.run(() => flushCount(counter));
   };
   return {
     recordDenial: (denial) => {
@@ -149,14 +145,13 @@ function createDenialRecorder({ store, clock, logger }: AuditLogOptions): Omit<A
         rowsByCaller.clear();
       }
       const callerKey = denial.caller?.tokenId ?? denial.caller?.name;
-      const counters = rowsByCaller.get(callerKey) ?? new Map<string, DenialCounter>();
-      rowsByCaller.set(callerKey, counters);
+      const counters = rowsByCaller.getOrInsertComputed(callerKey, () => new Map());
       const isDetailed = counters.size < maxDetailedRows || counters.has(denialKey(denial));
       const recorded = isDetailed ? denial : { ...denial, clientAddress: null, action: 'requests' };
       const key = denialKey(recorded);
       const existing = counters.get(key);
       if (!existing) {
-        counters.set(key, { count: 1, written: 1, row: enqueue(() => create(recorded)) });
+        counters.set(key, { count: 1, written: 1, row: writes.run(() => create(recorded)) });
         return;
       }
       if (existing.count === existing.written) void scheduleFlush(existing);
@@ -164,8 +159,8 @@ function createDenialRecorder({ store, clock, logger }: AuditLogOptions): Omit<A
     },
     flush: async () => {
       const rows = [...rowsByCaller.values()].flatMap((counters) => Array.from(counters.values()));
-      await Promise.all(rows.map((counter) => enqueue(() => flushCount(counter))));
-      await writing;
+      await Promise.all(rows.map((counter) => writes.run(() => flushCount(counter))));
+      await writes.settled();
     },
   };
 }

@@ -1,4 +1,5 @@
 import type { Clock } from '../lib/clock.ts';
+import { createLimiter } from '../lib/concurrency.ts';
 import { isUnchanged, type TableVersions } from '../store/revision.ts';
 import type { Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
@@ -35,7 +36,7 @@ export function createTokenCache({ store, clock, logger }: TokenCacheOptions): T
   let reading: Promise<TokensById> | undefined;
   let next: Promise<TokensById> | undefined;
   const lastUses = new Map<number, number>();
-  let writing = Promise.resolve();
+  const writes = createLimiter(1);
   async function reload(): Promise<TokensById> {
     // Read the revision first, so that a concurrent write invalidates the result.
     const versions = store.revision.current();
@@ -81,8 +82,8 @@ export function createTokenCache({ store, clock, logger }: TokenCacheOptions): T
       // Math.abs keeps updates working after the clock is set back.
       if (last !== undefined && Math.abs(now - last) < lastUsedIntervalMs) return;
       lastUses.set(id, now);
-      writing = writing.then(() => saveLastUse(id, new Date(now)));
+      void writes.run(() => saveLastUse(id, new Date(now)));
     },
-    flush: () => writing,
+    flush: () => writes.settled(),
   };
 }

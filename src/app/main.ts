@@ -14,6 +14,7 @@ import { createImportedRecordService } from '../inventory/unmatched-records.ts';
 import type { JobService } from '../jobs/index.ts';
 import { createAddressRule } from '../lib/address-rule.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
+import { createLimiter } from '../lib/concurrency.ts';
 import { redactUrl } from '../lib/url-redaction.ts';
 import { createProxmoxMetrics } from '../proxmox/metrics.ts';
 import { corsNeedsAuthMessage } from '../server/auth/local-access.ts';
@@ -250,7 +251,7 @@ function createReloadableServices(
   let services = open(initialConfig);
   let started = false;
   let stopped = false;
-  let pendingReload: Promise<unknown> = Promise.resolve();
+  const reloads = createLimiter(1);
   let restarting: Promise<void> | undefined;
   let stopping: Promise<void> | undefined;
   const monitor = createReloadMonitor({
@@ -304,17 +305,12 @@ function createReloadableServices(
       return services.start();
     },
     replace,
-    enqueueReload: (reload) => {
-      const reloaded = pendingReload.then(() => reloadAndRecord(reload));
-      // A failed reload is reported to the caller and must not affect later reloads.
-      pendingReload = reloaded.catch(() => undefined);
-      return reloaded;
-    },
+    enqueueReload: (reload) => reloads.run(() => reloadAndRecord(reload)),
     stop: async (abandon) => {
       stopped = true;
       // Services cannot stop while they start. The reload reports a failed start to its own caller.
       await restarting?.catch(() => undefined);
-      await Promise.all([stopServices(), monitor.stop(), pendingReload, started ? abandon() : undefined]);
+      await Promise.all([stopServices(), monitor.stop(), reloads.settled(), started ? abandon() : undefined]);
     },
   };
 }

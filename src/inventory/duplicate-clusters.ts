@@ -2,6 +2,7 @@ import { defaultProxmoxPort } from '../domain/defaults.ts';
 import type { Clock } from '../lib/clock.ts';
 import { abortable, withDeadline } from '../lib/concurrency.ts';
 import { formatEndpoint, listEndpoints, type NodeEndpoint } from '../lib/endpoint.ts';
+import { createExpiringCache, type ExpiringCache, type Load } from '../lib/expiring-cache.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getClusterStatus } from '../proxmox/endpoints/cluster.ts';
 import { getClusterCaFingerprint } from '../proxmox/endpoints/nodes.ts';
@@ -42,11 +43,11 @@ const connectionErrorCodes = ['UNREACHABLE', 'TLS_UNTRUSTED', 'UNAUTHENTICATED']
 export class DuplicateClusterGuard {
   readonly #options: DuplicateClusterGuardOptions;
   readonly #closing = new AbortController();
-  readonly #identities: ResultCache<string | undefined>;
-  readonly #duplicates: ResultCache<GuardedCluster | undefined>;
+  readonly #identities: ExpiringCache<string>;
+  readonly #duplicates: ExpiringCache<{ duplicate: GuardedCluster | undefined }>;
   /** Identity lookups for clusters that had no stored identity at startup. Each lookup runs only once. */
-  readonly #initialLookups: ResultCache<unknown>;
-  readonly #unidentified: ResultCache<ReadonlySet<string>>;
+  readonly #initialLookups = new Map<string, Promise<unknown>>();
+  readonly #unidentified: ExpiringCache<readonly string[]>;
 
   constructor(options: DuplicateClusterGuardOptions) {
     const { clock } = options;
@@ -54,10 +55,9 @@ export class DuplicateClusterGuard {
       ...options,
       entries: options.entries.filter(({ skipDuplicateCheck }) => !skipDuplicateCheck),
     };
-    this.#identities = createResultCache(clock, identityMaxAgeMs, (identity) => identity !== undefined);
-    this.#duplicates = createResultCache(clock, comparisonMaxAgeMs);
-    this.#initialLookups = createResultCache(clock, Infinity);
-    this.#unidentified = createResultCache(clock, Infinity);
+    this.#identities = createExpiringCache(clock, identityMaxAgeMs);
+    this.#duplicates = createExpiringCache(clock, comparisonMaxAgeMs);
+    this.#unidentified = createExpiringCache(clock);
   }
 
   /**
@@ -68,11 +68,10 @@ export class DuplicateClusterGuard {
     const { clusterId } = client;
     const { entries } = this.#options;
     if (entries.length < 2 || !entries.some(({ id }) => id === clusterId)) return client;
+    const compare = orExpiredValue(async () => ({ duplicate: await this.#findDuplicate(client) }));
     return wrapClient(client, async (call) => {
-      const duplicate = await abortable(
-        this.#duplicates(clusterId, () => this.#findDuplicate(client)),
-        call.signal,
-      );
+      const comparison = this.#duplicates.forceFetch(clusterId, { context: compare });
+      const { duplicate } = await abortable(comparison, call.signal);
       if (duplicate) throw this.#createError(call, { clusterId, duplicate });
       return client.call(call);
     });
@@ -88,13 +87,15 @@ export class DuplicateClusterGuard {
   /** Finds an earlier configuration entry that points to the same cluster as `client`. */
   async #findDuplicate(client: ProxmoxClient): Promise<GuardedCluster | undefined> {
     const { entries, identityStore } = this.#options;
-    const unidentified = await this.#unidentified('', async () => new Set(await identityStore.listUnknown()));
+    const unidentified = await this.#unidentified.forceFetch('', {
+      context: () => identityStore.listUnknown(),
+    });
     const identity = await this.#identify(client);
     const index = entries.findIndex(({ id }) => id === client.clusterId);
     const earlier = entries.slice(0, Math.max(0, index));
     if (identity === undefined || earlier.length === 0) return undefined;
     await Promise.all(
-      earlier.filter(({ id }) => unidentified.has(id)).map(({ id }) => this.#identifyOnce(id)),
+      earlier.filter(({ id }) => unidentified.includes(id)).map(({ id }) => this.#identifyOnce(id)),
     );
     const same = new Set(await identityStore.find(identity));
     return earlier.find(({ id }) => same.has(id));
@@ -107,12 +108,11 @@ export class DuplicateClusterGuard {
    */
   async #identify(client: ProxmoxClient): Promise<string | undefined> {
     const { clusterId } = client;
-    const current = await this.#identities(clusterId, () => this.#fetchIdentity(client)).catch(
-      (error: unknown) => {
-        if (!isProxmoxError(error) || isProxmoxError(error, ...connectionErrorCodes)) throw error;
-        return undefined;
-      },
-    );
+    const load = orExpiredValue(() => this.#fetchIdentity(client));
+    const current = await this.#identities.fetch(clusterId, { context: load }).catch((error: unknown) => {
+      if (!isProxmoxError(error) || isProxmoxError(error, ...connectionErrorCodes)) throw error;
+      return undefined;
+    });
     return current ?? this.#options.identityStore.read(clusterId);
   }
 
@@ -130,7 +130,7 @@ export class DuplicateClusterGuard {
     const { clients, clock } = this.#options;
     const client = clients.get(id);
     if (!client) return Promise.resolve();
-    return this.#initialLookups(id, () =>
+    return this.#initialLookups.getOrInsertComputed(id, () =>
       withDeadline(clock, identifyTimeoutMs, (signal) => abortable(this.#identify(client), signal)).catch(
         () => undefined,
       ),
@@ -218,35 +218,14 @@ export function createMemoryIdentityStore(clusterIds: readonly string[]): Cluste
   };
 }
 
-/** Returns the cached value for a key, or calls `load` to fetch it. */
-export type ResultCache<Value> = (key: string, load: () => Promise<Value>) => Promise<Value>;
-
-/**
- * Creates a cache that keeps each value for `ageMs` and shares pending loads between callers. If a refresh
- * fails, the previous value is kept for another `ageMs`. Errors and values rejected by `isCacheable` are not
- * cached.
- */
-function createResultCache<Value>(
-  clock: Pick<Clock, 'now'>,
-  ageMs: number,
-  isCacheable: (value: Value) => boolean = () => true,
-): ResultCache<Value> {
-  const entries = new Map<string, { readonly at: number; readonly value: Promise<Value> }>();
-  return (key, load) => {
-    const previous = entries.get(key);
-    const now = clock.now();
-    // The absolute difference also expires entries if the clock is set back.
-    if (previous && Math.abs(now - previous.at) < ageMs) return previous.value;
-    const pending = load();
-    const value = pending
-      .then(isCacheable, () => false)
-      .then((current) => {
-        if (current) return pending;
-        if (previous) return previous.value;
-        entries.delete(key);
-        return pending;
-      });
-    entries.set(key, { at: now, value });
-    return value;
+/** Keeps the expired value for another period if `load` fails or finds nothing. */
+function orExpiredValue<Value>(load: () => Promise<Value | undefined>): Load<Value> {
+  return async (expired) => {
+    try {
+      return (await load()) ?? expired;
+    } catch (error) {
+      if (expired === undefined) throw error;
+      return expired;
+    }
   };
 }

@@ -8,6 +8,8 @@ export interface Limiter {
   run<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result>;
   /** Number of running tasks. */
   readonly running: number;
+  /** Resolves when no task is running or queued. */
+  settled(): Promise<void>;
 }
 
 /** Creates a limiter that runs up to `limit` tasks concurrently (at least 1). */
@@ -17,14 +19,16 @@ export function createLimiter(limit: number): Limiter {
     get running() {
       return queue.pending;
     },
+    settled: () => queue.onIdle(),
     async run(task, signal) {
-      signal?.throwIfAborted();
+      if (!signal) return queue.add(task);
+      signal.throwIfAborted();
       // p-queue frees a running task's slot on abort, so forward the abort only while the task is queued.
       const queued = new AbortController();
-      const abort = () => queued.abort(signal?.reason);
-      signal?.addEventListener('abort', abort, { once: true });
+      const abort = () => queued.abort(signal.reason);
+      signal.addEventListener('abort', abort, { once: true });
       const start = () => {
-        signal?.removeEventListener('abort', abort);
+        signal.removeEventListener('abort', abort);
         return task();
       };
       return queue.add(start, { signal: queued.signal });

@@ -1,6 +1,7 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
+import { systemClock } from '../lib/clock.ts';
 import { describeError } from '../lib/hub-error.ts';
+import { retry } from '../lib/retry.ts';
 
 const maxTransactionAttempts = 5;
 const reconnectDelayMs = 50;
@@ -27,39 +28,30 @@ type TransactionAttempt<Result> = (beforeCommit: () => void) => Promise<Result>;
  * A connection lost during the commit is not retried, because the commit may have succeeded. Neither is one
  * lost between statements: PostgreSQL terminates stalled transactions, whose inputs may be stale by then.
  */
-export async function retryTransaction<Result>(transact: TransactionAttempt<Result>): Promise<Result> {
-  for (let attempt = 1; ; attempt += 1) {
-    let isCommitting = false;
-    try {
-      return await transact(() => {
-        isCommitting = true;
-      });
-    } catch (error) {
-      const isDisconnected = !isCommitting && isBrokenConnection(error);
-      if (
-        attempt === maxTransactionAttempts ||
-        !(isDisconnected || conflictErrorSchema.safeParse(error).success)
-      )
-        throw error;
-      // Other pooled connections may have broken at the same time.
-      if (isDisconnected) await delay(reconnectDelayMs);
-    }
-  }
+export function retryTransaction<Result>(transact: TransactionAttempt<Result>): Promise<Result> {
+  let isCommitting = false;
+  const delayAfter = (error: unknown, failures: number): number | undefined => {
+    if (failures === maxTransactionAttempts) return undefined;
+    // Other pooled connections may have broken at the same time.
+    if (!isCommitting && isBrokenConnection(error)) return reconnectDelayMs;
+    return conflictErrorSchema.safeParse(error).success ? 0 : undefined;
+  };
+  return retry({ clock: systemClock, delayAfter }, () => {
+    isCommitting = false;
+    return transact(() => {
+      isCommitting = true;
+    });
+  });
 }
 
-/** Retry limits for reads. Several pooled connections can break at once, so one retry is too few. */
-const [maxReadAttempts, readRetryDelayMs] = [4, 50];
+/** Several pooled connections can break at once, so one retry is too few. */
+const maxReadAttempts = 4;
 
 /** Retries a read after a lost connection. Do not use it for writes, which may already have been applied. */
-export async function retryRead<Result>(read: () => Promise<Result>): Promise<Result> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await read();
-    } catch (error) {
-      if (attempt === maxReadAttempts || !isBrokenConnection(error)) throw error;
-    }
-    await delay(readRetryDelayMs);
-  }
+export function retryRead<Result>(read: () => Promise<Result>): Promise<Result> {
+  const delayAfter = (error: unknown, failures: number): number | undefined =>
+    failures < maxReadAttempts && isBrokenConnection(error) ? reconnectDelayMs : undefined;
+  return retry({ clock: systemClock, delayAfter }, read);
 }
 
 const brokenConnectionPattern = /57P01|connection terminated|closed the connection|ECONNRESET/i;

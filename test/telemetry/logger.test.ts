@@ -1,6 +1,6 @@
-import { PassThrough } from 'node:stream';
+import { PassThrough, Writable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 
@@ -97,12 +97,27 @@ it('the message of an error cannot add lines to its stack trace', () => {
   });
 });
 
-it('the logger does not throw if its output stream is closed', () => {
-  const { output } = capture();
-  const logger = createLogger({ level: 'info', format: 'json', output });
-  output.destroy(new Error('the reader is gone'));
-  expect(() => logger.info('x')).not.toThrow();
-});
+it.each(['json', 'pretty'] as const)(
+  'the logger in %s format survives an error of its output stream',
+  async (format) => {
+    const written: string[] = [];
+    const output = new Writable({
+      write: (chunk: Buffer, _encoding, done) => {
+        written.push(chunk.toString());
+        done(new Error('the reader is gone'));
+      },
+    });
+    const emit = vi.spyOn(output, 'emit');
+    const logger = createLogger({ level: 'info', format, output });
+    logger.info('first');
+    await vi.waitUntil(() => output.closed);
+    logger.info('second');
+    expect(written).toEqual([expect.stringContaining('first')]);
+    // Emitting an error throws if nothing listens to it.
+    const index = emit.mock.calls.findIndex(([event]) => event === 'error');
+    expect(emit.mock.results[index]).toEqual({ type: 'return', value: true });
+  },
+);
 
 it.each(['json', 'pretty'] as const)(
   'loggers in %s format add only one error listener to a shared output stream',

@@ -2,6 +2,7 @@
 import { isIP, isIPv4 } from 'node:net';
 import { withDeadline, createLimiter } from '../../lib/concurrency.ts';
 import { formatEndpoint, type Endpoint } from '../../lib/endpoint.ts';
+import { createExpiringCache } from '../../lib/expiring-cache.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import { listGuestInterfaces, type GuestInterface } from '../../proxmox/endpoints/guest-network.ts';
@@ -32,7 +33,8 @@ export interface LocatedMachine {
 
 export interface StatusReader {
   read(classId: number): Promise<ClassStatus>;
-  invalidate(classId: number): void;
+  /** Discards the cached status of every class. */
+  invalidate(): void;
 }
 
 export const noAddress = {
@@ -67,22 +69,14 @@ const agentConcurrency = 3;
 
 /** Creates a reader that shares lookups between callers, so that polling clients cannot overload Proxmox. */
 export function createStatusReader(context: ClassServiceOptions): StatusReader {
-  const cache = new Map<number, { status: Promise<ClassStatus>; version: string; readAt?: number }>();
+  const cache = createExpiringCache<ClassStatus>(context.clock, cacheMs);
   return {
-    invalidate: (classId) => void cache.delete(classId),
+    invalidate: () => cache.clear(),
     read: async (classId) => {
       const machines = await readMachines(context.store.prisma, classId);
-      // A run, possibly on another server, may have created or replaced guests since the last lookup.
-      const version = JSON.stringify(machines);
-      const now = context.clock.now();
-      for (const [id, { readAt = now }] of cache) if (Math.abs(now - readAt) >= cacheMs) cache.delete(id);
-      const cached = cache.get(classId);
-      if (cached?.version === version) return cached.status;
-      const entry = { status: readStatus(context, machines), version };
-      cache.set(classId, entry);
-      return entry.status.finally(() => {
-        if (cache.get(classId) === entry) cache.set(classId, { ...entry, readAt: context.clock.now() });
-      });
+      cache.purgeStale();
+      // The rows are the key, because a run on any server may have created or replaced guests since the last lookup.
+      return cache.forceFetch(JSON.stringify(machines), { context: () => readStatus(context, machines) });
     },
   };
 }

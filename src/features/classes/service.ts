@@ -97,9 +97,7 @@ export function createClassService(
     updateStudent: (input) => mapProxmoxErrors(() => updateStudent(requireOnline(context), input)),
     removeStudents: (input) => mapProxmoxErrors(() => removeStudents(requireOnline(context), input)),
     setPower: (input) =>
-      mapProxmoxErrors(() => setPower(requireOnline(context), input)).finally(() =>
-        status.invalidate(input.classId),
-      ),
+      mapProxmoxErrors(() => setPower(requireOnline(context), input)).finally(() => status.invalidate()),
     readStatus: (classId) => status.read(classId),
     attachMachine: (input) => mapProxmoxErrors(() => attachMachine(requireOnline(context), input)),
   };

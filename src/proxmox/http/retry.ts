@@ -1,5 +1,6 @@
 import { computeBackoff, type Backoff } from '../../lib/backoff.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
+import { retry } from '../../lib/retry.ts';
 import { getRetryAfterMs } from '../errors.ts';
 
 export interface RetryOptions {
@@ -26,20 +27,14 @@ const maxRetryAfterMs = 15 * 60_000;
  * Retries with exponential backoff and jitter until the operation succeeds, fails permanently or runs out of
  * attempts.
  */
-export async function withRetries<Result>(
-  options: RetryOptions,
-  attempt: () => Promise<Result>,
-): Promise<Result> {
-  for (let tried = 1; ; tried += 1) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (tried >= options.attempts || options.signal?.aborted || !options.repeatable(error)) throw error;
-      const delayMs = Math.max(computeRetryDelay(tried, options.random), getRetryAfterMs(error));
-      if (delayMs > maxWaitMs) throw error;
-      await options.clock.sleep(delayMs, options.signal);
-    }
-  }
+export function withRetries<Result>(options: RetryOptions, attempt: () => Promise<Result>): Promise<Result> {
+  const { clock, random, signal, attempts, repeatable } = options;
+  const delayAfter = (error: unknown, failures: number): number | undefined => {
+    if (failures >= attempts || signal?.aborted || !repeatable(error)) return undefined;
+    const delayMs = Math.max(computeRetryDelay(failures, random), getRetryAfterMs(error));
+    return delayMs > maxWaitMs ? undefined : delayMs;
+  };
+  return retry({ clock, signal, delayAfter }, attempt);
 }
 
 /** Returns the retry delay in milliseconds: 0.5 s, doubling up to 10 s, with ±50% jitter. */

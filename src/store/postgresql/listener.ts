@@ -5,7 +5,6 @@ import type { PrismaClient } from '../../../prisma/types.ts';
 import type { Notifications } from '../backend.ts';
 import type { Revision, TableVersions } from '../revision.ts';
 import { createClientConfig, createPgClient, usesPgBouncer, withPgClient } from './connection.ts';
-import { createInterruptibleSleep } from './interruptible-sleep.ts';
 
 /**
  * Prefix of write notifications. The table name follows the prefix; if the name is missing, any table may
@@ -65,7 +64,7 @@ export function openNotifyListener(
   const closing = new AbortController();
   let [expected, received, lastHeartbeatAt] = [0, 0, -Infinity];
   let isPolling = usesPgBouncer(url);
-  const timer = createInterruptibleSleep();
+  let sleeping = new AbortController();
   const listening = reconnectLoop();
   return {
     listen: (listener) => {
@@ -76,14 +75,20 @@ export function openNotifyListener(
     isUpToDate: () => received === expected && performance.now() - lastHeartbeatAt < staleMs,
     expectWrite: () => {
       expected += 1;
-      timer.wake();
+      sleeping.abort();
     },
     close: () => {
       closing.abort();
-      timer.wake();
+      sleeping.abort();
       return listening;
     },
   };
+
+  /** Sleeps until `ms` have passed, this process writes, or the listener closes. Does not keep the process alive. */
+  async function sleep(ms: number): Promise<void> {
+    sleeping = new AbortController();
+    await delay(ms, undefined, { signal: sleeping.signal, ref: false }).catch(() => undefined);
+  }
 
   async function reconnectLoop(): Promise<void> {
     while (!closing.signal.aborted) {
@@ -91,7 +96,7 @@ export function openNotifyListener(
       await receive(client).catch(() => undefined);
       lastHeartbeatAt = -Infinity;
       await client.end().catch(() => undefined);
-      if (!closing.signal.aborted) await timer.sleep(reconnectDelayMs);
+      if (!closing.signal.aborted) await sleep(reconnectDelayMs);
     }
   }
 
@@ -113,7 +118,7 @@ export function openNotifyListener(
       const [until, at] = [expected, performance.now()];
       await heartbeat(client);
       [received, lastHeartbeatAt] = [until, at];
-      if (received === expected) await timer.sleep(heartbeatIntervalMs);
+      if (received === expected) await sleep(heartbeatIntervalMs);
     }
   }
 }

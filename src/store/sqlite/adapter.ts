@@ -10,6 +10,8 @@ import type {
 import { z } from 'zod';
 import { computeBackoff } from '../../lib/backoff.ts';
 import type { Clock } from '../../lib/clock.ts';
+import { createLimiter } from '../../lib/concurrency.ts';
+import { retry } from '../../lib/retry.ts';
 import { unwritableSqliteCodes } from '../errors.ts';
 
 export interface SqliteAdapterOptions {
@@ -79,7 +81,7 @@ class SerializedAdapter implements SqlDriverAdapter {
   readonly adapterName: string;
   readonly #driver: SqlDriverAdapter;
   readonly #options: SqliteAdapterOptions;
-  #lastInQueue = Promise.resolve();
+  readonly #connection = createLimiter(1);
 
   constructor(driver: SqlDriverAdapter, options: SqliteAdapterOptions) {
     this.adapterName = driver.adapterName;
@@ -133,14 +135,11 @@ class SerializedAdapter implements SqlDriverAdapter {
 
   /** Runs a script that can be left out if the database is busy or unwritable. */
   async #maintain(script: string): Promise<void> {
-    const release = await this.#acquire();
     try {
-      await this.#driver.executeScript(script);
+      await this.#connection.run(() => this.#driver.executeScript(script));
     } catch (error) {
       const code = readSqliteCode(error);
       if (!code.startsWith('SQLITE_BUSY') && !unwritableSqliteCodes.test(code)) throw error;
-    } finally {
-      release();
     }
   }
 
@@ -163,40 +162,27 @@ class SerializedAdapter implements SqlDriverAdapter {
     };
   }
 
-  /** Acquires the connection in FIFO order. Returns a function that releases it. */
-  async #acquire(): Promise<() => void> {
-    const previous = this.#lastInQueue;
-    const { promise, resolve } = Promise.withResolvers<void>();
-    this.#lastInQueue = promise;
-    await previous;
-    return resolve;
+  /** Acquires the connection for a transaction, which spans several calls. Returns a function that releases it. */
+  #acquire(): Promise<() => void> {
+    const acquired = Promise.withResolvers<() => void>();
+    void this.#connection.run(() => new Promise<void>(acquired.resolve));
+    return acquired.promise;
   }
 
   #runExclusive<Result>(work: () => Promise<Result>): Promise<Result> {
-    return this.#retryWhileBusy(async () => {
-      const release = await this.#acquire();
-      try {
-        return await work();
-      } finally {
-        release();
-      }
-    });
+    return this.#retryWhileBusy(() => this.#connection.run(work));
   }
 
   /** Retries while another process holds the write lock. The connection is free for reads between attempts. */
-  async #retryWhileBusy<Result>(attempt: () => Promise<Result>): Promise<Result> {
+  #retryWhileBusy<Result>(attempt: () => Promise<Result>): Promise<Result> {
     let waitedMs = 0;
-    for (let failures = 1; ; failures += 1) {
-      try {
-        return await attempt();
-      } catch (error) {
-        if (waitedMs >= lockTimeoutMs || !readSqliteCode(error).startsWith('SQLITE_BUSY'))
-          this.#rethrow(error);
-      }
+    const delayAfter = (error: unknown, failures: number): number | undefined => {
+      if (waitedMs >= lockTimeoutMs || !readSqliteCode(error).startsWith('SQLITE_BUSY')) return undefined;
       const delayMs = computeBackoff(failures, { firstMs: 1, maxMs: maxRetryDelayMs });
-      await this.#options.clock.sleep(delayMs);
       waitedMs += delayMs;
-    }
+      return delayMs;
+    };
+    return retry({ clock: this.#options.clock, delayAfter }, attempt).catch(this.#rethrow);
   }
 
   readonly #rethrow = (error: unknown): never => {

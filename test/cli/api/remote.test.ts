@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { graphql } from '../../../src/cli/api/graphql.ts';
 import { connectRemoteApi } from '../../../src/cli/api/remote.ts';
 import { Secret } from '../../../src/config/secret.ts';
@@ -40,8 +40,15 @@ describe('the API token', () => {
     ['to localhost', { url: 'localhost:8080' }],
     ['over HTTPS', { url: 'https://hub.example' }],
     ['over HTTP with --plain-http', { url: 'http://hub.example', plainHttp: true }],
-  ])('is sent %s', (_name, options) => {
-    expect(connectRemoteApi({ ...options, apiToken, signal })).toBeDefined();
+  ])('is sent %s', async (_name, options) => {
+    using fetch = vi
+      .spyOn(globalThis, 'fetch')
+      .mockResolvedValue(Response.json({ data: { __typename: 'Query' } }));
+    await connectRemoteApi({ ...options, apiToken, signal }).request(graphql('{ __typename }'), {});
+    expect(fetch).toHaveBeenCalledExactlyOnceWith(
+      expect.stringContaining(`${options.url}/graphql`),
+      expect.objectContaining({ headers: expect.objectContaining({ authorization: 'Bearer secret-token' }) }),
+    );
   });
 
   it('is not required for a plain HTTP connection to a remote host', () => {

@@ -78,7 +78,9 @@ describe('toClassStepSpecs', () => {
     const bases = new Map(
       findCreateSpec(specs, 'CLASS_BASE').map(({ token, targetNode }) => [token, targetNode]),
     );
-    for (const { method, targetNode, recipe, sourceVmid } of findCreateSpec(specs, 'CLASS_STUDENT')) {
+    const students = findCreateSpec(specs, 'CLASS_STUDENT');
+    expect(students).toHaveLength(4);
+    for (const { method, targetNode, recipe, sourceVmid } of students) {
       expect([method, sourceVmid]).toEqual(['LINKED_CLONE', 0]);
       expect(bases.get(recipe.sourceStep ?? '')).toBe(targetNode);
       expect(recipe).toMatchObject({ full: false, convert: false, snapshot: 'baseline', start: true });
@@ -95,13 +97,14 @@ describe('toClassStepSpecs', () => {
   });
 
   it('removes the start-at-boot settings from cloned guests', () => {
-    for (const spec of findCreateSpec(specs, 'CLASS_TEACHER'))
-      expect(spec.recipe.remove).toEqual(['onboot', 'startup']);
+    const removed = findCreateSpec(specs, 'CLASS_TEACHER').map(({ recipe }) => recipe.remove);
+    expect(removed).toEqual([['onboot', 'startup']]);
   });
 
   it('clones directly to the target node if the storage is shared', () => {
     const shared = toSpecs(planDeployment(shareStorage(facts), { students: 4, teacher: true }));
     const students = findCreateSpec(shared, 'CLASS_STUDENT');
+    expect(students).toHaveLength(4);
     expect(students.every(({ recipe }) => recipe.storages?.join() === 'ceph')).toBe(true);
     expect(
       students.map(({ targetNode, recipe }) => recipe.cloneTarget === (targetNode !== 'pve1')),

@@ -16,19 +16,23 @@ function createGuest(change: Partial<ClassGuest> & { vmid: number }): ClassGuest
 const base = createGuest({ vmid: 200, role: 'BASE', children: [301, 302] });
 const students = [301, 302].map((vmid) => createGuest({ vmid, baseVmid: 200 }));
 
+/** Most VMs are removable, so that many plans remove a base that has clones. */
 const guests: fc.Arbitrary<ClassGuest[]> = fc
   .tuple(
     fc.integer({ min: 1, max: 3 }),
     fc.array(
       fc.record({
-        managed: fc.boolean(),
-        status: fc.constantFrom('OURS', 'OTHER', 'GONE', 'UNSEEN'),
+        managed: fc.oneof({ arbitrary: fc.constant(true), weight: 4 }, fc.constant(false)),
+        status: fc.oneof(
+          { arbitrary: fc.constant('OURS'), weight: 4 },
+          fc.constantFrom('OTHER', 'GONE', 'UNSEEN'),
+        ),
         base: fc.nat(3),
         known: fc.boolean(),
       }),
       { maxLength: 12 },
     ),
-    fc.subarray([901, 902, 903]),
+    fc.subarray([901, 902, 903], { maxLength: 1 }),
     fc.boolean(),
   )
   .map(([count, machines, foreign, detected]) => {
@@ -119,20 +123,23 @@ describe('planDeletion', () => {
   });
 
   it('removes a base template only after removing all its linked clones', async () => {
+    let removedWithClones = 0;
     await fc.assert(
       fc.property(guests, (inputs) => {
         const { remove } = planDeletion({ guestKind: 'qemu', guests: inputs });
         const removed = new Set(remove.map(({ vmid }) => vmid));
-        for (const { vmid, after, role } of remove.filter((removal) => removal.role === 'BASE')) {
-          expect(role).toBe('BASE');
+        for (const { vmid, after } of remove.filter(({ role }) => role === 'BASE')) {
           const dependents = inputs.filter(({ baseVmid, status }) => baseVmid === vmid && status !== 'GONE');
           expect(
             dependents.every((guest) => removed.has(guest.vmid) && after.includes(`remove-${guest.vmid}`)),
           ).toBe(true);
           const children = inputs.find((guest) => guest.vmid === vmid)?.children ?? [];
           expect(children.every((child) => removed.has(child))).toBe(true);
+          if (dependents.length > 0) removedWithClones += 1;
         }
       }),
+      { numRuns: 500 },
     );
+    expect(removedWithClones).toBeGreaterThan(50);
   });
 });

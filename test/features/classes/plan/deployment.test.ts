@@ -142,6 +142,7 @@ describe('planDeployment validation', () => {
     );
     const allowed = { ...onThick, spec: { ...onThick.spec, allowFullClones: true } };
     const students = planDeployment(allowed, complete).create.filter(({ role }) => role === 'STUDENT');
+    expect(students).toHaveLength(complete.students);
     expect(students.every(({ full, bytes }) => full && bytes === 8 * gib)).toBe(true);
   });
 
