@@ -22,6 +22,8 @@ const refusalHints: Partial<Record<string, Hints>> = {
   },
   'register-template': {
     CLASS_TEMPLATE_AS_SOURCE: 'Use --replicate to copy a base, and --source to choose its original.',
+    clusterId: 'Use --cluster to choose the cluster.',
+    sourceVmid: 'Use --source to choose the original.',
     writeMarker: 'Use --write-marker to overwrite the marker in its notes.',
   },
 };

@@ -50,12 +50,16 @@ export interface ClassServiceOptions {
 /** Number of failed scans after which a cluster is considered unreachable. */
 const maxScanAttempts = 3;
 
-/** A class that has a cluster, a source template and a VMID range, and can therefore be deployed. */
-export interface DeployableClass extends ClassRow {
+/** A class that has a cluster and a VMID range. */
+export interface LocatedClass extends ClassRow {
   clusterId: string;
-  sourceVmid: number;
   vmidFirst: number;
   vmidLast: number;
+}
+
+/** A class that also has a source template, and can therefore be deployed. */
+export interface DeployableClass extends LocatedClass {
+  sourceVmid: number;
 }
 
 /** Loads a class by ID. Throws `CLASS_NOT_FOUND` if the class does not exist. */

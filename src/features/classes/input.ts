@@ -228,8 +228,8 @@ export const registerClassTemplateSchema = z.strictObject({
   classId,
   clusterId: nonEmpty.optional(),
   vmid: vmidSchema,
-  /** VMID of the original template from which the base template was cloned. */
-  sourceVmid: vmidSchema,
+  /** VMID of the original template from which the base template was cloned. Optional for a recorded base of the class. */
+  sourceVmid: vmidSchema.optional(),
   node: node.optional(),
   /** Whether to write a lineage marker to the template's description, for recovery after database loss. */
   writeMarker: z.boolean().default(false),

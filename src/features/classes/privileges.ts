@@ -8,7 +8,7 @@ import {
 } from '../../proxmox/endpoints/access.ts';
 import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import { readGrant } from '../doctor/index.ts';
-import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
+import { getRetryingClient, type ClassContext, type DeployableClass, type LocatedClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import { parseClassSettings } from './model.ts';
 import type { ClassFacts } from './plan/facts.ts';
@@ -78,7 +78,7 @@ export async function assertNoneMissing(
  *
  * @throws {ClassError} `POOL_NOT_FOUND`
  */
-export async function assertPoolUsable(context: ClassContext, classRow: DeployableClass): Promise<void> {
+export async function assertPoolUsable(context: ClassContext, classRow: LocatedClass): Promise<void> {
   const { pool, clusterId, vmidFirst: vmid } = classRow;
   if (pool === null) return;
   const client = getRetryingClient(context, clusterId);

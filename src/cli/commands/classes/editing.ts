@@ -38,7 +38,7 @@ interface StudentOptions extends ApiOptions {
 interface TemplateOptions extends ApiOptions {
   readonly cluster?: string;
   readonly node?: string;
-  readonly source: TemplateReference;
+  readonly source?: TemplateReference;
   readonly writeMarker?: boolean;
   readonly replicate?: boolean;
   readonly timeout?: number;
@@ -126,11 +126,11 @@ export function registerClassAttachments(group: Command, context: CliContext): v
     );
   addWatchOptions(addClassCommand(group, 'register-template', 'use an existing template as a base template'))
     .argument('<vmid>', 'VMID of the template', parseVmidArgument)
-    .option('--cluster <id>', "cluster of the template (default: the class's)")
+    .option('--cluster <id>', "cluster of the template (default: the class's, or its base's)")
     .option('--node <name>', 'node of the template (default: look it up)')
-    .requiredOption(
+    .option(
       '--source <template>',
-      'name or VMID of the original that the template was cloned from',
+      'name or VMID of the original that the template was cloned from; not needed for an imported or registered base',
       parseTemplateArgument,
     )
     .option('--write-marker', "record the template's origin in its notes")
@@ -155,7 +155,9 @@ async function registerTemplate(
     async (api, id) => {
       const { class: found } = await api.request(clusterDocument, { id: String(id) });
       const cluster = clusterId ?? found?.cluster?.clusterId;
-      const { vmid: sourceVmid } = await resolveOriginal(api, source, { cluster, scan: true });
+      const original =
+        source === undefined ? undefined : await resolveOriginal(api, source, { cluster, scan: true });
+      const sourceVmid = original?.vmid;
       const input = { classId: id, vmid, clusterId, node, sourceVmid, writeMarker, replicate, dryRun };
       const { payload } = await api.request(templateDocument, { input });
       const { registration, plan, run, userErrors } = payload;

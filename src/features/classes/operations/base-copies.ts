@@ -7,7 +7,7 @@ import { JobError, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import { createToken } from '../../../lib/token.ts';
 import type { Database } from '../../../store/database.ts';
 import { toBaseOrder } from '../../placements/index.ts';
-import { findLiveClass, type ClassContext, type DeployableClass } from '../context.ts';
+import { findLiveClass, type ClassContext, type LocatedClass } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { assertCopyable, listSkippedNodes, toGuestPlan } from '../plan/base-payload.ts';
 import type { ClassPlan } from '../plan/types.ts';
@@ -89,7 +89,7 @@ async function readBase(database: Database, { clusterId, vmid }: CopyRequest): P
 }
 
 /** @throws {ClassError} `POOL_NOT_FOUND`, `VMID_RANGE_TOO_SMALL`, and the errors of `assertCopyable` */
-async function planCopies(context: ClassContext, classRow: DeployableClass, { vmid, dryRun }: CopyRequest) {
+async function planCopies(context: ClassContext, classRow: LocatedClass, { vmid, dryRun }: CopyRequest) {
   const { clusterId, vmidFirst: first, vmidLast: last } = classRow;
   await assertPoolUsable(context, classRow);
   const planned = await context.replicator.planBase(clusterId, {
@@ -113,7 +113,7 @@ async function findActiveRun(database: Database, { classId, clusterId, vmid }: C
 
 /** Returns the active run that copies the base. @throws {ClassError} `CLASS_BUSY` if another run is in the way. */
 function findCopyingRun(
-  classRow: DeployableClass,
+  classRow: LocatedClass,
   runs: readonly RunRow[],
   base: z.output<typeof runRequestSchema>,
 ): RunRow | undefined {
@@ -130,8 +130,8 @@ function findCopyingRun(
 /** Reads the class, and fills in what an imported class lacks. */
 async function readCopyingClass(
   { store, replicator }: ClassContext,
-  { classId, clusterId, sourceVmid }: CopyRequest,
-): Promise<DeployableClass> {
+  { classId, clusterId }: CopyRequest,
+): Promise<LocatedClass> {
   const classRow = await findLiveClass(store.prisma, classId);
   if (classRow.clusterId !== null && classRow.clusterId !== clusterId) {
     const message = `The nodes of the class are in cluster "${classRow.clusterId}". Register a template of that cluster.`;
@@ -142,7 +142,6 @@ async function readCopyingClass(
   return {
     ...classRow,
     clusterId,
-    sourceVmid: classRow.sourceVmid ?? sourceVmid,
     vmidFirst: classRow.vmidFirst ?? replicaRange.first,
     vmidLast: classRow.vmidLast ?? replicaRange.last,
   };

@@ -39,15 +39,19 @@ import {
   rejectOwnSource,
   rejectPublishedBase,
   rejectUnverified,
+  requireMarkerSource,
+  requireRecordedBase,
   type SourceBuild,
 } from '../plan/registration.ts';
 import { findOriginal } from '../source.ts';
 
 type RegistrationRequest = z.output<typeof registerClassTemplateSchema>;
-type Registration = RegistrationRequest & { clusterId: string; node: string };
+type LocatedRequest = RegistrationRequest & { clusterId: string; node: string };
+type Registration = Omit<LocatedRequest, 'sourceVmid'> & { sourceVmid: number | null };
 
 interface RegisteredSource {
-  original: Pick<TemplateRow, 'vmid' | 'name' | 'node'>;
+  /** Null for an imported base whose source the legacy application did not record. */
+  original: Pick<TemplateRow, 'vmid' | 'name' | 'node'> | null;
   /** The build that the base holds. */
   build: SourceBuild;
 }
@@ -70,8 +74,8 @@ export interface ClassTemplateRegistration {
   readonly vmid: number;
   readonly name: string;
   readonly node: string;
-  readonly sourceVmid: number;
-  readonly sourceName: string;
+  readonly sourceVmid: number | null;
+  readonly sourceName: string | null;
 }
 
 export interface RegistrationResult {
@@ -86,7 +90,7 @@ export interface RegistrationResult {
  *
  * @throws {ClassError}
  * - `INVALID_INPUT` if a value is invalid, the VMIDs are equal, the template belongs to a family, its marker
- *   must be replaced but `writeMarker` is false, or neither the input nor the class names a cluster
+ *   must be replaced but `writeMarker` is false, or a cluster or source is needed that is neither given nor recorded
  * - `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND`
  * - `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE` or `BELONGS_TO_ANOTHER_CLASS` for `vmid`
  * - `SOURCE_NOT_USABLE` if `vmid` is being converted, is not verified, is a copy of a base, or was published from a
@@ -105,7 +109,8 @@ export async function registerClassTemplate(
   if (registration.writeMarker && confirmed !== undefined) {
     const client = getRetryingClient(context, registration.clusterId);
     await markTemplate({ client, vault: context.store.vault }, confirmed, {
-      ...registration,
+      classId: registration.classId,
+      sourceVmid: requireMarkerSource(registration),
       classKey: facts.owner.markerKey ?? undefined,
       generation: facts.build.sourceGeneration,
     });
@@ -130,7 +135,7 @@ function describeRegistration(facts: RegistrationFacts): ClassTemplateRegistrati
     name,
     node,
     sourceVmid,
-    sourceName: original.name,
+    sourceName: original?.name ?? null,
   };
 }
 
@@ -141,11 +146,7 @@ async function validateRegistration(
   const { classId, vmid } = request;
   const { prisma } = context.store;
   const owner = await findLiveClass(prisma, classId);
-  const clusterId = request.clusterId ?? owner.clusterId;
-  if (clusterId === null) {
-    const message = `Class "${owner.name}" was imported without a cluster. Specify the cluster of the template.`;
-    throw new ClassError('INVALID_INPUT', message, { field: ['clusterId'] });
-  }
+  const clusterId = request.clusterId ?? owner.clusterId ?? (await findClusterOfBase(prisma, owner, vmid));
   const cluster = await prisma.cluster.findUnique({ where: { id: clusterId } });
   if (cluster === null) {
     const message = await explainUnknownCluster(prisma, clusterId);
@@ -159,14 +160,36 @@ async function validateRegistration(
   await rejectFamilyMember(prisma, located);
   rejectPublishedBase(existingRow, request);
   await rejectOtherOwner(prisma, request, { existingRow, confirmed });
-  const { original, build } =
-    (await recallSource(prisma, located, existingRow)) ?? (await findSource(prisma, located, existingRow));
-  const registration = { ...located, sourceVmid: original.vmid };
+  const { original, build } = await determineSource(prisma, located, existingRow);
+  const registration = { ...located, sourceVmid: original?.vmid ?? null };
   rejectOwnSource(registration);
   rejectBaseCopy(existingRow);
   rejectUnverified(existingRow, vmid, await readTrustRule(prisma, clusterId));
-  if (!request.writeMarker) rejectConflictingMarker(confirmed?.marker, registration);
+  if (request.writeMarker) requireMarkerSource(registration);
+  else rejectConflictingMarker(confirmed?.marker, registration);
   return { registration, owner, original, build, existingRow, host: cluster.host, confirmed };
+}
+
+/**
+ * Returns the cluster of a recorded base, for a class that was imported without one.
+ *
+ * @throws {ClassError} `INVALID_INPUT` unless the class has a base with that VMID in exactly one cluster
+ */
+async function findClusterOfBase(database: Database, owner: ClassRow, vmid: number): Promise<string> {
+  const bases = await database.template.findMany({
+    where: {
+      classId: owner.id,
+      isClassTemplate: true,
+      vmid,
+      clusterId: { not: null },
+      state: { not: 'MISSING' },
+    },
+    distinct: 'clusterId',
+  });
+  const clusterId = bases.length === 1 ? bases[0]?.clusterId : undefined;
+  if (clusterId) return clusterId;
+  const message = `Class "${owner.name}" was imported without a cluster. Specify the cluster of the template.`;
+  throw new ClassError('INVALID_INPUT', message, { field: ['clusterId'] });
 }
 
 type ScannedTemplate = Pick<RegistrationFacts, 'existingRow' | 'confirmed'>;
@@ -183,7 +206,7 @@ type ScannedTemplate = Pick<RegistrationFacts, 'existingRow' | 'confirmed'>;
  */
 async function scanTemplate(
   context: ClassServiceOptions,
-  registration: Registration,
+  registration: LocatedRequest,
 ): Promise<ScannedTemplate> {
   const { clusterId, vmid } = registration;
   const readRow = () =>
@@ -205,25 +228,29 @@ async function scanTemplate(
   throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] }).suggest('template-hub status');
 }
 
-/** Returns the recorded source of a base, if `keepsRecordedSource` applies. That original need not exist any more. */
-async function recallSource(
+/** Returns the source that the request names, or the recorded one if it names none or `keepsRecordedSource` applies. */
+async function determineSource(
   database: Database,
-  registration: Registration,
+  request: LocatedRequest,
   row: TemplateRow | null,
-): Promise<RegisteredSource | undefined> {
-  if (!row?.sourceVmid) return undefined;
-  const { clusterId } = registration;
+): Promise<RegisteredSource> {
+  const { clusterId, sourceVmid } = request;
+  if (sourceVmid === undefined) return recallSource(database, requireRecordedBase(row, request));
   const named = await database.template.findFirst({
-    where: { clusterId, vmid: registration.sourceVmid, state: { not: 'MISSING' } },
+    where: { clusterId, vmid: sourceVmid, state: { not: 'MISSING' } },
   });
-  if (!keepsRecordedSource(row, registration, named)) return undefined;
-  const { sourceVmid: vmid, sourceNode: node, sourceGeneration, buildId } = row;
+  if (row?.sourceVmid && keepsRecordedSource(row, request, named)) return recallSource(database, row);
+  return findSource(database, { clusterId, sourceVmid }, row);
+}
+
+/** Returns the recorded source of a base. That original need not exist any more. */
+async function recallSource(database: Database, row: TemplateRow): Promise<RegisteredSource> {
+  const { clusterId, sourceVmid: vmid, sourceNode: node, sourceGeneration, buildId } = row;
+  const build = { sourceGeneration, buildId };
+  if (vmid === null) return { original: null, build };
   const recorded =
     parseProfile(row.sourceProfile) ?? (await database.template.findFirst({ where: { clusterId, vmid } }));
-  return {
-    original: { vmid, node, name: recorded?.name ?? `VM ${vmid}` },
-    build: { sourceGeneration, buildId },
-  };
+  return { original: { vmid, node, name: recorded?.name ?? `VM ${vmid}` }, build };
 }
 
 /**
@@ -233,7 +260,7 @@ async function recallSource(
  */
 async function findSource(
   database: Database,
-  { clusterId, sourceVmid }: Registration,
+  { clusterId, sourceVmid }: { clusterId: string; sourceVmid: number },
   row: TemplateRow | null,
 ): Promise<RegisteredSource> {
   // A clone of a base may have been edited, so it cannot count as a copy.
@@ -284,7 +311,7 @@ async function findNode(context: ClassServiceOptions, clusterId: string, vmid: n
  *
  * @throws {ClassError} `INVALID_INPUT`
  */
-async function rejectFamilyMember(database: Database, { clusterId, vmid }: Registration): Promise<void> {
+async function rejectFamilyMember(database: Database, { clusterId, vmid }: LocatedRequest): Promise<void> {
   const existing = {
     clusterId,
     isClassTemplate: false,
@@ -315,14 +342,14 @@ async function recordRegistration(
   await saveLostBase(database, classId, null);
   const lineage = {
     replicate,
-    isReplica: true,
+    isReplica: original ? true : undefined,
     isClassTemplate: true,
     isBaseCopy: false,
     versionId: null,
     classId,
     sourceVmid,
     sourceClusterId: null,
-    sourceNode: original.node,
+    sourceNode: original?.node,
     // A registered base has no `copiedAt`, which distinguishes it from a base that a deployment made.
     copiedAt: existingRow?.isClassTemplate ? undefined : null,
     ...facts.build,

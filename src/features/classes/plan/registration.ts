@@ -28,7 +28,8 @@ export type RegistrationRow = RoleColumns &
 interface BaseRequest {
   readonly classId: number;
   readonly vmid: number;
-  readonly sourceVmid: number;
+  /** Undefined if the request names none, and null if the base has none on record either. */
+  readonly sourceVmid?: number | null;
 }
 
 /**
@@ -60,6 +61,33 @@ export function findRegisteredBuild(
   return { sourceGeneration: source.sourceGeneration ?? original.generation, buildId };
 }
 
+function isBaseOfClass(row: RegistrationRow, classId: number): boolean {
+  return row.isClassTemplate && !row.isBaseCopy && row.classId === classId && row.state !== 'MISSING';
+}
+
+/**
+ * Returns the row of a template that may be registered without naming a source: one that is already a base of the
+ * class, through the import or an earlier registration.
+ *
+ * @throws {ClassError} `INVALID_INPUT` for any other template, and the error of `rejectBaseCopy`
+ */
+export function requireRecordedBase<Row extends RegistrationRow>(
+  row: Row | null,
+  { classId, vmid }: BaseRequest,
+): Row {
+  rejectBaseCopy(row);
+  if (row !== null && isBaseOfClass(row, classId)) return row;
+  const message = `Template ${vmid} is not yet a base of this class. Specify the template that it was cloned from.`;
+  throw new ClassError('INVALID_INPUT', message, { field: ['sourceVmid'] });
+}
+
+/** @throws {ClassError} `INVALID_INPUT` if the base has no source, which a marker must state */
+export function requireMarkerSource({ vmid, sourceVmid }: BaseRequest): number {
+  if (typeof sourceVmid === 'number') return sourceVmid;
+  const message = `Cannot write a marker for template ${vmid}, because its source is unknown. Specify the template that it was cloned from, or write no marker.`;
+  throw new ClassError('INVALID_INPUT', message, { field: ['sourceVmid'] });
+}
+
 /**
  * Returns whether a base that is registered again for its class keeps its recorded source. Only naming another original
  * corrects it. A replica does not, because it may since have lost its original or followed a rebuild.
@@ -71,8 +99,7 @@ export function keepsRecordedSource(
   { classId }: Pick<BaseRequest, 'classId'>,
   named: RegistrationRow | null,
 ): boolean {
-  const isBaseOfClass = row.isClassTemplate && !row.isBaseCopy && row.classId === classId;
-  if (!isBaseOfClass || row.state === 'MISSING') return false;
+  if (!isBaseOfClass(row, classId)) return false;
   if (named === null) return true;
   // An imported base has no build on record yet, and takes it from its source.
   if (row.sourceGeneration === null && row.state !== 'ORPHANED') return false;
@@ -136,9 +163,9 @@ export function rejectOwnSource({ vmid, sourceVmid }: BaseRequest): void {
 }
 
 /** @throws {ClassError} `SOURCE_NOT_USABLE` if the template was published from a teacher VM */
-export function rejectPublishedBase(row: RegistrationRow | null, { vmid, sourceVmid }: BaseRequest): void {
+export function rejectPublishedBase(row: RegistrationRow | null, { vmid }: BaseRequest): void {
   if (row === null || row.state === 'MISSING' || !isPublished(row)) return;
-  const message = `Template ${vmid} was published from a teacher VM, so it is not a copy of template ${sourceVmid}. Choose another template.`;
+  const message = `Template ${vmid} was published from a teacher VM, so it is not a copy of an original. Choose another template.`;
   throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
 }
 

@@ -15,12 +15,14 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
   description: 'Input for `registerClassTemplate`. The mutation is idempotent.',
   fields: (t) => ({
     ...classKeyFields(t),
-    clusterId: t.string({ description: 'Cluster ID. Defaults to the cluster of the class.' }),
+    clusterId: t.string({
+      description:
+        'Cluster ID. Defaults to the cluster of the class or, if it was imported without one, to that of its base with this VMID.',
+    }),
     vmid: t.int({ required: true, description: 'VMID of the base template.' }),
     sourceVmid: t.int({
-      required: true,
       description:
-        'VMID of the template that the base template was cloned from. A replica is recorded as its original, with the build that the replica holds. A repeated call keeps the recorded source, even if that is gone, unless it names another original.',
+        'VMID of the template that the base template was cloned from. A replica is recorded as its original, with the build that the replica holds. A repeated call keeps the recorded source, even if that is gone, unless it names another original. May be omitted if the template is already a base of the class, as after an import.',
     }),
     node: t.string({ description: 'Node that hosts the template. By default, the node is looked up.' }),
     name: t.string({
@@ -55,8 +57,15 @@ const ClassTemplateRegistrationRef = builder
       vmid: t.exposeInt('vmid', { description: 'VMID of the base template.' }),
       name: t.exposeString('name', { description: 'Name of the base template.' }),
       node: t.exposeString('node', { description: 'Node that hosts the base template.' }),
-      sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
-      sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
+      sourceVmid: t.exposeInt('sourceVmid', {
+        nullable: true,
+        description:
+          'VMID of the original. Null if an imported base has none on record, and the input names none.',
+      }),
+      sourceName: t.exposeString('sourceName', {
+        nullable: true,
+        description: 'Name of the original. Null if `sourceVmid` is.',
+      }),
     }),
   });
 
@@ -105,7 +114,7 @@ defineMutation('registerClassTemplate', {
   authScopes: { admin: true },
   args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
   description:
-    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` or `replicate` is true. To undo a registration, call `adoptTemplate` with `asOriginal`.\n\nUser errors: `INVALID_INPUT` (also if the template belongs to a family, or has a conflicting lineage marker and `writeMarker` is false), `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND` and `PROXMOX_FAILURE`. For `vmid`: `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS` and `SOURCE_NOT_USABLE` (still being converted, not verified, a copy of a base template, or published from a teacher VM). For `sourceVmid`: `SOURCE_NOT_FOUND` and `CLASS_TEMPLATE_AS_SOURCE`. For `replicate`: `NO_NODE` or `NO_SPACE` for each node that is left out, and `CLASS_BUSY`, `CLUSTER_UNREACHABLE`, `COPY_NOT_POSSIBLE`, `NO_QUORUM`, `OFFLINE`, `POOL_NOT_FOUND`, `PROXMOX_FAILURE`, `SOURCE_NOT_USABLE` or `VMID_RANGE_TOO_SMALL` if no copy can start.',
+    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` or `replicate` is true. To undo a registration, call `adoptTemplate` with `asOriginal`.\n\nUser errors: `INVALID_INPUT` (also if the template belongs to a family, or has a conflicting lineage marker and `writeMarker` is false), `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND` and `PROXMOX_FAILURE`. For `vmid`: `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS` and `SOURCE_NOT_USABLE` (still being converted, not verified, a copy of a base template, or published from a teacher VM). For `sourceVmid`: `INVALID_INPUT` (omitted for a new base, or unknown with `writeMarker`), `SOURCE_NOT_FOUND` and `CLASS_TEMPLATE_AS_SOURCE`. For `replicate`: `NO_NODE` or `NO_SPACE` for each node that is left out, and `CLASS_BUSY`, `CLUSTER_UNREACHABLE`, `COPY_NOT_POSSIBLE`, `NO_QUORUM`, `OFFLINE`, `POOL_NOT_FOUND`, `PROXMOX_FAILURE`, `SOURCE_NOT_USABLE` or `VMID_RANGE_TOO_SMALL` if no copy can start.',
   run: ({ input }, context) =>
     requireService(context, 'classes').registerClassTemplate({
       ...dropNulls(input),
