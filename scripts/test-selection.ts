@@ -14,7 +14,7 @@ export const gateTests = {
     'timelines/',
     'app/{main,node-off,optional-features,rebuilds,run-start,stages}.',
     'cli/commands/serve/start-and-stop.',
-    'docs/api-examples.',
+    'docs/{api-examples,query-from-code}.',
     'examples/portal.',
     'features/replication/{happy-path,service}.',
     'features/status/headline.',

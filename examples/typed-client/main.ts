@@ -1,6 +1,6 @@
 /**
- * Prints the inventory and the replication plan: `node examples/typed-client/main.ts [server URL [run ID]]`.
- * Set API_TOKEN if the server requires authentication. Run write-types.ts before type-checking this example.
+ * Prints the inventory and the replication plan: `node main.ts [server URL [run ID]]`.
+ * Set API_TOKEN if the server requires authentication. Run write-types.ts before you type-check this example.
  */
 import { createHubClient } from './hub-client.ts';
 import { listOriginals, planReplication, watchRun } from './inventory.ts';

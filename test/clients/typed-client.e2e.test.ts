@@ -12,8 +12,8 @@ const example = join(root, 'examples', 'typed-client');
 const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
 let hub: HubWithRuns;
 beforeAll(async () => {
-  await execute(process.execPath, [join(example, 'write-types.ts')]);
   hub = await startHubWithRuns();
+  await execute(process.execPath, [join(example, 'write-types.ts'), hub.url]);
 });
 afterAll(() => hub.close());
 

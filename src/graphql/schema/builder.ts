@@ -110,7 +110,10 @@ export const builder = new SchemaBuilder<{
   },
 });
 
-builder.addScalarType('BigInt', GraphQLBigInt);
+builder.addScalarType('BigInt', GraphQLBigInt, {
+  description:
+    'A 64-bit integer, such as a size in bytes. It arrives as a JSON number up to 2^53 - 1 (8 PiB), and as a decimal string beyond that. Input may have either form.',
+});
 builder.addScalarType('DateTime', GraphQLDateTime);
 builder.addScalarType('JSON', GraphQLJSON);
 builder.queryType({
