@@ -82,6 +82,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'domain/template-selector.ts',
     'domain/webhook-format.ts',
     'lib/hub-error.ts',
+    'lib/csv.ts',
     'lib/shell.ts',
   ],
   simulator: ['domain/account.ts', 'domain/unknown-cluster.ts', 'lib'],

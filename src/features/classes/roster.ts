@@ -1,5 +1,6 @@
 /** Reads and writes the list of a class's students as CSV. */
 import { stringify } from 'csv-stringify/sync';
+import { csvOptions } from '../../lib/csv.ts';
 import { RosterError } from './errors.ts';
 import {
   maxStudents,
@@ -269,7 +270,5 @@ export function formatRoster(
     ];
     return [number, assignedTo, proxmoxUser, ...vm];
   });
-  // A spreadsheet that splits at semicolons or tabs ignores the quotes, so a cell can also start within a value.
-  const string = (value: string) => value.replaceAll(/[;\t](?=[\s"]*[-=+@－＝＋＠])/g, "$&'");
-  return stringify([header, ...rows], { escape_formulas: true, quoted_match: /[;\t]/, cast: { string } });
+  return stringify([header, ...rows], csvOptions);
 }

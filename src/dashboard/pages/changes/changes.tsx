@@ -1,6 +1,7 @@
 import { Download, History } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
+import { downloadFile } from '../../actions/download.ts';
 import { ChangedTemplate, useClusterLabel } from '../../components/change-line.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { useListControls, useSearchParams } from '../../components/hooks.ts';
@@ -12,7 +13,7 @@ import type { ChangeRow } from '../../live/fragments.ts';
 import { useQuery } from '../../live/queries.ts';
 import { formatDateTime, formatDay, formatTime, pluralize } from '../../texts/format.ts';
 import { changeLabels } from '../../texts/states.ts';
-import { downloadFile, exporters, type ExportFormat } from './export.ts';
+import { exporters, type ExportFormat } from './export.ts';
 import { advanceVisit, groupByDay, parseVisit, serializeVisit } from './history.ts';
 import { changesDocument, collectChanges, readChangeFilter, type ChangeFilter } from './query.ts';
 import './changes.css';

@@ -2,12 +2,12 @@ import { Download, Monitor, Play, Power, RotateCcw, Users } from 'lucide-preact'
 import { useState } from 'preact/hooks';
 import { nameVmState } from '../../../domain/state-names.ts';
 import { useAction, UserErrors } from '../../actions/action.tsx';
+import { downloadFile } from '../../actions/download.ts';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { send } from '../../live/client.ts';
 import { pluralize } from '../../texts/format.ts';
-import { downloadFile } from '../changes/export.ts';
 import type { ClassAction } from './class-sheet.tsx';
 import { csvDocument, type ClassView, type Machine, type MachineStatus } from './documents.ts';
 import { formatVms, nameAssignee, wasCreated } from './labels.ts';
@@ -262,7 +262,6 @@ function listMenuItems(row: Row, { start, shutDown, open }: Controls) {
 async function exportCsv({ databaseId, name }: ClassView) {
   const { class: found } = await send(csvDocument, { id: String(databaseId) });
   if (!found) return [{ field: null, message: 'Class not found' }];
-  // Excel reads a CSV file as UTF-8 only if it starts with a byte order mark.
-  downloadFile(`${name}.csv`, `\u{FEFF}${found.csv}`);
+  downloadFile(`${name}.csv`, found.csv);
   return [];
 }

@@ -44,3 +44,12 @@ test('the changes page exports template changes as CSV and JSON', () => {
   expect(line).toBe('2026-12-18T10:00:00.000Z,RENAMED,debian-12,9000,lab,lab1,,"was ""old"", before",');
   expect(JSON.parse(exporters.json([change]))).toMatchObject([{ vmid: 9000, detail: change.detail }]);
 });
+
+test.each([
+  ['=1+1', "'=1+1"],
+  ['@SUM(A1)', "'@SUM(A1)"],
+  ['a;=1', `"a;'=1"`],
+  ['a\n-1', `"a\n'-1"`],
+])('the changes page exports the name %j as text', (name, cell) => {
+  expect(exporters.csv([{ ...change, name }])).toContain(`,RENAMED,${cell},9000,`);
+});
