@@ -20,14 +20,14 @@ export interface Confirmation {
  * @throws {CommandFailed} `NOT_CONFIRMED` if the name does not match.
  */
 export async function confirmByName(confirmation: Confirmation, context: CliContext): Promise<void> {
-  const { stdin, stderr } = context;
+  const { stderr } = context;
   const { options } = confirmation;
   if (options.yes) return;
   const where = options.server === undefined ? '' : ` (server: ${formatServer(options.server)})`;
   const action = toSingleLine(confirmation.action + where);
   const names = confirmation.names.map(toSingleLine);
   const [name = ''] = names;
-  if (options.json || !stdin?.isTTY || !stderr.isTTY)
+  if (!canPrompt(options, context))
     throw new UsageError(
       `This would ${action}. Cannot prompt in non-interactive mode. Pass --yes to confirm.`,
     );
@@ -37,6 +37,11 @@ export async function confirmByName(confirmation: Confirmation, context: CliCont
     'NOT_CONFIRMED',
     'The name you typed does not match the name in the prompt. Nothing was changed.',
   );
+}
+
+/** Returns whether someone at a terminal can answer a question. */
+export function canPrompt({ json }: Confirmation['options'], { stdin, stderr }: CliContext): boolean {
+  return !json && stdin?.isTTY === true && stderr.isTTY === true;
 }
 
 /** Asks a yes-or-no question. The answer is no by default, with `--yes`, and if prompting is impossible. */
@@ -51,10 +56,11 @@ export async function offer(
 /** Asks for a line of text. The answer is empty with `--yes`, and if prompting is impossible. */
 export async function ask(
   question: string,
-  { yes, json }: Confirmation['options'],
-  { stdin, stderr, signal }: CliContext,
+  options: Confirmation['options'],
+  context: CliContext,
 ): Promise<string> {
-  if (yes || json || !stdin?.isTTY || !stderr.isTTY) return '';
+  const { stdin, stderr, signal } = context;
+  if (options.yes || !stdin || !canPrompt(options, context)) return '';
   const terminal = createInterface({ input: stdin, output: stderr });
   try {
     return (await terminal.question(`${question} `, { signal })).trim();

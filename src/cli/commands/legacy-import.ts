@@ -15,10 +15,12 @@ import type {
   ImportReport,
   ReplicaCandidate,
 } from '../../features/legacy-import/index.ts';
+import { HubError } from '../../lib/hub-error.ts';
 import { redactUrl } from '../../lib/url-redaction.ts';
 import { parseDatabaseUrl, type DatabaseLocation } from '../../store/database-url.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize } from '../output/format.ts';
+import { createNote } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { addStoreOptions, overrideEnvironment, type SettingOptions } from '../settings.ts';
 
@@ -63,6 +65,26 @@ async function importFile(file: string, options: ImportCommandOptions, context: 
   } finally {
     if (target.folder) rmSync(target.folder, { recursive: true });
   }
+  if (!options.json) await offerPins(options, context);
+}
+
+/** Offers a pin for each cluster whose certificate is not checked, and prints the command for those that remain. */
+async function offerPins(options: ImportCommandOptions, context: CliContext): Promise<void> {
+  const { listUnverifiedClusters, offerPin } = await import('./clusters/offer-pins.ts');
+  for (const id of options.dryRun ? [] : listUnverifiedClusters(options, context))
+    await offerPin(id, options, context).catch((error: unknown) => {
+      // The import itself has succeeded.
+      if (!(error instanceof HubError) || error.code !== 'UNREACHABLE') throw error;
+      writeBlocks(context, [createNote('warning:', error.message)]);
+    });
+  const remaining = listUnverifiedClusters(options, context);
+  if (remaining.length === 0) return;
+  writeBlocks(context, [
+    '',
+    'Warning: with "verify_ssl: false", whoever answers at a cluster\'s address gets',
+    'its credentials. Pin the certificates before any other command connects:',
+    ...remaining.map((id) => `  template-hub cluster pin ${id}`),
+  ]);
 }
 
 /**

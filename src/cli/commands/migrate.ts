@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import type { CliContext } from '../context.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
+import { listUnverifiedClusters, offerPin } from './clusters/offer-pins.ts';
 import { printScan, scanClusters } from './clusters/scan.ts';
 import { fetchEditedRules } from './links.ts';
 import {
@@ -26,6 +27,9 @@ export function registerMigrate(command: Command, context: CliContext): void {
 }
 
 async function migrate(options: MigrateOptions, context: CliContext): Promise<void> {
+  // This comes first, because the scan sends the credentials. With --server, the clusters file is the server's.
+  if (options.server === undefined)
+    for (const id of listUnverifiedClusters(options, context)) await offerPin(id, options, context);
   await withApi(options, { ...context, runsJobs: true, upgrade: true }, async (api) => {
     const scans = await scanClusters(api);
     const succeeded = scans.filter((scan) => scan.error === undefined);

@@ -44,7 +44,8 @@ export function registerPin(group: Command, context: CliContext): void {
   addStoreOptions(command).action((id: string, options: PinOptions) => pin(id, options, context));
 }
 
-async function pin(id: string, options: PinOptions, context: CliContext): Promise<void> {
+/** Saves the fingerprints of a cluster's certificates, and prints them. */
+export async function pin(id: string, options: PinOptions, context: CliContext): Promise<void> {
   const [cluster] = selectConfiguredClusters(loadSettings(context, options), id);
   if (!cluster) return;
   const { tls } = cluster;
