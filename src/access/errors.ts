@@ -1,6 +1,11 @@
 import { HubError } from '../lib/hub-error.ts';
 
-export type AccessErrorCode = 'CLUSTER_NOT_FOUND' | 'INVALID_INPUT' | 'TOKEN_NOT_FOUND' | 'TOKEN_REVOKED';
+export type AccessErrorCode =
+  | 'CLUSTER_NOT_FOUND'
+  | 'INVALID_INPUT'
+  | 'LIMIT_REACHED'
+  | 'TOKEN_NOT_FOUND'
+  | 'TOKEN_REVOKED';
 
 /** A rejected token operation. Nothing was changed, and the message contains no secret. */
 export class AccessError extends HubError {

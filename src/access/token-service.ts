@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { ApiToken } from '../../prisma/types.ts';
 import type { Clock } from '../lib/clock.ts';
+import { formatLimit } from '../lib/input-limits.ts';
 import { maxLength, parseInput } from '../lib/validation.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
@@ -37,6 +38,7 @@ export function createTokenService({ store, clock }: TokenServiceOptions): Token
       const secret = generateTokenSecret();
       const row = await store.transaction(async (database) => {
         await requireClusters(database, clusterIds ?? []);
+        await requireRoom(database, clock.now());
         const clusters = serializeTokenClusters(clusterIds);
         const createdAt = new Date(clock.now());
         return database.apiToken.create({
@@ -57,6 +59,7 @@ export function createTokenService({ store, clock }: TokenServiceOptions): Token
         const token = await requireToken(database, id);
         if (token.revokedAt !== null) throw tokenRevokedError(id);
         validateExpiry(expiresAt ?? token.expiresAt, clock.now());
+        if (token.expiresAt.getTime() <= clock.now()) await requireRoom(database, clock.now());
         const rotatedAt = new Date(clock.now());
         return database.apiToken.update({
           where: { id },
@@ -66,6 +69,16 @@ export function createTokenService({ store, clock }: TokenServiceOptions): Token
       return { row, text: formatToken({ id, secret }) };
     },
   };
+}
+
+/** The server holds its tokens in memory, and reads them again after each change. */
+const maxValidTokens = 5000;
+
+async function requireRoom(database: Database, now: number): Promise<void> {
+  const where = { revokedAt: null, expiresAt: { gt: new Date(now) } };
+  if ((await database.apiToken.count({ where })) < maxValidTokens) return;
+  const message = `There can be at most ${formatLimit(maxValidTokens)} valid tokens. Revoke those that are no longer needed.`;
+  throw new AccessError('LIMIT_REACHED', message).suggest('template-hub token list');
 }
 
 async function requireToken(database: Database, id: number): Promise<ApiToken> {

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { defaultMaxBytes, readFileBytes } from '../config/text-file.ts';
 import { HubError } from '../lib/hub-error.ts';
+import { stopAtLimit } from '../lib/input-limits.ts';
 import type { CliContext } from './context.ts';
 
 export type InputContext = Pick<CliContext, 'folder' | 'stdin'>;
@@ -13,18 +14,8 @@ export async function readInputBytes(
   { folder, stdin = process.stdin }: InputContext,
   limit: number = defaultMaxBytes,
 ): Promise<Buffer> {
-  return file === '-' ? buffer(stopAt(limit, stdin)) : readFileBytes(resolve(folder, file), limit);
-}
-
-async function* stopAt(
-  limit: number,
-  input: AsyncIterable<Buffer | string>,
-): AsyncGenerator<Buffer | string> {
-  let bytes = 0;
-  for await (const chunk of input) {
-    bytes += Buffer.byteLength(chunk);
-    if (bytes > limit)
-      throw new HubError('FILE_TOO_LARGE', `Standard input exceeds the ${limit / 1_000_000} MB limit.`);
-    yield chunk;
-  }
+  if (file !== '-') return readFileBytes(resolve(folder, file), limit);
+  const tooLarge = () =>
+    new HubError('FILE_TOO_LARGE', `Standard input exceeds the ${limit / 1_000_000} MB limit.`);
+  return buffer(stopAtLimit(stdin, limit, tooLarge));
 }

@@ -10,3 +10,17 @@ export const maxYamlBytes = 1_000_000;
 export function formatLimit(limit: number): string {
   return limit.toLocaleString('en');
 }
+
+/** Passes on the chunks of a stream, and throws as soon as they exceed `limit` bytes. */
+export async function* stopAtLimit(
+  chunks: AsyncIterable<Buffer | string>,
+  limit: number,
+  createError: () => Error,
+): AsyncGenerator<Buffer | string> {
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    bytes += Buffer.byteLength(chunk);
+    if (bytes > limit) throw createError();
+    yield chunk;
+  }
+}

@@ -10,6 +10,7 @@ import { Registry } from 'prom-client';
 import { getAccessScope, isHubAdmin, type Caller } from '../access/caller.ts';
 import { defaultLimits, type ServerTlsConfig } from '../config/config.ts';
 import { createContext } from '../graphql/context.ts';
+import { maxRequestBytes } from '../graphql/execution/input-limits.ts';
 import { createServerState } from '../graphql/server-state.ts';
 import { createMigrationCheck } from '../store/migrations.ts';
 import { createScopedStore } from '../store/scoped-store.ts';
@@ -36,8 +37,6 @@ import { traceRequests } from './tracing.ts';
 
 /** Size of the REST response cache. A list of 50,000 templates takes about 13 MB. */
 const defaultCacheBytes = 24_000_000;
-/** Maximum request body size, in bytes. */
-const bodyLimit = 100_000;
 /** Maximum length of a percent-encoded path parameter. */
 const maxParamLength = 8000;
 
@@ -118,7 +117,7 @@ function createFastify(settings: HubServerOptions['settings']): FastifyInstance 
   const publicUrl = settings.publicUrl === undefined ? undefined : new URL(settings.publicUrl);
   const app = fastify({
     rewriteUrl: publicUrl && (({ url = '/' }: { url?: string }) => toRoutePath({ publicUrl }, url)),
-    bodyLimit,
+    bodyLimit: maxRequestBytes,
     requestTimeout: 30_000,
     keepAliveTimeout: 10_000,
     // Drops clients that stop reading a buffered response. No request takes this long, and streams send

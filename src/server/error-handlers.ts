@@ -1,6 +1,7 @@
 import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import type { ConnectionError, FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { requestTooLargeMessage } from '../graphql/execution/input-limits.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import { replyError, sendReply } from './response/reply.ts';
 
@@ -42,7 +43,7 @@ export function handleFrameworkError(
  * only path parameters.
  */
 function describeFrameworkError({ code, message }: FastifyError): string {
-  if (code === 'FST_ERR_CTP_BODY_TOO_LARGE') return 'The request body is too large.';
+  if (code === 'FST_ERR_CTP_BODY_TOO_LARGE') return requestTooLargeMessage;
   if (code === 'FST_ERR_BAD_URL') return 'name must be percent-encoded UTF-8';
   if (code === 'FST_ERR_MAX_PARAM_LENGTH') return 'The request path is too long.';
   return message;

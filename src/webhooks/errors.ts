@@ -4,6 +4,7 @@ export type WebhookErrorCode =
   | 'CLUSTER_NOT_FOUND'
   | 'IDEMPOTENCY_CONFLICT'
   | 'INVALID_INPUT'
+  | 'LIMIT_REACHED'
   | 'WEBHOOK_NOT_FOUND';
 
 /** Thrown when a webhook operation is rejected. The message never contains a secret. */

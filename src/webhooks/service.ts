@@ -86,6 +86,7 @@ async function createWebhook(
     await lockEventTables(database, store.provider);
     await requireCluster(database, clusterId);
     const create = async () => {
+      await requireRoom(database);
       const cursors = await readLatestCursors(database);
       return database.webhook.create({
         data: { ...data, secret: store.vault.encrypt(secret), ...cursors, createdAt: new Date(clock.now()) },
@@ -188,4 +189,13 @@ async function requireCluster(database: Database, clusterId: string | null | und
     const message = await explainUnknownCluster(database, clusterId);
     throw new WebhookError('CLUSTER_NOT_FOUND', message, ['clusterId']);
   }
+}
+
+/** Each event is stored and sent once per webhook. */
+const maxWebhooks = 500;
+
+async function requireRoom(database: Database): Promise<void> {
+  if ((await database.webhook.count()) < maxWebhooks) return;
+  const message = `There can be at most ${maxWebhooks} webhooks. Delete those that are no longer needed.`;
+  throw new WebhookError('LIMIT_REACHED', message).suggest('template-hub webhook list');
 }

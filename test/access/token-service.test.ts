@@ -76,3 +76,21 @@ it.each([
 it('the token service throws TOKEN_NOT_FOUND when revoking an unknown token', async () => {
   await expect(tokens.revoke(4711)).rejects.toMatchObject({ code: 'TOKEN_NOT_FOUND' });
 });
+
+it('the token service allows 5,000 valid tokens, and counts neither revoked nor expired ones', async () => {
+  const input = { name: 'ci', role: 'VIEWER', expiresAt: later() } as const;
+  const stored = { ...input, createdAt: new Date(clock.now()) };
+  const expired = await store.prisma.apiToken.create({
+    data: { ...stored, hash: 'expired', expiresAt: new Date(clock.now()) },
+  });
+  await store.prisma.apiToken.createMany({
+    data: Array.from({ length: 4999 }, (_, index) => ({ ...stored, hash: String(index) })),
+  });
+  const { row } = await tokens.create(input);
+  const refusal = { code: 'LIMIT_REACHED' };
+  await expect(tokens.create(input)).rejects.toMatchObject(refusal);
+  await expect(tokens.rotate(expired.id, { expiresAt: later() })).rejects.toMatchObject(refusal);
+  await tokens.rotate(row.id);
+  await tokens.revoke(row.id);
+  expect((await tokens.create(input)).row.revokedAt).toBeNull();
+});

@@ -16,6 +16,7 @@ import type { Plugin } from 'graphql-yoga';
 import { LRUCache } from 'lru-cache';
 import { isStorable, unstorableMessage } from '../../lib/validation.ts';
 import { redactErrorMessage } from './error-masking.ts';
+import { checkDocumentLength } from './input-limits.ts';
 import { createLimitCheck, limits } from './limits.ts';
 
 /** Maximum number of validation errors reported per document. */
@@ -48,6 +49,8 @@ export function useDocumentRules(
       validate(schema, document, selected, { maxErrors, hideSuggestions: !introspection }).map((error) =>
         redact(error, 'GRAPHQL_VALIDATION_FAILED'),
       );
+    const lengthError = checkDocumentLength(document);
+    if (lengthError) return [lengthError];
     // Order matters: the limit checks need well-formed fragments, and they keep full validation from becoming
     // expensive.
     const fragmentErrors = check([UniqueFragmentNamesRule, NoFragmentCyclesRule, NoUnusedFragmentsRule]);

@@ -4,6 +4,7 @@ import { maxDirectivesRule } from '@escape.tech/graphql-armor-max-directives';
 import { complexityFromQuery } from '@pothos/plugin-complexity';
 import {
   getOperationAST,
+  getVariableValues,
   GraphQLError,
   introspectionFromSchema,
   Kind,
@@ -50,14 +51,18 @@ export const expensiveFieldCost = 5000;
 /** Rejects an operation that exceeds the cost limit or its budget, and reports the cost in the `X-Query-Cost` header. */
 export function useCostLimit(schema: GraphQLSchema, redaction: RedactionOptions): Plugin<GraphqlContext> {
   function checkCost(args: ExecutionArgs): { cost?: number; error?: GraphQLError } {
+    const variables = args.variableValues ?? {};
+    const definitions = getOperationAST(args.document, args.operationName)?.variableDefinitions ?? [];
+    // Pothos would build an error for every invalid value, which can take seconds and all of the heap.
+    const [invalid] = getVariableValues(schema, definitions, variables, { maxErrors: 1 }).errors ?? [];
+    if (invalid) return { error: badInput(invalid, redaction) };
     try {
-      const variables = args.variableValues ?? {};
       const cost = complexityFromQuery(selectOperation(args), { schema, variables }).complexity;
       if (cost <= limits.cost) return { cost };
       const reason = `its cost of ${cost} exceeds the limit of ${limits.cost}. Request smaller pages or fewer fields.`;
       return { cost, error: tooComplex(reason) };
     } catch (error) {
-      // Reject invalid variables here, so that execution never starts with an unknown cost.
+      // Reject invalid arguments here, so that execution never starts with an unknown cost.
       if (error instanceof GraphQLError) return { error: badInput(error, redaction) };
       throw error;
     }

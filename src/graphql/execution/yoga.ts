@@ -2,6 +2,7 @@ import { execute, type DocumentNode, type ExecutionResult, type GraphQLSchema } 
 import { createYoga, type Plugin, type YogaServerInstance, type YogaServerOptions } from 'graphql-yoga';
 import type { GraphqlContext } from '../context.ts';
 import { createDocumentCache, useDocumentRules } from './documents.ts';
+import { useVariableLimits } from './input-limits.ts';
 import { useCostLimit } from './limits.ts';
 import { useSharedEvents } from './subscriptions.ts';
 
@@ -34,6 +35,7 @@ export function createGraphqlYoga(options: YogaOptions): Yoga {
       useGraphqlJs(),
       useSharedEvents(),
       ...plugins,
+      useVariableLimits(),
       useCostLimit(schema, { names: introspection }),
     ],
     parserAndValidationCache: {

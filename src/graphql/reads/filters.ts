@@ -235,8 +235,6 @@ export function isDefined<Value>(value: Value | null | undefined): value is Valu
   return value !== null && value !== undefined;
 }
 
-/** Maximum length of an `in`, `notIn`, AND or OR list. */
-const maxListLength = 1000;
 /** Maximum number of condition groups in a filter, including the top-level group. */
 const maxParts = 50;
 /** Maximum nesting depth of a filter. */
@@ -271,7 +269,7 @@ function listGroups(part: Where, fields: FilterFields): Group[] {
   for (const [name, input] of Object.entries(part)) {
     const inner = name === 'NOT' ? fields : fields[name]?.inner?.();
     if (name === 'AND' || name === 'OR') {
-      const list = checkLength(name, part[name] ?? []);
+      const list = part[name] ?? [];
       groups.push(...list.map((item) => ({ part: item, fields })));
     } else if (inner) {
       if (isGroup(input)) groups.push({ part: input, fields: inner });
@@ -289,17 +287,11 @@ export function validateFilterValues(values: FilterObject): void {
 }
 
 function checkValue(operator: string, value: FilterValue): void {
-  if (Array.isArray(value)) for (const item of checkLength(operator, value)) checkValue(operator, item);
+  if (Array.isArray(value)) for (const item of value) checkValue(operator, item);
   else if (typeof value === 'bigint' && !isStorable(value))
     rejectFilter(`"${operator}" must be a 64-bit integer.`);
   else if (value instanceof Date && !isStorable(value))
     rejectFilter(`"${operator}" must be a date between the years 1 and 9999.`);
-}
-
-function checkLength<Value>(operator: string, values: readonly Value[]): readonly Value[] {
-  if (values.length > maxListLength)
-    rejectFilter(`"${operator}" accepts at most ${maxListLength} values. Split the query.`);
-  return values;
 }
 
 function rejectFilter(message: string): never {

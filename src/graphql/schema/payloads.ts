@@ -42,6 +42,7 @@ const codes = {
   IMAGE_AMBIGUOUS: 'Several images are kept for the name, so `from` must choose one.',
   INVALID_INPUT: 'An input value is invalid.',
   INVALID_RUN_REQUEST: 'The run cannot be queued because the request is invalid.',
+  LIMIT_REACHED: 'There are already as many webhooks or valid tokens as there can be.',
   LINKED_CLONES_NOT_POSSIBLE: 'The storage does not support linked clones.',
   NOTHING_TO_ROLL_BACK: 'The channel has no previous version that it can be rolled back to.',
   NOTHING_TO_RETRY: 'The run has no failed or cancelled steps, or its class has a later run.',

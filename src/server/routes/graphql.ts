@@ -6,6 +6,7 @@ import type { GraphqlContext } from '../../graphql/context.ts';
 import type { Yoga } from '../../graphql/execution/yoga.ts';
 import { sleepUnlessAborted, type Clock } from '../../lib/clock.ts';
 import type { StreamGuard } from '../auth/stream-guard.ts';
+import { bodyLimitOptions } from '../graphql/body-limit.ts';
 import type { StreamLimiter } from '../limits.ts';
 import { toPublicPath } from '../public-url.ts';
 import { replyError, revalidate, sendReply, type Reply } from '../response/reply.ts';
@@ -81,7 +82,7 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
   }
 
   app.get('/graphql', handler);
-  app.post('/graphql', handler);
+  app.post('/graphql', bodyLimitOptions, handler);
   const methods = ['PUT', 'PATCH', 'DELETE'];
   rejectOtherMethods(app, { url: '/graphql', methods, allowed: 'GET, HEAD, POST, OPTIONS' });
 }

@@ -98,16 +98,28 @@ export function toPausePolicy(policy: ReplicationPolicy): PausePolicy {
 
 function createQuietHoursPredicate({ quietHours, timezone }: QuietHoursPolicy): (now: number) => boolean {
   if (quietHours.length === 0) return () => false;
+  const week = markQuietMinutes(quietHours);
+  if (!week.includes(0)) return () => true;
   const readWallClock = createWallClock(timezone);
   return (now) => {
     const { day, minutes } = readWallClock(now);
-    const yesterday = (day + 6) % 7;
-    return quietHours.some(({ from, to, days }) => {
-      const [begin, end] = [toMinutes(from), toMinutes(to)];
-      if (begin < end) return days.includes(day) && minutes >= begin && minutes < end;
-      return (days.includes(day) && minutes >= begin) || (days.includes(yesterday) && minutes < end);
-    });
+    return week[day * dayMinutes + minutes] === 1;
   };
+}
+
+/** Returns 1 for each quiet minute of the week and 0 for the others, starting on Sunday. */
+function markQuietMinutes(quietHours: QuietHoursPolicy['quietHours']): Uint8Array {
+  const week = new Uint8Array(7 * dayMinutes);
+  const mark = (day: number, begin: number, end: number) =>
+    week.fill(1, day * dayMinutes + begin, day * dayMinutes + end);
+  for (const { from, to, days } of quietHours) {
+    const [begin, end] = [toMinutes(from), toMinutes(to)];
+    for (const day of new Set(days)) {
+      mark(day, begin, begin < end ? end : dayMinutes);
+      if (begin >= end) mark((day + 1) % 7, 0, end);
+    }
+  }
+  return week;
 }
 
 function createWallClock(timeZone: string): (now: number) => { day: number; minutes: number } {

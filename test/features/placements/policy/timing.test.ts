@@ -125,3 +125,20 @@ describe('the quiet hours calculation', () => {
     expect(inQuietHours(policy({}), 0)).toBe(false);
   });
 });
+
+it('reads each quiet period once, however many minutes the search for their end covers', () => {
+  let reads = 0;
+  const period = {
+    get from(): string {
+      reads += 1;
+      return '01:00';
+    },
+    to: '01:01',
+    days: [1],
+  };
+  const almostAlways = { from: '00:00', to: '00:00', days: [0, 1, 2, 3, 4, 5] };
+  const quietHours = [...Array.from({ length: 100 }, () => period), almostAlways];
+  const end = findQuietEnd({ quietHours, timezone: 'UTC' }, Date.parse('2027-01-03T00:00Z'));
+  expect(end).toBe(Date.parse('2027-01-09T00:00Z'));
+  expect(reads).toBe(100);
+});
