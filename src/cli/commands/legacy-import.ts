@@ -58,14 +58,16 @@ async function importFile(file: string, options: ImportCommandOptions, context: 
         random: context.random,
       });
       if (options.json) writeJson(context.stdout, report);
-      else writeBlocks(context, [...describeImport(report), '', ...describeDestination(location, report)]);
+      else writeBlocks(context, describeImport(report));
     } finally {
       await store.close();
     }
   } finally {
     if (target.folder) rmSync(target.folder, { recursive: true });
   }
-  if (!options.json) await offerPins(options, context);
+  if (options.json) return;
+  await offerPins(options, context);
+  writeBlocks(context, ['', ...describeDestination(location, { dryRun: options.dryRun ?? false })]);
 }
 
 /** Offers a pin for each cluster whose certificate is not checked, and prints the command for those that remain. */

@@ -39,5 +39,5 @@ export async function offerPin(id: string, options: SettingOptions, context: Cli
   ]);
   if (/^no?$/i.test(await ask('Pin that certificate? [Y/n]', options, context))) return;
   await pin(id, options, context);
-  writeBlocks(terminal, ['To check a fingerprint, run "pvenode cert info" on its node.', '']);
+  writeBlocks(terminal, ['To check a fingerprint, run "pvenode cert info" on its node.']);
 }
