@@ -20,7 +20,7 @@ const templates = [
 const cluster: WorldInput['clusters'][number] = {
   id: 'lab',
   name: 'lab',
-  version: '9.2.11',
+  version: '9.3.1',
   nodes: Array.from({ length: 6 }, (_, index) => ({ name: `pve${index + 1}` })),
   storages: [{ id: 'local-lvm', type: 'lvmthin', content: ['images'], total: '500G', bandwidth: '400M' }],
   users: [{ id: 'root@pam', password: 'pictures' }],

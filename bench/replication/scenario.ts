@@ -65,7 +65,7 @@ function buildBenchWorld(scenario: Scenario, guests = buildOriginals(scenario)):
       {
         id: clusterId,
         name: clusterId,
-        ...(isThin && { version: '9.2.11' }),
+        ...(isThin && { version: '9.3.1' }),
         nodes: Array.from({ length: nodes }, (_, index) => ({
           name: `pve${index + 1}`,
           bandwidth: linkBandwidth,

@@ -14,7 +14,7 @@ function createWorld(storages: readonly object[]) {
   const cluster = {
     id: 'lab',
     name: 'lab',
-    version: '9.2.11',
+    version: '9.3.1',
     nodes: ['pve1', 'pve2', 'pve3'].map((name) => ({ name, bandwidth })),
     storages: [
       { id: 'local', type: 'dir', path: '/var/lib/vz', content: ['iso', 'vztmpl', 'backup'] },

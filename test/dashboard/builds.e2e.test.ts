@@ -11,7 +11,7 @@ const world = worldSchema.parse({
     {
       id: 'lab',
       name: 'lab',
-      version: '9.2.11',
+      version: '9.3.1',
       nodes: [{ name: 'lab1' }],
       storages: [
         { id: 'local', type: 'dir', path: '/var/lib/vz', content: ['iso', 'import'], total: '100G' },

@@ -3,7 +3,7 @@
 clusters:
   - id: alpha
     name: alpha
-    version: 9.2.11
+    version: 9.3.1
     nodes:
       - { name: alpha1, ip: 10.10.0.11, cpus: 16, memory: 64G }
       - { name: alpha2, ip: 10.10.0.12, cpus: 16, memory: 64G }
@@ -123,7 +123,7 @@ clusters:
           - { key: scsi0, storage: local-lvm, size: 8G, base: 9000 }
   - id: beta
     name: beta
-    version: 9.2.11
+    version: 9.3.1
     nodes:
       - { name: beta1, ip: 10.20.0.11, cpus: 32, memory: 128G }
       - { name: beta2, ip: 10.20.0.12, cpus: 32, memory: 128G }

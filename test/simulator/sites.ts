@@ -33,12 +33,12 @@ export class Sites {
     this.simulator = createSimulator({ world, clock: this.clock, random: seededRandom() });
   }
 
-  /** Opens the world. `version` overrides the Proxmox VE version of both clusters. */
+  /** Opens the world. Without a Proxmox VE `version` for both clusters, they have those of the recorded migrations. */
   static async open(version?: string): Promise<Sites> {
     const world = await readWorld(findWorld('two-sites'));
     const clusters = world.clusters.map((cluster) => ({
       ...cluster,
-      version: version ?? cluster.version,
+      version: version ?? (cluster.id === 'north' ? '8.4.21' : '9.2.11'),
       nodes: cluster.nodes.map((node) => ({ ...node, fingerprint })),
     }));
     return new Sites({ clusters });

@@ -1,11 +1,11 @@
-import type { WorldInput } from '../../src/simulator/world/schema.ts';
+import { defaultVersion, type WorldInput } from '../../src/simulator/world/schema.ts';
 
 type StorageInput = NonNullable<WorldInput['clusters'][number]['storages']>[number];
 
 /** The storage for guest disks that the Proxmox VE installer creates. */
 export type StockStorage = 'local-lvm' | 'local-zfs';
 
-export const stockVersion = '9.2.11';
+export const stockVersion = defaultVersion;
 
 /** Lists the storages of a new installation. `total` is the size of the guest storage in bytes. */
 export function listStockStorages(id: StockStorage, total?: number): StorageInput[] {

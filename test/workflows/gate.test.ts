@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { allWorkflows } from './all.ts';
-import { gateVariants, selectVariants, watchedVariants } from './gate.ts';
+import { core } from './core.ts';
+import { gateVariants, selectForOlderVersion, selectVariants, watchedVariants } from './gate.ts';
 import { listCases, type TestCase, type Workflow } from './support/workflow.ts';
 
 const gate = selectVariants(allWorkflows, 'gate');
@@ -25,6 +26,14 @@ test('each variant runs once with all its checks, in the gate or in the nightly 
   const nightly = selectVariants(allWorkflows, 'nightly');
   expect(nightly.filter(({ workflow }) => workflow.watchesCommits === false)).toEqual([]);
   expect(listTitles([...watched, ...nightly])).toEqual(listTitles(listCases(allWorkflows)));
+});
+
+test('each workflow runs once on an older version, and those of the core do so in the gate', () => {
+  const inGate = selectForOlderVersion(allWorkflows, 'gate');
+  expect(inGate.map(({ workflow }) => workflow.title)).toEqual(core.map(({ title }) => title));
+  expect(listTitles([...inGate, ...selectForOlderVersion(allWorkflows, 'nightly')])).toEqual(
+    listTitles(gate),
+  );
 });
 
 test.each([

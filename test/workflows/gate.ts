@@ -3,6 +3,7 @@
  * workflow: the one that is listed here, or else its first, which uses a VM in a single cluster.
  */
 import type { TestPart } from '../../scripts/test-selection.ts';
+import { core } from './core.ts';
 import { listCases, type TestCase, type Workflow } from './support/workflow.ts';
 
 /** The variants in which the gate also checks the headline after every commit. The nightly stage does so in all others. */
@@ -65,5 +66,19 @@ export function selectVariants(workflows: readonly Workflow[], part: TestPart | 
     complete.includes(testCase)
       ? testCase
       : { ...testCase, workflow: { ...testCase.workflow, watchesCommits: false } },
+  );
+}
+
+/**
+ * Lists the cases that a part runs on each older Proxmox VE version: the gate's variant of each workflow. The gate has
+ * the core's workflows, and the nightly stage all others.
+ */
+export function selectForOlderVersion(
+  workflows: readonly Workflow[],
+  part: TestPart | undefined,
+): TestCase[] {
+  const coreTitles = new Set(core.map(({ title }) => title));
+  return selectVariants(workflows, 'gate').filter(
+    ({ workflow }) => part === undefined || coreTitles.has(workflow.title) === (part === 'gate'),
   );
 }

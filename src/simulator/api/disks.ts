@@ -15,7 +15,7 @@ export async function resize(call: ApiCall, type: GuestType): Promise<string | n
     digest: parameters.text('digest'),
     identity: call.identity,
   };
-  if (type === 'lxc' || cluster.behaviour.major >= 8) {
+  if (type === 'lxc' || cluster.behaviourOn(call.node).major >= 8) {
     return forkWorker(call, { type: 'resize', id: guest.vmid }, (work) => resizeDisk(work, guest, request));
   }
   await resizeDisk(createRequestContext(call), guest, request);

@@ -74,7 +74,7 @@ function readTarget(
   const filename = parameters.require('filename').replace(/^.*[/\\]/, '');
   const name = `${content}/${filename.replaceAll(/[^\w.-]/g, '_')}`;
   const format = readFileFormat(name);
-  if (format === undefined || (format === 'tar' && cluster.behaviour.major < 9)) {
+  if (format === undefined || (format === 'tar' && cluster.behaviourOn(node).major < 9)) {
     const issue = content === 'import' ? 'invalid filename or wrong extension' : 'wrong file extension';
     throw parameterError({ filename: issue });
   }

@@ -37,7 +37,7 @@ export function describeLiveGuest(cluster: Cluster, guest: Guest): Record<string
   return {
     ...row,
     ...describeExtras(guest),
-    ...(cluster.behaviour.hasMemhost ? describeHostShare(guest, metrics.mem) : {}),
+    ...(cluster.behaviourOn(guest.node).hasMemhost ? describeHostShare(guest, metrics.mem) : {}),
   };
 }
 
@@ -76,7 +76,7 @@ function describeHostShare(guest: Guest, memhost: number): object {
 
 function describeContainer(cluster: Cluster, guest: Guest): object {
   const swap = Number(guest.config.get('swap') ?? 512) * 1024 ** 2;
-  const vmid = cluster.behaviour.lxcVmidAsText ? String(guest.vmid) : guest.vmid;
+  const vmid = cluster.behaviourOn(guest.node).lxcVmidAsText ? String(guest.vmid) : guest.vmid;
   return { vmid, type: 'lxc', swap: 0, maxswap: swap };
 }
 
@@ -101,7 +101,7 @@ export function describeCurrent(cluster: Cluster, guest: Guest): Record<string, 
   return {
     ...row,
     ...ha,
-    ...describeConsole(guest, cluster.behaviour),
+    ...describeConsole(guest, cluster.behaviourOn(guest.node)),
     qmpstatus: guest.running ? 'running' : 'stopped',
     ...(Object.keys(nics).length > 0 ? { nics } : {}),
   };

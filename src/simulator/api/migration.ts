@@ -70,13 +70,13 @@ export function precheckMigration({ cluster, node, parameters }: ApiCall): objec
   const others = [...cluster.nodes.keys()].filter((name) => name !== node);
   const checked = new Map(others.map((name) => [name, describeBlockers(cluster, guest, name)]));
   const { local, mapped } = listLocalResources(guest.config, guest.running);
-  const isOld = cluster.behaviour.major < 8;
+  const isOld = cluster.behaviourOn(node).major < 8;
   return {
     running: guest.running ? 1 : 0,
     local_disks: listLocalDisks(cluster, guest),
     local_resources: local,
     ...(isOld ? {} : describeMapped(mapped)),
-    ...(cluster.behaviour.major < 9 ? {} : { 'has-dbus-vmstate': 1 }),
+    ...(cluster.behaviourOn(node).major < 9 ? {} : { 'has-dbus-vmstate': 1 }),
     ...(isOld && guest.running ? {} : describeNodes(checked)),
   };
 }
@@ -127,7 +127,7 @@ function listLocalDisks(cluster: Cluster, guest: Guest): object[] {
         cdrom: isCdrom(drive) ? 1 : 0,
         drivename: drive.key,
         is_attached: isUnused ? 0 : 1,
-        ...(cluster.behaviour.logsCloneIds && { is_cloudinit: isCloudinit(drive) ? 1 : 0 }),
+        ...(cluster.behaviourOn(guest.node).logsCloneIds && { is_cloudinit: isCloudinit(drive) ? 1 : 0 }),
         is_tpmstate: drive.key === 'tpmstate0' ? 1 : 0,
         is_unused: isUnused ? 1 : 0,
         is_vmstate: 0,

@@ -13,8 +13,8 @@ export const nodeHandlers: Handlers = {
 };
 
 /** Lists the newest machine types of the installed QEMU. A real node also lists the older types. */
-function listMachines({ cluster }: ApiCall): object[] {
-  const version = (cluster.world.qemu ?? cluster.behaviour.qemu).split('.', 2).join('.');
+function listMachines({ cluster, node }: ApiCall): object[] {
+  const version = (cluster.world.qemu ?? cluster.behaviourOn(node).qemu).split('.', 2).join('.');
   return ['i440fx', 'q35'].map((type) => ({ id: `pc-${type}-${version}`, type, version }));
 }
 

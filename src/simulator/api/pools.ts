@@ -27,7 +27,7 @@ function listPools(call: ApiCall): object[] {
 function describePool(call: ApiCall, pool: Pool): object {
   const { id, comment } = pool;
   // The response includes the pool ID since Proxmox VE 8.1.
-  const name = call.cluster.behaviour.nestedPools ? { poolid: id } : {};
+  const name = call.cluster.behaviourOn(call.node).nestedPools ? { poolid: id } : {};
   return { ...(comment === undefined ? {} : { comment }), ...name, members: listMembers(call, pool) };
 }
 

@@ -49,7 +49,7 @@ async function forkUpdate(call: ApiCall, guest: Guest, change: ConfigChange): Pr
     for (const line of describeChange(guest, call.parameters.entries())) inner.worker.log(line);
     await applyChange(inner, guest, change);
   };
-  if (call.cluster.behaviour.configLockInTask) {
+  if (call.cluster.behaviourOn(call.node).configLockInTask) {
     return forkWorker(call, task, (inner) =>
       withLock(inner, guest, async () => {
         checkUnchanged(guest, change);
@@ -84,7 +84,7 @@ function prepare(call: ApiCall, options: Options): { readonly guest: Guest; read
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
   checkChangePrivileges(cluster, guest, change);
   checkDriveAccess({ cluster, identity, vmid: guest.vmid }, change.set);
-  if (cluster.behaviour.configLockInTask) checkUnchanged(guest, change);
+  if (cluster.behaviourOn(call.node).configLockInTask) checkUnchanged(guest, change);
   return { guest, change };
 }
 

@@ -59,7 +59,7 @@ export async function createVm(call: ApiCall): Promise<string> {
   if (forbidden !== undefined) throw serverError(`${prefix}${forbidden}`);
   return forkWorker(call, { type: 'qmcreate', id: vmid }, async (work) => {
     // Proxmox VE 9 checks tags in the task, where privileges on the pool do not apply yet.
-    const checksTags = cluster.behaviour.major >= 9 && options.has('tags');
+    const checksTags = cluster.behaviourOn(call.node).major >= 9 && options.has('tags');
     if (checksTags && !cluster.permissions.has(identity, `/vms/${vmid}`, 'VM.Config.Options'))
       throw serverError(
         `unable to create VM ${vmid} - 403 Permission check failed (/vms/${vmid}, VM.Config.Options)`,
@@ -135,7 +135,8 @@ async function composeConfig(
     if (isDriveKey(key))
       config.set(key, await attachDrive(call, { ...guest, config }, parseDrive(key, value)));
     else if (/^net\d+$/.test(key)) config.set(key, renewMac(cluster, 'qemu', value, true));
-    else if (key === 'tags' && cluster.behaviour.sortsNewTags) config.set(key, normaliseTags(cluster, value));
+    else if (key === 'tags' && cluster.behaviourOn(call.node).sortsNewTags)
+      config.set(key, normaliseTags(cluster, value));
     else config.set(key, value);
   }
   if (!config.has('boot')) config.set('boot', composeBootOrder(config));

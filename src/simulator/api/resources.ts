@@ -141,7 +141,7 @@ function listSdnRows({ cluster, identity, contacted }: ApiCall): object[] {
     [...cluster.nodes.keys()].map((node) => {
       const status = cluster.canReach(contacted, node) ? 'ok' : 'unknown';
       // Since Proxmox VE 9.0, zones are listed as network resources.
-      if (cluster.behaviour.networkResources) {
+      if (cluster.behaviourOn(contacted).networkResources) {
         const id = `network/${node}/zone/${zone}`;
         return { id, type: 'network', network: zone, 'network-type': 'zone', node, status };
       }

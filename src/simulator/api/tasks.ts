@@ -141,9 +141,9 @@ function pageLog(log: readonly string[], start: number, limit: number): ApiResul
 }
 
 /** Builds the one-line error log for an unknown task. Proxmox VE 9.0 and later wrap it in an array. */
-function describeNoLog({ cluster }: ApiCall): ApiResult {
+function describeNoLog({ cluster, node }: ApiCall): ApiResult {
   const line = { n: 1, t: 'unable to open file - No such file or directory' };
-  return new ApiResult(cluster.behaviour.listsNoLog ? [line] : line, { total: 1 });
+  return new ApiResult(cluster.behaviourOn(node).listsNoLog ? [line] : line, { total: 1 });
 }
 
 function downloadLog(parts: UpidParts, task: Task | undefined): Download {

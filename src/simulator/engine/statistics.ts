@@ -50,7 +50,7 @@ export function broadcast(
     if (!senders.has(guest.node)) continue;
     const metrics = measureGuest(cluster, guest, at);
     const name = describeGuestName(guest);
-    const host = cluster.behaviour.hasMemhost && statistics.guestNodes.has(guest.node);
+    const host = cluster.behaviourOn(guest.node).hasMemhost && statistics.guestNodes.has(guest.node);
     statistics.guests.set(guest.vmid, {
       ...metrics,
       at,

@@ -99,7 +99,7 @@ export async function cloneContainer(
 ): Promise<void> {
   const { cluster } = call;
   const created: Volume[] = [];
-  if (cluster.behaviour.logsCloneIds)
+  if (cluster.behaviourOn(call.node).logsCloneIds)
     call.worker.log(`creating a clone of container ${source.vmid} with ID ${request.newid}`);
   try {
     for (const drive of listDrives(config)) {
@@ -144,7 +144,7 @@ async function cloneVolume(
   const { cluster, node, worker } = call;
   const source = cluster.volumes.findById(drive.volume, node);
   if (!source) throw serverError(`no such volume '${drive.volume}'`);
-  const noun = cluster.behaviour.logsCloneIds && !full ? 'mount point' : 'mountpoint';
+  const noun = cluster.behaviourOn(call.node).logsCloneIds && !full ? 'mount point' : 'mountpoint';
   worker.log(`create ${full ? 'full' : 'linked'} clone of ${noun} ${drive.key} (${drive.volume})`);
   if (!full) {
     const volume = await linkVolume(call, source, request.newid);

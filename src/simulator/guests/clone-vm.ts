@@ -36,7 +36,7 @@ export async function cloneVm(call: StorageCall, request: CloneRequest, wasRunni
   await withGuestLock(call, sourceLock, () =>
     withGuestLock(call, newLock, async () => {
       const plan = planClone(cluster, request, wasRunning);
-      if (cluster.behaviour.logsCloneIds)
+      if (cluster.behaviourOn(call.node).logsCloneIds)
         worker.log(`creating a clone of VM ${request.vmid} with ID ${request.newid}`);
       const stub = createStub(call, request);
       await buildOrRollBack(call, { request, plan, stub });
@@ -178,7 +178,8 @@ export async function copyDrive(call: StorageCall, source: Volume, clone: DriveC
     ...(method === 'cloudinit' ? { suffix: 'cloudinit' } : {}),
   });
   clone.created.push(target);
-  if (cluster.behaviour.logsCloneIds) worker.log(`allocated target volume '${describeVolume(target)}'`);
+  if (cluster.behaviourOn(call.node).logsCloneIds)
+    worker.log(`allocated target volume '${describeVolume(target)}'`);
   if (method === 'cloudinit') return target;
   const images: ImageCopy = { source, target, limit: findLimit(call, request), snapshot: request.snapname };
   if (mirrors) await mirrors.copy({ ...images, drive: drive.key });
@@ -194,13 +195,13 @@ function requireVolume({ cluster, node }: StorageCall, drive: Drive): Volume {
 }
 
 /** Chooses a cloned disk's format. An unsupported format is replaced by the storage's default. */
-function chooseFormat({ cluster, worker }: StorageCall, source: Volume, request: CopyRequest): string {
+function chooseFormat({ cluster, worker, node }: StorageCall, source: Volume, request: CopyRequest): string {
   const storage = request.storage ?? source.storage;
   const { formats } = findKind(cluster.requireStorage(storage).type);
   const requested = request.format ?? source.format;
   if (formats.includes(requested)) return requested;
   const fallback = formats[0] ?? 'raw';
-  if (request.format !== undefined && cluster.behaviour.logsCloneIds) {
+  if (request.format !== undefined && cluster.behaviourOn(node).logsCloneIds) {
     const prefix = `format '${requested}' is not supported by the target storage '${storage}'`;
     worker.log(`${prefix} - using '${fallback}' instead`);
   }

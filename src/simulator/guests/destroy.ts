@@ -64,8 +64,8 @@ function logPurge(worker: StorageCall['worker'], { type, vmid, ha }: Guest): voi
 }
 
 /** A VM is deleted even if the storage of a disk is gone. Each check that fails for that reason is a warning. */
-function warnOfRemovedStorages({ cluster, worker }: StorageCall, guest: Guest): void {
-  if (!cluster.behaviour.destroyWarns) return;
+function warnOfRemovedStorages({ cluster, worker, node }: StorageCall, guest: Guest): void {
+  if (!cluster.behaviourOn(node).destroyWarns) return;
   for (const { volume } of listDisks(guest)) {
     const storage = parseVolumeId(volume)?.storage;
     if (storage === undefined || cluster.storages.has(storage)) continue;
@@ -121,7 +121,7 @@ async function removeVolume(call: StorageCall, guest: Guest, volume: Volume): Pr
   } catch (error) {
     if (!(error instanceof ApiError) || guest.type === 'lxc') throw error;
     const text = `Could not remove disk '${describeVolume(volume)}', check manually: ${describeError(error)}`;
-    if (call.cluster.behaviour.destroyWarns) call.worker.warn(text);
+    if (call.cluster.behaviourOn(call.node).destroyWarns) call.worker.warn(text);
     else call.worker.log(text);
   }
 }

@@ -63,7 +63,8 @@ export async function importDisk(call: StorageCall, request: DiskImport): Promis
   try {
     const target = await allocateVolume(call, { storage, vmid, size: source.size, format });
     created.push(target);
-    if (cluster.behaviour.logsCloneIds) worker.log(`allocated target volume '${describeVolume(target)}'`);
+    if (cluster.behaviourOn(call.node).logsCloneIds)
+      worker.log(`allocated target volume '${describeVolume(target)}'`);
     await copyImage(call, { source, target, limit: undefined });
     return target;
   } catch (error) {

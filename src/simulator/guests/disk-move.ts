@@ -101,7 +101,7 @@ function checkVmMove(cluster: Cluster, move: DiskMove): Drive {
 async function moveVmDisk(call: StorageCall, move: DiskMove): Promise<void> {
   const { cluster, worker } = call;
   const { guest, storage, format, bwlimit } = move;
-  const logDetail = (line: string) => cluster.behaviour.logsCloneIds && worker.log(line);
+  const logDetail = (line: string) => cluster.behaviourOn(call.node).logsCloneIds && worker.log(line);
   const drive = checkVmMove(cluster, move);
   const source = requireVolume(call, drive.volume);
   logDetail(

@@ -98,7 +98,7 @@ function checkStart(call: StorageCall, guest: Guest): void {
   for (const device of listHostDevices(guest.config)) checkDevice(call, device);
   checkCpuCount(call, guest);
   for (const volume of listStartVolumes(guest)) requireContent(call, volume);
-  if (call.cluster.behaviour.readsBridgeSize) requireReadableBridges(call, guest);
+  if (call.cluster.behaviourOn(call.node).readsBridgeSize) requireReadableBridges(call, guest);
   for (const volume of listStartVolumes(guest)) requireVolume(call, volume);
   connectNics(call, guest);
   checkCpu(call, guest);
@@ -209,7 +209,8 @@ function connectNics(call: StorageCall, guest: Guest): void {
   const [missing] = listNicsWithoutBridge(call, guest);
   if (!missing) return;
   const { key, value, bridge } = missing;
-  const folder = call.cluster.behaviour.major < 8 ? '/var/lib/qemu-server' : '/usr/libexec/qemu-server';
+  const folder =
+    call.cluster.behaviourOn(call.node).major < 8 ? '/var/lib/qemu-server' : '/usr/libexec/qemu-server';
   const card = `tap${guest.vmid}i${key.slice(3)}`;
   const fast = isVirtio(value) ? ',vhost=on' : '';
   const netdev = `type=tap,id=${key},ifname=${card},script=${folder}/pve-bridge,downscript=${folder}/pve-bridgedown${fast}`;
@@ -233,8 +234,8 @@ function checkContainerStart(call: StorageCall, guest: Guest): void {
   throw serverError(`startup for container '${guest.vmid}' failed`);
 }
 
-function checkMachine({ world, behaviour }: Cluster, { config }: Guest): void {
-  const installed = world.qemu ?? behaviour.qemu;
+function checkMachine(cluster: Cluster, { config, node }: Guest): void {
+  const installed = cluster.world.qemu ?? cluster.behaviourOn(node).qemu;
   const type = parseProperties(config.get('machine') ?? '', 'type').get('type') ?? '';
   if (isOlderVersion(installed, /-(\d+\.\d+)/.exec(type)?.[1] ?? installed))
     throw serverError(`Installed QEMU version '${installed}' is too old to run machine type '${type}'`);

@@ -131,7 +131,7 @@ async function sendStream(
   const done = [cluster.transfers.begin(channels[0]), target.cluster.transfers.begin(channels[1])];
   const started = cluster.clock.now();
   const countSeconds = (): number => (cluster.clock.now() - started) / 1000;
-  const progress = new Progress(worker, cluster.behaviour.logsProgressInLines);
+  const progress = new Progress(worker, cluster.behaviourOn(call.node).logsProgressInLines);
   let lastReported = 0;
   try {
     for (let sent = 0; sent < bytes;) {

@@ -139,7 +139,8 @@ async function runWget(
   const percent = available < size ? Math.floor((available / size) * 100) : 100;
   worker.log(`     0K ........ ${percent}% ${rate}M=${seconds.toFixed(1)}s`);
   if (available < size) {
-    const cause = cluster.behaviour.major < 9 ? 'No such file or directory' : 'No space left on device';
+    const cause =
+      cluster.behaviourOn(call.node).major < 9 ? 'No such file or directory' : 'No space left on device';
     throw serverError(`download failed: Cannot write to '${temporary}' (${cause}).`);
   }
   worker.log(`${formatTime(call)} (${rate} MB/s) - '${temporary}' saved [${size}/${size}]`);

@@ -29,7 +29,7 @@ export class MirrorJobs {
 
   /** Mirrors a drive until the copy is in sync, logging progress. On failure, cancels all mirror jobs. */
   async copy(mirror: Mirror): Promise<void> {
-    const unit = this.#call.cluster.behaviour.limitUnit;
+    const unit = this.#call.cluster.behaviourOn(this.#call.node).limitUnit;
     const limit = mirror.limit === undefined ? '' : ` with bandwidth limit: ${mirror.limit / 1024} ${unit}/s`;
     const job = `drive-${mirror.drive}`;
     this.#log(`drive mirror is starting for ${job}${limit}`);

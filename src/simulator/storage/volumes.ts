@@ -62,7 +62,10 @@ export interface VolumeResize {
 }
 
 /** Enlarges a volume. Throws if the volume is a read-only base image. */
-export function growVolume({ cluster, worker }: StorageCall, { volume, size, running }: VolumeResize): void {
+export function growVolume(
+  { cluster, worker, node }: StorageCall,
+  { volume, size, running }: VolumeResize,
+): void {
   const storage = cluster.requireStorage(volume.storage);
   const before = volume.size;
   if (findKind(storage.type).layout === 'file' && !running) {
@@ -71,7 +74,7 @@ export function growVolume({ cluster, worker }: StorageCall, { volume, size, run
     if (reason !== undefined) {
       worker.log(`qemu-img: Could not open '${path}': Could not open '${path}': ${reason}`);
       const preallocation = volume.format === 'qcow2' ? 'metadata' : 'off';
-      const option = cluster.behaviour.major >= 9 ? `'--preallocation=${preallocation}' ` : '';
+      const option = cluster.behaviourOn(node).major >= 9 ? `'--preallocation=${preallocation}' ` : '';
       const command = `/usr/bin/qemu-img resize ${option}-f ${volume.format} ${path} ${size}`;
       throw serverError(`command '${command}' failed: exit code 1`);
     }

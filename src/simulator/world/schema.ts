@@ -43,6 +43,9 @@ export const bytesSchema = z.union([z.int().nonnegative(), z.string()]).transfor
 const vmidSchema = z.int().min(100).max(999_999_999);
 const nameSchema = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9.-]*$/);
 
+/** The version of a cluster whose world names none. */
+export const defaultVersion = '9.3.1';
+
 /** The Proxmox VE version to simulate, such as `7.4-17`, `8.4.21` or `9.3.1`. */
 export const versionSchema = z.string().regex(/^[789]\.\d+([.-]\d+)?$/);
 
@@ -298,7 +301,7 @@ export const clusterSchema = z.object({
   name: z.string().nullable(),
   /** The loopback address of the cluster's listener. Defaults to the host passed to `listen`. */
   host: z.string().optional(),
-  version: versionSchema.default('8.4.21'),
+  version: versionSchema.default(defaultVersion),
   /** The QEMU version recorded in the `meta` option of new VMs. */
   qemu: z.string().optional(),
   repoid: z.string().optional(),

@@ -2,7 +2,7 @@
 clusters:
   - id: large
     name: large
-    version: 9.2.11
+    version: 9.3.1
     nodes:
       - { name: node01, ip: 10.40.0.1, cpus: 64, memory: 512G }
       - { name: node02, ip: 10.40.0.2, cpus: 64, memory: 512G }

@@ -2,7 +2,7 @@
 clusters:
   - id: classroom
     name: classroom
-    version: 8.4.21
+    version: 9.3.1
     nodes:
       - { name: room1, ip: 10.30.0.11, cpus: 32, memory: 256G }
       - { name: room2, ip: 10.30.0.12, cpus: 32, memory: 256G }

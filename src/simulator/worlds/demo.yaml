@@ -3,7 +3,7 @@
 clusters:
   - id: alpha
     name: alpha
-    version: 9.2.11
+    version: 9.3.1
     nodes:
       - { name: pve1, ip: 10.10.0.11, cpus: 16, memory: 64G }
       - { name: pve2, ip: 10.10.0.12, cpus: 16, memory: 64G }
@@ -129,7 +129,7 @@ clusters:
           - { key: scsi0, storage: local-lvm, size: 4G, data: 1G, image: web-server }
   - id: beta
     name: beta
-    version: 9.2.11
+    version: 9.3.1
     nodes:
       - { name: pve4, ip: 10.20.0.11, cpus: 32, memory: 128G }
       - { name: pve5, ip: 10.20.0.12, cpus: 32, memory: 128G }

@@ -2,7 +2,7 @@
 clusters:
   - id: small
     name: null
-    version: 9.2.11
+    version: 9.3.1
     nodes:
       - { name: pve, ip: 10.0.0.10 }
     storages:

@@ -122,7 +122,7 @@ clusters:
           - { key: rootfs, storage: thin, size: 1G, data: 100M }
   - id: south
     name: south
-    version: 9.2.11
+    version: 9.3.1
     nodes:
       - { name: south1, ip: 10.50.0.11, cpus: 32, memory: 128G, bridges: [lan, dmz] }
       - { name: south2, ip: 10.50.0.12, cpus: 32, memory: 128G, bridges: [lan, dmz] }

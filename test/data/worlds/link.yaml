@@ -48,7 +48,7 @@ clusters:
         disks: [{ key: scsi0, storage: local-lvm, size: 2G, data: 100M }]
   - id: edge
     name: edge
-    version: 9.2.11
+    version: 9.3.1
     host: 127.0.0.2
     nodes:
       - { name: edge1, ip: 10.0.1.11 }

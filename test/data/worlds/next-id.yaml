@@ -2,7 +2,7 @@
 clusters:
   - id: lab
     name: lab
-    version: 9.2.11
+    version: 9.3.1
     nodes:
       - { name: pve1, ip: 127.0.0.11, host: 127.0.0.11 }
       - { name: pve2, ip: 127.0.0.12, host: 127.0.0.12 }

@@ -143,7 +143,7 @@ test('counts the interrupted and the waiting workflows as not run, and exits wit
   const { code, output } = await run.result;
   const [, count] = /Workflows: (\d+),/.exec(output) ?? [];
   expect(Number(count)).toBeGreaterThan(1);
-  expect(output).toContain(`\nPROXMOX version=9.2.11 passed=0 failed=0 not_run=${count}\n`);
+  expect(output).toContain(`\nPROXMOX version=9.3.1 passed=0 failed=0 not_run=${count}\n`);
   expect(code).toBe(1);
 });
 

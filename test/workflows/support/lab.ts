@@ -47,7 +47,7 @@ export interface ImageCopy {
 /** What a test must not do to a real cluster. */
 export interface Simulation {
   /** For the shared oracle. */
-  readonly simulator: Pick<Simulator, 'state' | 'snapshot'>;
+  readonly simulator: Pick<Simulator, 'control' | 'state' | 'snapshot'>;
   /** Lists the labeled templates of the first cluster, including those on a node that is off. */
   listTemplateDisks(): TemplateDisk[];
   /** Lists those of all clusters. */

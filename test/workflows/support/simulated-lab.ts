@@ -21,6 +21,7 @@ import { createMirror, type Mirror } from '../../features/builds/support/mirror.
 import { createRandom } from '../../features/replication/support/random.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { drive, ManualClock } from '../../support/manual-clock.ts';
+import { stockVersion } from '../../support/stock-storages.ts';
 import { Commits } from './commits.ts';
 import type { Lab, LabSettings } from './lab.ts';
 import { MessageWatch } from './message-watch.ts';
@@ -46,6 +47,8 @@ export interface SimulatedLabSettings extends LabSettings, Pick<SimulatorOptions
   readonly storage?: StorageKind;
   /** The type of the second storage, if the workflow asks for one. Defaults to that of the first. */
   readonly secondKind?: StorageKind;
+  /** The Proxmox VE version of all nodes. Defaults to that of a new installation. */
+  readonly version?: string;
 }
 
 export interface SimulatedLab extends Lab {
@@ -56,7 +59,13 @@ export interface SimulatedLab extends Lab {
 function buildWorld(
   moreNodes: readonly string[],
   storage: StorageKind,
-  { hasCloudImage, hasLink, hasSecondStorage, secondKind = storage }: SimulatedLabSettings,
+  {
+    hasCloudImage,
+    hasLink,
+    hasSecondStorage,
+    secondKind = storage,
+    version = stockVersion,
+  }: SimulatedLabSettings,
 ): WorldInput {
   const { nodes, users = [], tokens = [], acl = [], ...cluster } = buildCluster('lab', storage);
   const privileges = [...roles.TemplateHub, ...(hasCloudImage ? roles.TemplateHubBuilds : [])];
@@ -65,6 +74,7 @@ function buildWorld(
     : [];
   const lab = {
     ...cluster,
+    version,
     storages: [
       ...(cluster.storages ?? []),
       ...(hasSecondStorage ? [{ id: secondStorage, ...storages[secondKind] }] : []),
@@ -77,7 +87,9 @@ function buildWorld(
     acl: [...acl, { path: '/', id: server.user, role: 'TemplateHub' }, ...staging],
   };
   const edge = buildCluster('edge', storage);
-  return { clusters: hasLink ? [lab, { ...edge, nodes: [...edge.nodes, { name: 'edge2' }] }] : [lab] };
+  return {
+    clusters: hasLink ? [lab, { ...edge, version, nodes: [...edge.nodes, { name: 'edge2' }] }] : [lab],
+  };
 }
 
 /** Publishes a cloud image, and returns the family that builds it. */
@@ -99,6 +111,7 @@ export async function openSimulatedLab({
   hasZfs = false,
   storage = hasZfs ? 'zfs' : 'lvmthin',
   secondKind,
+  version,
   onRequest,
 }: SimulatedLabSettings): Promise<SimulatedLab> {
   const clock = new ManualClock();
@@ -107,7 +120,7 @@ export async function openSimulatedLab({
   const images = mirror ? [await publishCloudImage(mirror, clock.now())] : [];
   const moreNodes = hasTwoNodes ? [] : ['pve3'];
   const simulator = createSimulator({
-    world: buildWorld(moreNodes, storage, { hasCloudImage, hasLink, hasSecondStorage, secondKind }),
+    world: buildWorld(moreNodes, storage, { hasCloudImage, hasLink, hasSecondStorage, secondKind, version }),
     onRequest,
     clock,
     random,

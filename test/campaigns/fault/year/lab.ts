@@ -23,7 +23,7 @@ const badImage: Cause = { codes: ['BOOT_TEST_FAILED'] };
 export function createCluster(storage: StorageId): ClusterShape {
   return {
     id: clusterId,
-    version: '9.2.11',
+    version: '9.3.1',
     nodes: nodes.map((name) => ({ name, storages: [storage], guestStorage: storage, guests: 1 })),
   };
 }

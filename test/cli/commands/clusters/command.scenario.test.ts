@@ -33,10 +33,10 @@ describe('template-hub scan', () => {
       {
         clusterId: 'alpha',
         cluster: {
-          version: '9.2.11',
+          version: '9.3.1',
           templateCount: 3,
           lastErrorCode: null,
-          nodes: expect.arrayContaining([{ name: 'alpha1', state: 'ONLINE', version: '9.2.11' }]),
+          nodes: expect.arrayContaining([{ name: 'alpha1', state: 'ONLINE', version: '9.3.1' }]),
         },
       },
       {

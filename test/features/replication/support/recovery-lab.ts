@@ -48,7 +48,7 @@ export async function openLab({
     ...options,
     change: (item) => ({
       ...item,
-      version: '9.2.11',
+      version: '9.3.1',
       guests: [],
       nodes:
         item.nodes.length > 1

@@ -152,7 +152,7 @@ test('the API reports when the certificate of a cluster expires', async () => {
   const { cluster } = clusterResponse.parse(found).data;
   // Simulator certificates are valid for two years.
   expect(Math.round((cluster.certificateExpiresAt.getTime() - Date.now()) / 86_400_000)).toBe(730);
-  expect(new Set(cluster.nodes.map(({ version }) => version))).toEqual(new Set(['9.2.11']));
+  expect(new Set(cluster.nodes.map(({ version }) => version))).toEqual(new Set(['9.3.1']));
   await hub?.stop();
   const sendAfterRestart = await boot({ API_TOKEN: '' });
   expect(await sendAfterRestart(read, '')).toEqual(found);

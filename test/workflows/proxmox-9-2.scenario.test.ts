@@ -1,0 +1,3 @@
+import { testWorkflowsOn } from './support/older-versions.ts';
+
+testWorkflowsOn('9.2.11');
