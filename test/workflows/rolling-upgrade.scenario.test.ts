@@ -5,7 +5,7 @@ import { testWorkflows } from './support/test-workflows.ts';
 import { nameVariant, type Workflow } from './support/workflow.ts';
 
 const name = 'upgraded';
-const pauseMs = 20 * 60_000;
+const pauseMs = 5 * 60_000;
 
 function upgradeInOrder(nodes: readonly string[]): Workflow & SimulatedLabSettings {
   return {
@@ -22,11 +22,11 @@ function upgradeInOrder(nodes: readonly string[]): Workflow & SimulatedLabSettin
       await admin.expectServed();
       const counts = readCluster()?.counts;
 
-      for (const node of nodes) {
+      for (const [index, node] of nodes.entries()) {
         await simulator.control({ do: 'upgrade', version: stockVersion, nodes: [node] });
         await admin.wait(pauseMs);
         // On an upgraded node, an edit gives the original or its replica an identity.
-        await admin.edit(original, { tags: `after-${node}` });
+        await admin.edit(original, { nameserver: `192.0.2.${index + 1}` });
         await admin.wait(pauseMs);
         await admin.expectServed();
         deepEqual(await admin.listWarnings(), []);
