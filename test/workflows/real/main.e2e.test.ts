@@ -81,7 +81,7 @@ test('passes, and leaves the cluster as it was', async () => {
   const cluster = await openCluster();
   const before = cluster.describe();
   const { code, output } = await cluster.start(shortWorkflow).result;
-  expect(output).toMatch(/\nPROXMOX version=9\.2\.11 passed=1 failed=0\n$/);
+  expect(output).toMatch(/\nPROXMOX version=9\.3\.1 passed=1 failed=0\n$/);
   expect(output).not.toContain(secret);
   expect(code).toBe(0);
   expect(cluster.describe()).toEqual(before);

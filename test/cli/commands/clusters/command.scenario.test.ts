@@ -204,7 +204,7 @@ describe('template-hub class create', () => {
 describe('template-hub cluster list', () => {
   it('shows each cluster as of its last scan', async () => {
     const { stdout } = await hub('cluster', 'list');
-    expect(stdout).toMatch(/^alpha +127\.0\.0\.1:\d+ +9\.2\.11 +3\/3 online +9 /m);
+    expect(stdout).toMatch(/^alpha +127\.0\.0\.1:\d+ +9\.3\.1 +3\/3 online +9 /m);
     expect(stdout).toMatch(/^beta +127\.0\.0\.1:\d+ +\S+ +2\/3 online +4 /m);
   });
 });
