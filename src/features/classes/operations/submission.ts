@@ -281,7 +281,7 @@ async function reserveVmids(
   for (const { number, vmid, after } of create) {
     if (vmid === undefined) continue;
     const old = remove.find(({ key }) => after?.includes(key));
-    if (old) {
+    if (old && old.vmid !== vmid) {
       await database.classMachine.updateMany({
         where: { classId, vmid: old.vmid },
         data: { reservedVmid: vmid },
