@@ -16,8 +16,11 @@ export const separatePackages = {
 };
 
 /** A warning, such as an unresolved import, would otherwise surface only when a user runs that code. */
-export const failOnWarning: InputOptions['onLog'] = (level, log, handle) =>
-  handle(level === 'warn' ? 'error' : level, log);
+export const failOnWarnings = {
+  onLog: (level, log, handle) => handle(level === 'warn' ? 'error' : level, log),
+  // This warning depends on the load of the machine.
+  checks: { bundlerTimings: false },
+} satisfies InputOptions;
 
 /**
  * Copies the addons of better-sqlite3, which looks for them in `../prebuilds`. If it were a dependency instead, `npm ci`
@@ -45,7 +48,7 @@ export async function writeBundle(checkout: string, folder: string): Promise<voi
     // As in Node, so that packages with two builds, such as graphql, are included once.
     resolve: { conditionNames: ['module-sync', 'node', 'default'] },
     external: Object.keys(separatePackages),
-    onLog: failOnWarning,
+    ...failOnWarnings,
     output: {
       dir: folder,
       // An ES module that imports node:http, for example, also loads Node's fetch and WebSocket.

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { build } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
-import { failOnWarning } from './bundle.ts';
+import { failOnWarnings } from './bundle.ts';
 
 /** Writes `index.d.cts` to `folder`. `scripts/compile.ts` must have run. */
 export async function writeDeclarations(checkout: string, folder: string): Promise<void> {
@@ -12,7 +12,7 @@ export async function writeDeclarations(checkout: string, folder: string): Promi
     platform: 'node',
     plugins: [dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
     external: /^(?![./]|@prisma\/)/,
-    onLog: failOnWarning,
+    ...failOnWarnings,
     // TypeScript loads no global types by default.
     output: { file: join(folder, 'index.d.cts'), postBanner: '/// <reference types="node" />' },
   });
