@@ -56,6 +56,7 @@ export const gateTests = {
     'inventory/early-stop.',
   ],
   'the simulator against the recordings of real servers': ['campaigns/contract/*.scenario.'],
+  'what changes when Proxmox VE is upgraded': ['app/proxmox-upgrade/'],
   'failing sockets': ['cli/commands/serve/socket-faults.', 'proxmox/socket-faults.'],
   'the main path of each other feature': [
     'features/builds/templates.',

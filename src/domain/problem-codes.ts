@@ -28,6 +28,7 @@ export const proxmoxErrorCodes = [
   'NO_QUORUM',
   'NODE_UNREACHABLE',
   'NODE_UNKNOWN',
+  'NODE_TOO_OLD',
   'WORKER_NOT_STARTED',
   'SERVER_ERROR',
   // Locks
@@ -184,6 +185,7 @@ const ownCodes = [
   'POLICY_WARNING',
   'NAME_ADJUSTED',
   'FEW_FREE_VMIDS',
+  'VERSION_UNTESTED',
   'REPLICAS_BACKED_UP',
   // Runs and steps
   'RUN_FAILED',

@@ -77,6 +77,7 @@ export { finishRollback, rollbackPhase } from './phases/rollback.ts';
 export { startPhase } from './phases/start.ts';
 export {
   findPrivilegeBlocker,
+  findVersionBlocker,
   lacksGuestPrivilege,
   type NodeRequest,
   type TargetCluster,

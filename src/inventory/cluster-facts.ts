@@ -1,9 +1,13 @@
 import type { VmidRule } from '../domain/vmid-rule.ts';
-import { isOlderVersion } from '../lib/compare.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getPermissions, listAcl, readPrivileges, type Permissions } from '../proxmox/endpoints/access.ts';
 import { listMappings, listNodesInMaintenance } from '../proxmox/endpoints/cluster.ts';
-import { getVersion, listBridges, listCpuFlags, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
+import {
+  findNodeVersion,
+  listBridges,
+  listCpuFlags,
+  listMachineVersions,
+} from '../proxmox/endpoints/nodes.ts';
 import {
   listStorageContent,
   listStorageDefinitions,
@@ -15,6 +19,7 @@ import { readGuestAccess, type AccessReading } from '../proxmox/guest-access.ts'
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import { requiredTo, toNetworkPath } from '../proxmox/privileges.ts';
+import { hasBehavior, type Behavior } from '../proxmox/versions.ts';
 import type { ObservedStorage } from './observation.ts';
 
 /**
@@ -36,8 +41,8 @@ export interface ClusterFacts {
   machines: ReadonlyMap<string, ReadonlySet<string>>;
   /** The CPU flags by node. */
   cpuFlags: ReadonlyMap<string, ReadonlySet<string>>;
-  /** The Proxmox VE version. Read only if a privilege depends on it. */
-  version?: string;
+  /** The Proxmox VE versions by node. Unlike a scan's, they are never cached, because an upgrade changes what is allowed. */
+  versions: ReadonlyMap<string, string>;
   /** Storages that are confirmed not to exist. */
   missingStorages: ReadonlySet<string>;
   /** The nodes that provide each mapped device, keyed by mapping name (such as `pci/gpu`). */
@@ -70,6 +75,7 @@ export const unknownFacts: ClusterFacts = {
   isos: new Map(),
   machines: new Map(),
   cpuFlags: new Map(),
+  versions: new Map(),
   missingStorages: new Set(),
   mappings: new Map(),
   privileges: new Map(),
@@ -104,7 +110,6 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     collect(guests.some(({ needs }) => isNeeded(needs)) ? unique(nodes) : [], (node) =>
       ignoreProxmoxError(list(client, node, { signal })),
     );
-  const needsVersion = guests.flatMap(listClonePrivileges).some(({ since }) => since);
   const [bridges, files, missingStorages, mappings, privileges, permissions, maintenance] = await Promise.all(
     [
       readBridgeFacts(request, queries.bridges, needed),
@@ -118,7 +123,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   );
   const machines = await queryNodes(({ machine }) => machine, listMachineVersions);
   const cpuFlags = await queryNodes(({ cpu }) => cpu?.flags.length, listCpuFlags);
-  const release = needsVersion ? await ignoreProxmoxError(getVersion(client, { signal })) : undefined;
+  const versions = await readVersions(request);
   const isos = await readIsos(request);
   const vmidRule = await ignoreProxmoxError(getVmidRule(client, { signal }));
   signal?.throwIfAborted();
@@ -128,7 +133,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     isos,
     machines,
     cpuFlags,
-    version: release?.version,
+    versions,
     missingStorages: new Set(missingStorages),
     mappings,
     privileges,
@@ -137,6 +142,21 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     vmidRule,
     maintenance: new Set(maintenance),
   };
+}
+
+/** Asks every node that has an active storage, because any of them may hold a copy that can be cloned instead. */
+async function readVersions({
+  client,
+  guests,
+  storages,
+  signal,
+}: FactsRequest): Promise<Map<string, string>> {
+  const nodes = guests.length > 0 ? unique(storages.flatMap(({ node, active }) => (active ? node : []))) : [];
+  const entries = nodes.map(async (node) => {
+    const version = await findNodeVersion(client, node, signal);
+    return version === undefined ? [] : [[node, version] as const];
+  });
+  return new Map((await Promise.all(entries)).flat());
 }
 
 /** Returns whether a node does not list a bridge or SDN network that the account could see. */
@@ -339,13 +359,13 @@ export interface ClonePrivilege {
   privilege: string;
   /** The resource that requires the privilege, for use in messages. */
   description: string;
-  /** The first Proxmox VE release that always checks the privilege, if older ones do not. */
-  since?: string;
+  /** Set if older versions of Proxmox VE do not check the privilege. */
+  since?: Behavior;
 }
 
 /** Returns whether a Proxmox VE version is known to check a privilege. */
 export function isEnforced({ since }: ClonePrivilege, version: string | undefined): boolean {
-  return since === undefined || (version !== undefined && !isOlderVersion(version, since));
+  return since === undefined || (version !== undefined && hasBehavior(version, since));
 }
 
 /**
@@ -365,8 +385,10 @@ export function listClonePrivileges({ needs, disks }: GuestRequirements): CloneP
   );
   const model = /^custom-(.+)/.exec(needs.cpu?.type ?? '')?.[1];
   if (model === undefined) return [...devices, ...drives];
-  // The check (`check_cpu_model_access`) arrived in qemu-server 9.1.15, so some installations of Proxmox VE 9.1 have
-  // it too.
-  const cpu = { key: 'cpu', path: `/mapping/cpu/${model}`, privilege: requiredTo.useMappings, since: '9.2' };
-  return [...devices, ...drives, { ...cpu, description: `the custom CPU model ${model}` }];
+  const cpu = { key: 'cpu', path: `/mapping/cpu/${model}`, privilege: requiredTo.useMappings };
+  return [
+    ...devices,
+    ...drives,
+    { ...cpu, since: 'cpuModelCheck', description: `the custom CPU model ${model}` },
+  ];
 }

@@ -130,7 +130,7 @@ const parameterRules: readonly (readonly [RegExp, ProxmoxErrorCode, Retryable])[
   [/already exists|is already in use/, 'VMID_TAKEN', 'never'],
   [forbiddenVmid, 'VMID_FORBIDDEN', 'never'],
   [/target is local node/, 'TARGET_IS_LOCAL', 'never'],
-  [/does not support vm images/, 'STORAGE_UNAVAILABLE', 'never'],
+  [/does not support (?:vm images|container directories)/, 'STORAGE_UNAVAILABLE', 'never'],
 ];
 
 function classifyParameters(message: string, errors: Readonly<Record<string, string>>): FailureClass {
@@ -180,6 +180,7 @@ const rules: readonly Rule[] = [
   rule('WORKER_NOT_STARTED', 'safe', /got no worker upid|unable to fork worker|start worker failed/),
   rule('STATE_CHANGED', 'safe', /unexpected state change/),
   rule('NODE_UNKNOWN', 'never', /hostname lookup '[^']*' failed|no such cluster node/),
+  rule('NODE_TOO_OLD', 'never', /keeping the guest identity requires|remote tunnel endpoint too old/i),
 
   // Guests, VMIDs and volume names
   rule('VOLUME_EXISTS', 'never', /logical volume "[^"]*" already exists|dataset already exists/i),
@@ -234,7 +235,12 @@ const rules: readonly Rule[] = [
     'never',
     /storage '[^']*' (?:is not available on node|is disabled|does not exist)/,
   ),
-  rule('STORAGE_UNAVAILABLE', 'never', /storage '[^']*' does not support vm images/i),
+  rule(
+    'STORAGE_UNAVAILABLE',
+    'never',
+    /storage '[^']*' does not support (?:vm images|CT rootdirs|container|content-type)/i,
+  ),
+  rule('STORAGE_UNAVAILABLE', 'never', /content type '[^']*' is not available (?:or configured )?on storage/),
   rule('LOCAL_CDROM', 'never', /local cdrom/),
   rule(
     'TRANSFER_UNSUPPORTED',

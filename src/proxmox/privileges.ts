@@ -5,6 +5,7 @@
  * @see Proxmox VE Administration Guide, "Permission Management"
  */
 import type { GuestKind } from './guests/address.ts';
+import { hasBehavior } from './versions.ts';
 
 const configureHardware = ['VM.Config.CPU', 'VM.Config.HWType', 'VM.Config.Memory', 'VM.Config.Network'];
 const configureCloudInit = ['VM.Config.CDROM', 'VM.Config.Cloudinit'];
@@ -32,6 +33,8 @@ export const requiredTo = {
   clearProtection: 'VM.Config.Options',
   renameVms: 'VM.Config.Options',
   renameContainers: 'VM.Config.Network',
+  /** Also covers sending a VM with one of `cloudInitSecrets` to another cluster. */
+  editCloudInit: 'VM.Config.Cloudinit',
   setCdDrives: 'VM.Config.CDROM',
   listGuestVolumes: 'VM.Config.Disk',
   assignAnyRole: 'Permissions.Modify',
@@ -106,10 +109,11 @@ export function allowsAgentFiles(defined: DefinedRoles, role: string): boolean {
 
 /** Returns whether a privilege of the documented roles exists in a Proxmox VE version, such as `8.4.1`. */
 export function existsIn(version: string, privilege: string): boolean {
-  const since: Record<string, number> = { [requiredTo.useBridges]: 8, [requiredTo.readAddresses]: 9 };
-  return Number.parseInt(version, 10) >= (since[privilege] ?? 0);
+  if (privilege === requiredTo.useBridges) return hasBehavior(version, 'bridgePrivilege');
+  return privilege !== requiredTo.readAddresses || hasBehavior(version, 'guestAgentPrivileges');
 }
 
+/** What every copy needs. */
 const replicationRole = new Set<string>([
   ...requiredTo.cloneOriginals,
   ...requiredTo.createReplicas,
@@ -129,7 +133,7 @@ const buildsRole = new Set<string>([
 
 /** The documented roles. Those for builds and classes add to `TemplateHub`. Classes also need `studentRole`, in order to assign it. */
 export const roles = {
-  TemplateHub: [...replicationRole],
+  TemplateHub: [...replicationRole, requiredTo.editCloudInit],
   TemplateHubBuilds: [...buildsRole.difference(replicationRole)],
   TemplateHubClasses: [requiredTo.setMacAddresses, requiredTo.takeSnapshots],
   [studentRole]: [
@@ -152,6 +156,12 @@ export const roles = {
 /** The ACL path of an unused VMID, which shows the privileges that an account inherits on new guests. */
 export const newGuestPath = '/vms/999999999';
 
+/** The options of a VM that may put credentials on its disks (`remote_migrate_vm` in qemu-server). */
+export const cloudInitSecrets: readonly string[] = ['cicustom', 'cipassword'];
+
+/** The cloud-init options of a VM that can be updated in place, apart from those for DNS. */
+export const cloudInitOption = /^(?:citype|ciuser|ciupgrade|sshkeys|ipconfig\d+)$/;
+
 const optionPrivileges: Readonly<Record<GuestKind, readonly (readonly [RegExp, ...string[]])[]>> = {
   qemu: [
     [/^(?:cores|cpu|cpulimit|cpuunits|numa\d*|smp|sockets|vcpus)$/, 'VM.Config.CPU'],
@@ -160,11 +170,7 @@ const optionPrivileges: Readonly<Record<GuestKind, readonly (readonly [RegExp, .
     [/^(?:agent|autostart|bios|keyboard|localtime|ostype|reboot|startdate|tdf)$/, 'VM.Config.Options'],
     [/^(?:boot|bootdisk)$/, 'VM.Config.Disk'],
     [/^net\d+$/, 'VM.Config.Network'],
-    [
-      /^(?:citype|ciuser|ciupgrade|nameserver|searchdomain|sshkeys|ipconfig\d+)$/,
-      'VM.Config.Cloudinit',
-      'VM.Config.Network',
-    ],
+    [/^(?:nameserver|searchdomain)$/, 'VM.Config.Cloudinit', 'VM.Config.Network'],
   ],
   lxc: [
     [/^(?:cores|cpulimit|cpuunits)$/, 'VM.Config.CPU'],
@@ -177,8 +183,14 @@ const optionPrivileges: Readonly<Record<GuestKind, readonly (readonly [RegExp, .
 /**
  * Lists the privileges of which any one allows updating an option in place. The list is empty for options that
  * refer to volumes or host resources, or that only root can set.
+ *
+ * @param version - The Proxmox VE version of the guest's node. An unknown one counts as the newest.
  */
-export function listUpdatePrivileges(kind: GuestKind, option: string): string[] {
+export function listUpdatePrivileges(kind: GuestKind, option: string, version: string | undefined): string[] {
+  if (kind === 'qemu' && cloudInitOption.test(option)) {
+    const isStrict = version === undefined || hasBehavior(version, 'cloudInitEditCheck');
+    return isStrict ? [requiredTo.editCloudInit] : [requiredTo.editCloudInit, 'VM.Config.Network'];
+  }
   const [, ...privileges] = optionPrivileges[kind].find(([pattern]) => pattern.test(option)) ?? [];
   return privileges;
 }

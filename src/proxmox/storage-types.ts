@@ -1,4 +1,5 @@
 /** The capabilities of the storage types that Proxmox VE includes. */
+import { quoteShell } from '../lib/shell.ts';
 import type { GuestKind } from './guests/address.ts';
 
 const fileTypes = new Set(['dir', 'nfs', 'cifs']);
@@ -10,6 +11,41 @@ export function getLinkedCloneSupport(type: string, kind: GuestKind): boolean | 
   if (fileTypes.has(type) || type === 'glusterfs') return kind === 'qemu';
   if (fullCloneOnlyTypes.has(type)) return false;
   return snapshotTypes.has(type) ? true : undefined;
+}
+
+/**
+ * The content types that allow only a part of a general one. A storage with only `vm-state`, the other part of `images`,
+ * accepts no disks.
+ */
+const generalContent: ReadonlyMap<string, string> = new Map([
+  ['vm-vol', 'images'],
+  ['ct-vol', 'rootdir'],
+]);
+
+/**
+ * Adds the general type of each narrow content type, so that `images` and `rootdir` say whether a storage accepts disks.
+ * `listConfiguredContent` reverses this: Proxmox never lists a narrow type next to its general one (`decode_value` in
+ * pve-storage).
+ */
+export function expandContent(configured: readonly string[]): string[] {
+  const implied = configured.flatMap((type) => generalContent.get(type) ?? []);
+  return [...new Set([...configured, ...implied])].sort();
+}
+
+/** Returns the content types as the storage's configuration has them. Anything that people see or paste needs these. */
+export function listConfiguredContent(content: readonly string[]): string[] {
+  const implied = content.map((type) => generalContent.get(type));
+  return content.filter((type) => !implied.includes(type));
+}
+
+/** Builds the command that adds content types to a storage, and keeps those that it has. */
+export function buildContentCommand(
+  storage: string,
+  content: readonly string[],
+  added: readonly string[],
+): string {
+  const types = listConfiguredContent([...new Set([...content, ...added])]).filter((type) => type !== 'none');
+  return `pvesm set ${quoteShell(storage)} --content ${quoteShell(types.join(','))}`;
 }
 
 /** Returns whether a storage with the given content types accepts the disks of VMs or containers. */

@@ -13,17 +13,29 @@ export const newestTestedVersion = '9.3.1';
 /** The first version that has each behavior. */
 export const firstVersionWith = {
   /** The privilege `SDN.Use`. */
-  bridgePrivilege: '8.0',
+  bridgePrivilege: '8',
+  /** The VM option `ciupgrade`. */
+  cloudInitUpgrades: '8',
+  /** The VM options `virtiofsN`. */
+  sharedFolders: '8.4',
+  /** The options `allow-ksm`, `entrypoint` and `env`, which came with various updates of this release. */
+  ksmAndOciOptions: '9',
   /** Storages download disk images, and VMs import them. */
   imageImport: '8.4',
   /** The privilege `VM.GuestAgent.Audit`. */
-  guestAgentPrivileges: '9.0',
+  guestAgentPrivileges: '9',
+  /** A linked clone of a VM on LVM-thin can be migrated, and outlives its base. Not tried on older versions. */
+  independentThinClones: '9',
+  /** The datacenter may have a `token-policy`. It came with 9.2.31, but the setup knows only the release before a login. */
+  tokenPolicy: '9',
   /** Creating a privileged container needs `Sys.Modify`. */
-  privilegedContainerCheck: '9.0',
+  privilegedContainerCheck: '9',
   /** Cloning a VM with a custom CPU model needs `Mapping.Use`. Some installations of 9.1 check it too (qemu-server 9.1.15). */
   cpuModelCheck: '9.2',
   /** `VM.Config.Network` covers no cloud-init option except `nameserver` and `searchdomain` (qemu-server 9.2.11). */
   cloudInitEditCheck: '9.2.21',
+  /** Setting `cicustom` needs the snippets' storage, and `Datastore.AllocateSpace` on it (qemu-server 9.2.11). */
+  snippetAccessCheck: '9.2.21',
   /** Sending a VM with `cipassword` or `cicustom` to another cluster needs `VM.Config.Cloudinit` (qemu-server 9.2.13). */
   cloudInitTransferCheck: '9.2.23',
   /** The datacenter option `next-id` has the flags `enforce` and `unique`. */

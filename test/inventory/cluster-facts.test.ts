@@ -28,6 +28,7 @@ async function read(responses: Record<string, unknown>, signal?: AbortSignal) {
 const responses = {
   '/nodes/pve1/network?type=any_bridge': [{ iface: 'vmbr0' }],
   '/nodes/pve1/storage/local/content?content=snippets': [{ volid: 'local:snippets/a.pl' }],
+  '/nodes/pve1/version': { version: '9.3.1', release: '9.3', repoid: 'a' },
   '/storage': [{ storage: 'defined', type: 'dir' }],
   '/cluster/mapping/pci': [{ id: 'gpu', map: ['node=pve1,path=0000:01:00'] }],
   '/access/permissions': { '/': { 'Sys.Audit': 1 } },
@@ -47,6 +48,7 @@ it('readClusterFacts reports an unlisted storage as missing only if the account 
     machines: new Map(),
     isos: new Map(),
     cpuFlags: new Map(),
+    versions: new Map([['pve1', '9.3.1']]),
     missingStorages: new Set(['gone']),
     mappings: new Map([['pci/gpu', new Set(['pve1'])]]),
     privileges: new Map([['/mapping/pci/gpu', new Set(['Mapping.Use'])]]),
@@ -104,6 +106,7 @@ const empty = {
   cpuFlags: new Map(),
   mappings: new Map(),
   privileges: new Map(),
+  versions: new Map(),
   missingStorages: new Set(),
   maintenance: new Set(),
   permissions: undefined,

@@ -189,3 +189,19 @@ test('classifyFailure never classifies a failed read request as OUTCOME_UNKNOWN'
     ),
   );
 });
+
+test.each([
+  [
+    "node 'pve2' runs Proxmox VE 9.2.11, keeping the guest identity requires 9.2.33 or newer - upgrade the node first",
+    'NODE_TOO_OLD',
+  ],
+  ['Remote tunnel endpoint too old, upgrade required', 'NODE_TOO_OLD'],
+  ["storage 'nas' does not support CT rootdirs", 'STORAGE_UNAVAILABLE'],
+  ["storage 'nas' does not support content-type 'vm-vol'", 'STORAGE_UNAVAILABLE'],
+  ["nas:vm-100-disk-0: content type 'vm-vol' is not available on storage 'nas'", 'STORAGE_UNAVAILABLE'],
+])('"%s" is %s, in a response and in the log of a migration', (message, code) => {
+  const failure = { code, retryable: 'never' };
+  expect(classifyFailure({ method: 'POST', status: 500, message })).toEqual(failure);
+  const log = [`ERROR: migration aborted (duration 00:00:01): ${message}`];
+  expect(classifyExitStatus('migration aborted', log)).toEqual(failure);
+});

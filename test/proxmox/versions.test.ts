@@ -13,6 +13,11 @@ describe('hasBehavior', () => {
   ])('says of %s that next-id has its flags: %s', (version, expected) => {
     expect(hasBehavior(version, 'nextIdFlags')).toBe(expected);
   });
+
+  it('imports images from 8.4 on', () => {
+    const versions = ['7.4-17', '8.3.5', '8.4', '8.4.0', '8.10.1', '9'];
+    expect(versions.filter((version) => hasBehavior(version, 'imageImport'))).toEqual(versions.slice(2));
+  });
 });
 
 describe('isUntested', () => {

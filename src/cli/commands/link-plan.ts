@@ -12,6 +12,8 @@ export const linkPlanFields = graphql(`
     toClusterId
     errorCode
     errorMessage
+    sourceError
+    sourceCommands
     endpoints {
       address
       node

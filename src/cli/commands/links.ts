@@ -99,8 +99,8 @@ async function checkLinks(options: PlanOptions, context: CliContext): Promise<vo
     throw new CommandFailed('CHECKS_FAILED', `${failed.length} of the links failed the check`);
 }
 
-function hasError({ errorCode, endpoints }: LinkPlanView): boolean {
-  return errorCode !== null || endpoints.some(({ error }) => error !== null);
+function hasError({ errorCode, sourceError, endpoints }: LinkPlanView): boolean {
+  return errorCode !== null || sourceError !== null || endpoints.some(({ error }) => error !== null);
 }
 
 /** The link fields printed by `template-hub link list --json`. */
@@ -168,7 +168,7 @@ function describeEditedRules({
 
 /** Formats the check result for each endpoint of a link. */
 function describeEndpoints(plan: LinkPlanView): Block[] {
-  const { endpoints, errorMessage } = plan;
+  const { endpoints, errorMessage, sourceError } = plan;
   const commands = [...new Set(endpoints.flatMap((endpoint) => endpoint.commands))];
   return [
     [styled('bold', formatLinkName(plan)), errorMessage === null ? '' : `: ${errorMessage}`],
@@ -179,6 +179,8 @@ function describeEndpoints(plan: LinkPlanView): Block[] {
     ),
     'The source nodes must reach these addresses too, which this check cannot test.',
     ...describeCommands(commands.map((command) => inCluster(plan.toClusterId, command))),
+    ...(sourceError === null ? [] : [createNote(styled('red', '✗'), sourceError)]),
+    ...describeCommands(plan.sourceCommands.map((command) => inCluster(plan.fromClusterId, command))),
   ];
 }
 

@@ -13,7 +13,7 @@ export { createDownloader, type Downloader } from './discovery/download.ts';
 export type { ImageRelease } from './discovery/release.ts';
 export { buildStepHandler } from './handlers/build-step.ts';
 export { listOperatorBuilds } from './handlers/job.ts';
-export { listUnservedNodes, supportsImport, type BuildPlacement } from './plan/placement.ts';
+export { listUnservedNodes, type BuildPlacement } from './plan/placement.ts';
 export { checkPreconditions } from './preflight.ts';
 export { publishRecipeHash } from '../../inventory/proof/provenance.ts';
 export { listSources } from './requests.ts';

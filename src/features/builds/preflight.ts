@@ -11,6 +11,7 @@ import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import { getUrlSize } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { newGuestPath, requiredTo } from '../../proxmox/privileges.ts';
+import { firstVersionWith, hasBehavior } from '../../proxmox/versions.ts';
 import { readGrant, reportOn, type PrivilegeRequirement, type Finding } from '../doctor/index.ts';
 import type { ImageSource } from '../families/index.ts';
 import type { ReplicationPolicy } from '../placements/index.ts';
@@ -21,7 +22,6 @@ import {
   isMeantForStaging,
   listBuildRequirements,
   placeBuild,
-  supportsImport,
   type BuildPlacement,
   type PlacementInput,
 } from './plan/placement.ts';
@@ -75,8 +75,8 @@ export async function checkPreconditions(input: PreflightInput): Promise<Preflig
     ? (await getNodeVersion(client, placement.node, { signal })).version
     : observation.version;
   // The commands that fix other problems would not work on an old version.
-  if (version !== undefined && !supportsImport(version)) {
-    const message = `Proxmox VE ${version} cannot import cloud images. Upgrade to 8.4 or newer`;
+  if (version !== undefined && !hasBehavior(version, 'imageImport')) {
+    const message = `Proxmox VE ${version} cannot import cloud images. Upgrade to ${firstVersionWith.imageImport} or newer`;
     return { checks: [fail('VERSION_UNSUPPORTED', message)] };
   }
   const draft = placement ?? { pool: source.pool ?? input.policy.pool };

@@ -7,6 +7,7 @@ import {
   type GuestNeeds,
 } from '../../proxmox/endpoints/access.ts';
 import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
+import { hasBehavior } from '../../proxmox/versions.ts';
 import { readGrant } from '../doctor/index.ts';
 import { getRetryingClient, type ClassContext, type DeployableClass, type LocatedClass } from './context.ts';
 import { ClassError } from './errors.ts';
@@ -15,9 +16,10 @@ import type { ClassFacts } from './plan/facts.ts';
 import type { GuestPlan } from './plan/types.ts';
 import { parsePreservedSettings, type PreservedSettings } from './preserved-settings.ts';
 
-type PlannedStudents = Pick<ClassFacts, 'roster'> & {
-  readonly create: readonly Partial<GuestPlan['create'][number]>[];
-};
+type PlannedStudents = Pick<ClassFacts, 'roster'> &
+  Partial<Pick<GuestPlan, 'guestKind'>> & {
+    readonly create: readonly Partial<GuestPlan['create'][number]>[];
+  };
 
 /** Returns the privileges and roles required to create a guest with these settings. */
 export function toGuestNeeds({ macAddresses, acl, pool, isRunning }: PreservedSettings): GuestNeeds {
@@ -99,7 +101,7 @@ export async function assertPoolUsable(context: ClassContext, classRow: LocatedC
 async function listNeeds(
   { store }: ClassContext,
   classRow: DeployableClass,
-  { create, roster = [] }: PlannedStudents,
+  { create, roster = [], guestKind }: PlannedStudents,
 ): Promise<GuestNeeds[]> {
   const students = create.filter(({ role }) => role !== 'BASE');
   if (students.length === 0) return [];
@@ -114,6 +116,9 @@ async function listNeeds(
       privileges: [
         ...(snapshot ? [requiredTo.takeSnapshots] : []),
         ...(dhcp ? [requiredTo.setMacAddresses] : []),
+        ...(dhcp && guestKind === 'qemu' && (await guardsCloudInit(store, classRow))
+          ? [requiredTo.editCloudInit]
+          : []),
       ],
       roles: hasUser || teacherAccess ? [studentRole] : [],
     },
@@ -122,4 +127,13 @@ async function listNeeds(
       .flatMap((row) => parsePreservedSettings(row) ?? [])
       .map(toGuestNeeds),
   ];
+}
+
+/** Returns whether a node of the cluster requires `VM.Config.Cloudinit` for setting `ipconfigN`. */
+async function guardsCloudInit(
+  { prisma }: ClassContext['store'],
+  { clusterId }: DeployableClass,
+): Promise<boolean> {
+  const nodes = await prisma.node.findMany({ where: { clusterId }, select: { version: true } });
+  return nodes.some(({ version }) => version !== null && hasBehavior(version, 'cloudInitEditCheck'));
 }

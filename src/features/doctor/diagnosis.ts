@@ -14,7 +14,11 @@ import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../placements/index.ts';
 import { listOverrideWarnings } from '../replication/index.ts';
 import { checkClocks, readNodeTimes } from './checks/clocks.ts';
-import { listRequirements, listTemplateRequirements } from './checks/privilege-requirements.ts';
+import {
+  listRequirements,
+  listTemplateRequirements,
+  needsCloudInitPrivilege,
+} from './checks/privilege-requirements.ts';
 import { checkPrivileges } from './checks/privileges.ts';
 import { checkReplicaNames, checkVmids, diagnosePlan, scanForDoctor } from './checks/replicas.ts';
 import { checkSharedStorages } from './checks/shared-storages.ts';
@@ -25,6 +29,7 @@ import {
   listNodesWithoutStorage,
 } from './checks/storages.ts';
 import { checkStudentRole } from './checks/student-role.ts';
+import { checkVersions } from './checks/versions.ts';
 import { tryRequest, type RequestResult } from './client.ts';
 import { reportOn, type CheckResult } from './results.ts';
 
@@ -69,7 +74,8 @@ export async function diagnoseCluster(
   ]);
   const context = { cluster, client, version, policy, status, definitions, observation, readStore };
   const expiryChecks = checkCertificate(cluster, { end: client.certificateEnd(), now: client.clock.now() });
-  return [connection, ...configChecks, ...expiryChecks, ...(await runChecks(context))];
+  const versionChecks = checkVersions(version, observation.nodes);
+  return [connection, ...versionChecks, ...configChecks, ...expiryChecks, ...(await runChecks(context))];
 }
 
 async function runChecks(context: DiagnosisContext): Promise<CheckResult[]> {
@@ -133,6 +139,7 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<CheckResul
       images.length === 0 || listNodesWithoutStorage(images, listOnlineNodes(context)).length > 0,
     pool: policy.pool,
     templates: observation.templates,
+    usesCloudInit: needsCloudInitPrivilege(observation),
     studentAccess: await findMissingGuestPrivileges(client, {
       pool: policy.pool,
       privileges: [],

@@ -13,6 +13,7 @@ export { createRemoteCopyAccess, createTransferStepHandler } from './handlers/tr
 export { linkRulesSchema, type Link } from './link.ts';
 export type { LinkPlanResult } from './plan-loader.ts';
 export { checkLinkEndpoints, type LinkEndpointStatus } from './plan/privileges.ts';
+export { checkLinkSource } from './plan/source-account.ts';
 export type { LinkPlacement } from './plan/types.ts';
 export { refreshLinkBlockers } from './refresh.ts';
 export { recordConfiguredLinks, type LinkKey } from './repository.ts';

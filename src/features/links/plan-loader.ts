@@ -22,7 +22,12 @@ import { finalPhases } from '../../jobs/index.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { getPermissions, readAccountAccess, type Permissions } from '../../proxmox/endpoints/access.ts';
+import {
+  getPermissions,
+  readAccountAccess,
+  type AccountAccess,
+  type Permissions,
+} from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo, toNetworkPath, roles } from '../../proxmox/privileges.ts';
@@ -38,6 +43,7 @@ import {
 } from './context.ts';
 import { type Link } from './link.ts';
 import { planLink } from './plan/planner.ts';
+import { findCloudInitBlocker } from './plan/source-account.ts';
 import type { EndpointFacts, LinkPlan, LinkPlanInput } from './plan/types.ts';
 
 export interface LinkPlanOptions {
@@ -129,7 +135,11 @@ async function loadPlanInput(
   const claimed = reserved.union(await readFormerVmids(prisma, link.to, vmidRule));
   return {
     link,
-    source: { ...source, facts: facts.source },
+    source: {
+      ...source,
+      facts: facts.source,
+      access: await readSourceAccess(context, observation, facts.source),
+    },
     target: { ...targetSide, endpoints, facts: facts.target, vmids, claimed, paused, nameUses },
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
@@ -144,7 +154,7 @@ async function loadPlanInput(
 }
 
 /**
- * Lists the ACL paths to check in the target cluster. They cover guests, and the storages, bridges and devices that
+ * Lists the ACL paths to check in the target cluster. They cover guests, and the storages, bridges, devices and files that
  * the transferred templates will use.
  */
 function listAclPaths({ templates }: ClusterObservation, link: Link): string[] {
@@ -154,7 +164,8 @@ function listAclPaths({ templates }: ClusterObservation, link: Link): string[] {
   const storagePaths = new Set(storages.map((name) => `/storage/${mapName(link.storage, name)}`));
   const bridgePaths = new Set(bridges.map((name) => toNetworkPath(mapName(link.bridge, name))));
   const devicePaths = details.flatMap(listClonePrivileges).map(({ path }) => path);
-  return [...new Set(['/', '/vms', ...storagePaths, ...bridgePaths, ...devicePaths])];
+  const filePaths = details.flatMap(({ needs }) => needs.files.map(({ storage }) => `/storage/${storage}`));
+  return [...new Set(['/', '/vms', ...storagePaths, ...bridgePaths, ...devicePaths, ...filePaths])];
 }
 
 /**
@@ -180,6 +191,16 @@ async function readFacts(
       mapBridge: (name) => mapName(link.bridge, name),
     }),
   };
+}
+
+/** Reads the source account's roles, if a transfer may need a grant. */
+async function readSourceAccess(
+  context: LinkContext,
+  { clusterId, templates }: ClusterObservation,
+  facts: ClusterFacts,
+): Promise<AccountAccess | undefined> {
+  const needsGrant = templates.some((template) => findCloudInitBlocker(template, facts, {}));
+  return needsGrant ? ignoreProxmoxError(readAccountAccess(getClient(context, clusterId))) : undefined;
 }
 
 async function readRunning({ store }: LinkContext, { from, to }: Link): Promise<ReadonlySet<number>> {

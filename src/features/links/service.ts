@@ -7,6 +7,7 @@ import {
 import type { Link } from './link.ts';
 import { loadLinkPlan, type LinkPlanResult } from './plan-loader.ts';
 import { checkLinkEndpoints } from './plan/privileges.ts';
+import { checkLinkSource } from './plan/source-account.ts';
 import { filterLinks, readLinks, setPaused, type LinkFilter, type LinkKey } from './repository.ts';
 
 /** Lists, plans and pauses links. Methods throw `JobError` (`CLUSTER_NOT_FOUND`) for an unknown link. */
@@ -40,8 +41,12 @@ export async function diagnoseLinks(service: LinkService, from: string) {
 }
 
 function toDiagnosis({ plan, input }: LinkPlanResult) {
-  const { to: toClusterId, blocker, lines } = plan;
+  const { from: fromClusterId, to: toClusterId, blocker, lines } = plan;
+  const source = checkLinkSource(input, plan);
   return {
+    fromClusterId,
+    sourceError: source.error ?? null,
+    sourceCommands: source.commands,
     toClusterId,
     errorCode: blocker?.code ?? null,
     errorMessage: blocker?.message ?? null,

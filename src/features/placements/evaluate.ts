@@ -3,6 +3,7 @@
  * named. `index.ts` gives an overview of the rules. Everything here is pure.
  */
 import { getTemplateRole } from '../../domain/template-role.ts';
+import { stagingStorage } from '../../guests/index.ts';
 import { hasYieldedName } from '../../inventory/assigned-name.ts';
 import { listInactiveStorages, type Availability } from '../../inventory/cloneable.ts';
 import { readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
@@ -89,6 +90,8 @@ export interface ClusterEvaluation
   readonly updating: ReadonlySet<number>;
   /** The names of the storages on any node, sorted. */
   readonly storageNames: readonly string[];
+  /** The content types of the staging storage, if the cluster has one. */
+  readonly stagingContent?: readonly string[];
   /** The inactive storages that hold templates, sorted by name and node. */
   readonly inactiveStorages: Availability['storages'];
   /** Sorted by VMID, like the other lists of templates. */
@@ -182,9 +185,11 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
   const storageNames = [
     ...new Set(cluster.storages.flatMap(({ name, enabled }) => (enabled ? name : []))),
   ].sort();
+  const staging = cluster.storages.find(({ name, enabled }) => enabled && name === stagingStorage);
   return {
     id,
     storageNames,
+    stagingContent: staging && splitNames(staging.content ?? ''),
     inactiveStorages: listInactiveStorages(cluster).filter((storage) => holdsTemplates(storage, cluster)),
     policy,
     isAvailable: cluster.isAvailable,

@@ -13,6 +13,7 @@ const sharedCauses: Partial<Record<ProblemCode, readonly [scope: 'node' | 'clust
   NO_STORAGE: ['node', 'No suitable storage'],
   STORAGE_UNAVAILABLE: ['node', 'Storage unavailable'],
   NODE_IN_MAINTENANCE: ['node', 'Node in maintenance'],
+  NODE_TOO_OLD: ['node', 'Target needs an upgrade'],
   NO_SPACE_ON_SOURCE: ['cluster', 'Not enough space on the source'],
   FORBIDDEN: ['cluster', 'Permission denied'],
   PRIVILEGE_MISSING: ['cluster', 'Privilege missing'],

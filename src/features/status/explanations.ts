@@ -24,6 +24,7 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
   NODE_OFFLINE: ['a node does not answer', 'bring the node back online'],
   NODE_UNREACHABLE: ['a node cannot be reached', 'check that the node is on, and that no firewall blocks it'],
   NODE_IN_MAINTENANCE: ['the node is in maintenance', 'end the maintenance'],
+  NODE_TOO_OLD: ['Proxmox VE on the target is too old', 'upgrade Proxmox VE on the target node'],
   SSH_BROKEN: ['SSH between the nodes does not work', 'repair SSH between the nodes'],
   BRIDGE_MISSING: [
     'the target does not list a network bridge',

@@ -9,6 +9,7 @@ import { actsAsOriginal } from '../../domain/template-role.ts';
 import { stagingContent, stagingStorage } from '../../guests/index.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readCloneStorages } from '../../inventory/shared-storage.ts';
+import { buildContentCommand } from '../../proxmox/storage-types.ts';
 import {
   describeFailure,
   findFailure,
@@ -64,7 +65,7 @@ function listBaseProblems(base: EvaluatedBase, cluster: ClusterEvaluation): Prob
 }
 
 function listReplicaProblems(cluster: ClusterEvaluation): Problem[] {
-  const { originals, orphans, storageNames } = cluster;
+  const { originals, orphans } = cluster;
   return originals
     .filter((row) => actsAsOriginal(row) && row.integrity !== 'UNVERIFIED' && row.integrity !== 'UNTRUSTED')
     .flatMap((original) =>
@@ -83,7 +84,10 @@ function listReplicaProblems(cluster: ClusterEvaluation): Problem[] {
         })
         .map((problem) =>
           problem.cause?.type === 'needs-zfs'
-            ? { ...problem, remedies: [...suggestRebuild(original, storageNames), ...problem.remedies] }
+            ? {
+                ...problem,
+                remedies: [...suggestRebuild(original, cluster.stagingContent), ...problem.remedies],
+              }
             : mentionOrphans(problem, orphans),
         ),
     );
@@ -142,11 +146,11 @@ function excuse(problem: Problem): Problem {
 /** A build chooses a node with ZFS once the staging storage can convert its disk for the other nodes. */
 function suggestRebuild(
   { builtBy, supersededBy }: EvaluatedOriginal,
-  storageNames: readonly string[],
+  content: readonly string[] | undefined,
 ): Remedy[] {
   if (builtBy === undefined || supersededBy !== undefined) return [];
-  const prepare = storageNames.includes(stagingStorage)
-    ? shellStep(null, `pvesm set ${stagingStorage} --content ${stagingContent}`)
+  const prepare = content
+    ? shellStep(null, buildContentCommand(stagingStorage, content, stagingContent.split(',')))
     : cliStep('family', 'check', builtBy);
   const build = mutationStep('buildFamily', { family: builtBy, force: true });
   return [createRemedy('Prepare the staging storage, then build again', prepare, build)];

@@ -12,6 +12,7 @@ import { isOlderVersion } from '../../lib/compare.ts';
 import { lacksKvm } from '../../proxmox/endpoints/nodes.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
+import { firstVersionWith, hasBehavior } from '../../proxmox/versions.ts';
 import type { DiskRequest, StorageMap } from './storage.ts';
 
 /**
@@ -73,6 +74,32 @@ export const findMaintenance: Rule = ({ node, facts }) => {
   return [{ code: 'NODE_IN_MAINTENANCE', message: `Node ${node} is in HA maintenance mode` }];
 };
 
+export const findOldNode: Rule = ({ node, source, facts }) => {
+  const blocker =
+    source && findVersionBlocker({ node: source.node, facts: source.facts ?? facts }, { node, facts });
+  return blocker ? [blocker] : [];
+};
+
+/** A node, and what is known about its cluster. */
+interface VersionedNode {
+  node: string;
+  facts: Pick<ClusterFacts, 'versions'> | undefined;
+}
+
+/**
+ * Returns a blocker if Proxmox refuses to clone or migrate a new guest from one node to another, in the same cluster or
+ * not, because the target would drop the guest's identity. The opposite direction works. An unknown version blocks nothing.
+ *
+ * @see `assert_node_supports_identity` in pve-guest-common, and `$WS_TUNNEL_VERSION` in qemu-server and pve-container
+ */
+export function findVersionBlocker(source: VersionedNode, target: VersionedNode): Reason | undefined {
+  const [from, to] = [source, target].map(({ node, facts }) => facts?.versions.get(node));
+  if (!from || !to || !hasBehavior(from, 'guestIdentity') || hasBehavior(to, 'guestIdentity'))
+    return undefined;
+  const message = `Node ${target.node} runs Proxmox VE ${to}, which is too old to receive guests from node ${source.node} (${from}). Upgrade the target node ${target.node} to ${firstVersionWith.guestIdentity} or newer`;
+  return { code: 'NODE_TOO_OLD', message };
+}
+
 export const findUnlistedTemplates: Rule = ({ node, status, hasFixedVmid }) => {
   if (hasFixedVmid || status?.listed !== false) return [];
   const detail = status.failure ? `: ${status.failure.message}` : '';
@@ -94,12 +121,12 @@ export const findLocalDevice: Rule = ({ guest, source, facts }) => {
 /** Finds the privileges that are required for cloning but have not been granted to the Proxmox account. */
 export const findMissingPrivileges: Rule = ({ guest, source, facts: targetFacts }) => {
   if (!guest || !source) return [];
-  const { vmid, location, facts = targetFacts } = source;
+  const { vmid, node, location, facts = targetFacts } = source;
   if (facts.isRoot) return [];
   const cannotCreate = location && findPrivilegeBlocker(facts, location);
   if (cannotCreate) return [cannotCreate];
   return listClonePrivileges(guest)
-    .filter((required) => isEnforced(required, facts.version))
+    .filter((required) => isEnforced(required, facts.versions.get(node)))
     .filter(({ path, privilege }) => facts.privileges.get(path)?.has(privilege) === false)
     .map(({ key, description, path, privilege }) => ({
       code: 'PRIVILEGE_MISSING',

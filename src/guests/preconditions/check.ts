@@ -12,6 +12,7 @@ import {
   findMissingKvm,
   findMissingMappings,
   findMissingPrivileges,
+  findOldNode,
   findOldQemu,
   findTooFewCpus,
   findUnlistedTemplates,
@@ -39,6 +40,7 @@ const preconditions: readonly Precondition[] = [
   // A template that could not be read may be the copy that is about to be made.
   { find: findUnlistedTemplates, copy: 'block', transfer: 'block', start: 'ignore', build: 'ignore' },
   // A build clones no existing template.
+  { find: findOldNode, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
   { find: findLocalDevice, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
   { find: findMissingPrivileges, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },
   { find: findUnmappedMigration, copy: 'block', transfer: 'block', start: 'block', build: 'ignore' },

@@ -5,6 +5,7 @@ import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { isHostDisk, type Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { isFileStorage } from '../../proxmox/storage-types.ts';
+import { hasBehavior } from '../../proxmox/versions.ts';
 import type { SpaceUse } from './space.ts';
 import {
   acceptsDisks,
@@ -115,7 +116,7 @@ export function isLinkedCloneIndependent(
   const disks = source.disks.filter(({ cloudinit }) => !cloudinit);
   return (
     source.kind === 'qemu' &&
-    Number.parseInt(version, 10) >= 9 &&
+    hasBehavior(version, 'independentThinClones') &&
     canCloneInPlace(source) &&
     disks.length > 0 &&
     disks.every(({ base, storage }) => base && storage.type === 'lvmthin' && !storage.shared)

@@ -13,6 +13,8 @@ interface UpdateRequest {
   expected: Settings;
   /** The permissions of the account that would update the copy. If undefined, they are assumed to suffice. */
   permissions: Permissions | undefined;
+  /** The Proxmox VE version of the copy's node, if known. */
+  version: string | undefined;
   /** Set if the source is a class base. */
   classId?: number;
 }
@@ -23,6 +25,7 @@ export function planUpdate({
   copy,
   expected,
   permissions,
+  version,
   classId,
 }: UpdateRequest): Omit<PlannedUpdate, 'basis'> | undefined {
   const { vmid, node, kind, name, details } = copy;
@@ -34,7 +37,9 @@ export function planUpdate({
   if (keys.includes('boot') && 'bootdisk' in expected) return undefined;
   const granted = permissions && (permissions[`/vms/${vmid}`] ?? permissions['/vms'] ?? {});
   const canSet = (key: string) =>
-    listUpdatePrivileges(kind, key).some((privilege) => granted === undefined || privilege in granted);
+    listUpdatePrivileges(kind, key, version).some(
+      (privilege) => granted === undefined || privilege in granted,
+    );
   if (keys.length === 0 || !keys.every(canSet)) return undefined;
   return {
     kind: 'UPDATE',

@@ -118,9 +118,8 @@ export function readBuildTime(options: Readonly<Record<string, string>>): number
 }
 
 /**
- * Lists a container's MAC addresses. Containers have no UUID or creation time
- * (`GET /nodes/{node}/lxc/{vmid}/config`), so they are identified by their MAC addresses, which do not change during
- * migration.
+ * Lists a container's MAC addresses. Containers have no UUID, and their clones inherit the creation time that
+ * newer ones have, so they are identified by their MAC addresses, which do not change during migration.
  */
 function listMacAddresses(options: Readonly<Record<string, string>>): string[] {
   return Object.keys(options)

@@ -2,7 +2,7 @@ import { compareStrings } from '../../lib/compare.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, NodeResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { ClusterMember, ClusterStatus } from '../../proxmox/endpoints/cluster.ts';
-import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
+import { findNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import type { ObservedNode, ObservedNodeState, ObservedStorage } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
 
@@ -62,7 +62,6 @@ export function observeStorages(resources: ClusterResources): ObservedStorage[] 
 
 /** How long a node's version is cached. A node can be upgraded without a restart. */
 const versionMaxAgeMs = 3_600_000;
-const versionTimeoutMs = 5_000;
 
 interface VersionReadOptions {
   client: ProxmoxClient;
@@ -92,12 +91,8 @@ async function readNodeVersion(
   if (state === 'ONLINE' && cached && Math.abs(now - cached.readAt) < versionMaxAgeMs) return cached.version;
   versions.delete(name);
   if (state !== 'ONLINE') return undefined;
-  try {
-    const { version } = await getNodeVersion(client, name, { signal, timeoutMs: versionTimeoutMs });
-    versions.set(name, { version, readAt: now });
-    return version;
-  } catch {
-    signal?.throwIfAborted();
-    return undefined;
-  }
+  const version = await findNodeVersion(client, name, signal);
+  signal?.throwIfAborted();
+  if (version !== undefined) versions.set(name, { version, readAt: now });
+  return version;
 }

@@ -194,6 +194,15 @@ const userResponse = z.object({
   tokens: maybe(z.record(z.string(), z.object({ privsep: maybe(flag) }))),
 });
 
+const separationResponse = z
+  .object({ 'token-policy': maybe(z.object({ 'require-privilege-separation': maybe(flag) })) })
+  .transform((options) => options['token-policy']?.['require-privilege-separation'] === true);
+
+/** Returns whether the datacenter's `token-policy` forbids tokens without privilege separation. Requires no privileges. */
+async function requiresSeparation(client: ProxmoxClient): Promise<boolean> {
+  return (await ignoreProxmoxError(client.call(get('/cluster/options', separationResponse)))) ?? false;
+}
+
 /** Reads the caller's privileges and, if it has Sys.Audit on /access, the ACL from which they result. */
 export async function readAccountAccess(client: ProxmoxClient) {
   const [user = '', token] = (client.account ?? 'root@pam').split(/!(?=[^@]*$)/);
@@ -208,7 +217,8 @@ export async function readAccountAccess(client: ProxmoxClient) {
     groups: details.groups ?? [],
     isSeparated: details.tokens?.[token ?? '']?.privsep ?? true,
   };
-  return { user, token, held, acl };
+  const mustStaySeparated = token !== undefined && acl === undefined && (await requiresSeparation(client));
+  return { user, token, held, acl, ...(mustStaySeparated && { mustStaySeparated }) };
 }
 
 export type AccountAccess = Awaited<ReturnType<typeof readAccountAccess>>;

@@ -14,6 +14,7 @@ import {
   number,
   sortedNames,
 } from '../lenient-schemas.ts';
+import { expandContent } from '../storage-types.ts';
 
 /**
  * A guest in `/cluster/resources`. Node, lock, tags and pool are live. Other fields are up to about 14 s old,
@@ -58,6 +59,7 @@ export interface StorageResource {
   available: boolean;
   shared: boolean;
   type?: string;
+  /** See `expandContent`. */
   content: string[];
   /** Used space in bytes. */
   used?: number;
@@ -148,8 +150,9 @@ function toNode({ type, node, status = 'unknown', maxcpu, mem, maxmem }: Row): N
 }
 
 function toStorage(found: Row): StorageResource[] {
-  const { type, storage, node, status, shared, plugintype, content, disk, maxdisk } = found;
+  const { type, storage, node, status, shared, plugintype, disk, maxdisk } = found;
   if (type !== 'storage' || storage === undefined || node === undefined) return [];
   const available = status === 'available';
+  const content = expandContent(found.content);
   return [{ storage, node, available, shared, type: plugintype, content, used: disk, total: maxdisk }];
 }

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
+import { ignoreProxmoxError } from '../errors.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { listOf, maybe, maybeFlag, number, sortedListOf, text } from '../lenient-schemas.ts';
 
@@ -21,6 +22,18 @@ export function getVersion(client: ProxmoxClient, options?: CallOptions): Promis
 /** Fetches a specific node's Proxmox VE version. */
 export function getNodeVersion(client: ProxmoxClient, node: string, options?: CallOptions): Promise<Version> {
   return client.call(get(buildPath('nodes', node, 'version'), versionResponse, options));
+}
+
+const versionTimeoutMs = 5_000;
+
+/** Returns a node's version, such as `9.2.11`, or undefined if the node does not report it within a few seconds. */
+export async function findNodeVersion(
+  client: ProxmoxClient,
+  node: string,
+  signal?: AbortSignal,
+): Promise<string | undefined> {
+  const request = getNodeVersion(client, node, { signal, timeoutMs: versionTimeoutMs });
+  return (await ignoreProxmoxError(request))?.version;
 }
 
 /** Fetches the time since a node booted, in seconds. Requires Sys.Audit. */

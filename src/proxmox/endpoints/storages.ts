@@ -14,12 +14,14 @@ import {
   sortedNames,
   text,
 } from '../lenient-schemas.ts';
+import { expandContent } from '../storage-types.ts';
 import { upidSchema } from '../tasks/upid.ts';
 
 /** A storage's cluster-wide configuration. */
 export interface StorageDefinition {
   storage: string;
   type: string;
+  /** See `expandContent`. */
   content: string[];
   shared: boolean;
   disabled: boolean;
@@ -56,7 +58,7 @@ const definition = z
   .object({
     storage: text,
     type: text,
-    content: sortedNames,
+    content: sortedNames.transform(expandContent),
     shared: maybeFlag,
     disable: maybeFlag,
     nodes: sortedNames,

@@ -12,6 +12,8 @@ export interface HostDevice {
   local: boolean;
   /** Resource mapping such as `pci/gpu`. Cloning requires Mapping.Use on `/mapping/pci/gpu`. */
   mapping?: string;
+  /** Set if a mapped device has a `romfile`. Anyone may clone it, but only root@pam may set it. */
+  hasRomFile?: true;
 }
 
 /** A network device and its bridge or SDN network. */
@@ -138,7 +140,8 @@ function readDevice([key, value]: [string, string]): HostDevice[] {
 function readMappable(key: string, type: 'usb' | 'pci', value: string): HostDevice[] {
   const properties = parseProperties(value, 'host');
   const [host, id] = [properties.get('host'), properties.get('mapping')];
-  if (id !== undefined) return [toMapped(key, `${type}/${id}`)];
+  if (id !== undefined)
+    return [{ ...toMapped(key, `${type}/${id}`), ...(properties.has('romfile') && { hasRomFile: true }) }];
   return host?.toLowerCase() === 'spice' ? [] : [{ key, rootOnly: true, local: true }];
 }
 

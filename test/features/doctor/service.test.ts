@@ -39,7 +39,14 @@ test('doctor shows only links to clusters that the caller may access', async () 
     diagnoseLinks: async () =>
       ['south', 'west'].map((toClusterId) => {
         const endpoints = [{ address: `entry.${toClusterId}.example:8006`, error: 'No response' }];
-        return { ...diagnosis, toClusterId, endpoints };
+        return {
+          ...diagnosis,
+          fromClusterId: 'north',
+          sourceError: null,
+          sourceCommands: [],
+          toClusterId,
+          endpoints,
+        };
       }),
     clock: systemClock,
     random: Math.random,

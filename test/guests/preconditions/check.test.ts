@@ -42,7 +42,10 @@ const unmapped = { config: gpu, facts: { mappings: index('pci/gpu', 'pve1') } };
 const oldCpu = { cpuFlags: index('pve2', 'svm', 'sse2', 'pni', 'popcnt', 'sse4_1', 'sse4_2', 'ssse3') };
 const customCpu = (version?: string) => ({
   config: { cpu: 'custom-lab,flags=+aes' },
-  facts: { version, privileges: index('/mapping/cpu/lab') },
+  facts: { versions: new Map(version ? [['pve1', version]] : []), privileges: index('/mapping/cpu/lab') },
+});
+const upgraded = (pve1: string, pve2: string) => ({
+  facts: { versions: new Map(Object.entries({ pve1, pve2 })) },
 });
 const stays = { migrates: false };
 const purposes = ['copy', 'transfer', 'start', 'build'] as const;
@@ -63,6 +66,13 @@ const table: [string, Situation, ProblemCode, string][] = [
     { config: { cpu: 'kvm64,flags=+aes' }, facts: { cpuFlags: index('pve2', 'sse2', 'aes') } },
     'KVM_UNAVAILABLE',
     '- - block block',
+  ],
+  ['an older node', upgraded('9.2.33', '9.2.32'), 'NODE_TOO_OLD', 'block block block -'],
+  [
+    'an older node, for a direct clone',
+    { ...upgraded('9.3.1', '8.4.21'), source: stays },
+    'NODE_TOO_OLD',
+    'block block block -',
   ],
   ['unread templates', { node: { listed: false } }, 'NODE_NOT_LISTED', 'block block - -'],
   ['a serial port', { config: { serial0: '/dev/ttyS0' } }, 'SOURCE_USES_HOST_DEVICES', 'block block block -'],
@@ -193,4 +203,13 @@ it('findBlocker returns the most fundamental blocker with its advice', () => {
     code: 'NODE_OFFLINE',
     message: expect.stringMatching(/\. Wait$/),
   });
+});
+
+it.each([
+  ['8.4.21', '9.3.1'],
+  ['9.2.32', '8.4.21'],
+  ['9.3.1', '9.2.33'],
+  ['9.3.1', ''],
+])('a node with Proxmox VE %s may copy to one with "%s"', (from, to) => {
+  expect(findBlocker(...arrange(upgraded(from, to), 'copy'))).toBeUndefined();
 });

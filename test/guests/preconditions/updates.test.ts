@@ -11,7 +11,7 @@ function observe(vmid: number, config: Config) {
 }
 
 /** Plans the update of a copy after `change` was made to its original. */
-function plan(change: Config, privilege: string) {
+function plan(change: Config, privilege: string, version?: string) {
   const source = observe(9000, change);
   const permissions = { '/vms': { [`VM.Config.${privilege}`]: true } };
   return planUpdate({
@@ -19,13 +19,13 @@ function plan(change: Config, privilege: string) {
     copy: observe(100, {}),
     expected: source.details.settings,
     permissions,
+    version,
   });
 }
 
 test.each<[Config, string, string[] | undefined]>([
   [{ memory: '2048' }, 'Memory', ['memory']],
   [{ ciuser: 'anna' }, 'Cloudinit', ['ciuser']],
-  [{ ciuser: 'anna' }, 'Network', ['ciuser']],
   [{ memory: '2048' }, 'Options', undefined],
   [{ memory: '2048', cores: '4' }, 'Memory', undefined],
   [{ memory: '2048', cipassword: '**********' }, 'Memory', undefined],
@@ -34,4 +34,19 @@ test.each<[Config, string, string[] | undefined]>([
   [{}, 'Memory', undefined],
 ])('after the change %j, an account with VM.Config.%s updates %j in place', (change, privilege, keys) => {
   expect(plan(change, privilege)?.recipe.keys).toEqual(keys);
+});
+
+test.each<[string, string | undefined, boolean]>([
+  ['ciuser', '8.4.21', true],
+  ['ciuser', '9.2.11', true],
+  ['ciuser', '9.2.21', false],
+  ['ciuser', undefined, false],
+  ['sshkeys', '9.3.1', false],
+  ['ipconfig1', '9.3.1', false],
+  ['citype', '9.3.1', false],
+  ['ciupgrade', '9.3.1', false],
+  ['nameserver', '9.3.1', true],
+  ['searchdomain', '9.3.1', true],
+])('VM.Config.Network updates %s in place on Proxmox VE %s: %s', (key, version, isInPlace) => {
+  expect(plan({ [key]: '1' }, 'Network', version)?.recipe.keys).toEqual(isInPlace ? [key] : undefined);
 });

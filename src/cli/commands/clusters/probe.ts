@@ -8,6 +8,7 @@ import { listClusterResources, type ClusterResources } from '../../../proxmox/en
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
 import { fetchServerCertificate, type ServerCertificate } from '../../../proxmox/http/tls.ts';
 import { TransportError } from '../../../proxmox/http/transport.ts';
+import { listConfiguredContent } from '../../../proxmox/storage-types.ts';
 import { parsePortArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
@@ -125,7 +126,7 @@ function describeClusterDetails({ version, nodes, storages }: ClusterDetails): B
         entry.node,
         entry.type,
         entry.shared,
-        entry.content.join(' '),
+        listConfiguredContent(entry.content).join(' '),
         formatSize(entry.used),
         formatSize(entry.total),
       ]),

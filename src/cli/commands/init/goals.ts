@@ -1,7 +1,6 @@
 /** What the user wants to do with a cluster, and the Proxmox commands that prepare the cluster for it. */
 import type { ClusterConfig } from '../../../config/config.ts';
 import { parseToken } from '../../../domain/account.ts';
-import { supportsImport } from '../../../features/builds/index.ts';
 import {
   buildAccountCommands,
   readGrant,
@@ -15,6 +14,7 @@ import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { findMissingGuestPrivileges } from '../../../proxmox/endpoints/access.ts';
 import { listStorageDefinitions } from '../../../proxmox/endpoints/storages.ts';
 import { classPrivileges, requiredTo, studentRole } from '../../../proxmox/privileges.ts';
+import { hasBehavior } from '../../../proxmox/versions.ts';
 import { promptList, type Goal, type SetupContext } from './prompts.ts';
 
 /** The API token that the printed commands create. */
@@ -28,7 +28,7 @@ export async function chooseGoals(context: SetupContext, version?: string): Prom
     ['images', 'Build templates from cloud images (Debian, Ubuntu, ...)'],
     ['classes', 'Deploy classes, with a VM for each student'],
   ]);
-  if (version !== undefined && !supportsImport(version)) labels.delete('images');
+  if (version !== undefined && !hasBehavior(version, 'imageImport')) labels.delete('images');
   const initialValues: Goal[] = ['templates'];
   const message = 'What do you want to do?';
   const chosen =

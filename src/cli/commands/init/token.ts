@@ -2,9 +2,20 @@
 import { z } from 'zod';
 import { clusterEntrySchema } from '../../../config/cluster-entry.ts';
 import { formatToken, type TokenId } from '../../../domain/account.ts';
+import { hasBehavior } from '../../../proxmox/versions.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { account, formatSetupCommands } from './goals.ts';
 import { promptChoice, promptText, type Goal, type SetupContext } from './prompts.ts';
+
+/** The policy cannot be read before there is a token, so the advice follows the words of Proxmox's refusals. */
+const tokenPolicyAdvice = [
+  'If a "datacenter token policy" refuses the last command, change it:',
+  '- for privilege separation, use "--privsep 1". The setup then prints the roles',
+  '  to give the token.',
+  '- for an expiration date, add "--expire $(date -d \'+30 days\' +%s)", with as',
+  '  many days as the policy allows.',
+  '',
+];
 
 export async function printAccountCommands(
   context: SetupContext,
@@ -23,6 +34,7 @@ export async function printAccountCommands(
     '',
     ...formatSetupCommands(goals, version).map((line) => `  ${line}`),
     '',
+    ...(hasBehavior(version, 'tokenPolicy') ? tokenPolicyAdvice : []),
     'If you already have a token, enter it instead. A second paste only reports',
     'what already exists. If you lost the secret, first run:',
     `"pveum user token remove ${account.user} ${account.id}".`,

@@ -17,9 +17,9 @@ import {
 } from '../../../guests/index.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
-import { quoteShell } from '../../../lib/shell.ts';
 import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
+import { buildContentCommand } from '../../../proxmox/storage-types.ts';
 import { reportOn, type PrivilegeRequirement, type Finding } from '../../doctor/index.ts';
 import { needsCustomization, type ImageSource } from '../../families/index.ts';
 import { findNodeExclusion, getTargetStorage, type ReplicationPolicy } from '../../placements/index.ts';
@@ -79,6 +79,8 @@ export function placeBuild(input: PlacementInput): PlacementResult {
     if (!reason) return [];
     const warn = (text: string, remedy?: string[]) =>
       report.warn(reason.code, `Node ${node} will not get the template. ${text}`, remedy);
+    if (reason.code === 'NODE_TOO_OLD')
+      return report.warn(reason.code, `${reason.message}, so that it can receive the template`);
     if (temporaryCodes.has(reason.code))
       return report.warn(
         reason.code,
@@ -102,6 +104,7 @@ const temporaryCodes: ReadonlySet<ProblemCode> = new Set([
   'NODE_UNKNOWN',
   'NODE_IN_MAINTENANCE',
   'NODE_NOT_LISTED',
+  'NODE_TOO_OLD',
 ]);
 
 /** Lists the nodes that will not get the template until someone changes their storage or the policy. */
@@ -121,7 +124,7 @@ function listConversionCommands(input: PlacementInput, reach: readonly NodeReach
   const result = choosePlacement({ ...input, observation: { ...observation, storages } });
   const countServed = (list: readonly NodeReach[]) => list.filter(({ storage }) => storage).length;
   return 'placement' in result && countServed(result.placement.reach) > countServed(reach)
-    ? [`pvesm set ${staging.name} --content ${quoteShell(content.join(','))}`]
+    ? [buildContentCommand(staging.name, staging.content, ['images'])]
     : undefined;
 }
 
@@ -239,7 +242,7 @@ function describeMissingContent(
 ): PlacementResult {
   const name = importStorage ?? stagingStorage;
   const command = candidate
-    ? `pvesm set ${quoteShell(candidate.name)} --content ${quoteShell([...candidate.content, type].join(','))}`
+    ? buildContentCommand(candidate.name, candidate.content, [type])
     : `pvesm add dir ${name} --path /var/lib/${name}-staging --content ${name === stagingStorage ? stagingContent : 'import,iso'}`;
   const subject = importStorage ? `no active file-based storage named ${importStorage}` : 'no active storage';
   const purpose = type === 'import' ? 'the downloaded image' : 'the cloud-init seed';
@@ -296,12 +299,6 @@ function checkSpace(
   const result = createSpaceLedger(storages, policy).reserve({ permanent, temporary: [] });
   const assumption = input.imageBytes === undefined ? '. This estimate assumes an image of 1 GiB' : '';
   return 'reason' in result ? fail(result.reason.code, result.reason.message + assumption) : undefined;
-}
-
-/** Returns whether a version can import disk images by URL, which Proxmox VE 8.4 introduced. */
-export function supportsImport(version: string): boolean {
-  const [major = 0, minor = 0] = version.split('.').map((part) => Number.parseInt(part, 10));
-  return major > 8 || (major === 8 && minor >= 4);
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Reason } from '../../../domain/reason.ts';
 import {
   createSpaceLedger,
   findBlocker,
+  findVersionBlocker,
   getStorageKey,
   listDestinations,
   type CopySource,
@@ -51,8 +52,10 @@ function findCopy(
   { node, preferred }: { node: string; preferred: ObservedStorage | undefined },
   { cluster, policy, bytes }: ReachInput,
 ): string | Reason {
-  const { storages } = cluster;
-  const blocker = findBlocker(cluster, { node, purpose: 'copy' });
+  const { storages, facts } = cluster;
+  const blocker =
+    findBlocker(cluster, { node, purpose: 'copy' }) ??
+    findVersionBlocker({ node: disks.node, facts }, { node, facts });
   if (blocker) return blocker;
   if (disks.shared && policy.sharedStorage === 'skip' && storages.find(node, disks.name)?.active) {
     if (!preferred || preferred.shared) return disks.name;

@@ -1,3 +1,4 @@
+import type { Reason } from '../../../domain/reason.ts';
 import { isCpuProblem, lacksGuestPrivilege } from '../../../guests/index.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { ClassError } from '../errors.ts';
@@ -5,6 +6,7 @@ import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts'
 import type { ClassFacts, NodeFacts } from './facts.ts';
 import { findLoginWarning } from './login.ts';
 import { formatTeacherName, formatUniqueName } from './names.ts';
+import { assertNoOldNodes, listOldNodes } from './old-nodes.ts';
 import { checkClassNode, findUsableNodes, listAllowedNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import {
@@ -34,9 +36,18 @@ export interface DeploymentRequest {
  * `VMID_RANGE_TOO_SMALL`
  */
 export function planDeployment(facts: ClassFacts, request: DeploymentRequest): GuestPlan {
+  return planWithout(new Map(), facts, request);
+}
+
+/** Whether a node is too old depends on the template that it gets, so a plan that has such nodes is made again without them. */
+function planWithout(
+  skipped: ReadonlyMap<string, Reason>,
+  facts: ClassFacts,
+  request: DeploymentRequest,
+): GuestPlan {
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
   const full = decideFullClones(facts, capabilities);
-  const usable = findUsableNodes(facts, capabilities);
+  const usable = findUsableNodes(facts, capabilities).filter(({ name }) => !skipped.has(name));
   const numbers = listMissing(facts, request.students).filter((number) => !request.removed?.includes(number));
   const placed = placeStudents({
     nodes: usable.map(toNodeCapacity(facts)),
@@ -56,8 +67,13 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
   );
   const { create } = assignment;
   assertCloneable(facts, create);
+  const old = listOldNodes(facts, create);
+  if (usable.some(({ name }) => old.has(name)) && usable.some(({ name }) => !old.has(name)))
+    return planWithout(new Map([...skipped, ...old]), facts, request);
+  assertNoOldNodes(facts, create);
   const warnings = [
     ...assignment.warnings,
+    ...skipped.values().map(({ message }) => `${message}. Until then, the node gets no new guests.`),
     ...listWarnings(facts, { create, capabilities, overcommitted: placed.overcommitted }),
     ...checkSpace(facts, create),
   ];

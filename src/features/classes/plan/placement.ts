@@ -82,7 +82,12 @@ export function checkClassNode(
   request: Partial<NodeRequest> = {},
 ): NodeCheck {
   const storages = createStorageMap(listNodeStorages(nodes));
-  return checkNode({ nodes, storages, facts: cluster }, { node, purpose: 'copy', ...request });
+  const { blockers, warnings } = checkNode(
+    { nodes, storages, facts: cluster },
+    { node, purpose: 'copy', ...request },
+  );
+  // Few guests are cloned from the class's source itself, so `listOldNodes` checks each guest's own template instead.
+  return { blockers: blockers.filter(({ code }) => code !== 'NODE_TOO_OLD'), warnings };
 }
 
 /** Describes the storages that a node needs for the class's guests. */

@@ -13,6 +13,7 @@ import {
   toNodeCapacity,
 } from './deployment.ts';
 import type { BaseFacts, ClassFacts, MachineFacts, NodeFacts } from './facts.ts';
+import { assertNoOldNodes } from './old-nodes.ts';
 import { findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities } from './storage.ts';
@@ -71,6 +72,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   assertCloneable(facts, students);
   const assignment = assignVmids(facts, addAlternatives(facts, capabilities, [...bases.create, ...students]));
   const { create } = assignment;
+  assertNoOldNodes(facts, create);
   const replaced = old.map((student): ClassGuest => ({
     role: student.number === undefined ? 'TEACHER' : 'STUDENT',
     ...student,

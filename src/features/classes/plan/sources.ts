@@ -1,5 +1,6 @@
 import { createStorageMap, isLinkedCloneIndependent, resolveCopySource } from '../../../guests/index.ts';
 import type { ClassFacts } from './facts.ts';
+import { findRefusal } from './old-nodes.ts';
 import { checkClassNode, describeDisks } from './placement.ts';
 import { listNodeStorages, reserveSpace, type StorageCapabilities } from './storage.ts';
 import type { AlternativeSource, PlannedGuest } from './types.ts';
@@ -35,12 +36,13 @@ export function addAlternatives(
         !('reason' in reserveSpace(facts, create, holder)),
     );
   return create.map((guest) => {
+    const canSend = (from: AlternativeSource) => !findRefusal(facts, from.node, guest.node);
     if (guest.role === 'BASE' && guest.transfer === 'MIGRATE') {
       const others = holders.filter((holder) => holder.node !== guest.node && holder.vmid !== vmid);
-      return { ...guest, alternatives: others };
+      return { ...guest, alternatives: others.filter(canSend) };
     }
     if (!guest.copy) return guest;
-    return { ...guest, alternatives: guest.copy.vmid === vmid ? [] : [original] };
+    return { ...guest, alternatives: guest.copy.vmid === vmid ? [] : [original].filter(canSend) };
   });
 }
 

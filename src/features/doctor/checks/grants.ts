@@ -143,7 +143,7 @@ function chooseRoles({ privileges, feature }: Need): string[] {
 /** Grants the roles to an account that has none. Any other account only gets to read the ACL, for the next check. */
 function grantWithoutAcl(
   missing: readonly Need[],
-  { user, token, held }: AccountAccess,
+  { user, token, held, mustStaySeparated }: AccountAccess,
   version: string,
 ): Omit<Grant, 'paths'> {
   const isEmpty = Object.keys(held).length === 0;
@@ -160,7 +160,7 @@ function grantWithoutAcl(
     if (token === undefined) return { commands, cause: '' };
     // The token of an administrator stays separated.
     const share = `pveum user token modify ${account} ${quoteShell(token)} --privsep 0`;
-    commands.push(`${unless(`| grep -qF ${requiredTo.assignAnyRole}`)} ${share}`);
+    if (!mustStaySeparated) commands.push(`${unless(`| grep -qF ${requiredTo.assignAnyRole}`)} ${share}`);
     const cause = '. The token has no privileges: it has privilege separation, or its user has no role';
     return { commands, cause };
   }

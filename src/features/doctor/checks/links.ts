@@ -6,6 +6,10 @@ const { pass, warn, fail } = reportOn('link');
 
 /** The observed status of a link. Structurally compatible with the API's `LinkPlan`. */
 export interface LinkDiagnosis {
+  /** What the source cluster's account lacks, if anything, and the commands that grant it. */
+  readonly sourceError: string | null;
+  readonly sourceCommands: readonly string[];
+  readonly fromClusterId: string;
   readonly toClusterId: string;
   /** The code of the error that blocks the whole link, if any. */
   readonly errorCode: string | null;
@@ -36,7 +40,8 @@ export function checkLinks(links: readonly LinkDiagnosis[]): CheckResult[] {
   return links.flatMap(checkLink);
 }
 
-function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: LinkDiagnosis): CheckResult[] {
+function checkLink(link: LinkDiagnosis): CheckResult[] {
+  const { toClusterId, errorCode, errorMessage, endpoints, lines } = link;
   const to = `to ${toClusterId}:`;
   const endpointFailures = endpoints.flatMap(({ address, error, commands }) =>
     error === null
@@ -66,6 +71,17 @@ function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: L
     .map(({ code, message }) => warn(parseProblemCode(code), `${to} ${message}`))
     .filter(({ code }) => setupWarnings.has(code));
   const reasons = new Map([...blockers, ...warnings].map((problem) => [problem.message, problem]));
-  const problems = [...endpointFailures, ...reasons.values()];
+  const problems = [...endpointFailures, ...checkSource(link), ...reasons.values()];
   return problems.length > 0 ? problems : [pass(`${to} no problems found`)];
+}
+
+function checkSource({
+  fromClusterId,
+  toClusterId,
+  sourceError,
+  sourceCommands,
+}: LinkDiagnosis): CheckResult[] {
+  if (sourceError === null) return [];
+  const commands = sourceCommands.map((command) => inCluster(fromClusterId, command));
+  return [fail('PRIVILEGE_MISSING', `to ${toClusterId}: ${sourceError}`, commands)];
 }

@@ -1,6 +1,12 @@
 import { isEnforced, listClonePrivileges } from '../../../inventory/cluster-facts.ts';
-import type { ObservedTemplate } from '../../../inventory/observation.ts';
-import { classPrivileges, requiredTo } from '../../../proxmox/privileges.ts';
+import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
+import {
+  classPrivileges,
+  cloudInitOption,
+  cloudInitSecrets,
+  requiredTo,
+} from '../../../proxmox/privileges.ts';
+import { hasBehavior } from '../../../proxmox/versions.ts';
 
 /** Privileges required on an ACL path. */
 export interface PrivilegeRequirement {
@@ -16,6 +22,8 @@ export interface PrivilegeRequirement {
   readonly optional?: boolean;
   /** Whether the feature that needs the privileges is not in use, so that their absence is no problem. */
   readonly unused?: boolean;
+  /** Whether Template Hub works around the privileges, so that their absence is only a note. */
+  readonly hasFallback?: boolean;
 }
 
 export interface RequirementInput {
@@ -34,10 +42,30 @@ export interface RequirementInput {
   /** The privileges that the account lacks for assigning the students' role. */
   readonly studentAccess?: readonly string[];
   readonly hasClasses?: boolean;
+  /** The result of `needsCloudInitPrivilege`. */
+  readonly usesCloudInit?: boolean;
+}
+
+/** Returns whether a template has cloud-init settings, and a node reserves them for `VM.Config.Cloudinit`. */
+export function needsCloudInitPrivilege({
+  nodes,
+  templates,
+}: Pick<ClusterObservation, 'nodes' | 'templates'>): boolean {
+  const keys = templates.flatMap(({ details }) => Object.keys(details?.settings ?? {}));
+  return (
+    keys.some((key) => cloudInitOption.test(key) || cloudInitSecrets.includes(key)) &&
+    nodes.some(({ version }) => version !== undefined && hasBehavior(version, 'cloudInitEditCheck'))
+  );
 }
 
 /** Lists the privileges that the account needs on a cluster, most important first. */
 export function listRequirements(input: RequirementInput): PrivilegeRequirement[] {
+  const copies = {
+    path: input.pool === undefined ? '/vms' : `/pool/${input.pool}`,
+    below: input.pool === undefined,
+  };
+  const cloudInit: string[] = input.usesCloudInit ? [requiredTo.editCloudInit] : [];
+  const forClasses = [...new Set([...classPrivileges, ...(input.studentAccess ?? [])])];
   return [
     {
       path: '/',
@@ -57,10 +85,17 @@ export function listRequirements(input: RequirementInput): PrivilegeRequirement[
         "seeing the templates' pools. Without it, a template of the same name in another pool counts as a rebuild",
       optional: true,
     },
+    ...cloudInit.map((privilege) => ({
+      ...copies,
+      privileges: [privilege],
+      purpose:
+        'updating cloud-init settings without a new copy, and sending cipassword or cicustom over a link',
+      optional: true,
+      hasFallback: true,
+    })),
     {
-      path: input.pool === undefined ? '/vms' : `/pool/${input.pool}`,
-      privileges: [...new Set([...classPrivileges, ...(input.studentAccess ?? [])])],
-      below: input.pool === undefined,
+      ...copies,
+      privileges: input.hasClasses ? forClasses : forClasses.filter((name) => !cloudInit.includes(name)),
       purpose: 'classes',
       feature: 'classes',
       unused: !input.hasClasses,
@@ -113,7 +148,7 @@ function requireTaskHistories({ nodes = [] }: RequirementInput): PrivilegeRequir
 }
 
 function requireBridges({ version }: RequirementInput): PrivilegeRequirement[] {
-  if (Number.parseInt(version, 10) < 8) return [];
+  if (!hasBehavior(version, 'bridgePrivilege')) return [];
   const purpose = 'cloning guests that have a network device';
   return [{ path: '/sdn/zones/localnetwork', privileges: [requiredTo.useBridges], below: true, purpose }];
 }

@@ -6,7 +6,7 @@ import { reportOn, type CheckResult } from '../results.ts';
 import { buildGrant, type Grant } from './grants.ts';
 import type { PrivilegeRequirement } from './privilege-requirements.ts';
 
-const { pass, warn, fail } = reportOn('privileges');
+const { pass, note, warn, fail } = reportOn('privileges');
 
 /** Checks each requirement and suggests commands that grant the missing privileges. */
 export async function checkPrivileges(
@@ -29,6 +29,7 @@ export async function checkPrivileges(
     if (need.unused || !access) return pass(`${list} on ${where} would be needed only for ${purpose}`);
     const { commands, cause } = buildGrant(optional ? [need] : required, access, version);
     const message = `${list} missing on ${where}: needed for ${purpose}${optional || need === required[0] ? cause : ''}`;
+    if (need.hasFallback) return note('PRIVILEGE_MISSING', message, commands);
     return (optional ? warn : fail)('PRIVILEGE_MISSING', message, commands);
   });
   if (required.length === 0) return [pass('all privileges required for replication are granted'), ...checks];

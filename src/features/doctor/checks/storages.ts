@@ -5,10 +5,10 @@ import {
   supportsLinkedClones,
 } from '../../../guests/index.ts';
 import { describeError } from '../../../lib/hub-error.ts';
-import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getThinPoolUsage, type StorageDefinition } from '../../../proxmox/endpoints/storages.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
+import { buildContentCommand } from '../../../proxmox/storage-types.ts';
 import { tryRequest } from '../client.ts';
 import { reportOn, type CheckResult } from '../results.ts';
 
@@ -86,10 +86,7 @@ function reportNodeWithoutStorage(node: string, definitions: readonly StorageDef
     (storage) => imageTypes.has(storage.type) && isCandidate(storage) && isAvailableOn(storage, node),
   );
   const message = `${node} has no visible storage for disk images, so it cannot receive replicas: add a storage, or grant ${requiredTo.readStorages} on /storage`;
-  // Preserve the existing content types.
-  const commands = candidate && [
-    `pvesm set ${quoteShell(candidate.storage)} --content ${quoteShell([...candidate.content, 'images'].join(','))}`,
-  ];
+  const commands = candidate && [buildContentCommand(candidate.storage, candidate.content, ['images'])];
   return fail('NO_STORAGE', message, commands);
 }
 

@@ -113,6 +113,7 @@ function prepareForNode(
       },
     },
     {
+      NODE_TOO_OLD: `That node is in cluster ${link.to}`,
       BRIDGE_MISSING: `Create and apply the bridge in cluster ${link.to}, or change the link's "bridge" mapping. Proxmox does not list a bridge in /etc/network/interfaces.d, so move such a bridge to /etc/network/interfaces`,
       STORAGE_UNAVAILABLE: `Correct the storage in cluster ${link.to} or change the link's "storage" mapping`,
       STORAGE_CANNOT_HOLD_BASES: `Change the link's "storage" mapping, or set fullCloneOnly: replicate in the policy of cluster ${link.to}`,
@@ -135,7 +136,7 @@ function findTokenBlocker(
   node: ObservedNode,
   { original: { observed }, input: { link, target } }: DestinationQuery,
 ): Reason | undefined {
-  const version = node.version ?? target.observation.version;
+  const version = target.facts.versions.get(node.name) ?? node.version ?? target.observation.version;
   const guest = {
     storages: [...new Set(disks.map(({ storage }) => storage.name))],
     bridges: [
@@ -149,6 +150,7 @@ function findTokenBlocker(
     version,
     permissions,
     removed: prepare.remove,
+    missingStorages: target.facts.missingStorages,
   });
   if (missing.length === 0) return other;
   const message = `${describeMissingPrivileges(missing, link.to)}. See: template-hub link check`;

@@ -41,8 +41,9 @@ export function planCopyUpdate(
   if (bridges.some((name) => lacksBridge(target.facts, observed.node, mapName(link.bridge, name))))
     return undefined;
   const permissions = target.endpoints.find(({ node }) => node !== undefined)?.permissions;
+  const version = target.facts.versions.get(observed.node);
   const draft = draftUpdate(
-    { source: original.observed, copy: observed, expected: expected.settings, permissions },
+    { source: original.observed, copy: observed, expected: expected.settings, permissions, version },
     { copy, linkTo: link.to, failures, request, now: source.observation.at },
   );
   if (!draft) return undefined;

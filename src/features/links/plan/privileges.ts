@@ -1,6 +1,9 @@
 import { mapName } from '../../../domain/name-map.ts';
+import type { Reason } from '../../../domain/reason.ts';
+import { findVersionBlocker } from '../../../guests/index.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { requiredTo, toNetworkPath } from '../../../proxmox/privileges.ts';
+import { hasBehavior } from '../../../proxmox/versions.ts';
 import { buildGrant } from '../../doctor/index.ts';
 import { describeMissingStorages } from './storages.ts';
 import type { LinkPlan, LinkPlanInput } from './types.ts';
@@ -28,7 +31,7 @@ export function listRequiredPrivileges(
   version: string | undefined,
 ): RequiredPrivilege[] {
   const guests = [...requiredTo.receiveGuests, ...(cloudinit ? requiredTo.receiveCloudInitDrives : [])];
-  const networks = version?.startsWith('7.') ? [] : bridges;
+  const networks = version === undefined || hasBehavior(version, 'bridgePrivilege') ? bridges : [];
   return [
     ...requiredTo.acceptTransfers.map((privilege) => ({ path: '/', privilege })),
     ...guests.map((privilege) => ({ path: '/vms', privilege })),
@@ -65,7 +68,10 @@ export interface LinkEndpointStatus {
   commands: readonly string[];
 }
 
-/** Checks that Template Hub reaches each endpoint, and that the required privileges and storages exist there. */
+/**
+ * Checks that Template Hub reaches each endpoint, that its node is new enough, and that the required privileges and
+ * storages exist there.
+ */
 export function checkLinkEndpoints(input: LinkPlanInput, plan: LinkPlan): LinkEndpointStatus[] {
   const { link, source, target } = input;
   const storageError = describeMissingStorages(input, plan);
@@ -83,10 +89,29 @@ export function checkLinkEndpoints(input: LinkPlanInput, plan: LinkPlan): LinkEn
   return target.endpoints.map(({ entry, node, permissions, access, error }) => {
     const status = { address: `${entry.host}:${entry.port}`, node };
     const missing = findMissingPrivileges(needed, permissions);
-    if (missing.length === 0) return { ...status, error: error ?? storageError, commands: [] };
+    const tooOld = node === undefined ? undefined : findOldEndpoint(node, input, plan)?.message;
+    if (missing.length === 0) return { ...status, error: error ?? tooOld ?? storageError, commands: [] };
     const feature = 'links' as const;
     const needs = missing.map(({ path, privilege }) => ({ path, privileges: [privilege], feature }));
     const { commands = [], cause = '' } = access ? buildGrant(needs, access, version ?? '9') : {};
-    return { ...status, error: describeMissingPrivileges(missing, link.to) + cause, commands };
+    const lacking = describeMissingPrivileges(missing, link.to) + cause;
+    return { ...status, error: tooOld === undefined ? lacking : `${tooOld}. ${lacking}`, commands };
   });
+}
+
+/** Also counts the originals whose copies are current, because their next build could not be sent. */
+function findOldEndpoint(
+  node: string,
+  { source, target }: LinkPlanInput,
+  { lines }: LinkPlan,
+): Reason | undefined {
+  const selected = new Set(
+    lines.flatMap(({ status, sourceVmid }) => (status === 'EXCLUDED' ? [] : sourceVmid)),
+  );
+  return source.observation.templates
+    .filter(({ vmid }) => selected.has(vmid))
+    .map((template) =>
+      findVersionBlocker({ node: template.node, facts: source.facts }, { node, facts: target.facts }),
+    )
+    .find(Boolean);
 }

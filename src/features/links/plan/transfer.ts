@@ -35,6 +35,7 @@ import {
   type PlanTemplate,
 } from '../../replication/index.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
+import { findCloudInitBlocker } from './source-account.ts';
 import type { LinkPlanInput, PlannedTransfer } from './types.ts';
 
 export interface TransferContext {
@@ -57,6 +58,12 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
   if (blocker) return { reason: blocker };
   const location = chooseClonePool(original, input);
   if ('reason' in location) return location;
+  const { facts, policy } = input.source;
+  const refusal = findCloudInitBlocker(original.observed, facts, {
+    pool: location.pool,
+    vmidRange: policy.vmidRange,
+  });
+  if (refusal) return { reason: refusal };
   const described = resolveCopySource({ kind, node, disks: details.disks }, source.storages);
   if ('reason' in described) return described;
   const chosen = chooseDestination({ original, copy: described.source, ...context });

@@ -35,7 +35,11 @@ export interface LinkPlanInput extends Pick<
   'failures' | 'retired' | 'revoked' | 'standings' | 'firstScanAt' | 'request' | 'postponed'
 > {
   link: Link;
-  source: LinkSide & { facts: ClusterFacts };
+  source: LinkSide & {
+    facts: ClusterFacts;
+    /** The roles of the cluster's account. Read only if it lacks a privilege that a template may need. */
+    access?: AccountAccess;
+  };
   target: LinkSide & {
     endpoints: readonly EndpointFacts[];
     paused?: boolean;

@@ -99,6 +99,7 @@ export function planReplicaUpdate(
     copy: replica.observed,
     expected: source.observed.details.settings,
     permissions: input.facts?.permissions,
+    version: input.facts?.versions.get(replica.observed.node),
     classId: model.classId,
   };
   return draftUpdate(request, { ...input, now: input.observation.at, copy: replica });

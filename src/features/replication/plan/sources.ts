@@ -1,6 +1,7 @@
 /** Finds the templates that a planned copy can clone instead of the original. */
 import {
   findBlocker,
+  findVersionBlocker,
   groupSources,
   resolveCopySource,
   selectSubstitutes,
@@ -90,8 +91,10 @@ export function planSources(
   const { step, route: planned } = draft;
   const { cloneSourceVmid, cloneSourceNode, targetNode: target } = step;
   const { policy } = context.input;
+  const { facts } = context.model;
   const others = listCandidates(draft, siblings, context).flatMap(({ vmid, layout }): PlannedSource[] => {
     if (vmid === cloneSourceVmid || layout.node === target) return [];
+    if (findVersionBlocker({ node: layout.node, facts }, { node: target, facts })) return [];
     // The amount of written data is known only for the planned source. Assume that a copy holds the same amount if
     // it is on the same type of storage.
     const disks = layout.disks.map((disk) => {

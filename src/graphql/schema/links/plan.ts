@@ -1,5 +1,6 @@
 import {
   checkLinkEndpoints,
+  checkLinkSource,
   type LinkEndpointStatus,
   type LinkPlacement,
   type LinkPlanResult,
@@ -96,6 +97,17 @@ const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').implement({
       type: [LinkEndpointRef],
       description: 'The test result for each API endpoint of the target cluster.',
       resolve: ({ input, plan }) => checkLinkEndpoints(input, plan),
+    }),
+    sourceError: t.string({
+      nullable: true,
+      description:
+        "The privilege that the source cluster's account lacks for a planned transfer. Null if there is none.",
+      resolve: ({ input, plan }) => checkLinkSource(input, plan).error,
+    }),
+    sourceCommands: t.stringList({
+      description:
+        'The commands that correct `sourceError`. Run them as root on any node of the source cluster.',
+      resolve: ({ input, plan }) => [...checkLinkSource(input, plan).commands],
     }),
     lines: t.field({
       type: [LinkPlanLine],

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { nameVersion } from '../../../../src/features/builds/plan/decision.ts';
-import { supportsImport } from '../../../../src/features/builds/plan/placement.ts';
 import { createRecipe, hashSettings } from '../../../../src/features/builds/recipe.ts';
 import { imageSourceSchema } from '../../../../src/features/families/index.ts';
 
@@ -39,16 +38,6 @@ test('the default CPU type and guest agent depend on the preset, and can be over
   expect(recipeOf({}).options).toMatchObject({ cpu: 'x86-64-v2-AES', agent: false });
   expect(recipeOf({ image: 'rocky-10' }).options).toMatchObject({ cpu: 'x86-64-v3', agent: true });
   expect(recipeOf({ image: 'rocky-10', options: { cpu: 'host' } }).options).toMatchObject({ cpu: 'host' });
-});
-
-test('importing requires Proxmox VE 8.4', () => {
-  expect(['7.4-17', '8.3.5', '8.4.0', '8.10.1', '9.0.3'].map(supportsImport)).toEqual([
-    false,
-    false,
-    true,
-    true,
-    true,
-  ]);
 });
 
 test('only a recipe whose result differs from that of release 0.2.0 has a new hash', () => {

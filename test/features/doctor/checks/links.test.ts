@@ -1,7 +1,16 @@
 import { expect, test } from 'vitest';
 import { checkLinks } from '../../../../src/features/doctor/checks/links.ts';
 
-const open = { toClusterId: 'edge', errorCode: null, errorMessage: null, endpoints: [], lines: [] };
+const open = {
+  fromClusterId: 'lab',
+  sourceError: null,
+  sourceCommands: [],
+  toClusterId: 'edge',
+  errorCode: null,
+  errorMessage: null,
+  endpoints: [],
+  lines: [],
+};
 
 test('the link check passes if no transfers are blocked', () => {
   const excluded = [

@@ -94,6 +94,7 @@ const facts: fc.Arbitrary<ClusterFacts> = fc
       optionalEntry('pve3/local', new Set<string>()),
     ),
     cpuFlags: fc.constant(new Map<string, Set<string>>()),
+    versions: fc.constant(new Map<string, string>()),
     machines: fc.constant(new Map<string, Set<string>>()),
     missingStorages: fc.constantFrom(new Set<string>(), new Set(['oldnfs'])),
     mappings: someNodes.chain((list) => optionalEntry('pci/gpu', new Set(list))),

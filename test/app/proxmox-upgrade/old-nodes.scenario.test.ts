@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { roles } from '../../../src/proxmox/privileges.ts';
+import { labToEdge } from '../../support/environment/scenario.ts';
+import { listProblems, listTemplateNodes, openCurrent } from './support.ts';
+
+const older = () => ({ version: '9.2.11' });
+const tooOld = (node: string) => ({
+  code: 'NODE_TOO_OLD',
+  message: expect.stringContaining(`Upgrade the target node ${node}`),
+});
+
+test.for(['9.2.11', '8.4.21'])(
+  'a link to Proxmox VE %s clones nothing until the target is upgraded',
+  async (version) => {
+    const lab = await openCurrent('link', {
+      links: [labToEdge],
+      change: ({ id }) => (id === 'edge' ? { version } : {}),
+    });
+    await lab.run();
+    expect(lab.state().counts.clones).toBe(0);
+    expect(await listProblems(lab)).toMatchObject([tooOld('edge1')]);
+    expect(await lab.hub('link', 'check')).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('Upgrade'),
+    });
+
+    await lab.apply({ do: 'upgrade', cluster: 'edge', version: '9.3.1' });
+    expect(await lab.hub('link', 'check')).toMatchObject({ code: 0 });
+    await lab.run();
+    expect(listTemplateNodes(lab, 'edge')).not.toEqual([]);
+  },
+);
+
+test('a link whose copies are current fails its check once the source is upgraded', async () => {
+  const lab = await openCurrent('link', { links: [labToEdge], change: older });
+  await lab.run();
+  await lab.apply({ do: 'upgrade', cluster: 'lab', version: '9.3.1' });
+  expect(await lab.hub('link', 'check')).toMatchObject({ code: 1 });
+});
+
+test('an upgraded node copies to the other upgraded node, and to the old one after its upgrade', async () => {
+  const lab = await openCurrent('three-nodes', { change: older });
+  await lab.hub('scan');
+  await lab.apply({ do: 'upgrade', version: '9.3.1', nodes: ['pve2', 'pve3'] });
+  await lab.run();
+  expect(listTemplateNodes(lab)).toEqual(['pve2', 'pve3']);
+  expect(lab.state().counts.clones).toBe(1);
+  expect(await listProblems(lab)).toMatchObject([tooOld('pve1')]);
+
+  await lab.apply({ do: 'upgrade', version: '9.3.1' });
+  await lab.run();
+  expect(listTemplateNodes(lab)).toEqual(['pve1', 'pve2', 'pve3']);
+  expect(await listProblems(lab)).toEqual([]);
+});
+
+test('an old node copies to the other old node, without a detour through an upgraded one', async () => {
+  const lab = await openCurrent('three-nodes', { change: older });
+  await lab.apply({ do: 'upgrade', version: '9.3.1', nodes: ['pve1'] });
+  await lab.run('--node=pve1');
+  await lab.run();
+  expect(listTemplateNodes(lab)).toEqual(['pve1', 'pve2', 'pve3']);
+  expect(lab.state().counts.clones).toBe(2);
+});
+
+test('a reset deletes no VM that Proxmox would not clone to its old node again', async () => {
+  const privileges = [...roles.TemplateHub, ...roles.TemplateHubClasses, 'VM.PowerMgmt'];
+  const lab = await openCurrent('ceph', { privileges, change: older });
+  await lab.hub('scan');
+  await lab.hub('class', 'create', 'Net', '--source=9000', '--students=2');
+  expect(await lab.hub('class', 'deploy', 'Net')).toMatchObject({ code: 0 });
+  await lab.apply({ do: 'upgrade', version: '9.3.1', nodes: ['pve1'] });
+  const before = lab.guests();
+  const { stderr } = await lab.hub('class', 'reset', 'Net', '--all', '--yes');
+  expect(lab.guests()).toEqual(before);
+  expect(stderr).toContain('Node pve2');
+
+  await lab.apply({ do: 'upgrade', version: '9.3.1' });
+  expect(await lab.hub('class', 'reset', 'Net', '--all', '--yes')).toMatchObject({ code: 0 });
+});
